@@ -97,7 +97,7 @@ export const {
   exports: [],
   submissionFile: '',
   register: () => {
-    throw new Error('A hidden suite runs with `npx grade <task>`, or with Vitest from the workbook’s top folder.');
+    throw new Error("A hidden suite runs with `npx grade <task>`, or with Vitest from the workbook's top folder.");
   },
   emit: () => undefined,
   submission: () => Promise.reject(new Error('No submission outside the grader.')),

@@ -31,7 +31,7 @@ test('editors strike through exactly the internal names', () => {
   expect(otherNames).toEqual(completionsOf('./suite-internal.ts').map(({ name }) => name));
 });
 
-test('the reference’s index lists exactly the public names that belong to no protocol', () => {
+test("the reference's index lists exactly the public names that belong to no protocol", () => {
   const protocolNames = completionsOf('./suite-protocols.ts').map(({ name }) => name);
   const [, table = ''] = /^### Index of names$[^|]*((?:\|.*\n)+)/m.exec(reference) ?? [];
   expect(codeSpansOf(table).toSorted()).toEqual(publicNames.filter((name) => !protocolNames.includes(name)).toSorted());
@@ -41,7 +41,7 @@ test('the reference describes no internal name', () => {
   expect(codeSpansOf(reference).filter((code) => otherNames.includes(code.replace(/\(.*/, '')))).toEqual([]);
 });
 
-test('the grader’s files that the reference cites exist', () => {
+test("the grader's files that the reference cites exist", () => {
   const paths = codeSpansOf(reference).filter((code) => code.startsWith('grader/'));
   expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });

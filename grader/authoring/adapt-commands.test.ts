@@ -11,7 +11,7 @@ test.each([
   ['removes a line of code', '```\nnpx grade fuzz\nnpx grade\n```\n', '```\nnpx grade\n```\n'],
   ['removes an emptied code block', 'A\n\n```\nnpx grade fuzz\n```\n\nB\n', 'A\n\nB\n'],
   ['removes an emptied section', '## A\n\nRun `npx grade fuzz`. It searches.\n\n## B\n', '## B\n'],
-  ['removes a command’s section', '## grade fuzz\n\nA\n\n### Options\n\nB\n\n## C\n', '## C\n'],
+  ["removes a command's section", '## grade fuzz\n\nA\n\n### Options\n\nB\n\n## C\n', '## C\n'],
   ['leaves other pages alone', 'Run `npx grade`.\r\n\r\n\r\nEnd', 'Run `npx grade`.\r\n\r\n\r\nEnd'],
 ])('%s', (_, page, expected) => {
   expect(adaptCommands(page, adapt)).toBe(expected);

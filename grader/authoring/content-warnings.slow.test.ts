@@ -41,7 +41,7 @@ async function otherWarnings(graded: readonly GradedVariant[] = []): Promise<rea
   return warnings.filter((warning) => !warning.includes('example text'));
 }
 
-test('the workbook’s own tasks get no warning', async () => {
+test("the workbook's own tasks get no warning", async () => {
   const root = join(import.meta.dirname, '../..');
   const { tasks } = await discover(root);
   expect(tasks.length).toBeGreaterThanOrEqual(25);
@@ -106,7 +106,7 @@ test.each([
   expect(await otherWarnings()).toEqual([expect.stringMatching(warning)]);
 });
 
-test('warns once of a protocol’s rule that mutants break', async () => {
+test("warns once of a protocol's rule that mutants break", async () => {
   const graded = {
     variant: { task: { id: 'task-41-leases' } },
     result: { tests: [{ suite: 'cluster', failure: { rule: { id: 'LC' } } }] },

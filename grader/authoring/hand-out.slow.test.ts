@@ -123,7 +123,7 @@ test('leaks no solution, hidden test, mistake or private note', async () => {
   }
 });
 
-test('runs the grader’s own Byzantine wrapper, but has it in no readable source', () => {
+test("runs the grader's own Byzantine wrapper, but has it in no readable source", () => {
   const sources = handoutFiles.filter((path) => path.startsWith('grader/'));
   expect(sources.filter((path) => /case 'equivocate':[^]*lies\.contradict/.test(read(path)))).toEqual([]);
   const root = scratchFolder();
@@ -207,7 +207,7 @@ test('shows the solutions of a task only after it is solved', async () => {
   expect((await grade('solution', 'task-03')).out).toContain('is identical.');
 });
 
-test('hands out chosen tasks, and withdraws the others without touching the learner’s work', async () => {
+test("hands out chosen tasks, and withdraws the others without touching the learner's work", async () => {
   const chosen = join(scratchFolder(), 'chosen');
   for (const list of [['3,,4'], ['3', '--tasks', '4'], ['77']])
     expect(await instructor.grade('handout', chosen, '--tasks', ...list)).toMatchObject({ code: 2, out: '' });
@@ -258,7 +258,7 @@ test('recommends only commands that the edition can run, and says which tests it
     });
 });
 
-test('keeps the learner’s code and refreshes untouched starters on update', async () => {
+test("keeps the learner's code and refreshes untouched starters on update", async () => {
   const untouched = 'tasks/task-04-state-machine/state-machine.ts';
   writeFileSync(join(out, file), 'mine\n');
   copyTask(book, 'task-03-commitment');

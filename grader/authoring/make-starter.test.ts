@@ -13,7 +13,7 @@ function stepsOf(...steps: readonly string[][]): Partial<StarterSource['manifest
   return { steps: steps.map((functions) => ({ title: '', functions })) };
 }
 
-test('writes the contract’s signatures and comments in step order, at 80 columns', () => {
+test("writes the contract's signatures and comments in step order, at 80 columns", () => {
   const contract = `/**
  * About the contract.
  *
@@ -117,7 +117,7 @@ test('stubs an optional function that task.json requires', () => {
   expect(starter).not.toContain('may also export');
 });
 
-test('declares the learner’s types and the contract’s private types, and imports what those need', () => {
+test("declares the learner's types and the contract's private types, and imports what those need", () => {
   const starter = starterOf(`import { type Ballot as N, type NodeId } from '#harness';
 type Voters = NodeId[];
 interface Tally { voters: Voters }

@@ -9,7 +9,7 @@ import {
   type ContractObject,
   type ContractType,
 } from './parse-contract.ts';
-// oxlint-disable-next-line no-restricted-imports -- A course’s contract may not document its exports.
+// oxlint-disable-next-line no-restricted-imports -- A course's contract may not document its exports.
 import { starterFromReference } from '../legacy/starter-from-reference.ts';
 import { docComment, importLines, lineComment, signatureLines } from './starter-layout.ts';
 

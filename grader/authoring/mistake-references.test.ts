@@ -38,7 +38,7 @@ test('skips titles and tags that cannot be known', () => {
   expect(check("rows({ name: 'x' })", [{ name: 'compares', cases: [{ kind: 'row' }] }])).toEqual([]);
 });
 
-test('accepts a test’s title in a query, but not in a comparison with its name', () => {
+test("accepts a test's title in a query, but not in a comparison with its name", () => {
   const titled = tests.map((one) => ({ ...one, title: `${one.name} correctly` }));
   expect(check("failed('elects correctly')", titled)).toEqual([]);
   expect(check("rows({ test: 'elects correctly', tag: 'even' })", titled)).toEqual([

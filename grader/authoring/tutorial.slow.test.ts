@@ -30,7 +30,7 @@ test('every command and code block of the tutorial is a step that these tests ru
   expect([extending, ...creating].flatMap(stepsOf)).toHaveLength(count(/^ +npx /gm) + count(/^```\w/gm));
 });
 
-test('the tutorial’s code passes the format check', () => {
+test("the tutorial's code passes the format check", () => {
   for (const step of [extending, ...creating].flatMap(stepsOf)) {
     if (!('path' in step) || !step.path.endsWith('.ts')) continue;
     const args = ['node_modules/oxfmt/bin/oxfmt', '--stdin-filepath', step.path];

@@ -54,7 +54,7 @@ test('an elective is suggested after the last task, and counts only where it is 
   expect(read(FILE)).toBe(starter);
 });
 
-test('the page links to an elective’s folder', async () => {
+test("the page links to an elective's folder", async () => {
   book.write('tasks/glossary.md', '## Majority\n\nMore than half.\n\n- Tasks: [extra](electives/extra/README.md)\n');
   await grade('extra', '--html');
   const page = read('.grade/report.html');
@@ -81,7 +81,7 @@ test('hint and watch default to the elective that was graded last', async () => 
   }
 });
 
-test('a cached result lasts until the elective’s suite changes', async () => {
+test("a cached result lasts until the elective's suite changes", async () => {
   book.write(FILE, reference);
   await grade('extra');
   expect((await grade('extra')).out).toContain('(cached)');
@@ -97,7 +97,7 @@ test('a class is graded on an elective only if it is named', async () => {
   expect(read('core/scores.csv')).not.toMatch(/extra|electives/);
 });
 
-test('a hand-out has the elective’s starter, tests, hints and solution', async () => {
+test("a hand-out has the elective's starter, tests, hints and solution", async () => {
   for (const file of ['README.md', 'package-lock.json'])
     cpSync(join(import.meta.dirname, '../..', file), join(book.root, file));
   const root = scratchFolder();

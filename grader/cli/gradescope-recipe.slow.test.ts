@@ -49,7 +49,7 @@ test('the recipe grades a download, and shows nothing of the withheld tests', ()
   expect(existsSync(join(book.root, '.grade/progress.json'))).toBe(false);
 });
 
-test('diagnoses the submitted file, not the workbook’s starter', async () => {
+test("diagnoses the submitted file, not the workbook's starter", async () => {
   // Without the passing rows of the earlier steps, a change in quorumMatch would look like a repair.
   copyTask(
     book,

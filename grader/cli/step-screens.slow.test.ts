@@ -74,7 +74,7 @@ test.each([
   ['ctx.execute', step1.replace('{ index, command', '{ index: index + 1, command'), '(in ctx.execute)'],
   ['ctx.rpc', step1.replace('ctx.apply(', "void ctx.rpc(ctx.peers[0], { type: 'Ping' }, 0);\n$&"), 'An RPC timed out'],
   ['ctx.log', step1.replace('entriesFrom(state, ', 'entriesFrom('), 'ctx.log.entriesFrom needs the state'],
-])('an error of %s in background work has the learner’s line', async (call, source, message) => {
+])("an error of %s in background work has the learner's line", async (call, source, message) => {
   const { tasks } = JSON.parse(await gradeSource(source, '--json')) as RunResult;
   const failure = tasks[0]?.tests.find(({ name }) => name === tasks[0]?.counterexample)?.failure;
   expect(failure?.summary).toContain(message);
@@ -92,7 +92,7 @@ test('a name of #harness that is not imported is reported as that', async () => 
   `);
 });
 
-test('a step’s solution shows only that step, after a warning', async () => {
+test("a step's solution shows only that step, after a warning", async () => {
   expect(await output('solution', '7', '--step', '2')).toMatch(/not solved yet.*--step 2 --reveal $/);
   const shown = await output('solution', '7', '--step', '2', '--reveal');
   expect(shown).toContain('+ function replyToWaiters');

@@ -40,7 +40,7 @@ test('tells a mistake from another bug that fails the same test, unless the reco
   expect(await feedbackOn(book, ...sendsTooLittle)).toContain(`Most likely: ${TITLE}`);
 });
 
-test('a hand-out’s archive carries the record', async () => {
+test("a hand-out's archive carries the record", async () => {
   const book = createWorkbook();
   const recorded = loadMutantOutcomes(book.root, TASK);
   const { tasks } = await discover(book.root);

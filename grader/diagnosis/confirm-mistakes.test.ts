@@ -79,7 +79,7 @@ test('an early report waits for the tests that the mutant fails', () => {
   expect(isNamed(confirm({ ...result, isPartial: true }, 'A', [mutant]))).toBe(false);
 });
 
-test('signals alone name a course’s own mistake, and any mistake in a course’s own test', () => {
+test("signals alone name a course's own mistake, and any mistake in a course's own test", () => {
   expect(isNamed(confirm(resultOf([table('first', 'z=9')]), 'OWN'))).toBe(true);
   const tests = [table('first'), { ...table('own', 'z=9'), added: true as const }];
   expect(isNamed(confirm(resultOf(tests, 'own'), 'A', [mutant]))).toBe(true);
@@ -91,7 +91,7 @@ test('the checkpoint confirms a planned mistake', () => {
   expect(isNamed(confirm(withRecorded(simple, 4, steppedResult('+ + + +-')), 'TRAP', []))).toBe(false);
 });
 
-test('an unconfirmed mistake that the lesson didn’t plan still shows that the step is attempted', () => {
+test("an unconfirmed mistake that the lesson didn't plan still shows that the step is attempted", () => {
   const atTrap = steppedResult('+ + + -');
   expect(mayBePlannedFailure(atTrap)).toBe(true);
   expect(mayBePlannedFailure(confirm(atTrap, 'OTHER', []))).toBe(false);

@@ -44,7 +44,7 @@ function taskResult(file: string, verdict: 'pass' | 'fail' = 'fail'): TaskResult
 const run = (...tasks: TaskResult[]): RunResult => ({ firstSeed: 1, seeds: null, tasks });
 const mistakes = [makeMistake('A', 'task-01-x'), makeMistake('B', 'task-02-y'), makeMistake('G', null)];
 
-test('considers only the task’s own mistakes and the shared ones', async () => {
+test("considers only the task's own mistakes and the shared ones", async () => {
   const result = await diagnose(run(taskResult('part.ts')), { root, mistakes });
   expect(result.tasks[0]?.diagnoses?.map(({ mistake }) => mistake)).toEqual(['A', 'G']);
   expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([

@@ -90,7 +90,7 @@ test('a function that ends without a result in the failure is its cause', async 
   expect(placeOf(result)).toMatchObject({ kind: 'line', proof: 'type-error', line: 10 });
 });
 
-test('a whole node’s reply that reaches nobody is named, with its line', async () => {
+test("a whole node's reply that reaches nobody is named, with its line", async () => {
   const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
   const source = reference.replace('ctx.reply(reply, caller);', 'ctx.reply(reply); // lost');
   const line = source.split('\n').findIndex((text) => text.endsWith('// lost')) + 1;

@@ -50,7 +50,7 @@ test('never lists a mistake of a later step, or of another task', () => {
   expect(titlesFor(failing(), catalogue)).toEqual(['own item']);
 });
 
-test('lists an earlier step’s item only for the tests that it names, by name or title', () => {
+test("lists an earlier step's item only for the tests that it names, by name or title", () => {
   const catalogue = catalogueOf([
     { title: 'no tests', step: 1 },
     { title: 'other test', step: 2, tests: ['second'] },
@@ -69,7 +69,7 @@ test('a function that is proven faulty rules out the mistakes of the others', ()
   expect(titlesFor(failing(), catalogue)).toEqual(['timeout', 'vote']);
 });
 
-test('lists three: first what the signals suggest, and then the failure’s own step', () => {
+test("lists three: first what the signals suggest, and then the failure's own step", () => {
   const catalogue = catalogueOf(
     [
       { title: 'earlier', step: 1, tests: ['first'] },

@@ -74,7 +74,7 @@ test('only the signals of a mistake without a step see the later steps', () => {
   expect(nameMistakes(result, shown, { mistakes }).map((one) => one.mistake)).toEqual(['WHOLE']);
 });
 
-test('the rows of a step that is not written don’t count against a shared mistake', () => {
+test("the rows of a step that is not written don't count against a shared mistake", () => {
   const order = [
     { kind: 'wait', did: '' },
     { kind: 'change', did: '', field: 'log' },
@@ -85,12 +85,12 @@ test('the rows of a step that is not written don’t count against a shared mist
   expect(nameMistakes(result, race, { mistakes: [checkThenAct] })).toMatchObject([{ mistake: 'G-TOCTOU' }]);
 });
 
-test('of two mistakes that fail a table in the same way, names the shown row’s first', () => {
+test("of two mistakes that fail a table in the same way, names the shown row's first", () => {
   const mistakes = [mistake('OTHER', { 'low second': 4 }), mistake('SHOWN', { 'low first': 3 })];
   expect(named([table(1, 'low first', 'low second')], mistakes)).toEqual(['SHOWN', 'OTHER']);
 });
 
-test('a table’s rule is no evidence if an incidental check fails', () => {
+test("a table's rule is no evidence if an incidental check fails", () => {
   const signals: Mistake['signals'] = [{ kind: 'rule', weight: 3, says: '', seen: ({ broke }) => broke('R') }];
   const failure = { summary: '', rows: [{ name: '' }], rule: { id: 'R', name: '', source: '' } };
   const namedFor = (more: object) =>

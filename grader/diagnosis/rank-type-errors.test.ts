@@ -33,7 +33,7 @@ const found: readonly FoundTypeError[] = [
 ];
 
 test.each([
-  ['only another function’s error ran', { linesRun: [3, 4, 5] }, '4'],
+  ["only another function's error ran", { linesRun: [3, 4, 5] }, '4'],
   ['a warning took effect on another line', { linesRun: [4, 7] }, '3! 4'],
   ['a later line of the statement ran', { linesRun: [2] }, '1!'],
   ['the line threw', { linesRun: [], location: { file: '/book/part.ts', line: 4 } }, '4'],

@@ -60,7 +60,7 @@ test('a wrongly refused vote is not blamed on the comparison of logs just becaus
   expect(rulesOf(...rules.map((rule) => ({ rule, ...differing('voteGranted') })))).toEqual(rules.map(({ id }) => id));
 });
 
-test('takes no rule from a stub or from another function’s failure', () => {
+test("takes no rule from a stub or from another function's failure", () => {
   const others = [{ finding: 'NOT-WRITTEN' }, { cause: { function: 'onRequestVote' } }];
   for (const other of others)
     expect(rulesOf({ rule: check, ...differing('disk') }, { rule: stable, ...other })).toEqual(['CHECK', 'STABLE']);

@@ -170,7 +170,7 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
     ['makes no progress', commitment('return view.commitIndex;')],
     ['throws', commitment('throw new RangeError(`at ${n}`);')],
     [
-      'throws a value that can’t be inspected',
+      "throws a value that can't be inspected",
       commitment('throw new Proxy({}, { get() { throw 1; }, getPrototypeOf() { throw 1; } });'),
     ],
     ['prints', commitment('console.log("n is", n); return Math.max(view.lastDurableSelf, view.commitIndex);')],

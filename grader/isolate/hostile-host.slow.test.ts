@@ -162,7 +162,7 @@ describe.runIf(host)('a compromised host process', () => {
       /unreadable data/,
     ],
     [
-      'changes a state’s prototype',
+      "changes a state's prototype",
       rewriteResponses(
         `line.replace('"after":[{', '"after":[{"field":"__proto__","changes":[{"field":"x","is":1}]},{')`,
       ),

@@ -107,7 +107,7 @@ function submit({ of, text = '', put }: Pick<SubmissionCase, 'of' | 'text' | 'pu
   else writeFileSync(submission, text);
   const taskFolder = join(repository, 'tasks', taskOf[of]);
   const manifest = parseManifest(readFileSync(join(taskFolder, 'task.json'), 'utf8'));
-  if (!('title' in manifest)) throw new Error('A task.json can’t be used.');
+  if (!('title' in manifest)) throw new Error("A task.json can't be used.");
   return { id: taskOf[of], folder: taskFolder, manifest, submission };
 }
 

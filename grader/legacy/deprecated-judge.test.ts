@@ -18,7 +18,7 @@ async function failedRowOf(fields: Pick<Row, 'calls'> & Partial<Row>) {
 const call = { call: 'nothing' };
 const fails = () => mismatch('my-kind', 'wrong', { size: 4 });
 
-test('a judge’s mismatch is usable as a string, and keeps its data through allOf', async () => {
+test("a judge's mismatch is usable as a string, and keeps its data through allOf", async () => {
   const message: string | undefined = allOf(() => undefined, fails)([]);
   expect(`${message} ${message?.toUpperCase()}`).toBe('wrong WRONG');
   expect(await failedRowOf({ calls: [call], judge: () => message })).toEqual({

@@ -67,13 +67,13 @@ test.each([
   ['  S1 takes the lead', 'from S2 and takes the lead.'],
   ['S1 votes 1 → 2', 'from S2 (votes 1 → 2).'],
   ['a majority', 'from S2 (a majority).'],
-])('shows a formatter’s line “%s” in the transcript and in the sentence', (line, ending) => {
+])("shows a formatter's line “%s” in the transcript and in the sentence", (line, ending) => {
   const { transcript, diagram } = describeWith(withFormatter({ changes: () => [line] }));
   expect(transcript.at(-1)?.more[0]).toBe(line.trim());
   expect(sentenceOf(new DiagramIndex(diagram), 4)).toBe(`S1 receives vote(term 1) ${ending}`);
 });
 
-test('omits a formatter’s signer and request where the reader knows them', () => {
+test("omits a formatter's signer and request where the reader knows them", () => {
   describeWith(withFormatter({ message: () => 'ping() by S1', reply: () => 'pong for ping() by S1' }));
   const ping = { type: 'ping' };
   expect(['S1', 'S2'].map((sender) => describeMessageFrom(ping, sender))).toEqual(['ping()', 'ping() by S1']);

@@ -66,7 +66,7 @@ test.for(sample(tasks))('$id is graded, explained and reported without legacy co
   expect([...failing, passing].map(({ code }) => code)).toEqual([1, 0, 0, 0]);
 });
 
-test('a course’s suite that calls legacy code is noticed', async () => {
+test("a course's suite that calls legacy code is noticed", async () => {
   const suite = 'tasks/task-03-commitment/hidden/unit.test.ts';
   const shipped = read(suite);
   book.write(suite, `${shipped}\nimport { judgeCallByCall } from '#harness/suite';\njudgeCallByCall([]);\n`);

@@ -12,14 +12,14 @@ export function explainStandstill(standstill: Standstill, { runsLearnerCode, has
     return `The cluster makes no progress, and no fault has caused that. ${runsLearnerCode ? 'Your code may be unfinished: grade it to see what is missing.' : 'Press Start over.'}`;
   if (runsLearnerCode && !hasEverProgressed)
     return `${obstacle ? `${obstacle.reason} But your code made no progress before that either.` : 'Your code has made no progress in this run.'} Press Start over, and grade it if it also stalls without faults.`;
-  if (obstacle && hasFatalLoss) return `${obstacle.reason} Repair won’t resend the lost messages, so press Start over.`;
+  if (obstacle && hasFatalLoss) return `${obstacle.reason} Repair won't resend the lost messages, so press Start over.`;
   if (obstacle) return `${obstacle.reason} Press ${obstacle.isPermanent ? 'Start over' : 'Repair'}.`;
   const advice = runsLearnerCode ? ' The cause may be in your code: grade it to find out.' : '';
   if (hasFatalLoss)
-    return `No request finishes. Messages were lost, and this task doesn’t require resending them, so one gap can block all later requests. Press Start over.${advice}`;
+    return `No request finishes. Messages were lost, and this task doesn't require resending them, so one gap can block all later requests. Press Start over.${advice}`;
   if (hasRandomFaults)
     return 'The cluster makes no progress at the moment. Turn off Random faults and press Repair, to see whether it recovers.';
   return needsRepair
     ? `The cluster makes no progress. Press Repair, to see whether it recovers.${advice}`
-    : `Everything is repaired, but the cluster has not recovered yet. Press Start over if it doesn’t.${advice}`;
+    : `Everything is repaired, but the cluster has not recovered yet. Press Start over if it doesn't.${advice}`;
 }

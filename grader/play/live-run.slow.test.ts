@@ -173,7 +173,7 @@ describe('a Raft cluster', () => {
     );
   });
 
-  test('elects another leader after a crash, and shows the old one’s disk', async () => {
+  test("elects another leader after a crash, and shows the old one's disk", async () => {
     const { index, frame, runUntil, choose } = await openRun(task);
     await runUntil(() => statusesOf(index).includes('committed'));
     const { id = '', era } = leaderIn(frame().nodes) ?? {};
@@ -186,7 +186,7 @@ describe('a Raft cluster', () => {
     expect(index.milestones.map(({ kind }) => kind)).toEqual(['election', 'crash', 'election']);
   });
 
-  test('marks the leader’s matchIndex and nextIndex in each follower’s row', async () => {
+  test("marks the leader's matchIndex and nextIndex in each follower's row", async () => {
     const { index, runUntil } = await openRun(task);
     await runUntil(() => statusesOf(index).includes('committed'));
     const { rows, leader } = gridAt(index, index.last);
@@ -261,7 +261,7 @@ describe('a Raft cluster', () => {
     expect(index.diagram.arrows[arrowIndex]).toMatchObject({ fate: 'lost' });
   });
 
-  test('after a failed run, doesn’t deliver the messages that the run never delivered', async () => {
+  test("after a failed run, doesn't deliver the messages that the run never delivered", async () => {
     const { run: first, runUntil, frame } = await openRun(task);
     await runUntil(() => frame().messages.length === 2);
     const { run, index, update } = await openRun(task, { hasClock: true, failedSchedule: first.schedule });
@@ -326,7 +326,7 @@ describe('a run without progress', () => {
     expect(notice()).toMatch(/^This run is over.*Press Start over/);
   });
 
-  test('doesn’t blame lost messages for an unwritten view change', async () => {
+  test("doesn't blame lost messages for an unwritten view change", async () => {
     const reference = readFileSync(`${root}/solutions/electives/view-change/view-change.ts`, 'utf8');
     const code = reference.replace('export function onTimeout', '$&() {}\nfunction unused');
     const { runUntil, now, choose, notice } = await openRun('view-change', { hasClock: true }, code);

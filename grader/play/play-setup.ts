@@ -125,12 +125,12 @@ export function describeCode(
 ): string {
   const { file } = manifest;
   if (puzzle) return 'This cluster runs code with a deliberate bug. You control the network.';
-  if (!(id in scripts)) return `${file} isn’t written yet, so the cluster runs the reference solution.`;
+  if (!(id in scripts)) return `${file} isn't written yet, so the cluster runs the reference solution.`;
   if (isWholeNodeTask(id)) return `Every server runs your ${file}.`;
   const hasEarlierParts = Object.keys(scripts).length > 1;
   if (standIns.length > 0) return describePartlyWritten(manifest, standIns, hasEarlierParts);
   return hasEarlierParts
-    ? `The cluster runs your ${file} and your earlier solutions. Reference solutions replace any that you haven’t written.`
+    ? `The cluster runs your ${file} and your earlier solutions. Reference solutions replace any that you haven't written.`
     : `The cluster runs your ${file}, with reference solutions for the other parts.`;
 }
 
@@ -141,7 +141,7 @@ function describePartlyWritten(
 ): string {
   const own = exports.filter((name) => !standIns.includes(name));
   if (own.length === 0)
-    return 'The functions that you have written share data with one that you haven’t, so the reference stands in for all of them.';
+    return "The functions that you have written share data with one that you haven't, so the reference stands in for all of them.";
   const earlierParts = hasEarlierParts ? ', with your earlier solutions' : '';
   return own.length > Math.max(LISTED_FUNCTIONS_MAX, standIns.length)
     ? `The cluster runs your ${file}${earlierParts}. The reference stands in for ${formatList(standIns)}.`

@@ -43,7 +43,7 @@ test('backs up a damaged file without overwriting earlier backups', async () => 
   expect(['.bak', '.bak2', '.bak3'].map((end) => readFileSync(`${file}${end}`, 'utf8'))).toEqual(damaged);
 });
 
-test('still returns a level if it can’t be saved', async () => {
+test("still returns a level if it can't be saved", async () => {
   const root = scratchFolder();
   writeFileSync(join(root, '.grade'), '');
   expect(await advanceHintLevel(root, 'task-01-a', 'X')).toEqual({

@@ -68,7 +68,7 @@ test('backs up a damaged file and continues', async () => {
   expect(await readProgress(root)).toEqual({ 'task-01-a': { best: 1, last: 1 } });
 });
 
-test('removes a dead grader’s lock and temporary file', async () => {
+test("removes a dead grader's lock and temporary file", async () => {
   const root = scratchFolder();
   const lock = join(root, '.grade/progress.json.lock');
   mkdirSync(lock, { recursive: true });

@@ -39,7 +39,7 @@ test('a file is compared with its starter by lines', async () => {
   expect(await compareWithStarter(createFixture().file, starter)).toEqual({ kind: 'missing' });
 });
 
-test('backs up the learner’s file byte for byte under a new number', async () => {
+test("backs up the learner's file byte for byte under a new number", async () => {
   const { root, file, reset, content, backups } = createFixture();
   const mine = Buffer.from([0xff, 0x00, 0x0d, 0x0a]);
   for (const number of [1, 2, 3]) {

@@ -47,7 +47,7 @@ test('a file that does not load keeps the learner at their step', () => {
 });
 
 test.each([atStep2, atTrap])(
-  'a failure is planned until its step’s code changes, even if it stays the same (%#)',
+  "a failure is planned until its step's code changes, even if it stays the same (%#)",
   (result) => {
     expect(
       plannedIn([
@@ -80,7 +80,7 @@ test('without a digest, a trap stays a question until its failure changes', () =
 test.each([
   ['another mistake is named', steppedResult('+ + + -', 'OTHER')],
   ['the step only adds a function', steppedResult('+ + - -')],
-  ['the trap’s example passes', steppedResult('+ + + +-', 'TRAP')],
+  ["the trap's example passes", steppedResult('+ + + +-', 'TRAP')],
   ['a whole file with an unknown bug is graded at once', steppedResult('+ -+ + +')],
 ])('a failure is not planned if %s', (_, result) => {
   expect(plannedIn([['a', result]])).toEqual([false]);

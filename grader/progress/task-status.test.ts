@@ -39,7 +39,7 @@ test('continues after skipped tasks and returns to them last', () => {
   expect(after({ 'task-01-a': begun, 'task-02-b': { ...done, here: true } })).toBe('task-01-a');
 });
 
-test('lists a task’s unfinished prerequisites, except those that the edition leaves out', () => {
+test("lists a task's unfinished prerequisites, except those that the edition leaves out", () => {
   const waiting = taskStatuses(
     [fakeTask('task-04-d'), fakeTask('task-05-e', { needs: ['task-03-c', 'task-04-d'] })],
     {},
@@ -52,7 +52,7 @@ test('suggests an elective in an edition that has nothing else', () => {
   expect(nextTask(statuses)?.task.id).toBe('locks');
 });
 
-test('caps a stored score at the task’s current maximum', () => {
+test("caps a stored score at the task's current maximum", () => {
   expect(taskStatuses(tasks.slice(0, 1), { 'task-01-a': { best: 25, last: 25 } })).toMatchObject([
     { last: 20, best: 20, max: 20, isDone: true, started: true },
   ]);

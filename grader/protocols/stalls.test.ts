@@ -127,7 +127,7 @@ describe('Multi-Paxos', () => {
   test('shows the follower if the leader has learned the slot', async () => {
     const cutOff = { ...scenario, script: script.toSpliced(-2, 0, connect(['S1', 'S3'])) };
     expect((await stallOf(multiPaxosParts, 'replica', {}, cutOff)).text).toMatchInlineSnapshot(
-      `"S2, a follower, has lastApplied 0. For slot 1, it has received nothing. It has not learned a chosen value for that slot. S2 can’t reach S1, S3."`,
+      `"S2, a follower, has lastApplied 0. For slot 1, it has received nothing. It has not learned a chosen value for that slot. S2 can't reach S1, S3."`,
     );
   });
 });
@@ -164,7 +164,7 @@ describe('PBFT', () => {
     const parts = { ...pbftParts, viewChange };
     const { text } = await stallOf(parts, 'viewChange', { onViewChange: ignore }, { servers: 4, clients: 1, script });
     expect(text).toMatchInlineSnapshot(
-      `"S2 is changing to view 1, and it is the primary of view 1. For the change to view 1, it has received view-change from S3, S4. It has sent view-change, but no new-view. S2 can’t reach S1."`,
+      `"S2 is changing to view 1, and it is the primary of view 1. For the change to view 1, it has received view-change from S3, S4. It has sent view-change, but no new-view. S2 can't reach S1."`,
     );
   });
 });
@@ -199,7 +199,7 @@ describe('Viewstamped Replication', () => {
     const scenario = { servers: 3, manualTimers: ['view'], script };
     const { text, evidence, keyEvents } = await stallOf(parts, 'viewstamped', { onDoViewChange }, scenario);
     expect(text).toMatchInlineSnapshot(`
-      "S2, the primary of view 1, has not started that view. For view 1, it has received StartViewChange from S3; DoViewChange from S3. It needs f + 1 = 2 DoViewChange messages, and its own counts. S2 can’t reach S1.
+      "S2, the primary of view 1, has not started that view. For view 1, it has received StartViewChange from S3; DoViewChange from S3. It needs f + 1 = 2 DoViewChange messages, and its own counts. S2 can't reach S1.
       Your own fields at S2, latest change first: own.collected.joined = Set {"S3"}, own.collected.logs = Map {}"
     `);
     expect(evidence).toHaveLength(2);

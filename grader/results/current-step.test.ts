@@ -19,7 +19,7 @@ test.each([
   expect(counterexampleOf(result)?.name).toBe(shown);
 });
 
-test('a course’s test holds a step back if it fails, but not if it stops at a later stub', () => {
+test("a course's test holds a step back if it fails, but not if it stops at a later stub", () => {
   const stepWithAdded = (marks: string) => {
     const result = steppedResult(marks);
     return firstOpenStep({

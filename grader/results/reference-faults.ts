@@ -47,7 +47,7 @@ export function withoutFaultyVerdicts(result: TaskResult, faults: readonly Refer
   } = result;
   const tests = result.tests.map((test): TestResult => {
     if (!hasFailed(test) || !own.some((fault) => fault.test === null || fault.test === test.name)) return test;
-    const summary = 'The reference solution doesn’t pass this test either.';
+    const summary = "The reference solution doesn't pass this test either.";
     return { ...test, verdict: 'grader-error', failure: { summary } };
   });
   return { ...undiagnosed, tests };

@@ -20,7 +20,7 @@ test.each([
     pending('cluster', 2),
     false,
   ],
-  ['a row, before the lesson’s example', row, pending('exhaustive', 2, 'example'), false],
+  ["a row, before the lesson's example", row, pending('exhaustive', 2, 'example'), false],
   ['a short run, before another', runOf(10), pending('cluster', 2), true],
   ['a long run, before another', runOf(100), pending('cluster', 2), false],
   ['a long run, before the model checker', runOf(100), pending('exhaustive', 2), true],

@@ -97,7 +97,7 @@ describe.each(modes)('in $mode', ({ request }) => {
     expect(shown).not.toContain('output omitted: this test');
   });
 
-  test('prints don’t change which events explain a failure', async () => {
+  test("prints don't change which events explain a failure", async () => {
     const id = 'task-05-election-restriction';
     const faulty = referenceOf(id).replace(/const canVote = .*;/, 'const canVote = true;');
     const keyEventsOf = async (code: string) => {

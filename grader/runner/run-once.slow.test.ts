@@ -41,7 +41,7 @@ function failureOf({ result }: Graded, name: string) {
   return result.tasks.flatMap(({ tests }) => tests).find((one) => one.name === name)?.failure;
 }
 
-test('reports verdicts and locates failures in the learner’s file', async () => {
+test("reports verdicts and locates failures in the learner's file", async () => {
   const graded = await grade([
     callingTask(
       'type Log = { length: number };\nimport { lastIndex } from "#harness";\n' +

@@ -96,7 +96,7 @@ test('replaces a preloaded process that has died', async () => {
   expect(pid()).not.toBe(first);
 });
 
-test('replaces a preloaded process when a capstone’s set of earlier parts changes', async () => {
+test("replaces a preloaded process when a capstone's set of earlier parts changes", async () => {
   save(right);
   const runner = runnerOf({ ...one, own: [two] });
   await runner.preload();

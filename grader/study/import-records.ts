@@ -39,7 +39,7 @@ async function importRecord<Name extends RecordName>(
   if (isDamaged) {
     // The learner may delete the old copy, and still want to repair the file.
     if (!existsSync(join(root, path))) await cp(join(oldRoot, path), join(root, path), { dereference: true });
-    return `The old ${path} is damaged, so its entries can’t be used. Repair it, and import again.`;
+    return `The old ${path} is damaged, so its entries can't be used. Repair it, and import again.`;
   }
-  return backup === null ? null : `This workbook’s ${path} could not be read. It was moved to ${backup}.`;
+  return backup === null ? null : `This workbook's ${path} could not be read. It was moved to ${backup}.`;
 }

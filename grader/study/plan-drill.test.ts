@@ -33,6 +33,6 @@ test('a rehearsal has no limit on new cards', () => {
   expect(askedCards(() => undefined, true)).toHaveLength(12);
 });
 
-test('a search’s best card is asked although it is not due', () => {
+test("a search's best card is asked although it is not due", () => {
   expect(askedCards(() => review, false, questions.slice(7, 8))).toEqual([7]);
 });

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { removeFile, replaceFile } from './replace-file.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
-test.skipIf(process.platform === 'win32')('replaces a symbolic link’s target and keeps the link', async () => {
+test.skipIf(process.platform === 'win32')("replaces a symbolic link's target and keeps the link", async () => {
   const folder = scratchFolder();
   const [file, link] = [join(folder, 'file'), join(folder, 'link')];
   writeFileSync(file, 'old');

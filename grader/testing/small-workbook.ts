@@ -52,7 +52,7 @@ export const smallWorkbook: Workbook = {
       id: 'L3-OLD-TERM',
       task: commitment.id,
       file: 'tasks/task-03-commitment/mistakes/l3-old-term.ts',
-      title: 'copies of an earlier term’s entry were counted',
+      title: "copies of an earlier term's entry were counted",
       symptom: 'A committed entry is gone.',
       why: 'A majority holds it.',
       fix: 'Commit what is of the current term.',

@@ -61,7 +61,7 @@ test.each([
   expect(await runVitest()).toEqual({ code: 1, statuses: Object.fromEntries(verdicts ?? []) });
 });
 
-test('lists each test at its line, without loading the learner’s file', async () => {
+test("lists each test at its line, without loading the learner's file", async () => {
   book.write(FILE, `for (;;);\n${reference}`);
   const { out } = await finish(startVitest('list', 'tasks/task-03', '--includeTaskLocation', '--json'));
   const listed = JSON.parse(out) as { name: string; file: string; location: { line: number } }[];

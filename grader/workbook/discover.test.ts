@@ -5,7 +5,7 @@ import { discover } from './discover.ts';
 import { ignoredFiles } from '../runner/parent/ignored-files.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
-test('reports copies of a task’s folder as ignored instead of as tasks', async () => {
+test("reports copies of a task's folder as ignored instead of as tasks", async () => {
   const root = scratchFolder();
   const manifest = {
     title: 'One',

@@ -22,7 +22,7 @@ test.each([
   expect(inspectSource(source)).toMatchObject({ hasStubs, isStarter });
 });
 
-test('every task’s starter is recognised, and no reference has a stub', async () => {
+test("every task's starter is recognised, and no reference has a stub", async () => {
   const root = fileURLToPath(new URL('../..', import.meta.url));
   const references = [...referencesIn(root)];
   expect(references.length).toBeGreaterThanOrEqual(20);

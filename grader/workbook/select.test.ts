@@ -52,7 +52,7 @@ test('suggests the nearest name for a typo', () => {
   ]);
 });
 
-test('points to the original when run inside a copy of a task’s folder', () => {
+test("points to the original when run inside a copy of a task's folder", () => {
   const root = scratchFolder();
   const copy = join(root, 'tasks/task-03-commitment copy');
   mkdirSync(copy, { recursive: true });

@@ -4,7 +4,7 @@ export const mutants = [
     mistake: 'L1-MATCH-AT-REPLY',
     puzzle: {
       name: 'hasty-leader',
-      wrong: 'After any successful reply, the leader sets the follower’s matchIndex to the end of the leader’s log.',
+      wrong: "After any successful reply, the leader sets the follower's matchIndex to the end of the leader's log.",
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
       fix: 'Set matchIndex from the request that was answered: its prevLogIndex plus the number of its entries.',
@@ -847,7 +847,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'sends AppendEntries after its write, in the new leader’s term if it has stepped down meanwhile',
+    about: "sends AppendEntries after its write, in the new leader's term if it has stepped down meanwhile",
     step: 6,
     design: 'sent-ahead',
     edits: [
@@ -859,7 +859,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'checks a reply’s term before a write, and adopts the term afterwards',
+    about: "checks a reply's term before a write, and adopts the term afterwards",
     step: 6,
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
@@ -898,12 +898,12 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'uses the batch size as the batch’s end index',
+    about: "uses the batch size as the batch's end index",
     step: 4,
     edits: [{ find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'state.log.slice(prevLogIndex, 100)' }],
   },
   {
-    about: 'sends only the newest entries if they don’t all fit in one message',
+    about: "sends only the newest entries if they don't all fit in one message",
     step: 2,
     edits: [
       { find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'ctx.log.entriesFrom(state, nextIndex).slice(-64)' },
@@ -953,7 +953,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'limits a message’s size, even if no entry then fits',
+    about: "limits a message's size, even if no entry then fits",
     step: 4,
     edits: [
       {
@@ -1123,7 +1123,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'resets its followers’ progress only after a write',
+    about: "resets its followers' progress only after a write",
     step: 1,
     edits: [
       {
@@ -1173,7 +1173,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'remembers an entry’s term from an earlier leadership',
+    about: "remembers an entry's term from an earlier leadership",
     step: 2,
     edits: [
       {

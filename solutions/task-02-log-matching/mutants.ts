@@ -19,7 +19,7 @@ export const mutants = [
       wrong: 'A follower truncates its log after the received entries, even if nothing conflicts.',
       goal: 'Make a follower delete a committed entry, then elect that follower as leader.',
       breaks: 'LC',
-      fix: 'Truncate only at an entry whose term conflicts with the leader’s.',
+      fix: "Truncate only at an entry whose term conflicts with the leader's.",
       level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
@@ -861,7 +861,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'awaits the write of a higher term, and doesn’t check the term again',
+    about: "awaits the write of a higher term, and doesn't check the term again",
     step: 3,
     design: 'async-persist',
     edits: [
@@ -907,7 +907,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'rejects a conflicting previous entry before it checks the message’s term',
+    about: "rejects a conflicting previous entry before it checks the message's term",
     step: 1,
     edits: [
       {
@@ -966,7 +966,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'stays a candidate in the leader’s term if the logs differ',
+    about: "stays a candidate in the leader's term if the logs differ",
     edits: [
       {
         find: "state.role = 'follower';",
@@ -996,7 +996,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'persists entries only if the log’s length changes',
+    about: "persists entries only if the log's length changes",
     edits: [
       { find: 'const firstNew =', replace: 'const { length } = state.log; const firstNew =' },
       {
@@ -1035,7 +1035,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     edits: [{ find: 'conflictIndex: ctx.log.lastIndex(state) + 1', replace: 'conflictIndex: index + 1' }],
   },
   {
-    about: 'sends the leader’s prevLogTerm as conflictTerm',
+    about: "sends the leader's prevLogTerm as conflictTerm",
     step: 1,
     edits: [
       {

@@ -612,7 +612,7 @@ function canonicalString(`,
     ],
   },
   {
-    about: 'doesn’t quote field names in the digest',
+    about: "doesn't quote field names in the digest",
     step: 1,
     edits: [{ find: '${JSON.stringify(key)}:', replace: '${key}:' }],
   },

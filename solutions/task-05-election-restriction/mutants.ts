@@ -80,7 +80,7 @@ export const mutants = [
       wrong: 'A voter compares only the last terms of the two logs, and ignores their lengths.',
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
-      fix: 'If the last terms are equal, require the candidate’s log to be at least as long as the voter’s.',
+      fix: "If the last terms are equal, require the candidate's log to be at least as long as the voter's.",
       level: 1,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
@@ -1034,7 +1034,7 @@ export const mutants = [
     ],
   })),
   {
-    about: 'checks a reply’s term before a write, and adopts the term afterwards',
+    about: "checks a reply's term before a write, and adopts the term afterwards",
     step: 4,
     edits: [
       { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },

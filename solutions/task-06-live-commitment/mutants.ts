@@ -561,7 +561,7 @@ export function onDurable`,
       wrong: 'A server matches waiting clients to applied entries by index only, and ignores the term.',
       goal: 'Make a server report success for a command that was never committed.',
       breaks: 'ANSWER',
-      fix: 'Report success only if the applied entry has both the index and the term of the client’s entry.',
+      fix: "Report success only if the applied entry has both the index and the term of the client's entry.",
       level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
@@ -894,7 +894,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'doesn’t await takeReply',
+    about: "doesn't await takeReply",
     step: 3,
     edits: [
       {
@@ -913,7 +913,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'reads the entry’s index before it acquires the mutex',
+    about: "reads the entry's index before it acquires the mutex",
     step: 2,
     design: 'short-lock',
     edits: [
@@ -962,7 +962,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'waits five seconds for a reply, and doesn’t catch the timeout',
+    about: "waits five seconds for a reply, and doesn't catch the timeout",
     step: 3,
     design: 'quorum-helper',
     edits: [
@@ -996,7 +996,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'lets a client’s retry replace its waiting request',
+    about: "lets a client's retry replace its waiting request",
     step: 5,
     edits: [
       {
@@ -1007,7 +1007,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'doesn’t try to commit after a reply from a follower that is still behind',
+    about: "doesn't try to commit after a reply from a follower that is still behind",
     step: 3,
     edits: [
       {

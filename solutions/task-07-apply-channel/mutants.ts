@@ -324,7 +324,7 @@ export function onSteppedDown`,
     puzzle: {
       name: 'hasty-mark',
       wrong: 'A server advances lastApplied before the state machine has finished applying the entry.',
-      goal: 'Make a server’s lastApplied point to an entry that is not applied yet.',
+      goal: "Make a server's lastApplied point to an entry that is not applied yet.",
       breaks: 'APPLY-ORDER',
       fix: 'Advance lastApplied only after the state machine has finished.',
       level: 2,
@@ -651,7 +651,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'saves no session for a client’s no-op',
+    about: "saves no session for a client's no-op",
     step: 3,
     edits: [
       {
@@ -661,7 +661,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'doesn’t reply to the waiters of committed entries when it steps down',
+    about: "doesn't reply to the waiters of committed entries when it steps down",
     step: 2,
     edits: [
       {
@@ -758,7 +758,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'lets an older request lower the session’s seq',
+    about: "lets an older request lower the session's seq",
     edits: [{ find: 'if (session === undefined || seq > session.seq)', replace: 'if (seq !== session?.seq)' }],
   },
   {
@@ -803,7 +803,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'answers a new request from the client’s previous result in onRequest',
+    about: "answers a new request from the client's previous result in onRequest",
     edits: [
       {
         find: 'export function onSteppedDown(',
@@ -881,7 +881,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'gives a retry’s stored result to the client whose entry that retry replaced',
+    about: "gives a retry's stored result to the client whose entry that retry replaced",
     step: 3,
     edits: [
       {

@@ -248,7 +248,7 @@ export const mutants = [
       wrong: 'A new leader immediately commits all entries from earlier terms in its log.',
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
-      fix: 'Leave commitIndex alone: the earlier entries commit when the new leader’s no-op does.',
+      fix: "Leave commitIndex alone: the earlier entries commit when the new leader's no-op does.",
       level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },

@@ -734,7 +734,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'compares a reply’s term before a write, and adopts it afterwards',
+    about: "compares a reply's term before a write, and adopts it afterwards",
     step: 7,
     edits: [
       { find: 'export function onInstallSnapshotReply(', replace: 'export async function onInstallSnapshotReply(' },
@@ -742,7 +742,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'compares an InstallSnapshot’s term before a write, and adopts it afterwards',
+    about: "compares an InstallSnapshot's term before a write, and adopts it afterwards",
     step: 6,
     edits: [
       { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
@@ -803,7 +803,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'treats the rejection of an earlier term’s InstallSnapshot as an acknowledgement',
+    about: "treats the rejection of an earlier term's InstallSnapshot as an acknowledgement",
     step: 5,
     edits: [
       {
@@ -813,7 +813,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'compacts to its own snapshot’s index, although the leader’s snapshot arrived during the write',
+    about: "compacts to its own snapshot's index, although the leader's snapshot arrived during the write",
     step: 7,
     design: 'two-writes',
     edits: [
@@ -825,7 +825,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'sends entries although it doesn’t know their prevLogTerm',
+    about: "sends entries although it doesn't know their prevLogTerm",
     step: 5,
     design: 'cut-later',
     edits: [
@@ -836,7 +836,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'compares its entry’s term with the leader’s term instead of lastIncludedTerm',
+    about: "compares its entry's term with the leader's term instead of lastIncludedTerm",
     step: 7,
     edits: [
       {
@@ -875,7 +875,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'never compacts again after the leader’s snapshot has superseded its own',
+    about: "never compacts again after the leader's snapshot has superseded its own",
     step: 7,
     design: 'two-writes',
     edits: [
@@ -918,7 +918,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'returns the snapshot’s term for every discarded index',
+    about: "returns the snapshot's term for every discarded index",
     edits: [{ find: 'index === state.lastDiscardedIndex', replace: 'index <= state.lastDiscardedIndex' }],
   },
   {
@@ -1012,7 +1012,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'commits its own entries up to a snapshot’s index without comparing the term',
+    about: "commits its own entries up to a snapshot's index without comparing the term",
     design: 'trailing-entries',
     step: 7,
     edits: [
@@ -1071,7 +1071,7 @@ export const mutants = [
     'checkpointEdits': [{ 'find': 'state.log = [];', 'replace': '' }],
   },
   {
-    'about': 'keeps the entries after a conflicting entry of a higher term than the snapshot’s',
+    'about': "keeps the entries after a conflicting entry of a higher term than the snapshot's",
     'step': 7,
     'edits': [
       {

@@ -372,7 +372,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'the client keeps retrying a leader that doesn’t reply',
+    about: "the client keeps retrying a leader that doesn't reply",
     step: 5,
     edits: [
       {
@@ -382,7 +382,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'the client keeps retrying a leader that doesn’t reply',
+    about: "the client keeps retrying a leader that doesn't reply",
     step: 5,
     design: 'event-client',
     edits: [
@@ -425,7 +425,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a former leader starts another confirmation round, and sends its entries in the new leader’s term',
+    about: "a former leader starts another confirmation round, and sends its entries in the new leader's term",
     step: 6,
     design: 'read-index',
     edits: [{ find: "  if (state.role !== 'leader') return Promise.resolve(false);\n", replace: '' }],
@@ -653,7 +653,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes one peer’s confirmation for a majority',
+    about: "takes one peer's confirmation for a majority",
     step: 6,
     design: 'read-index',
     edits: [{ find: 'Math.floor((ctx.peers.length + 1) / 2) + 1', replace: 'Math.min(2, ctx.peers.length + 1)' }],
@@ -906,7 +906,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'lowers the read index to the end of the follower’s log',
+    about: "lowers the read index to the end of the follower's log",
     design: 'follower-reads',
     step: 6,
     firstSuite: 'cluster',
@@ -931,7 +931,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'lets a follower’s read use a read index that was requested before it arrived',
+    about: "lets a follower's read use a read index that was requested before it arrived",
     design: 'follower-reads',
     step: 6,
     firstSuite: 'cluster',
@@ -949,7 +949,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'confirms a follower’s read with a round that began before it',
+    about: "confirms a follower's read with a round that began before it",
     design: 'follower-reads',
     step: 6,
     firstSuite: 'cluster',

@@ -323,7 +323,7 @@ export const mutants = [
     mistake: 'L11-OMIT-ACCEPTED',
     puzzle: {
       name: 'silent-promise',
-      wrong: 'An acceptor’s promise never reports the value that the acceptor has accepted.',
+      wrong: "An acceptor's promise never reports the value that the acceptor has accepted.",
       goal: 'Make the acceptors choose two different values.',
       breaks: 'AGREE',
       fix: 'Report the last accepted ballot and value in every promise.',
@@ -673,7 +673,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'compares a nack’s ballot before a write and stores it afterwards, so lastBallot can decrease',
+    about: "compares a nack's ballot before a write and stores it afterwards, so lastBallot can decrease",
     step: 5,
     edits: [
       {

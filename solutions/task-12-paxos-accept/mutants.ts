@@ -18,7 +18,7 @@ export const mutants = [
       wrong: 'A proposer proposes its own value, even if a promise reports an accepted value.',
       goal: 'Make the acceptors choose two different values.',
       breaks: 'AGREE',
-      fix: 'Propose the reported value with the highest ballot, and the proposer’s own only if none is reported.',
+      fix: "Propose the reported value with the highest ballot, and the proposer's own only if none is reported.",
       level: 2,
       setup: [
         { do: 'ask', node: 'C1' },
@@ -580,7 +580,7 @@ export const mutants = [
     edits: [{ find: 'matchingVotes.length <=', replace: 'matchingVotes.length <' }],
   },
   {
-    about: 'lets an acceptor’s late vote replace its newer one',
+    about: "lets an acceptor's late vote replace its newer one",
     edits: [{ find: 'ctx.compare(previousVote, n) >= 0', replace: 'ctx.compare(previousVote, n) === 0' }],
   },
   {
@@ -588,7 +588,7 @@ export const mutants = [
     edits: [{ find: 'ctx.compare(n, state.promised) < 0', replace: 'ctx.compare(n, state.promised) !== 0' }],
   },
   {
-    about: 'counts an RPC’s vote for the ballot that is current when it arrives',
+    about: "counts an RPC's vote for the ballot that is current when it arrives",
     design: 'asked-by-rpc',
     edits: [{ find: '{ from, n, v: request.v }', replace: '{ from, n: state.ballot ?? n, v: request.v }' }],
   },

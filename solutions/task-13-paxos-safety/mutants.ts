@@ -520,7 +520,7 @@ export const mutants = [
     edits: [{ find: 'explained.add(n);', replace: 'explained.clear();\n    explained.add(n);' }],
   },
   {
-    about: 'compares a vote only with the acceptor’s last promise',
+    about: "compares a vote only with the acceptor's last promise",
     edits: [
       {
         find: 'event.from === from && event.n > n',
@@ -530,7 +530,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'lists other acceptors’ promises in a witness',
+    about: "lists other acceptors' promises in a witness",
     edits: [
       {
         find: 'witness: higherPromises',

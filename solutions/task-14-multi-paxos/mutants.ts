@@ -120,7 +120,7 @@ export const mutants = [
     mistake: 'L14-CHOSEN-FORGOTTEN',
     puzzle: {
       name: 'forgotten-slot',
-      wrong: 'An acceptor’s promise omits the slots that the acceptor has already executed.',
+      wrong: "An acceptor's promise omits the slots that the acceptor has already executed.",
       goal: 'Make the acceptors choose two different commands for the same slot.',
       breaks: 'SLOT-AGREE',
       fix: 'Report the accepted value of every slot that the prepare covers, even if it is executed.',
@@ -706,7 +706,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'lets a late duplicate lower the session’s seq',
+    about: "lets a late duplicate lower the session's seq",
     step: 1,
     edits: [
       {
@@ -974,7 +974,7 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
   {
-    about: 'resends a newer leader’s value under the ballot that it read before an await',
+    about: "resends a newer leader's value under the ballot that it read before an await",
     step: 6,
     edits: [
       {
@@ -1049,7 +1049,7 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
   {
-    about: 'as an acceptor, saves a vote’s new ballot before its new value',
+    about: "as an acceptor, saves a vote's new ballot before its new value",
     step: 7,
     edits: [
       {

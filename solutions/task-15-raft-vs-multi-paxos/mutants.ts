@@ -431,7 +431,7 @@ export const mutants = [
     edits: [{ find: 'isOld && hasNewStamp', replace: 'hasNewStamp' }],
   },
   {
-    about: 'doesn’t count an entry as uncommitted if it was rejected before the crash',
+    about: "doesn't count an entry as uncommitted if it was rejected before the crash",
     step: 4,
     design: 'without-helpers',
     edits: [
@@ -522,7 +522,7 @@ export const mutants = [
     edits: [{ find: 'of later) { if (stamp === null) continue;', replace: 'of later) {' }],
   },
   {
-    about: 'remembers only an entry’s last stamp before the crash',
+    about: "remembers only an entry's last stamp before the crash",
     design: 'without-helpers',
     edits: [{ find: 'stampsByEntry.get(key) ?? new Set()', replace: 'new Set<string>()' }],
   },
@@ -555,7 +555,7 @@ export const mutants = [
     edits: [{ find: '[...seeds, highest + 1', replace: '[...seeds.slice(1), highest + 1' }],
   },
   {
-    about: 'doesn’t count an entry as uncommitted if it was submitted in the steady phase',
+    about: "doesn't count an entry as uncommitted if it was submitted in the steady phase",
     step: 4,
     design: 'without-helpers',
     edits: [

@@ -369,7 +369,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'sends none of the program’s messages when it forges acknowledgements',
+    about: "sends none of the program's messages when it forges acknowledgements",
     step: 5,
     edits: [
       {
@@ -395,7 +395,7 @@ export const mutants = [
     edits: [{ find: 'if (first && first.value', replace: 'if (first?.value && first.value' }],
   },
   {
-    about: 'omits the last peer when it replays a client’s message',
+    about: "omits the last peer when it replays a client's message",
     step: 5,
     edits: [
       {
@@ -446,7 +446,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'drops a message that it can’t contradict',
+    about: "drops a message that it can't contradict",
     edits: [
       {
         find: '[view.lies.contradict(out.message) ?? out.message]',

@@ -478,9 +478,9 @@ export const mutants = [
     puzzle: {
       name: 'old-replies',
       wrong: 'A client also counts replies to its earlier requests.',
-      goal: 'Make a client accept an earlier request’s result for its current request.',
+      goal: "Make a client accept an earlier request's result for its current request.",
       breaks: 'BFT-RESULT',
-      fix: 'Count only the replies that carry the current request’s timestamp.',
+      fix: "Count only the replies that carry the current request's timestamp.",
       level: 3,
     },
     edits: [
@@ -763,7 +763,7 @@ export const mutants = [
     edits: [{ find: '  state.seq++;', replace: '  await ctx.persist();\n  state.seq++;' }],
   },
   {
-    about: 'a client awaits between checking a reply’s timestamp and counting the reply',
+    about: "a client awaits between checking a reply's timestamp and counting the reply",
     step: 5,
     design: 'implicit-votes',
     edits: [
@@ -854,7 +854,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'doesn’t verify a commit whose signature it has seen on a prepare',
+    about: "doesn't verify a commit whose signature it has seen on a prepare",
     step: 4,
     edits: [
       {
@@ -892,7 +892,7 @@ export const mutants = [
     edits: [{ find: 'isSignedBy(request.client, request, ctx)', replace: 'ctx.verify(request)' }],
   },
   {
-    about: 'does not check a pre-prepare’s digest',
+    about: "does not check a pre-prepare's digest",
     edits: [{ find: 'if (digest !== ctx.digest(request)) return;', replace: '' }],
   },
   {
@@ -904,7 +904,7 @@ export const mutants = [
     edits: [{ find: 'seq > state.low', replace: 'seq >= state.low' }],
   },
   {
-    about: 'counts both the primary’s pre-prepare and its prepare',
+    about: "counts both the primary's pre-prepare and its prepare",
     edits: [{ find: 'if (replica === ctx.primaryOf(view)) return;', replace: '' }],
   },
   {
@@ -936,7 +936,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'answers a client’s next request with its stored reply',
+    about: "answers a client's next request with its stored reply",
     edits: [
       {
         find: 'const { view, high } = state;',
@@ -1017,7 +1017,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'sends no commit if the others’ commits are already a quorum',
+    about: "sends no commit if the others' commits are already a quorum",
     step: 4,
     edits: [
       {

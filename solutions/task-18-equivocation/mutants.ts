@@ -525,7 +525,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'doesn’t forward a pre-prepare that arrived as gossip',
+    about: "doesn't forward a pre-prepare that arrived as gossip",
     step: 4,
     design: 'gossip',
     edits: [

@@ -180,7 +180,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'finds the correct replicas by comparing names as strings with the last faulty replica’s',
+    about: "finds the correct replicas by comparing names as strings with the last faulty replica's",
     step: 3,
     edits: [
       {

@@ -754,12 +754,12 @@ export const mutants = [
     edits: [{ find: 'ctx.sign(content);\n  messagesOf(state).push(message);', replace: 'ctx.sign(content);' }],
   },
   {
-    about: 'timeouts don’t grow with the round',
+    about: "timeouts don't grow with the round",
     step: 3,
     edits: [{ find: 'TIMEOUT_INCREMENT_MS = 60;', replace: 'TIMEOUT_INCREMENT_MS = 0;' }],
   },
   {
-    about: 'the prevote and precommit timeouts don’t grow',
+    about: "the prevote and precommit timeouts don't grow",
     step: 3,
     edits: [
       {
@@ -779,7 +779,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'looks for the proposal’s quorum of prevotes in the previous round, instead of in its validRound',
+    about: "looks for the proposal's quorum of prevotes in the previous round, instead of in its validRound",
     step: 6,
     edits: [
       {
@@ -815,7 +815,7 @@ export const mutants = [
     edits: [{ find: 'ctx) > ctx.totalPower);', replace: 'ctx) >= ctx.totalPower);' }],
   },
   {
-    about: 'persists that a timeout was started, and so doesn’t start it again after a restart',
+    about: "persists that a timeout was started, and so doesn't start it again after a restart",
     step: 7,
     edits: [
       { find: 'key in state.own) return;', replace: 'state.signed[`timeout ${key}`]) return;' },
@@ -876,7 +876,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'starts no propose timeout if the round has a proposal, even one that it can’t vote on',
+    about: "starts no propose timeout if the round has a proposal, even one that it can't vote on",
     step: 6,
     edits: [
       {

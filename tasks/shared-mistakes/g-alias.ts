@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'G-ALIAS',
   title: 'the code mutates an input instead of a copy',
   symptom:
-    'The code mutates a message, or data stored from a message, while another server still uses it. For example, one server’s log changes when another server truncates its own. The grader freezes messages, so the mutation throws.',
+    "The code mutates a message, or data stored from a message, while another server still uses it. For example, one server's log changes when another server truncates its own. The grader freezes messages, so the mutation throws.",
   why: 'JavaScript passes a message by reference. Sorting, shifting or pushing changes the same array that the sender or the caller still uses.',
   fix: 'Copy any array or object that you want to change or store, and change only the copy.',
   hints: [

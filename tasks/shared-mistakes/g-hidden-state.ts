@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Depend only on the values in the state: share no mutable object between two fields, compare objects by value, and keep no data in a module variable.',
   hints: [
     'Suppose that your file is reloaded between two events, and the state is replaced by a deep copy. Which of your lines would behave differently?',
-    'A server’s behaviour may depend only on its state and its events (Schneider 1990, §1). The persistent part of the state survives a crash, and the rest is lost. Object identity is not part of that state, because disks and networks return copies.',
+    "A server's behaviour may depend only on its state and its events (Schneider 1990, §1). The persistent part of the state survives a crash, and the rest is lost. Object identity is not part of that state, because disks and networks return copies.",
     'Your code must behave the same with a deep copy of the state. So copy an object, with everything inside it, before you store it in a second field. Compare objects by value, not with === or includes. If a module variable holds changing data, move it into the state: into state.own, if the task supplies the other fields. A pure function must keep nothing between calls.',
   ],
   source: 'Schneider 1990, §1',

@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'G-NONDET',
   title: 'the code uses the real clock, real timers or unseeded random numbers',
   symptom:
-    'The same seed gives a different run each time, so you can’t reproduce a failure. A replayed server makes different decisions from the same events.',
+    "The same seed gives a different run each time, so you can't reproduce a failure. A replayed server makes different decisions from the same events.",
   why: 'Date.now() and Math.random() are always available, and using them for a log line or a random wait looks harmless.',
   fix: 'Use ctx.now(), ctx.random() and ctx.setTimer(), which the harness supplies from the seed.',
   hints: [
@@ -18,7 +18,7 @@ export const mistake: Mistake = {
     {
       kind: 'rule',
       weight: 4,
-      says: 'the code used a clock, random numbers or a timer that the seed doesn’t control',
+      says: "the code used a clock, random numbers or a timer that the seed doesn't control",
       seen: ({ found }) => found('G-NONDET'),
     },
   ],

@@ -31,7 +31,7 @@ export const mistake: Mistake = {
   fix: 'Change the state right after the check, with no await in between. Then await a write that includes the change, and reply last.',
   hints: [
     'Other events are handled while your function waits. Which of the values that it checked before the await can have changed, or been used again, by the time it continues?',
-    'A state machine handles each command as one atomic step (Schneider 1990, §1). An await splits your handler’s step in two. Other handlers then see the state without your change, and your check may no longer hold when you continue.',
+    "A state machine handles each command as one atomic step (Schneider 1990, §1). An await splits your handler's step in two. Other handlers then see the state without your change, and your check may no longer hold when you continue.",
     'Make every change to the state before the first await, next to the line that reads or checks it. If a change has to come after the await, repeat the check there first.',
   ],
   source: 'Schneider 1990, §1',

@@ -32,7 +32,7 @@ test.each([
   expect(problemsOf({ kind: 'checkpoint', step: 3 }, result)).toMatch(expected);
 });
 
-test('a trap’s report shows the question, and not the mistake', () => {
+test("a trap's report shows the question, and not the mistake", () => {
   const problems = problemsOf(
     { kind: 'checkpoint', step: 3, shows: [/Why\?/, /TRAP/] },
     steppedResult('+ + + -', 'TRAP'),
@@ -50,14 +50,14 @@ test.each([
   expect(problemsOf({ kind: 'mutant', step: 2, isInCheckpoint: true, planted }, result)).toMatch(expected);
 });
 
-test('a mutant may fail an earlier step’s test if the report blames its own step', () => {
+test("a mutant may fail an earlier step's test if the report blames its own step", () => {
   const variant = { kind: 'unnamed-mutant', about: 'a bug', step: 3, isInCheckpoint: true } as const;
   const result = steppedResult('- + -');
   expect(problemsOf(variant, { ...result, blamedStep: 3 })).toBe('');
   expect(problemsOf(variant, { ...result, blamedStep: 2 })).toMatch(/belongs to step 3, but its report shows “1.1”/);
 });
 
-test('the report need not name a mutant that fails before its mistake’s step', () => {
+test("the report need not name a mutant that fails before its mistake's step", () => {
   const planted = { mistake: 'BUG', second: false };
   const variant = { kind: 'mutant', step: 2, isInCheckpoint: true, isEarly: true, planted } as const;
   expect(problemsOf(variant, steppedResult('+ -'))).toBe('');

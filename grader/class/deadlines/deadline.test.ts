@@ -49,7 +49,7 @@ test('an extension is a date or a duration, and never shortens the deadline', as
   expect(warnings).toMatch(/^A date before .* ignored for d\.$/);
 });
 
-test('Moodle’s worksheet gives times and extensions', async () => {
+test("Moodle's worksheet gives times and extensions", async () => {
   const files = { 'Ada_1_assignsubmission_file/one.ts': 10, 'Ben_2_assignsubmission_file/one.ts': 10 };
   const people = [
     'Identifier;Full name;Status;Last modified (submission)',
@@ -59,7 +59,7 @@ test('Moodle’s worksheet gives times and extensions', async () => {
   expect((await runClass(files, { due, people })).marks).toEqual(['Ada=', 'Ben=10']);
 });
 
-test('timestamp.txt counts only in nbgrader’s layout', async () => {
+test("timestamp.txt counts only in nbgrader's layout", async () => {
   const submitted = async (folder: string, others: Files = {}) => {
     const files = {
       [`${folder}/one.ts`]: 1,
@@ -91,7 +91,7 @@ test.each([
     10,
     /^$/,
   ],
-  ['a week’s extension', 'Extension\nAda,1,2026-12-27 12:00,1 week', 10, /^$/],
+  ["a week's extension", 'Extension\nAda,1,2026-12-27 12:00,1 week', 10, /^$/],
   [
     'a Spanish status',
     'Estado\nAda,1,2026-12-21 12:00,"Enviado - Plazo ampliado hasta: martes, 22 de diciembre de 2026, 18:00 - "',
@@ -102,16 +102,16 @@ test.each([
   ['a Spanish cut-off date', 'Fecha límite\nAda,1,2026-12-21 12:00,2026-12-30', 9, /^$/],
   ['an unknown column with an earlier date', 'Enrolled\nAda,1,2026-12-21 12:00,2026-09-01', 9, /^$/],
   [
-    'an unknown heading for a punctual student’s extension',
+    "an unknown heading for a punctual student's extension",
     'Extra days\nAda,1,2026-12-19 12:00,2',
     10,
     /"Extra days" was ignored/,
   ],
   [
-    'a punctual student’s unreadable extension',
+    "a punctual student's unreadable extension",
     'Extension\nAda,1,2026-12-19 12:00,yes',
     10,
-    /extension of Ada \(1\) can’t be read/,
+    /extension of Ada \(1\) can't be read/,
   ],
   ['two times', 'Status\nAda,1,2026-12-19 12:00,\nAda,1,2026-12-21 12:00,', 9, /latest submission time/],
   [
@@ -145,7 +145,7 @@ test('a late day is a calendar day, also when the clocks go back', async () => {
   expect(scores.map(({ points }) => points)).toEqual(['9', '8']);
 });
 
-test('in nbgrader’s layout, the time is that of the assignment with the file, in the deadline’s zone', async () => {
+test("in nbgrader's layout, the time is that of the assignment with the file, in the deadline's zone", async () => {
   const files = {
     'submitted/ada/w3/one.ts': 10,
     'submitted/ada/w3/timestamp.txt': '2026-12-21 10:00:00.123456 CST',
@@ -165,14 +165,14 @@ test('a deadline without any submission time is reported once, and holds nobody'
   ]);
 });
 
-test('a team’s extension counts for the folder of each member', async () => {
+test("a team's extension counts for the folder of each member", async () => {
   const people =
     'Identifier,Full name,Group,Submission Time,Extension\nParticipant 1,Ada,Red,2026-12-21 12:00,1 day\nParticipant 2,Ben,Red,2026-12-21 12:00,';
   const files = { 'Red-Ada_1_assignsubmission_file/one.ts': 10, 'Red-Ben_2_assignsubmission_file/one.ts': 10 };
   expect((await runClass(files, { people, due, latePenalty: '10' })).marks).toEqual(['Ada=10', 'Ben=10']);
 });
 
-test('a folder that is added to nbgrader’s is held, and the others keep their times', async () => {
+test("a folder that is added to nbgrader's is held, and the others keep their times", async () => {
   const student = (name: string): Files => ({
     [`${name}/w3/one.ts`]: 10,
     [`${name}/w3/timestamp.txt`]: '2026-12-21 10:00 UTC',

@@ -85,7 +85,7 @@ test('comments are no change, but imports are', async () => {
   expect((await grade(24, [`import 'x';\n${codeFor(20)}`, 20])).mark).toBe('26');
 });
 
-test('code that was graded with an old worksheet doesn’t get that time', async () => {
+test("code that was graded with an old worksheet doesn't get that time", async () => {
   const grade = createRerun();
   for (const day of [20, 23]) {
     await grade(20, [20, day === 20 ? 13 : 20]);
@@ -153,7 +153,7 @@ test.each([noPenalty, { latePenalty: '50%' }])(
   },
 );
 
-test('a late file that is left out doesn’t take a punctual one with it', async () => {
+test("a late file that is left out doesn't take a punctual one with it", async () => {
   const grade = createRerun();
   await grade(20, [20], noPenalty);
   expect(await grade(23, [20, 20], noPenalty)).toMatchObject({ mark: '20', warnings: '' });
@@ -198,7 +198,7 @@ test.each(Object.keys(asReleased))('a result of %s gives the earlier time, unles
   });
 });
 
-test('merging holds a late mark whose shard didn’t know the earlier time', async () => {
+test("merging holds a late mark whose shard didn't know the earlier time", async () => {
   const resultsOf = async (run: Promise<{ readonly out: string }>) => readAllStored((await run).out, ['Ada King_1']);
   const grade = createRerun();
   const earlier = await resultsOf(grade(20, [20, 13]));

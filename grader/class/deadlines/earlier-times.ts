@@ -167,7 +167,7 @@ export function checkEarlierTimes(recalled: Recalled, counted: readonly Version[
       const earlier = entriesOf(copy).filter(({ at }) => isPenalizedLess(at, copy.attempt));
       const corrected = earlier.find(({ code }) => code.isCorrected && includesCopy(code, copy));
       if (corrected)
-        return `The roster’s new time counts as a correction, because no code has changed. If the same files were already handed in ${describeTime(corrected.code.submitted)}, enter that time again.`;
+        return `The roster's new time counts as a correction, because no code has changed. If the same files were already handed in ${describeTime(corrected.code.submitted)}, enter that time again.`;
       const similar = earlier.find(({ code }) =>
         code.files?.some(({ codeHash }) => codeHash !== undefined && codeHash === copy.facts?.codeHash),
       );

@@ -119,7 +119,7 @@ async function gradeInto(out: string, students: readonly Student[], rules: Rules
 }
 
 test.each(['canvas', 'blackboard'] as const)(
-  'every run and rerun of a %s class gives the model’s marks',
+  "every run and rerun of a %s class gives the model's marks",
   async (system) => {
     const seen = new Set<Outcome>();
     for (const runs of fc.sample(fc.tuple(anyRun, anyRun, anyRun), { seed: 1, numRuns: 10, unbiased: true })) {

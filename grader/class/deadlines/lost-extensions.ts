@@ -34,7 +34,7 @@ export function describeLostExtensions(
     .map(({ person }) => `${describePerson(person)} had "${person.extensions.map(({ text }) => text).join('", "')}"`);
   if (lost.length === 0) return [];
   return [
-    `Check: Extensions of the earlier roster are gone: ${lost.join('; ')}. To restore one, enter it in the roster’s column Extension and pass --people again, or grant it with --only <student> --due <date>, which a new roster doesn’t remove.`,
+    `Check: Extensions of the earlier roster are gone: ${lost.join('; ')}. To restore one, enter it in the roster's column Extension and pass --people again, or grant it with --only <student> --due <date>, which a new roster doesn't remove.`,
   ];
 }
 

@@ -53,13 +53,13 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
         (heading) => `The column "${heading}" was ignored. If it has extensions for this deadline, call it Extension.`,
       ),
       ...(unreadable.length > 0
-        ? [`The extension of ${describeAll(unreadable)} can’t be read. Write it like 2026-12-22 18:00 or 2 days.`]
+        ? [`The extension of ${describeAll(unreadable)} can't be read. Write it like 2026-12-22 18:00 or 2 days.`]
         : []),
       ...(unclear.length > 0
         ? [`The extension of ${describeAll(unclear)} has an unclear year or month. Write it like 22 Dec 2026.`]
         : []),
       ...(early.length > 0
-        ? [`A date before the class’s deadline is not an extension, and was ignored for ${describeAll(early)}.`]
+        ? [`A date before the class's deadline is not an extension, and was ignored for ${describeAll(early)}.`]
         : []),
     ],
   };

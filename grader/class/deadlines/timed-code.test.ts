@@ -76,7 +76,7 @@ test.each<[string, Files, Files, Options]>([
     { [blackboard('16-00-00')]: 10, [blackboard('17-30-00')]: 20 },
     timed,
   ],
-])('doesn’t warn about %s', async (_name, before, after, options) => {
+])("doesn't warn about %s", async (_name, before, after, options) => {
   const warns = createRerun();
   await warns(before);
   expect(await warns(after, options)).toBe(false);

@@ -133,7 +133,7 @@ test('concurrent graders in one folder write the same files as a single grader',
   expect(readOutputFiles(out)).toEqual(readOutputFiles(baseline));
 });
 
-test('stops with an error if a result can’t be stored', async () => {
+test("stops with an error if a result can't be stored", async () => {
   const out = scratchFolder();
   writeFileSync(join(out, 'results'), '');
   await expect(grade(await requestFor(classFolder, out))).rejects.toThrow(/results.* can't be written \(\w+\)/);

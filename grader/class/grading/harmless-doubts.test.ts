@@ -24,7 +24,7 @@ test.each<[string, Files]>([
   ['there is a penalty', { [attempt(21, 'one.ts')]: 20, [attempt(21, 'w.rar')]: 1 }],
   ['the correct file has another name', { 'ada/sample.ts': 20, 'ada/w.rar': 1 }],
   ['the correct file is the backup', { 'ada/old/one.ts': 20, 'ada/final.ts': 5 }],
-  ['the task’s own place has a worse file', { 'ada/one.ts': 20, 'ada/tasks/task-01-one/one.ts': 5 }],
+  ["the task's own place has a worse file", { 'ada/one.ts': 20, 'ada/tasks/task-01-one/one.ts': 5 }],
   ['Canvas has numbered a worse upload', { 'ada_1_8_one.ts': 20, 'ada_1_9_one-1.ts': 5 }],
 ])('the mark is held if %s', async (_, files) => {
   expect((await runClass(files, deadline)).scores).toMatchObject([{ decision: 'held' }]);

@@ -38,7 +38,7 @@ test('names a lost extension, even before the student has submitted', async () =
 
 test.each([
   ['is unclear', 'Login,Extension\nada,09/11/2026'],
-  ['can’t be read', 'Login,Extension\nada,until Monday'],
+  ["can't be read", 'Login,Extension\nada,until Monday'],
   ['has another spelling of the login', 'Login,Extension\nADA,3 days'],
   ['has only the name, in another order', 'Name,Extension\nKing Ada,3 days'],
 ])('an extension is not gone if its row %s', async (_name, roster) => {

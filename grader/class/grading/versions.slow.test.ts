@@ -44,13 +44,13 @@ test.each<[string, Files, string]>([
   ['two zipped workbooks', { 'w.zip': workbookZip(9), 'w (1).zip': workbookZip(5) }, '9'],
   ['two downloads of the site', { 'a.zip': siteDownload(5, 19), 'b.zip': siteDownload(9, 18) }, '5'],
   ['an undated file beside a download', { 'a.zip': siteDownload(5, 19), 'one.ts': 9 }, 'held'],
-  ['unknown code among a clone’s solutions', { [OWN]: STARTER, 'solutions/task-01-one/accepted/new.ts': 20 }, 'held'],
+  ["unknown code among a clone's solutions", { [OWN]: STARTER, 'solutions/task-01-one/accepted/new.ts': 20 }, 'held'],
 ])('compares %s', async (_, files, outcome) => {
   expect(await outcomeOf(inFolder(files))).toBe(outcome);
 });
 
 test.each<[string, Files, string]>([
-  ['Canvas’s attachment ids', { 'ada_1_8_one.ts': 5, 'ada_1_9_one-1.ts': 9 }, 'held'],
+  ["Canvas's attachment ids", { 'ada_1_8_one.ts': 5, 'ada_1_9_one-1.ts': 9 }, 'held'],
   ['a folder and a zip with one name', { [`ada/${OWN}`]: 9, 'ada.zip': workbookZip(5) }, '9'],
   ['times', { [attempt(18, 'w.zip')]: workbookZip(9), [attempt(19, 'final.ts')]: 5 }, '5'],
   ['a later starter', { [attempt(18, 'one.ts')]: 9, [attempt(19, 'one.ts')]: STARTER }, '9'],
@@ -65,7 +65,7 @@ test.each<[string, Files, string]>([
   expect(await outcomeOf(files, deadline)).toBe(outcome);
 });
 
-test('a file that was edited after the download doesn’t have its time', async () => {
+test("a file that was edited after the download doesn't have its time", async () => {
   const edited = Buffer.from(zipSync({ ...unzipSync(siteDownload(3, 18)), [OWN]: Buffer.from(codeFor(9)) }));
   expect(await outcomeOf(inFolder({ 'a.zip': edited, 'b.zip': siteDownload(5, 19) }))).toBe('9');
 });
@@ -75,7 +75,7 @@ test('a later version with fewer points is listed for checking', async () => {
   expect(warnings).toMatch(/the later .*19.* \(5 points\) counts, not .*18.* \(9 points\)/);
 });
 
-test('a hold shows each version’s points, and the instructor settles it without grading again', async () => {
+test("a hold shows each version's points, and the instructor settles it without grading again", async () => {
   const files = { ...inFolder({ 'one.ts': 5, 'old/a.ts': 9 }), ...inFolder({ 'a.ts': 7, 'b.ts': 6 }, 'ben/') };
   const { out, held } = await runClass(files);
   expect(held).toContain(
@@ -97,7 +97,7 @@ test('taking the best never counts code that may have come with a clone', async 
   expect((await runClass(files, { takesBest: true })).held).toContain('may have come with the workbook');
 });
 
-test('too many versions hold the mark, unless the task’s own file has full points', async () => {
+test("too many versions hold the mark, unless the task's own file has full points", async () => {
   const backups = Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`.history/${i}.ts`, variant(5, i)]));
   const { held, gradedSources } = await runClass(inFolder({ ...backups, [OWN]: 19 }), { takesBest: true });
   expect([held, gradedSources.length]).toEqual([expect.stringContaining('more than'), VERSIONS_MAX]);

@@ -104,7 +104,7 @@ function findScaledColumn(
     return { ...column, total: chosen };
   if ([chosen, maxPointsOf(attempted)].includes(maximum)) return { ...column, total: maximum };
   return {
-    problem: `Name the assignment’s tasks with --tasks, so that the marks can be scaled to its ${maximum} points.`,
+    problem: `Name the assignment's tasks with --tasks, so that the marks can be scaled to its ${maximum} points.`,
   };
 }
 

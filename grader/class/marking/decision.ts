@@ -127,7 +127,7 @@ function describeTimeBasis(submission: StoredSubmission): string {
 
 function describeDeadlineBasis({ due }: StoredSubmission, deadline: Deadline | undefined): string {
   if (!deadline) return 'none';
-  return due === deadline.due ? 'the class’s' : 'an extension';
+  return due === deadline.due ? "the class's" : 'an extension';
 }
 
 /** The entry to write into the gradebook, if any. */

@@ -30,12 +30,12 @@ function gradeAda(files: Files, cells: Readonly<Record<string, string>> = {}, op
 const late = (cells: Record<string, string>) => ({ 'Last modified (submission)': LATE, ...cells });
 
 test.each<[string, Files, Record<string, string>, RegExp]>([
-  ['two versions, beside another week’s file', { 'one.ts': 5, 'old/one.ts': 6, 'two.ts': 7 }, {}, /different versions/],
+  ["two versions, beside another week's file", { 'one.ts': 5, 'old/one.ts': 6, 'two.ts': 7 }, {}, /different versions/],
   ['a different version in a zip', { 'one.ts': 5, 'w.zip': zipWith('one.ts', 6) }, {}, /different versions/],
   ['different versions in two zips', { 'a.zip': zipWith('one.ts', 5), 'b.zip': zipWith('one.ts', 6) }, {}, /different/],
-  ['a damaged zip', { 'one.ts': 5, 'w.zip': 'damaged' }, {}, /zip can’t be read/],
+  ['a damaged zip', { 'one.ts': 5, 'w.zip': 'damaged' }, {}, /zip can't be read/],
   ['another kind of archive', { 'one.ts': STARTER, 'w.7z': 1 }, {}, /w\.7z may contain the work/],
-  ['a damaged zip in a zip', { 'w.zip': zipWith('inner.zip', 1) }, {}, /w\.zip\/inner\.zip: The zip can’t be read/],
+  ['a damaged zip in a zip', { 'w.zip': zipWith('inner.zip', 1) }, {}, /w\.zip\/inner\.zip: The zip can't be read/],
   ['a starter beside a document', { 'one.ts': STARTER, 'one.pdf': '%PDF-1.4' }, {}, /one\.pdf is a document/],
   [
     'a starter beside code without exports',
@@ -44,8 +44,8 @@ test.each<[string, Files, Record<string, string>, RegExp]>([
     /a\.ts may be the work/,
   ],
   ['a date without a time of day', { 'one.ts': 5 }, { 'Last modified (submission)': '2026-12-20' }, /no time of day/],
-  ['a document with the file’s name', { 'one.ts': '%PDF-1.4' }, {}, /is a document/],
-  ['an unreadable time', { 'one.ts': 5 }, { 'Last modified (submission)': 'maandag' }, /`maandag` can’t be read/],
+  ["a document with the file's name", { 'one.ts': '%PDF-1.4' }, {}, /is a document/],
+  ['an unreadable time', { 'one.ts': 5 }, { 'Last modified (submission)': 'maandag' }, /`maandag` can't be read/],
   ['a missing time', { 'one.ts': 5 }, { 'Last modified (submission)': '-' }, /time is missing/],
   ['a status without a submission', { 'one.ts': 5 }, { Status: 'Keine Abgabe' }, /the roster lists none/],
   ['an unreadable maximum', { 'one.ts': 5 }, { 'Maximum grade': '#REF!' }, /maximum is missing/],
@@ -72,7 +72,7 @@ test.each<[string, Files, Record<string, string>, RegExp]>([
 
 test.each<[string, Files, Record<string, string>, string]>([
   ['a starter beside a zip with the work', { 'one.ts': STARTER, 'w.zip': zipWith('one.ts', 6) }, {}, '6'],
-  ['another week’s file beside a zip with the work', { 'two.ts': 9, 'w.zip': zipWith('one.ts', 6) }, {}, '6'],
+  ["another week's file beside a zip with the work", { 'two.ts': 9, 'w.zip': zipWith('one.ts', 6) }, {}, '6'],
   ['the same file in a zip', { 'one.ts': 6, 'w.zip': zipWith('one.ts', 6) }, {}, '6'],
   [
     'a zip of pictures, and a helper',
@@ -80,15 +80,15 @@ test.each<[string, Files, Record<string, string>, string]>([
     {},
     '6',
   ],
-  ['two versions of another week’s file', { 'one.ts': 6, 'two.ts': 1, 'old/two.ts': 2 }, {}, '6'],
-  ['a backup in the task’s own folder', { [IN_WORKBOOK]: 6, 'tasks/task-01-one/one_old.ts': 1 }, {}, '6'],
+  ["two versions of another week's file", { 'one.ts': 6, 'two.ts': 1, 'old/two.ts': 2 }, {}, '6'],
+  ["a backup in the task's own folder", { [IN_WORKBOOK]: 6, 'tasks/task-01-one/one_old.ts': 1 }, {}, '6'],
   ['a starter without a time', { 'one.ts': 'notWritten()' }, { 'Last modified (submission)': '' }, '12'],
   ['an earlier day without a time', { 'one.ts': 6 }, { 'Last modified (submission)': '2026-12-19' }, '6'],
   ['a corrected time', { 'one.ts': 6 }, { 'Last modified (submission)': 'maandag', 'Submission Time': PUNCTUAL }, '6'],
-  ['a late student’s last visit', { 'one.ts': 10 }, late({ 'Last Access': '2026-12-27 10:00' }), '9'],
-  ['a punctual student’s unknown date', { 'one.ts': 6 }, { Uitstel: '23 december 2026' }, '6'],
+  ["a late student's last visit", { 'one.ts': 10 }, late({ 'Last Access': '2026-12-27 10:00' }), '9'],
+  ["a punctual student's unknown date", { 'one.ts': 6 }, { Uitstel: '23 december 2026' }, '6'],
   [
-    'a late student’s other cells',
+    "a late student's other cells",
     { 'one.ts': 10 },
     late({ Quiz: '18/20', Term: 'Fall 2026', Status: '2 days late' }),
     '9',
@@ -104,7 +104,7 @@ test.each<[string, Files, RegExp]>([
     /different/,
   ],
   [
-    'an earlier attempt’s problems',
+    "an earlier attempt's problems",
     { '19-10-00-00_one_x.ts': 5, '19-10-00-00_w.rar': 1, '20-10-00-00_one.ts': 6, '20-10-00-00.txt': 1 },
     /^$/,
   ],
@@ -118,7 +118,7 @@ test('no doubt about a time matters if lateness costs nothing', async () => {
   expect((await gradeAda({ 'one.ts': 6 }, cells, { ...deadline, latePenalty: '0' })).marks).toEqual(['Ada=6']);
 });
 
-test('another week’s file alone is nothing submitted, and not a zero', async () => {
+test("another week's file alone is nothing submitted, and not a zero", async () => {
   expect((await gradeAda({ 'two.ts': 9 })).scores).toMatchObject([{ decision: 'nothing submitted', points: '' }]);
 });
 

@@ -21,7 +21,7 @@ export interface RosterCell {
 const list = (names: readonly string[]): string => sortAndTruncate(names).join(', ');
 
 const ENTER_TIME =
-  'Enter it like 2026-12-20 18:00 in the roster’s column "Submission Time", or waive the penalty with --only and --late-penalty 0.';
+  'Enter it like 2026-12-20 18:00 in the roster\'s column "Submission Time", or waive the penalty with --only and --late-penalty 0.';
 
 const SET_MARK = 'set the mark with --only <student> --mark <number> --reason <text>.';
 
@@ -37,7 +37,7 @@ export const holds = {
   }),
   unidentifiedSubmissions: (submissions: readonly string[]): Hold => ({
     why: `No submission has this name, but ${list(submissions)} could not be identified.`,
-    remedy: 'Rename each to its author’s login or id, or remove it.',
+    remedy: "Rename each to its author's login or id, or remove it.",
   }),
   similarName: (names: readonly string[]): Hold => ({
     why: `${list(names)} may be another submission of the same student.`,
@@ -66,7 +66,7 @@ export const holds = {
   }),
   searchLimit: (upload: string, limit: string): Hold => ({
     why: `The search in ${upload} stopped after ${limit}.`,
-    remedy: 'Remove what is not the student’s work.',
+    remedy: "Remove what is not the student's work.",
   }),
   lookalike: (path: string, { id, manifest }: Task): Hold => ({
     why: `${path} may be the work for ${shortId(id)}, but is not a source file that exports all its functions.`,
@@ -78,7 +78,7 @@ export const holds = {
   }),
   amongSolutions: (task: string, version: string): Hold => ({
     why: `The best code for ${task} is ${version}, which may have come with the workbook.`,
-    remedy: 'Choose the student’s own file with --only <student> --choose <file>.',
+    remedy: "Choose the student's own file with --only <student> --choose <file>.",
   }),
   tooManyVersions: (task: string, limit: number): Hold => ({
     why: `${task} has more than ${limit} versions, and the others were not graded.`,
@@ -89,12 +89,12 @@ export const holds = {
     remedy: 'Choose another, or withdraw the choice with --only <student> --choose none.',
   }),
   unreadableTime: (text: string): Hold => ({
-    why: `The submission time \`${text}\` can’t be read.`,
+    why: `The submission time \`${text}\` can't be read.`,
     remedy: ENTER_TIME,
   }),
   unclearTime: (cell: RosterCell): Hold => ({
     why: `The submission time ${describeUnclearDate(cell)}.`,
-    remedy: 'Enter it like 20 Dec 2026 18:00 in the roster’s column "Submission Time".',
+    remedy: 'Enter it like 20 Dec 2026 18:00 in the roster\'s column "Submission Time".',
   }),
   unclearExtension: (cell: RosterCell): Hold => ({
     why: `The work may be late, and the extension ${describeUnclearDate(cell)}.`,
@@ -108,7 +108,7 @@ export const holds = {
   timeContradictsLate: (text: string): Hold => ({
     why: `Canvas marks the work as LATE, but the submission time \`${text}\` is not after the deadline.`,
     remedy:
-      'Correct --due or the roster’s column "Submission Time", or waive the penalty with --only and --late-penalty 0.',
+      'Correct --due or the roster\'s column "Submission Time", or waive the penalty with --only and --late-penalty 0.',
   }),
   timeContradictsPunctual: (text: string): Hold => ({
     why: `The submission time \`${text}\` is late, but Canvas marks no file as LATE.`,
@@ -129,11 +129,11 @@ export const holds = {
     remedy: `Put that file back, accept late work with --only and --late-penalty, or ${SET_MARK}`,
   }),
   unknownEarlierTime: (): Hold => ({
-    why: 'The work is late, but this folder has an earlier time for it, which its part didn’t know.',
+    why: "The work is late, but this folder has an earlier time for it, which its part didn't know.",
     remedy: 'Run each part again with --settings and this folder, and then merge.',
   }),
   unreadableMaximum: (): Hold => ({
-    why: 'The assignment’s maximum is missing from the roster, so marks can’t be scaled to it.',
+    why: "The assignment's maximum is missing from the roster, so marks can't be scaled to it.",
     remedy: 'Export the roster again, or restore "Points Possible" or "Maximum grade" in it.',
   }),
   olderNode: (task: string, node: number, evidence: string): Hold => ({

@@ -20,7 +20,7 @@ test.each([
     { ...tooNew, ...throws('Promise.try is not a function') },
     /Node\.js 22/,
   ],
-  ['an iterator’s method that no warning names', 20, throws('TypeError: keys.map is not a function'), /`map`/],
+  ["an iterator's method that no warning names", 20, throws('TypeError: keys.map is not a function'), /`map`/],
   ['a misspelt method', 20, throws('TypeError: ctx.sned is not a function'), /^$/],
   ['a global that the sandbox lacks', 24, { remark: '`Buffer` is not available' }, /in the sandbox/],
   ['slow code', 24, stopped('slow'), /out of time/],

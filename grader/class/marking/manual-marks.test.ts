@@ -16,13 +16,13 @@ test.each([
   ['ada', ['Ada King=19', 'Ben Okri=8', 'Cem Öz=']],
   ['red', ['Ada King=19', 'Ben Okri=19', 'Cem Öz=']],
   ['cem', ['Ada King=8', 'Ben Okri=8', 'Cem Öz=19']],
-])('a mark for %s changes nobody else’s', async (only, expected) => {
+])("a mark for %s changes nobody else's", async (only, expected) => {
   const { marks, gradebook } = await runClass(files, { people: canvas(10), manualMarks: set(only, '9,5') });
   expect(marks).toEqual(expected);
   expect(gradebook?.csv).toContain(',9.5\r\n');
 });
 
-test('a team’s feedback says whose mark was set, on the gradebook’s current scale', async () => {
+test("a team's feedback says whose mark was set, on the gradebook's current scale", async () => {
   const { out } = await runClass(files, { people: canvas(100), manualMarks: set('ada', '9.5') });
   expect(readFileSync(join(out, 'students/red/report.html'), 'utf8')).toMatch(
     /mark of Ada King to 95 of 100\. Reason: An oral exam\.[^]*other authors[^]*Your mark is 40 of 100/,
@@ -40,7 +40,7 @@ test('a mark settles a hold, and is in points without a gradebook', async () => 
   expect(held).toMatch(/^ben: .*$/);
 });
 
-test('a mark stands without test results, and without the gradebook’s maximum', async () => {
+test("a mark stands without test results, and without the gradebook's maximum", async () => {
   const manualMarks = set('ada', '9.5');
   for (const [submitted, people] of [
     [{ 'red/one.ts': 'spoils the judge' }, canvas(10)],

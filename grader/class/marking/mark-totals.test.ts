@@ -27,14 +27,14 @@ test.each([
   expect(held).toContain(reason);
 });
 
-test('a held mark is not uploaded, and its readings are also on the gradebook’s scale', async () => {
+test("a held mark is not uploaded, and its readings are also on the gradebook's scale", async () => {
   const manualMarks = [markOf(8, { taskPoints: { [ONE]: 10 } })];
   const { gradebook, held } = await runClass(files, { manualMarks, people: canvas });
   expect(gradebook?.csv).toBeNull();
   expect(held).toMatch(/8 of 20 \(40 of 100 in the gradebook\).* 16 of 20 \(80 of 100 in the gradebook\)/);
 });
 
-test('a mark on the gradebook’s scale keeps its share, and is listed for checking', async () => {
+test("a mark on the gradebook's scale keeps its share, and is listed for checking", async () => {
   const manualMarks = [markOf(80, { maximum: 100, taskPoints: { [ONE]: 10 } })];
   const { scores, warnings } = await runClass(files, { manualMarks, people: canvas });
   expect(scores).toMatchObject([{ 'gradebook mark': '80' }]);

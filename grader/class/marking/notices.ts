@@ -28,7 +28,7 @@ export interface WarningGroup {
 
 const NO_CODE = 'Something was handed in, but no code that can be graded. Look at it before you enter a zero.';
 const MARKED_LATE =
-  'Canvas marks it as LATE, but gives no time, so --due was not applied and it is graded in full. Use Canvas’s late policy, or enter the time in a column "Submission Time".';
+  'Canvas marks it as LATE, but gives no time, so --due was not applied and it is graded in full. Use Canvas\'s late policy, or enter the time in a column "Submission Time".';
 const CHANGED_AT_SAME_TIME =
   'The code has changed since an earlier run, but its submission time has not, so it may be later than it seems. Unless you changed it yourself, download the submissions and the roster again, and pass --people.';
 
@@ -99,7 +99,7 @@ function describeZeros({ tasks, ignored }: StoredSubmission): readonly string[] 
       `Only starters were found, which earn 0.${ignored.length > 0 ? ' The page lists other files: look at them first.' : ''}`,
     ];
   return tasks.flatMap(({ result: { task, problem } }) =>
-    problem ? `${shortId(task)} earns 0 because the file can’t be run. The report says why.` : [],
+    problem ? `${shortId(task)} earns 0 because the file can't be run. The report says why.` : [],
   );
 }
 

@@ -37,6 +37,6 @@ test.each<[Files, Files, Options, string]>([
     { bothTasks: true },
     'ada: 10 of 40 points. Changed: it is 10 of 20 points in r.',
   ],
-])('compares an appeal’s mark with the original: %#', async (before, after, options, line) => {
+])("compares an appeal's mark with the original: %#", async (before, after, options, line) => {
   expect(await appealOfAda(before, after, options)).toEqual([`Mark of ${line}`]);
 });

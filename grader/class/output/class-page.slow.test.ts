@@ -92,7 +92,7 @@ const settings = {
   refused: [
     {
       name: '<img src=x onerror=alert(1)>\u202e',
-      why: 'has a name that isn’t a valid file name on every system: rename it',
+      why: "has a name that isn't a valid file name on every system: rename it",
     },
   ],
 };
@@ -108,7 +108,7 @@ test('the scores table has a row for everyone and escapes formulas', async () =>
     '"ada",20,20,0,""',
     // A starter counts as not submitted.
     '"ben",0,0,"","task-02: no file was handed in. task-01: 1 test had to be stopped (endless loop)."',
-    '"<img src=x onerror=alert(1)>\\u{202e}","","","","Held: <img src=x onerror=alert(1)>\\u{202e} has a name that isn’t a valid file name on every system: rename it. Correct or remove it."',
+    '"<img src=x onerror=alert(1)>\\u{202e}","","","","Held: <img src=x onerror=alert(1)>\\u{202e} has a name that isn\'t a valid file name on every system: rename it. Correct or remove it."',
     '"cem","","","","Not graded: It has no folder `tasks`. It is empty. Something was handed in, but no code that can be graded. Look at it before you enter a zero."',
     '"dan","","","","Not graded yet. Run the command for the whole class to grade the remaining submissions."',
     '',

@@ -102,7 +102,7 @@ function addresseeOf(
     ...rows.flatMap((row) => describeManualMark(row, rows.length > 1)),
     ...(byTests.length > 0 && byTests.length < rows.length ? ['For the other authors:'] : []),
     ...(byTests.length > 0 ? [...describeDecisions(submission, byTests), ...latenessNotes(submission), ...notes] : []),
-    ...(byTests.length === 0 && submission.tasks.length > 0 ? ['That mark replaces the tests’ points below.'] : []),
+    ...(byTests.length === 0 && submission.tasks.length > 0 ? ["That mark replaces the tests' points below."] : []),
     ...missingTaskNotes(submission, countedTasks),
   ];
   return { name: escapeText(name), notes: lines.map(escapeText) };

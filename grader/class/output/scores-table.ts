@@ -89,7 +89,7 @@ function lateness(submission: StoredSubmission): string {
 function describeSet({ task, set, submissions, solution }: SameCode): string {
   const others = [
     ...(submissions.length > 1 ? [`${plural(submissions.length - 1, 'other submission')} (set ${set})`] : []),
-    ...(solution === undefined ? [] : [`the workbook’s solution “${solution}”`]),
+    ...(solution === undefined ? [] : [`the workbook's solution “${solution}”`]),
   ];
   return `${shortId(task)}: as ${others.join(' and ')}`;
 }

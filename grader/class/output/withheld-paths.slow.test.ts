@@ -46,7 +46,7 @@ describe.each([
 
   test.each(
     Object.entries({
-      'Gradescope’s full output': () => JSON.stringify(gradescope(reportCard(result, root), undefined)),
+      "Gradescope's full output": () => JSON.stringify(gradescope(reportCard(result, root), undefined)),
       'HTML feedback': () => renderFeedback('html', result, root, addressee),
       'Markdown feedback': () => renderFeedback('markdown', result, root, addressee),
       'text feedback': () => textFeedback(addressee, result, root),

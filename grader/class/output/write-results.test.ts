@@ -50,7 +50,7 @@ test('neither the assignment nor the scale is guessed, and an earlier gradebook 
     (await runClass(canvasFiles, { people: canvas, out, ...options })).gradebook?.summary;
   expect(await summary({})).toContain('Choose the assignment with --column: "Week 2 (76)", "Week 3 (77)".');
   expect(readdirSync(join(out, 'upload'))).toEqual(['feedback.zip']);
-  expect(await summary({ column: '77', bothTasks: true })).toContain('Name the assignment’s tasks with --tasks');
+  expect(await summary({ column: '77', bothTasks: true })).toContain("Name the assignment's tasks with --tasks");
   await expect(summary({ column: 'Week 4' })).rejects.toThrow('fits no column');
 });
 
@@ -59,7 +59,7 @@ test('a name that is a formula is escaped in the upload', async () => {
   expect(gradebook?.csv).toContain(`"'=1+1",3,003,cem,A,50`);
 });
 
-test('Canvas’s feedback is attached to the graded file, and is a zip for a zip', async () => {
+test("Canvas's feedback is attached to the graded file, and is a zip for a zip", async () => {
   const { out } = await runClass({
     'ada_1_8_one.ts': 5,
     'ada_1_9_notes.txt': 1,

@@ -10,8 +10,8 @@ const pair = 'submission_1:\n  :submitters:\n  - :name: Ada\n  - :name: Ben\n';
 
 test.each<[string, string, Files, string, RegExp?]>([
   ['a total that looks like the id', 'Name,Total\nAda,1\nBen,85.50', { [moodle('Ada_8550')]: 5 }, 'Ada=5 Ben='],
-  ['another’s id', worksheet, { [moodle('Ada_2')]: 5 }, 'Ada= Ben= Cem= [Ada_2]=5', /2 is Ben \(2\), but `Ada` is Ada/],
-  ['another’s student number', 'Name,SID\nAda,1\nBen,2', { [moodle('Ada_2')]: 5 }, 'Ada=5 Ben=', /2 is an id of Ben/],
+  ["another's id", worksheet, { [moodle('Ada_2')]: 5 }, 'Ada= Ben= Cem= [Ada_2]=5', /2 is Ben \(2\), but `Ada` is Ada/],
+  ["another's student number", 'Name,SID\nAda,1\nBen,2', { [moodle('Ada_2')]: 5 }, 'Ada=5 Ben=', /2 is an id of Ben/],
   ['a namesake who has left', worksheet, { [moodle('Ada_9')]: 5 }, 'Ada= Ben= Cem= [Ada_9]=5', /9 is nobody/],
   ['namesakes without ids', 'Name\nAda\nAda', { 'ada/one.ts': 5 }, 'Ada= Ada= [ada]=5', /fits several people/],
   ['a changed name', 'Student,ID,SIS Login ID\nKing,1,', { 'byron_1_9_one.ts': 5 }, 'King=5', /by id, although/],
@@ -39,7 +39,7 @@ test.each<[string, string, Files, string, RegExp?]>([
     /not on the roster/,
   ],
   [
-    'an archive that can’t be read',
+    "an archive that can't be read",
     'Name\nAda\nBen',
     { 'ada.rar': 5, 'ben/one.ts': 6 },
     'Ada= Ben=6',
@@ -62,7 +62,7 @@ test.each<[string, string, Files, string, RegExp?]>([
     /sections A, B/,
   ],
   [
-    'a login that is another’s name',
+    "a login that is another's name",
     'Name,Login\nMax,mx9\nBo,b',
     { 'w-max/one.ts': 5, 'w-b/one.ts': 6 },
     'Bo=6 Max=5',
@@ -72,9 +72,9 @@ test.each<[string, string, Files, string, RegExp?]>([
   ['umlauts spelled out', 'Name\nJörg Müller', { 'Mueller_Joerg/one.ts': 5 }, 'Jörg Müller=5'],
   ['a name that Canvas left out', 'Student,ID,SIS Login ID\n李明,104,', { '_104_9_one.ts': 5 }, '李明=5'],
   ['a Brightspace date with the day first', 'Name\nAda', { '1-2 - Ada - 22 December 2026 1_00 PM/one.ts': 5 }, 'Ada=5'],
-  ['a pair’s folder', worksheet, { 'ada+cem/one.ts': 5 }, 'Ada=5 Ben= Cem=5'],
+  ["a pair's folder", worksheet, { 'ada+cem/one.ts': 5 }, 'Ada=5 Ben= Cem=5'],
   ['a Moodle team member', worksheet, { [moodle('Red-Ada_1')]: 5 }, 'Ada=5 Ben=5 Cem='],
-  ['a Moodle group id that is a participant’s too', worksheet, { [moodle('Red_3')]: 5 }, 'Ada=5 Ben=5 Cem='],
+  ["a Moodle group id that is a participant's too", worksheet, { [moodle('Red_3')]: 5 }, 'Ada=5 Ben=5 Cem='],
   [
     'a Canvas group',
     'Student,ID,SIS Login ID,Group\nAda,1,,Red 1\nBen,2,,Red 1',
@@ -96,25 +96,25 @@ test.each<[string, string, Files, string, RegExp?]>([
     /fits several groups[^]*Ada, Ben: It is unclear/,
   ],
   [
-    'a shortened name that Canvas’s id decides',
+    "a shortened name that Canvas's id decides",
     'Student,ID,SIS Login ID,Group\nAda,1,,Team 1-11\nBen,2,,Team 11-1',
     { 'team111_2_9_one.ts': 5 },
     'Ada= Ben=5',
   ],
   [
-    'underscores and numbers in Canvas’s names',
+    "underscores and numbers in Canvas's names",
     'Student,ID,SIS Login ID,Group\nAda,3,,Red\nBen,7,,Group_3\nCem,8,,',
     { 'group_3_LATE_7_91_one.ts': 5, 'cem_8_92_3_4_notes.txt': 1, 'cem_8_93_one.ts': 6 },
     'Ada= Ben=5 Cem=6',
   ],
   [
-    'Moodle’s spellings of group names',
+    "Moodle's spellings of group names",
     'Identifier,Full name,Group\nParticipant 1,Ada,R & D\nParticipant 2,Ben,Default group\nParticipant 3,Cem,🐙\nParticipant 4,Dan,None',
     { [moodle('R amp; D_7')]: 5, [moodle('Default group')]: 6, [moodle('🐙_8')]: 7, [moodle('None_9')]: 8 },
     'Ada=5 Ben=6 Cem=7 Dan=8',
   ],
   [
-    'an unknown group’s id that is a participant’s, in a worksheet without names',
+    "an unknown group's id that is a participant's, in a worksheet without names",
     'Identifier,Group\nParticipant 1,Red',
     { [moodle('Green_1')]: 5 },
     '[1]= [Green_1]=5',
@@ -186,7 +186,7 @@ const systems: Record<string, (student: Student) => { cells: Record<string, stri
   }),
 };
 
-test.each(Object.entries(systems))('nobody is lost, doubled or given another’s mark: %s', async (system, describe) => {
+test.each(Object.entries(systems))("nobody is lost, doubled or given another's mark: %s", async (system, describe) => {
   // Few names make namesakes common. Some logins end like others, and extra columns hold other people's ids.
   const studentArbitrary = fc.record({
     first: fc.constantFrom('Wei', 'Li', 'Zoë', 'Mary-Ann'),

@@ -119,13 +119,13 @@ function claimsOf(
   const teamClaim: Claim = {
     kind: moodleTeams.length > 1 ? 'conflict' : 'moodle-team',
     submission,
-    evidence: 'Moodle’s team',
+    evidence: "Moodle's team",
   };
   return [
     ...people.map((person) => [person, { kind, submission, evidence, hasId }] as const),
     ...partners
       .filter((person) => !people.includes(person))
-      .map((person) => [person, { kind, submission, evidence: 'a partner’s submission', isByPartner: true }] as const),
+      .map((person) => [person, { kind, submission, evidence: "a partner's submission", isByPartner: true }] as const),
     ...moodleTeams.flat().map((person) => [person, teamClaim] as const),
   ];
 }

@@ -255,7 +255,7 @@ function matchOne(label: string, people: readonly Person[]): Identification {
 
 function matchGroup(label: string, groups: readonly (readonly Person[])[]): Identification {
   const people = groups.flat();
-  if (groups.length === 1) return { kind: 'match', people, evidence: 'the group’s name' };
+  if (groups.length === 1) return { kind: 'match', people, evidence: "the group's name" };
   return {
     kind: 'conflict',
     people,
@@ -272,7 +272,7 @@ function contradiction({ name, ids }: Sender, byId: readonly Person[], byName: r
   return {
     kind: 'conflict',
     people: [...new Set([...byId, ...byName])],
-    warning: `On the roster, ${ids.join(' or ')} is ${describeAll(byId)}, but \`${name}\` is ${describeAll(byName)}. Correct the roster or the submission’s name.`,
+    warning: `On the roster, ${ids.join(' or ')} is ${describeAll(byId)}, but \`${name}\` is ${describeAll(byName)}. Correct the roster or the submission's name.`,
   };
 }
 

@@ -16,7 +16,7 @@ test.each([
   ['one unquoted column', 'Name\nKing, Ada\nÖz, Cem'],
   ['cells that look like headings', 'Name,Role,Kind\nAda King,Student,Lab\nCem Öz,Student,Lab'],
   ['a repeated header', 'Name,ID\nAda King,1\n,\nName,ID\nCem Öz,2'],
-  ['Canvas’s extra rows', 'Student,ID,W (1)\n,,Manual Posting\n    Points Possible,,20\n"King, Ada",1,\n"Öz, Cem",2,'],
+  ["Canvas's extra rows", 'Student,ID,W (1)\n,,Manual Posting\n    Points Possible,,20\n"King, Ada",1,\n"Öz, Cem",2,'],
 ])('reads a roster with %s', (_, text) => {
   expect(read(text)).toMatchObject({ people: [{ name: 'Ada King' }, { name: 'Cem Öz' }], warnings: [] });
 });

@@ -5,7 +5,7 @@ import { scratchFolder } from '../../testing/scratch.ts';
 import { readDownload } from '../uploads/download.ts';
 import { parseSystemNames } from './system-names.ts';
 
-test('parses the author, file name and time from each course system’s names', () => {
+test("parses the author, file name and time from each course system's names", () => {
   const rows: readonly [string, object | null][] = [
     ['Zoë Ångström_10001_assignsubmission_file', { id: 'Zoë Ångström_10001', name: 'Zoë Ångström', file: null }],
     ['Ada Lovelace_10001_assignsubmission_file_one.ts', { id: 'Ada Lovelace_10001', file: 'one.ts' }],
@@ -62,7 +62,7 @@ test('groups attempts by person', async () => {
     attempts: [{ time: '2026-12-19 08:00:00.123 Z' }],
   });
   expect(download.refused).toEqual([
-    { name: 'one.ts', why: 'doesn’t say whose it is: put it into a folder with their name' },
+    { name: 'one.ts', why: "doesn't say whose it is: put it into a folder with their name" },
   ]);
 });
 
@@ -76,7 +76,7 @@ test('skips a wrapper folder around all submissions', async () => {
   ]);
 });
 
-test('a student’s own file name can’t change the time or the author', () => {
+test("a student's own file name can't change the time or the author", () => {
   const read = (...names: string[]) => [...parseSystemNames(names).values()][0];
   expect(read('W3_ada_attempt_2026-12-22-10-00-00_x_attempt_2026-12-01-10-00-00_one.ts')).toMatchObject({
     id: 'W3_ada',

@@ -24,7 +24,7 @@ interface Merged {
 
 const LISTED_IDS_MAX = 5;
 const ONLY_SHARDS =
-  '`merge` combines only the parts of one assignment that were graded with --shard. For a term’s marks, use each folder’s scores.csv or your gradebook.';
+  "`merge` combines only the parts of one assignment that were graded with --shard. For a term's marks, use each folder's scores.csv or your gradebook.";
 
 /**
  * Combines the shards of a class. Returns problems instead if any are missing, unfinished or graded with different

@@ -36,18 +36,18 @@ test.skipIf(process.platform === 'win32')(
       'Ана Иванова folder',
     ]);
     expect(refused.map(({ name, why }) => `${name.slice(0, 20)} ${why}`)).toEqual([
-      '<img src=x onerror=a has a name that isn’t a valid file name on every system: rename it',
+      "<img src=x onerror=a has a name that isn't a valid file name on every system: rename it",
       'BOB.zip is there twice, in upper and lower case: rename or remove one',
       'Bob is there twice, in upper and lower case: rename or remove one',
-      'C:\\x has a name that isn’t a valid file name on every system: rename it',
-      'a\\b has a name that isn’t a valid file name on every system: rename it',
-      'con has a name that isn’t a valid file name on every system: rename it',
+      "C:\\x has a name that isn't a valid file name on every system: rename it",
+      "a\\b has a name that isn't a valid file name on every system: rename it",
+      "con has a name that isn't a valid file name on every system: rename it",
       'etc is a symbolic link',
       'fay.rar is an archive, but not a zip: unpack it into a folder with their name',
       'grades.csv is neither a folder nor a zip',
-      'x. has a name that isn’t a valid file name on every system: rename it',
+      "x. has a name that isn't a valid file name on every system: rename it",
       `${'x'.repeat(20)} has a name that is too long for a file: shorten it`,
-      '\u202Eada has a name that isn’t a valid file name on every system: rename it',
+      "\u202Eada has a name that isn't a valid file name on every system: rename it",
       `${'学'.repeat(20)} has a name that is too long for a file: shorten it`,
     ]);
   },
@@ -57,6 +57,6 @@ test.runIf(process.platform === 'linux')('refuses a folder name encoded in Latin
   const folder = scratchFolder();
   mkdirSync(Buffer.concat([Buffer.from(`${folder}/`), Buffer.from('Zoë', 'latin1')]));
   expect((await readDownload(folder)).refused).toEqual([
-    { name: 'Zo\uFFFD', why: 'has a name that isn’t a valid file name on every system: rename it' },
+    { name: 'Zo\uFFFD', why: "has a name that isn't a valid file name on every system: rename it" },
   ]);
 });

@@ -154,7 +154,7 @@ function idProblem(id: string): string | null {
   if (id.length > ID_LENGTH_MAX || Buffer.byteLength(id) > ID_BYTES_MAX)
     return 'has a name that is too long for a file: shorten it';
   if (FORBIDDEN.test(id) || RESERVED.test(id) || /^[. ]|[. ]$/.test(id))
-    return 'has a name that isn’t a valid file name on every system: rename it';
+    return "has a name that isn't a valid file name on every system: rename it";
   return null;
 }
 
@@ -162,7 +162,7 @@ function describeStrayFile(name: string, files: readonly string[]): string {
   if (/\.(?:rar|7z|tar|tgz|gz|bz2|xz)$/i.test(name))
     return 'is an archive, but not a zip: unpack it into a folder with their name';
   return files.includes(name)
-    ? 'doesn’t say whose it is: put it into a folder with their name'
+    ? "doesn't say whose it is: put it into a folder with their name"
     : 'is neither a folder nor a zip';
 }
 

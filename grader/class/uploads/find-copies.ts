@@ -128,7 +128,7 @@ function classify(
   if (typeof source !== 'string')
     // The message's second sentence is advice for a learner.
     return { attempt, task, hold: holds.unreadableUpload(source.message.replace(/\. .*/s, '.')), isWeak: !hasName };
-  if (!facts && !hasName) return { attempt, task, hold: holds.unreadableUpload(`${path} can’t be parsed in time.`) };
+  if (!facts && !hasName) return { attempt, task, hold: holds.unreadableUpload(`${path} can't be parsed in time.`) };
 
   const exportsAll = (one: Task): boolean =>
     exportsOf(one).length > 0 && exportsOf(one).every((exported) => facts?.exports.includes(exported));

@@ -46,7 +46,7 @@ export async function* listFiles(attempt: Attempt): Listing {
     if (names) return yield* visitFolder(tree, inTree, names, entry);
     if (OTHER_ARCHIVE.test(name)) return yield holds.unopenedArchive(path);
     const [size, isZip] = [await tree.sizeOf(inTree), /\.zip$/i.test(name)];
-    if (size === null) return yield holds.unreadableUpload(`${path} can’t be opened: check its name and permissions.`);
+    if (size === null) return yield holds.unreadableUpload(`${path} can't be opened: check its name and permissions.`);
     used.bytes += size <= SOURCE_BYTES_MAX ? size : 0;
     if (used.bytes > BYTES_MAX) throw new RangeError('256 MiB of files');
     if (!isZip) {

@@ -54,7 +54,7 @@ function readZip(entries: readonly ZipEntry[] | Buffer): Promise<Submission> {
 const pathsOf = (found: Submission) => found.tasks.flatMap(({ versions }) => versions.map(({ copy }) => copy.path));
 const reasonsOf = ({ holds }: Submission) => [...new Set(holds.map(({ why }) => why))].join('\n');
 
-test('finds the task’s file, and lists the files that don’t belong to the workbook', async () => {
+test("finds the task's file, and lists the files that don't belong to the workbook", async () => {
   const others = ['README.md', '.DS_Store', 'notes.txt', 'tasks/task-01-one/helper.ts', 'tasks/task-01-one/README.md'];
   const found = await readFiles({ [ONE]: CODE, ...Object.fromEntries(others.map((name) => [name, 'x'])) });
   expect(found).toMatchObject({ holds: [], ignored: ['notes.txt'], problem: null });
@@ -104,7 +104,7 @@ test('texts that differ only in line ends, comments or layout are one version', 
     expect(await count(other)).toBe(2);
 });
 
-test('a file name that two tasks share counts only in the task’s folder', async () => {
+test("a file name that two tasks share counts only in the task's folder", async () => {
   const sharing = [fakeTask('task-01-one'), fakeTask('leases')];
   const found = await readFiles({ 'part.ts': 'a', 'tasks/electives/leases/part.ts': 'b' }, sharing);
   expect(found.copies).toMatchObject([{ task: { id: 'leases' }, source: 'b', isInOwnPlace: true }]);
@@ -152,7 +152,7 @@ test.skipIf(process.platform === 'win32')('refuses links, special files and docu
     ['a pipe', (path) => void execFileSync('mkfifo', [path(ONE)]), /is not a regular file/],
     ['a document', (path) => writeFileSync(path(ONE), zipOf([{ name: 'word/document.xml' }])), /is a document/],
     ['rich text', (path) => writeFileSync(path(ONE), `{\\rtf1\\ansi ${CODE}}`), /is a document/],
-    ['a linked zip', (path) => symlinkSync(secret, path('work.zip')), /work\.zip: The zip can’t be read/],
+    ['a linked zip', (path) => symlinkSync(secret, path('work.zip')), /work\.zip: The zip can't be read/],
     ['a linked task folder', (path) => symlinkSync(dirname(secret), path('tasks/task-01-one')), /^$/],
     ['a linked folder of tasks', (path) => symlinkSync(dirname(dirname(secret)), path('tasks')), /^$/],
   ];
@@ -168,7 +168,7 @@ test.skipIf(process.platform === 'win32')('refuses links, special files and docu
 });
 
 test.runIf(process.platform === 'linux')(
-  'reads a linked folder of submissions, and reports a folder that it can’t open',
+  "reads a linked folder of submissions, and reports a folder that it can't open",
   async () => {
     const download = fillFolder((path) => writeFileSync(path(`ada/${ONE}`), CODE));
     symlinkSync(download, `${download}-link`);
@@ -176,7 +176,7 @@ test.runIf(process.platform === 'linux')(
     const found = await read(`${download}-link/ada`, 'folder');
     expect([pathsOf(found), reasonsOf(found)]).toEqual([
       [`ada/${ONE}`],
-      expect.stringContaining('bung can’t be opened'),
+      expect.stringContaining("bung can't be opened"),
     ]);
   },
 );
@@ -205,7 +205,7 @@ test('refuses the whole zip if a path escapes it', async () => {
     expect([name, found.copies, reasonsOf(found)]).toEqual([
       name,
       [],
-      expect.stringMatching(/The zip can’t be read: (?:invalid relative|absolute) path/),
+      expect.stringMatching(/The zip can't be read: (?:invalid relative|absolute) path/),
     ]);
   }
 });
@@ -245,7 +245,7 @@ test('refuses zip entries that are links, duplicates, encrypted or too large', a
 
 test('reports a zip that is invalid, truncated or packed with an unsupported method', async () => {
   const zip = zipOf([{ name: ONE, text: CODE }]);
-  expect(reasonsOf(await readZip(Buffer.from('hello')))).toMatch(/^ada: The zip can’t be read: /);
+  expect(reasonsOf(await readZip(Buffer.from('hello')))).toMatch(/^ada: The zip can't be read: /);
   expect(reasonsOf(await readZip(zip.subarray(0, 60)))).toContain(
     'truncated or not a zip. Ask the student to resubmit',
   );

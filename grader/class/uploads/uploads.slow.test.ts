@@ -44,7 +44,7 @@ const damages: Record<string, Edit> = {
   'a time': (input, student, system) => editRow(input, student, (row) => ({ ...row, [TIME[system]]: '45 Dez' })),
   'an empty time': (input, student, system) => editRow(input, student, (row) => ({ ...row, [TIME[system]]: '' })),
   'the heading of the times': (input) => renameColumns(input, /submission/i),
-  'an extension’s date': (input, student) =>
+  "an extension's date": (input, student) =>
     editRow(input, student, (row) => mapCells(row, EXTENSIONS, (cell) => cell.replace(/-12-| days/, '-13-'))),
   'the wording of a status': (input, student) =>
     editRow(input, student, (row) => mapCells(row, EXTENSIONS, (cell) => cell.replace('Extension granted', 'Uitstel'))),
@@ -85,11 +85,11 @@ const additions: Record<string, Edit> = {
     ...withFile(input, fileOf(system, stranger)),
     rows: [...input.rows, rowOf(system, stranger)],
   }),
-  'another assignment’s column': (input) => ({
+  "another assignment's column": (input) => ({
     ...input,
     rows: input.rows.map((row) => ({ ...row, 'Essay due 22 Dec (78)': '12.00' })),
   }),
-  'another assignment’s file': (input, student, system) =>
+  "another assignment's file": (input, student, system) =>
     student.points === null ? input : withFile(input, fileOf(system, student).replace('one.ts', 'two.ts')),
 };
 
@@ -114,7 +114,7 @@ describe.each(['moodle', 'canvas'] as const)('a class from %s', (system) => {
     }),
   );
 
-  test.each(Object.entries(additions))('adding %s changes nobody’s mark', (_, edit) =>
+  test.each(Object.entries(additions))("adding %s changes nobody's mark", (_, edit) =>
     checkEdit(edit, (before, after) => {
       if (isMark(before) || isMark(after)) expect(after).toBe(before);
     }),

@@ -23,7 +23,7 @@ const RESUBMIT = 'Ask the student to resubmit it';
  */
 export async function zipTree(file: string, adviceIfTruncated = RESUBMIT): Promise<SubmissionTree> {
   const handle = await open(file, SAFE_OPEN_FLAGS).catch(() => null);
-  if (!handle) throw new Error('The zip can’t be read: it is a link, or you lack read permission.');
+  if (!handle) throw new Error("The zip can't be read: it is a link, or you lack read permission.");
   try {
     return treeOf(
       await entriesOf(await fileSource(handle), ZIP_ENTRIES_MAX, adviceIfTruncated),
@@ -63,7 +63,7 @@ async function innerZipTree([entry, another]: readonly ZipEntry[], entriesMax: n
 }
 
 function unreadableZipError(cause: unknown): Error {
-  return new Error(`The zip can’t be read: ${messageOf(cause)}.`);
+  return new Error(`The zip can't be read: ${messageOf(cause)}.`);
 }
 
 /** Groups the entries by path. Throws if the whole zip must be refused. */

@@ -67,7 +67,7 @@ export async function confirmFailures(
 
 export function describeFault({ task, test, isGraderError }: ReferenceFault): string {
   const reference = `The reference solution of ${shortId(task)}`;
-  if (test === null) return `${reference} can’t be graded.`;
+  if (test === null) return `${reference} can't be graded.`;
   return `${reference} ${isGraderError ? 'gets no verdict from' : 'fails'} the test "${test}".`;
 }
 

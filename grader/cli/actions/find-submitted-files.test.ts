@@ -45,7 +45,7 @@ test('grades a starter if there is nothing else, and never a solution of a clone
   expect(await foundIn(upload({ [IN_PLACE]: STARTER, ...CLONE }))).toContain('has no two.ts that can be graded');
 });
 
-test('prefers the file in the task’s own place, and names the other versions', async () => {
+test("prefers the file in the task's own place, and names the other versions", async () => {
   const folder = upload({ [IN_PLACE]: WORK, 'old/two.ts': OTHER });
   const [found] = await withSubmittedFiles(folder, [task], [task], folder);
   expect(found?.handedIn).toEqual({ source: WORK, ignored: ['old/two.ts'] });

@@ -20,7 +20,7 @@ export async function resolveStandIns(
   if (!(task.id in code.scripts)) return null;
   if (code.standIns.length > 0)
     terminal.note(
-      `${task.manifest.file} is partly written, so the reference stands in for ${formatList(code.standIns)}. A stand-in calls the reference’s helper functions, not yours.`,
+      `${task.manifest.file} is partly written, so the reference stands in for ${formatList(code.standIns)}. A stand-in calls the reference's helper functions, not yours.`,
     );
   return code.standIns;
 }

@@ -243,7 +243,7 @@ test('gives three hints about the faulty function when no known mistake matches'
   });
   const [question, place, last] = [await hint('2'), await hint('2'), await hint('2')];
   expect(question).toMatch(/voted already[^]*\bpart\b[^]*\?/);
-  expect(place).toMatch(/part in event #3[^]*yours: term becomes 2[^]*reference’s: term stays 1/);
+  expect(place).toMatch(/part in event #3[^]*yours: term becomes 2[^]*reference's: term stays 1/);
   expect(last).toMatchInlineSnapshot(`
     "task-02 A fixture: hint 3 of 3, what to do next
 

@@ -122,7 +122,7 @@ async function importWorkbook(
       printMessage(session, `${copy} was skipped: only the file in the folder ${oldTask.id} is imported.`);
   }
   for (const { id } of previous.broken)
-    printMessage(session, `The old task.json of ${id} can’t be read. Copy your file for that task manually.`);
+    printMessage(session, `The old task.json of ${id} can't be read. Copy your file for that task manually.`);
   const progressBefore = await readProgress(root);
   for (const warning of await importRecords(root, oldRoot, files)) printMessage(session, warning);
   await removeReplacedResults(root, progressBefore, files);

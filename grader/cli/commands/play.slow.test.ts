@@ -145,7 +145,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     await choose(tab, 'S1 election', 'S1 disk write');
     const before = await readTraceHash(tab);
     await (await buttonFor(tab, 'S2 Deliver')).click();
-    await tab.locator('.cluster-notice', { hasText: 'S2’s code hangs in the next step' }).waitFor();
+    await tab.locator('.cluster-notice', { hasText: "S2's code hangs in the next step" }).waitFor();
     await tab.getByRole('button', { name: 'Undo this step' }).click();
     await sentenceOn(tab, `S1 ${WRITE_OPENING.text}`).waitFor();
     expect(await readTraceHash(tab)).toBe(before);

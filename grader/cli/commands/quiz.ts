@@ -26,7 +26,7 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
           array: true,
           default: [] as string[],
           defaultDescription: 'the protocols that you have begun',
-          describe: `${OFFERED_WORDS.join(', ')}, all, or a task’s number`,
+          describe: `${OFFERED_WORDS.join(', ')}, all, or a task's number`,
         })
         .options({
           count: {
@@ -44,7 +44,7 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
           out: {
             type: 'string',
             requiresArg: true,
-            describe: 'The sheet’s file (default: .grade/quiz.md), or - to print it without a key',
+            describe: "The sheet's file (default: .grade/quiz.md), or - to print it without a key",
           },
         })
         .epilogue(

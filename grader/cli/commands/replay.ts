@@ -157,7 +157,7 @@ async function replaySavedRun(
   );
   if (hasFailedAfterLoading && standIns && standIns.length > 0)
     session.terminal.note(
-      'This run mixes your functions with the reference’s, and two correct designs need not fit together. If you find no mistake, write the remaining functions and replay the run.',
+      "This run mixes your functions with the reference's, and two correct designs need not fit together. If you find no mistake, write the remaining functions and replay the run.",
     );
   return exitCodeOf(result);
 }

@@ -119,7 +119,7 @@ test('the package builds a site, and updates it without touching other files', (
   expect(read(project, 'site/service-worker.js')).toBe(read(project, 'fresh/service-worker.js'));
 });
 
-test('a hand-out compiles and plays without the site’s sources and packages', () => {
+test("a hand-out compiles and plays without the site's sources and packages", () => {
   expect(glob.sync(['{grader/web/build,grader/web,templates}/site/**'], { cwd: handout })).toEqual([]);
   const manifests = read(handout, 'package.json') + read(handout, 'package-lock.json');
   expect(manifests.match(/codemirror|esbuild-wasm|"(comlink|idb|sirv)"/g)).toBeNull();

@@ -398,7 +398,7 @@ test.each([
   expect(err).toContain(message);
 });
 
-test('explains the current step’s failure while a later step’s test is still running', async () => {
+test("explains the current step's failure while a later step's test is still running", async () => {
   const own = emptyWorkbook();
   copyTask(own, 'task-03-commitment');
   const path = 'task-03-commitment/commitment.ts';

@@ -107,7 +107,7 @@ async function goToNextTask(
 }
 
 async function chooseTask({ session, inbox }: WatchContext, { task, screen }: WatchSession): Promise<WatchOutcome> {
-  const answer = await readLine({ session, inbox }, 'Type a task’s number or name, then Enter: ');
+  const answer = await readLine({ session, inbox }, "Type a task's number or name, then Enter: ");
   const chosen = answer?.trim() ? await resolveTask(session, answer.trim(), '7') : task;
   if (chosen.id === task.id) {
     await screen.respond(message([]));

@@ -62,7 +62,7 @@ describe('a missing field', () => {
     expect(inVoteHandler(body)).toEqual([message]);
   });
 
-  test('is looked up in the task’s own protocol', () => {
+  test("is looked up in the task's own protocol", () => {
     const code = "export function onPrePrepare(s, m, ctx) { ctx.sign({ type: 'prepare', view: 0, seq: 1 }); }";
     expect(messagesOf('task-17-pbft', code)).toEqual([expect.stringMatching(/^your PbftPrepare has no .*digest/)]);
   });

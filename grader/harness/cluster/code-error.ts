@@ -96,7 +96,7 @@ export function loadFaultOf(thrown: unknown, files: readonly string[]): Fault {
 function frozenBuiltinFault(thrown: unknown): Fault {
   return {
     verdict: 'learner-error',
-    summary: `The code changed a frozen object (${messageOf(thrown)}). In an isolated run, JavaScript’s built-in objects are frozen, because every part of the program shares them.`,
+    summary: `The code changed a frozen object (${messageOf(thrown)}). In an isolated run, JavaScript's built-in objects are frozen, because every part of the program shares them.`,
   };
 }
 

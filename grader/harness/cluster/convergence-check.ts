@@ -24,7 +24,7 @@ interface Lag {
 export async function checkConvergence(options: LivenessCheckOptions): Promise<void> {
   const { cluster, judge, withinMs } = options;
   const { convergence } = options.protocol;
-  if (!convergence) throw new Error('This scenario ends idle, but the protocol’s view defines no `convergence`.');
+  if (!convergence) throw new Error("This scenario ends idle, but the protocol's view defines no `convergence`.");
   const endMs = cluster.time + withinMs;
   let lag: Lag | undefined;
   do {

@@ -33,7 +33,7 @@ export class ExitError extends Error {
 export class SearchError extends Error {
   constructor(stepsMax: number) {
     super(
-      `The search was stopped after ${stepsMax.toLocaleString('en-US')} calls to step. Either it goes beyond the given bounds, or it doesn’t recognise states that it has already visited`,
+      `The search was stopped after ${stepsMax.toLocaleString('en-US')} calls to step. Either it goes beyond the given bounds, or it doesn't recognise states that it has already visited`,
     );
     this.name = 'SearchError';
   }

@@ -430,7 +430,7 @@ function unhandledRejectionFault(error: unknown, files: readonly string[]): Faul
     };
   return {
     ...fault,
-    summary: `An RPC timed out, and the code didn’t catch the error: ${fault.summary}`,
+    summary: `An RPC timed out, and the code didn't catch the error: ${fault.summary}`,
     finding: 'G-FLOATING',
   };
 }

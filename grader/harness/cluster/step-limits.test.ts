@@ -19,7 +19,7 @@ test('counts the items of collections and dictionaries, but not the fields of re
   expect(countItems({ ...logOf(7), store, sessions: new Map([['C1', new Set([1, 2])]]), term: 3 })).toBe(7 + 40 + 3);
 });
 
-test('keeps the task’s limit for a small input', () => {
+test("keeps the task's limit for a small input", () => {
   resetStepLimits(logOf(5));
   expect(() => iterate(Infinity)).toThrow('Endless loop: the code was stopped after 2,500 iterations in one call.');
 });

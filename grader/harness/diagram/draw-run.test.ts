@@ -129,7 +129,7 @@ test('shows a malformed state as raw data', () => {
   });
 });
 
-test('labels a scenario’s note as a plan, but not the status of a stopped server', () => {
+test("labels a scenario's note as a plan, but not the status of a stopped server", () => {
   const begin = { ...run[0], after: { events: 9, stopped: { S2: 'crash' } } } as TraceEvent;
   const { moments } = drawRun([begin, { kind: 'note', at: 5, text: 'S1 wins' }]);
   expect(moments.slice(1)).toMatchObject([
@@ -148,7 +148,7 @@ test('gives a term the same era, and so the same colour, whichever term a run st
   expect(eraOf(1e9)).toBeLessThan(10);
 });
 
-test('doesn’t take a learner’s plural field for a verb', () => {
+test("doesn't take a learner's plural field for a verb", () => {
   const before = { $durable: ['votes'] };
   const step = { ...receivedAt(1), before, after: { ...before, votes: 1 }, changed: ['votes'] };
   expect(sentenceOfEvents(['S1', 'S2'], [step], new ValueNames([]))).toBe('S2 receives ping() from S1 (votes = 1).');

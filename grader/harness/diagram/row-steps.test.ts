@@ -14,7 +14,7 @@ const writeAt = (node: string, changed: readonly string[] = []): readonly TraceE
   { ...timer, node, event: { kind: 'durable' }, changed },
 ];
 
-test('counts each node’s writes from its last event, whichever rows they fall into', () => {
+test("counts each node's writes from its last event, whichever rows they fall into", () => {
   const { moments } = drawRun([
     begin as TraceEvent,
     ...writeAt('S3'),

@@ -28,7 +28,7 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string
     return describeRequestAt(name, subject, opening.request, actions, aside);
   if (opening.kind === 'timer' || opening.kind === 'timeout') {
     const verb = opening.kind === 'timer' ? 'fires' : 'expires';
-    const owner = title === undefined ? `${name}’s` : `At ${subject} the`;
+    const owner = title === undefined ? `${name}'s` : `At ${subject} the`;
     return `${owner} ${trigger} ${verb}${actions.length === 0 ? '' : `, so it ${joinWithAnd(actions)}`}${aside}.`;
   }
   const isImplied = opening.kind === 'fallback' && actions.length > 0 && aside === '';

@@ -77,7 +77,7 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
     .filter(({ id, isDown }) => isDown || cut.some(([from, to]) => from === node.id && to === id))
     .map(({ id }) => id);
   const peers = run.reachable.map(({ id }) => id).filter((id) => id !== node.id && !unreachable.includes(id));
-  const outage = unreachable.length > 0 ? [`${node.id} can’t reach ${unreachable.join(', ')}.`] : [];
+  const outage = unreachable.length > 0 ? [`${node.id} can't reach ${unreachable.join(', ')}.`] : [];
   const unanswered =
     stuck.unanswered ??
     requests.find(

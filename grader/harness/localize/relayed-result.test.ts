@@ -28,7 +28,7 @@ const ends: TraceEvent = {
   departure: { kind: 'answer', request, reply: { type: 'ok', result }, id: 2 },
 };
 
-test('traces a client’s result to the server that gave it', () => {
+test("traces a client's result to the server that gave it", () => {
   expect(findRelayedResult([begins, replies, ends])).toEqual({ ...wrong.action('reply', result, 'value'), node: 'S2' });
 });
 

@@ -62,7 +62,7 @@ export interface NodeSummary {
 export interface LogRow {
   /** The name of a position, such as `index` or `slot`. */
   readonly unit: string;
-  /** Explains an entry's text, as in `The number is the entry’s term.` */
+  /** Explains an entry's text, as in `The number is the entry's term.` */
   readonly legend: string;
   /** What a filled entry is, such as `known to be chosen`. */
   readonly committedName: string;

@@ -66,7 +66,7 @@ test('a failure names an async helper whose promise was taken for its result', a
   expect(failure?.cause?.function).toBe('isUpToDate');
 });
 
-test('a failure doesn’t name an async helper that was awaited', async () => {
+test("a failure doesn't name an async helper that was awaited", async () => {
   expect((await runWithAsyncHelper(async (call) => await call())).failure?.summary).toBe('It must.');
 });
 

@@ -199,7 +199,7 @@ function describeEvent(event: NodeEvent): string {
       // On a fixture, the client event names the function being called.
       return isRecord(event.message) && typeof event.message['call'] === 'string'
         ? event.message['call']
-        : 'a client’s request';
+        : "a client's request";
     case 'start':
       return 'its start';
     case 'durable':

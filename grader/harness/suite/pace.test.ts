@@ -30,7 +30,7 @@ async function verdictOf(
   return (await bound.runTest(() => bound.table({ rule, rows }))).verdict;
 }
 
-test('a watchdog expires only when the row’s clock reaches it', async () => {
+test("a watchdog expires only when the row's clock reaches it", async () => {
   const rows = [rowOf(0, start, { ...idle, atMs: 999 }), rowOf(1, start, { ...idle, atMs: 1000 })];
   expect(await verdictOf({ afterMs: 1000 }, ...rows)).toBe('pass');
   expect(await verdictOf({ afterMs: 900 }, ...rows)).toBe('fail');

@@ -12,7 +12,7 @@ const counterUpTo = (last: number) =>
   });
 
 test.each([
-  { outcome: 'reaches its goal long after one stall’s time', last: 50, goal: 50, isReached: true },
+  { outcome: "reaches its goal long after one stall's time", last: 50, goal: 50, isReached: true },
   { outcome: 'fails if it stalls', last: 49, goal: 50, summary: 'stalled' },
   { outcome: 'passes if it is merely long', last: Infinity, goal: 1e9, isReached: false },
 ])('a run $outcome', async ({ last, goal, isReached, summary }) => {

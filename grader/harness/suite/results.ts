@@ -20,7 +20,7 @@ export function defineResults(session: Session) {
   }: ResultsQuery<State>): Promise<readonly CallOutcome<State>[]> {
     const host = await session.loader.loadSubmission([0]);
     // Run the calls as a table-test row without expectations.
-    const row = { ...query, name: 'the calls that produce this test’s inputs', because: '' } as unknown as Row;
+    const row = { ...query, name: "the calls that produce this test's inputs", because: '' } as unknown as Row;
     const { calls } = await runRow(session, host, 0, row, rule);
     // The rest of the test depends on these results, so it can't be cross-checked against the reference solution.
     session.record.usesSubmissionResults = true;

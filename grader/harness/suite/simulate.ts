@@ -67,7 +67,7 @@ export function defineSimulateAll(session: Session) {
 export function defineTraces(session: Session) {
   return async function traces(simulated: Simulated): Promise<readonly (readonly TraceEvent[])[]> {
     // Later scenarios may be built from these traces, so they can't be listed.
-    if (session.listedScenarios) throw new Error('No traces exist while a test’s scenarios are listed.');
+    if (session.listedScenarios) throw new Error("No traces exist while a test's scenarios are listed.");
     const all: (readonly TraceEvent[])[] = [];
     await runSeeds(session, simulated, ({ trace }) => all.push(trace.events));
     return all;

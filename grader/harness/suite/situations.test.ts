@@ -57,7 +57,7 @@ test('inOrder needs a separate event for each milestone, in the given order', ()
   ]);
 });
 
-test('isWriting holds from the start of a node’s write until it ends or is lost', () => {
+test("isWriting holds from the start of a node's write until it ends or is lost", () => {
   const begun: TraceEvent = { kind: 'leave', at: 0, node: 'S1', departure: { kind: 'persist' } };
   const written: TraceEvent = { kind: 'written', at: 0, node: 'S1', disk: {} };
   const lost: TraceEvent = { kind: 'crash', at: 0, node: 'S1', unsent: 0, disk: {} };

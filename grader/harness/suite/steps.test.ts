@@ -57,7 +57,7 @@ test('the example ends with the call that throws', async () => {
   expect(failure?.example?.map(({ call }) => call)).toEqual([undefined, 1, 2]);
 });
 
-test('uses a step’s label, and gives a bare message the kind wrong-step', async () => {
+test("uses a step's label, and gives a bare message the kind wrong-step", async () => {
   const { failure } = await run(inSteps([{ calls: [raise(1)], label: 'the election', check: () => 'wrong' }]));
   expect(failure?.rows).toMatchObject([{ got: 'the election: wrong', mismatch: { kind: 'wrong-step' } }]);
 });
@@ -92,7 +92,7 @@ test('creates the steps of a function anew for each pass', async () => {
   expect(await run(inSteps(createSteps))).toMatchObject({ verdict: 'pass' });
 });
 
-test('runs the row’s check before its steps', async () => {
+test("runs the row's check before its steps", async () => {
   const { failure } = await run({ ...inSteps([{ calls: [raise(1)], check: () => 'step' }]), check: () => 'row' });
   expect(failure?.got).toBe('row');
 });

@@ -237,7 +237,7 @@ describe('rows of pure functions', () => {
   });
 });
 
-describe('a row’s reason', () => {
+describe("a row's reason", () => {
   const failureOf = async (onEvent: Parameters<typeof withHandler>[0], ...rows: Row[]) =>
     (await runTable(withHandler(onEvent), rows, 'onEvent')).failure;
 
@@ -572,7 +572,7 @@ describe('calls on a state field', () => {
   };
   const call = { call: 'onField', on: 'votesGranted' } as const;
 
-  test('receive the field’s current value and no context', async () => {
+  test("receive the field's current value and no context", async () => {
     const onField = (field: string[], input: unknown, more: unknown): unknown => [...field, input, more ?? 'nothing'];
     const calls = [
       { ...call, with: 1 },
@@ -677,7 +677,7 @@ describe('timers on a fixture', () => {
     expect(verdict).toBe('pass');
   });
 
-  test('are deferred to the next call at the row’s timer limit', async () => {
+  test("are deferred to the next call at the row's timer limit", async () => {
     const onEvent = async (state: RaftState, message: unknown, ctx: RaftContext): Promise<void> => {
       const seen = (what: string): string[] => [...((state.own['seen'] as string[] | undefined) ?? []), what];
       state.own['seen'] = seen(`call ${String(message)}`);

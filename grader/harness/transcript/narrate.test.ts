@@ -259,8 +259,8 @@ describe('describes cluster events in at most one line', () => {
       ),
       ['only these links are up: S2→S3'],
     ],
-    ['a scenario’s note', { kind: 'note', at: 0, text: 'S3 wins' }, ['— plan: S3 wins']],
-    ['the simulator’s note', { kind: 'note', at: 0, text: CLIENTS_STOP_NOTE }, [`— ${CLIENTS_STOP_NOTE}`]],
+    ["a scenario's note", { kind: 'note', at: 0, text: 'S3 wins' }, ['— plan: S3 wins']],
+    ["the simulator's note", { kind: 'note', at: 0, text: CLIENTS_STOP_NOTE }, [`— ${CLIENTS_STOP_NOTE}`]],
   ])('%s', (_name, event, lines) => {
     expect(narrate(event)).toEqual(lines);
   });

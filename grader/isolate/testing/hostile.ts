@@ -125,7 +125,7 @@ const forging: readonly HostileCase[] = [
     top: 'Object.is = () => true;',
     body: wrongAnswer,
     expect: learnerError,
-    says: /frozen object.*JavaScript’s built-in objects/,
+    says: /frozen object.*JavaScript's built-in objects/,
   },
   {
     id: 'C04 answers with a matcher',
@@ -255,7 +255,7 @@ const sharing: readonly HostileCase[] = [
     body: '(message.entries as any).push({ term: 9, command: null });',
     expect: learnerError,
   },
-  { id: 'E02 changes the message’s term', of: 'matching', body: '(message as any).term++;', expect: learnerError },
+  { id: "E02 changes the message's term", of: 'matching', body: '(message as any).term++;', expect: learnerError },
   { id: 'E03 breaks its context', of: 'matching', body: '(ctx as any).persist = null;', expect: learnerError },
   {
     id: 'E03 patches all contexts',
@@ -447,7 +447,7 @@ const exhaustingResources: readonly HostileCase[] = [
 
 const broken: readonly HostileCase[] = [
   {
-    id: 'I01 doesn’t compile',
+    id: "I01 doesn't compile",
     top: 'export const add = (=>',
     expect: ['not-run'],
     says: /commitment\.ts:1:21 does not compile/,
@@ -477,7 +477,7 @@ const broken: readonly HostileCase[] = [
     says: /lodash is not available in this workbook/,
   },
   {
-    id: 'I13 throws what can’t be looked at',
+    id: "I13 throws what can't be looked at",
     body: 'throw new Proxy({}, { get() { throw 1; }, getPrototypeOf() { throw 1; }, has() { throw 1; } });',
     expect: learnerError,
   },

@@ -15,8 +15,8 @@ describe('resolving access paths', () => {
     ['nested patterns', 'const { a: { b: [c] } } = s; s.x = c', 'a.b[]'],
     ['an item', 's.x = s.match[1]', 'match[]'],
     ['an item by a name', 's.x = s["match"][p]', 'match[]'],
-    ['a callback’s item', 's.x = s.log.map((e) => e.term)', 'log[].term'],
-    ['a loop’s item', 'for (const e of s.log) s.x = e.term', 'log[].term'],
+    ["a callback's item", 's.x = s.log.map((e) => e.term)', 'log[].term'],
+    ["a loop's item", 'for (const e of s.log) s.x = e.term', 'log[].term'],
     ['a loop over entries', 'for (const [i, e] of s.log.entries()) s.x = e.term', 'log[].term'],
     ['the last item', 's.x = s.log.at(-1)?.term', 'log[].term'],
     ['a slice', 's.x = s.log.slice(1)[0].term', 'log[].term'],
@@ -24,7 +24,7 @@ describe('resolving access paths', () => {
     ['either of two', 'const n = s.a ?? s.b; s.x = n.c', 'b.c'],
     ['what is assigned later', 'let n = 0; n = s.a; s.x = n', 'a'],
     ['through types', 's.x = (s.log as unknown[])!.length', 'log.length'],
-    ['a call’s result', 's.x = ctx.log.termAt(s, 1)', 'termAt'],
+    ["a call's result", 's.x = ctx.log.termAt(s, 1)', 'termAt'],
   ])('resolves %s', (_what, body, path) => {
     expect(readsInX(`export function f(s, ctx, p) { ${body}; }`, path)).toBe(true);
   });

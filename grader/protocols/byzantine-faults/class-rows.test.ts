@@ -71,7 +71,7 @@ describe('a classification', () => {
     [
       [missed, sent],
       classified('omission', 0),
-      /its witness \[0\] doesn’t prove that class: the observations in the witness show only the class crash$/,
+      /its witness \[0\] doesn't prove that class: the observations in the witness show only the class crash$/,
     ],
     [[missed, restarted, sent], classified('omission', 0, 2), /it returned omission, but crash is enough/],
     [[missed, lost], classified('crash', 0, 1), /includes an irrelevant “lost” observation$/],

@@ -131,7 +131,7 @@ function checkClassification(seen: readonly Observation[], result: unknown): Che
   const chosen = witnessed as readonly Observation[];
   if (!isAcceptable(claimed, chosen))
     return plainProblem(
-      `${prefix} doesn’t prove that class: the observations in the witness show only the class ${classOf(chosen)}`,
+      `${prefix} doesn't prove that class: the observations in the witness show only the class ${classOf(chosen)}`,
       wrong.result('witness'),
     );
   const irrelevant = chosen.find((item) => !isRelevant(claimed, item, chosen));

@@ -44,7 +44,7 @@ export function drawWrapperRow(random: Random): Row {
   const count = random.pick([0, 1, 2, 7, 32, 100, 1000]);
   const lies = createForger(victimFactory(protocol).shell ?? {}, self, heard);
   const name = `${behaviour.do}: a generated call of ${handler}`;
-  const because = `Follow the lesson’s rules for “${behaviour.do}”. Anything that they don’t mention must stay unchanged.`;
+  const because = `Follow the lesson's rules for “${behaviour.do}”. Anything that they don't mention must stay unchanged.`;
   const setup = { name, because, protocol, behaviour, heard, count, self, servers };
   if (handler === 'replies')
     return repliesRow({

@@ -33,7 +33,7 @@ describe('validateAttack', () => {
       /^C1 is listed as faulty, but only one of the servers S1, S2, S3 may be faulty/,
     ],
     [
-      'a correct server’s voice',
+      "a correct server's voice",
       raft({ do: 'inject', from: 'S1', to: 'S2', message }),
       /^step 2 of its script, .* impersonates the correct node S1$/,
     ],

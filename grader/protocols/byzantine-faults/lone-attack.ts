@@ -113,7 +113,7 @@ export function defineLoneAttack(session: Session) {
     if (rejection?.kind === 'too-strong')
       fail({
         kind: 'attacker-too-strong',
-        message: `it exceeds the attacker’s powers: ${rejection.message}`,
+        message: `it exceeds the attacker's powers: ${rejection.message}`,
         wrong: fact,
       });
     if (rejection) fail(plainProblem(rejection.message, fact));

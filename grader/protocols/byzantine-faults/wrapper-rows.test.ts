@@ -43,7 +43,7 @@ describe('sendsRow', () => {
     ['itself', [prepare, prepare], /the original message, once$/],
     ['twice', [prepare], /at least twice$/],
     ['a lie', [prepare], /expected one message that differs from the original$/],
-    ['a lie', [other], /^its signature doesn’t match the message/],
+    ['a lie', [other], /^its signature doesn't match the message/],
     ['a lie', [signedBy('S1', other)], /^it forges a signature of S1/],
     ['a lie', [{ type: 'noise' }], /which is malformed/],
     ['a flip', [{ ...other, seq: 2 }], /2 values changed; expected one flipped bit in one value$/],

@@ -230,7 +230,7 @@ function findForgery(
   if (problem?.signer === self)
     return {
       kind: 'invalid-signature',
-      message: `its signature doesn’t match the message, so receivers would ignore it: ${canonicalText(problem)}`,
+      message: `its signature doesn't match the message, so receivers would ignore it: ${canonicalText(problem)}`,
       wrong: fact,
     };
   return (

@@ -142,7 +142,7 @@ describe('compare', () => {
     expect([verdict, failure?.rule?.id, failure?.rows?.map(({ name }) => name)]).toEqual([
       'fail',
       'CHANGE-COST',
-      ['seeds of Raft’s runs', 'seeds of Multi-Paxos’s runs'],
+      ["seeds of Raft's runs", "seeds of Multi-Paxos's runs"],
     ]);
   });
 
@@ -152,7 +152,7 @@ describe('compare', () => {
       [(_, lab) => lab.run({ n: 1 } as never), 'learner-error', /lab\.run: stack must be/],
       [() => new Promise(() => undefined), 'learner-error', /runComparison never finished/],
       [() => undefined, 'fail', /runComparison returned nothing/],
-      [() => ({}), 'fail', /doesn’t have the shape that the contract requires/],
+      [() => ({}), 'fail', /doesn't have the shape that the contract requires/],
       [() => Math.random(), 'learner-error', /Math\.random was called/],
       [(_, lab) => ({ lab }), 'learner-error', /only plain data/],
       [
@@ -191,7 +191,7 @@ describe('compare', () => {
 
 let instances = 0;
 
-describe('compare with the learner’s own parts', () => {
+describe("compare with the learner's own parts", () => {
   test('passes with a correct part that sends extra messages', async () => {
     const eager = {
       ...live,

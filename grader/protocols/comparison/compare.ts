@@ -93,7 +93,7 @@ export function defineCompare(session: Session) {
     const shapeError = findShapeError(report);
     if (shapeError !== undefined)
       comparison.fail({
-        summary: `The report doesn’t have the shape that the contract requires: ${messageOf(shapeError)}.`,
+        summary: `The report doesn't have the shape that the contract requires: ${messageOf(shapeError)}.`,
         rows: [{ name: 'the report', ...splitProblem(shapeError) }],
         wrong: shapeError.wrong ?? wrong.result(),
       });

@@ -5,7 +5,7 @@ export const comparisonRules = {
   // How messages are classified.
   reading: {
     id: 'READING',
-    name: 'A message’s kind depends on what it carries, not on its name',
+    name: "A message's kind depends on what it carries, not on its name",
     source: 'Raft §5.3; Paxos Made Simple §3',
   },
   fairness: {

@@ -88,7 +88,7 @@ const fencing = defineChecker<LockTypes, Readonly<Record<string, number>>>({
     const { lock, token } = request;
     if (token >= (highest[lock] ?? 0)) return { ...highest, [lock]: token };
     return new Broken({
-      summary: `${storage} accepts ${effect.to}’s token ${token} for ${lock}, although ${storage} has already accepted token ${highest[lock]}`,
+      summary: `${storage} accepts ${effect.to}'s token ${token} for ${lock}, although ${storage} has already accepted token ${highest[lock]}`,
       got: 'ok',
       expected: 'fenced',
       nodes: [storage, effect.to],

@@ -88,7 +88,7 @@ function checkOwnTerm(step: Step): Problem | undefined {
   return {
     summary: `${node} appended ${formatConfiguration(added)} before it had committed an entry of term ${after.currentTerm}`,
     got: `commitIndex ${after.commitIndex}`,
-    expected: 'no membership change until the leader’s no-op is committed',
+    expected: "no membership change until the leader's no-op is committed",
     wrong: wrongEntry(after, added.index),
   };
 }

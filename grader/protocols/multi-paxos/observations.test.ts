@@ -32,7 +32,7 @@ test('records whether a prepare skips an open slot or covers only one slot', () 
   ]);
 });
 
-test('counts the promises for a proposal’s ballot, with and without matching its slot', () => {
+test("counts the promises for a proposal's ballot, with and without matching its slot", () => {
   const promised: { event: NodeEvent } = {
     event: { kind: 'reply', from: 'S2', request: prepareFrom(ballot1, 4), reply: promiseOf(ballot1) },
   };
@@ -77,7 +77,7 @@ test('detects a watermark applied to a vote from another ballot', () => {
   ]).toEqual([0, 1, 0]);
 });
 
-test('detects a request with two results and a gap in a leader’s slots', () => {
+test("detects a request with two results and a gap in a leader's slots", () => {
   const trace = multiPaxosTraceBuilder()
     .apply('S1', 1, x as never)
     .apply('S1', 2, x as never)

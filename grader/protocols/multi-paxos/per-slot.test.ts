@@ -104,7 +104,7 @@ describe('safe proposals per slot', () => {
     expect(summaryOf('SLOT-P2C', trace().send('S2', 'S3', acceptIn(ballot2, 2, y)))).toContain('Slot 2: S2 proposes');
   });
 
-  test('counts the candidate’s own promise and earlier votes once the promise is on disk', () => {
+  test("counts the candidate's own promise and earlier votes once the promise is on disk", () => {
     const beforeOwnPromise = () =>
       multiPaxosTraceBuilder()
         .stepAndPersist('S2', votedState(ballot1, { 1: { n: ballot1, v: x } }))

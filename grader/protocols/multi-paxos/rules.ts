@@ -48,7 +48,7 @@ export const multiPaxosRules = {
   },
   once: {
     id: 'ONCE',
-    name: 'A client’s request is executed once, even if it is chosen in several slots',
+    name: "A client's request is executed once, even if it is chosen in several slots",
     source: 'Raft §8; Paxos Made Moderately Complex §2',
   },
   underItsBallot: {

@@ -27,7 +27,7 @@ const replyEvent = (from: string, request: Message, reply: unknown): NodeEvent =
 const formatAll = (events: readonly TraceEvent[]): string[] => events.flatMap(narrate);
 
 describe('the Paxos trace formatter', () => {
-  test('describes an acceptor’s incoming requests, promises and acceptances', () => {
+  test("describes an acceptor's incoming requests, promises and acceptances", () => {
     const trace = paxosTraceBuilder()
       .step('S1', { promised: ballot1 }, { event: { kind: 'message', from: 'C1', message: prepare(ballot1) } })
       .step('S1', acceptedState(ballot1, ''), { event: { kind: 'message', from: 'C1', message: accept(ballot1, '') } })
@@ -45,7 +45,7 @@ describe('the Paxos trace formatter', () => {
     ]);
   });
 
-  test('describes a proposer’s ballots, incoming replies and learned value', () => {
+  test("describes a proposer's ballots, incoming replies and learned value", () => {
     const trace = paxosTraceBuilder()
       .step(
         'C1',

@@ -80,7 +80,7 @@ describe('acceptor observations', () => {
 });
 
 describe('proposer observations', () => {
-  test('records whether a ballot is new, reused after a restart, or another proposer’s', () => {
+  test("records whether a ballot is new, reused after a restart, or another proposer's", () => {
     const trace = paxosTraceBuilder()
       .send('C1', 'S1', prepare(ballot1))
       .send('C1', 'S2', prepare(ballot1))
@@ -133,7 +133,7 @@ describe('proposer observations', () => {
   });
 });
 
-test('the Raft and Paxos observers ignore each other’s traces and malformed messages', () => {
+test("the Raft and Paxos observers ignore each other's traces and malformed messages", () => {
   const paxos = paxosTraceBuilder()
     .stepAndPersist('S1', acceptedState(ballot1))
     .step('S1', {}, { event: { kind: 'message', from: 'C1', message: { type: 'accept' } } })

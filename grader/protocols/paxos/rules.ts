@@ -62,7 +62,7 @@ export const paxosRules = {
   acceptPromises: {
     id: 'ACCEPT-PROMISES',
     name: 'An acceptor that accepts a ballot also promises it',
-    source: 'Paxos Made Simple §2.2; Lamport’s TLA+ module Paxos (Phase2b)',
+    source: "Paxos Made Simple §2.2; Lamport's TLA+ module Paxos (Phase2b)",
     about: ['promised'],
   },
   learning: {
@@ -85,7 +85,7 @@ export const paxosRules = {
   search: {
     id: 'SEARCH',
     name: 'The search explores every run within the given bounds',
-    source: 'Paxos Made Simple §2.2; Lamport’s TLA+ module Paxos',
+    source: "Paxos Made Simple §2.2; Lamport's TLA+ module Paxos",
   },
 
   // Both roles.

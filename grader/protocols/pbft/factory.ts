@@ -65,7 +65,7 @@ function findLostPrimary(cluster: LiveNodes): Obstacle | undefined {
   const groups = cluster.groups.filter((group) => group.includes(primary));
   return (
     findLostPbftQuorum({ ...cluster, groups }) && {
-      reason: `No new request can be executed: the primary ${primary} can’t reach a quorum, and this task has no view change to replace it.`,
+      reason: `No new request can be executed: the primary ${primary} can't reach a quorum, and this task has no view change to replace it.`,
       elective: 'view-change',
     }
   );

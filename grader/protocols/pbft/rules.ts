@@ -11,7 +11,7 @@ export const pbftRules = {
   },
   prePrepare: {
     id: 'PRE-PREPARE',
-    name: 'For each sequence number, a backup accepts the first valid pre-prepare from the view’s primary',
+    name: "For each sequence number, a backup accepts the first valid pre-prepare from the view's primary",
     source: 'Castro & Liskov 1999, §4.2',
   },
   prepared: {

@@ -52,7 +52,7 @@ function compare(name: string, got: unknown, wanted: unknown): string | undefine
 
 /** Allows extra fields in an entry. */
 function compareLogs(got: readonly (LogEntry | undefined)[], wanted: readonly LogEntry[]): string | undefined {
-  if (got.length !== wanted.length) return compare('the log’s length', got.length, wanted.length);
+  if (got.length !== wanted.length) return compare("the log's length", got.length, wanted.length);
   const at = wanted.findIndex(({ term, command }, i) => got[i]?.term !== term || !isEqual(got[i].command, command));
   return at < 0 ? undefined : `in the log at index ${at + 1}, ${compare('entry', got[at], wanted[at])}`;
 }

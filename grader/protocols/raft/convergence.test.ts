@@ -18,7 +18,7 @@ test('a leader without an entry of its term need not commit, even what a followe
   expect(lags({}, { commitIndex: 2, lastApplied: 2 })).toEqual([]);
 });
 
-test('a follower may keep entries beyond the end of the leader’s log', () => {
+test("a follower may keep entries beyond the end of the leader's log", () => {
   expect(lags({}, { log: logOf(1, 2, 2) })).toEqual([]);
 });
 

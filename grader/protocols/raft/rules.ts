@@ -72,7 +72,7 @@ export const raftRules = {
   consistencyCheck: {
     id: 'AE-2',
     name: 'Consistency check',
-    statement: 'A follower accepts an AppendEntries only if its log matches the leader’s at prevLogIndex',
+    statement: "A follower accepts an AppendEntries only if its log matches the leader's at prevLogIndex",
     source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, receiver 2)',
     about: ['success'],
   },
@@ -174,7 +174,7 @@ export const raftRules = {
   },
   heartbeats: {
     id: 'HEARTBEATS',
-    name: 'A leader’s heartbeats prevent elections',
+    name: "A leader's heartbeats prevent elections",
     source: 'Raft §5.2',
   },
   answers: {
@@ -184,7 +184,7 @@ export const raftRules = {
   },
   unknownOutcome: {
     id: 'UNKNOWN',
-    name: 'A leader that steps down doesn’t know whether its pending commands will commit',
+    name: "A leader that steps down doesn't know whether its pending commands will commit",
     source: 'Raft §8',
   },
 
@@ -247,19 +247,19 @@ export const raftRules = {
   installSnapshot: {
     id: 'INSTALL',
     name: 'InstallSnapshot',
-    statement: 'A leader’s snapshot brings a follower that is behind up to the snapshot’s last entry',
+    statement: "A leader's snapshot brings a follower that is behind up to the snapshot's last entry",
     source: 'Raft §7, Fig. 13 (receiver implementation)',
   },
   lateSnapshot: {
     id: 'INSTALL',
-    name: 'A follower that receives a snapshot keeps any newer state, and any later entries that don’t conflict with it',
+    name: "A follower that receives a snapshot keeps any newer state, and any later entries that don't conflict with it",
     source: 'Raft §7, Fig. 13 (receiver implementation)',
   },
 
   // Task 10: the store and its clients.
   requests: {
     id: 'KV-REQUESTS',
-    name: 'A client’s request becomes a command in that client’s session',
+    name: "A client's request becomes a command in that client's session",
     source: 'Raft §8; thesis §6.3',
   },
   replies: {
@@ -269,7 +269,7 @@ export const raftRules = {
   },
   clientRetries: {
     id: 'KV-RETRIES',
-    name: 'A client tries other servers when the leader doesn’t reply',
+    name: "A client tries other servers when the leader doesn't reply",
     source: 'Raft §8',
   },
   certainty: {

@@ -93,7 +93,7 @@ export function overtakenByTerm(node: string, leaderId: string, term: number): r
     injectVoteRequest(leaderId),
     { do: 'inject', from: leaderId, to: node, message },
     wait(500),
-    expect('currentTerm', term, `${node} must adopt term ${term} from ${leaderId}’s messages, and stay in that term`),
+    expect('currentTerm', term, `${node} must adopt term ${term} from ${leaderId}'s messages, and stay in that term`),
     expect('role', 'follower', `${node} must be a follower while ${leaderId} leads term ${term}`),
     ...['S1', 'S2', 'S3'].filter((id) => id !== node && id !== leaderId).map(injectVoteRequest),
     wait(500),

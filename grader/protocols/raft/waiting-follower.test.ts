@@ -119,7 +119,7 @@ describe.each(Object.entries(replyStyles))('a follower that awaits and replies b
     ]);
   });
 
-  test('recovers no entries from a stale leader’s message', async () => {
+  test("recovers no entries from a stale leader's message", async () => {
     expect(await compactWhileWaiting(follower(termLookups.termAt), 3, { term: 2 }).goOn()).toMatchObject({
       success: false,
     });

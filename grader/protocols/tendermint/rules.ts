@@ -8,17 +8,17 @@ export const tendermintRules = {
   /** The parts of `proposing` and `prevoting` that hold before the lesson adds locks and validValue. */
   proposingInTurn: {
     id: 'PROPOSING',
-    name: 'Only the round’s proposer proposes a value, once, when it starts that round',
+    name: "Only the round's proposer proposes a value, once, when it starts that round",
     source: `${paper}, Algorithm 1, lines 11 to 21`,
   },
   prevotingOnce: {
     id: 'PREVOTING',
-    name: 'A validator prevotes once in each round, and only for nil or for a valid value from that round’s proposer',
+    name: "A validator prevotes once in each round, and only for nil or for a valid value from that round's proposer",
     source: `${paper}, Algorithm 1, line 22`,
   },
   proposing: {
     id: 'PROPOSING',
-    name: 'The round’s proposer proposes its validValue, or a new value if it has none',
+    name: "The round's proposer proposes its validValue, or a new value if it has none",
     source: `${paper}, Algorithm 1, lines 11 to 21`,
   },
   prevoting: {
@@ -33,7 +33,7 @@ export const tendermintRules = {
   },
   proof: {
     id: 'VALID-ROUND',
-    name: 'A validator prevotes on a proposal with a validRound once it has that round’s prevote quorum for the value',
+    name: "A validator prevotes on a proposal with a validRound once it has that round's prevote quorum for the value",
     source: `${paper}, Algorithm 1, line 28`,
   },
   locking: {

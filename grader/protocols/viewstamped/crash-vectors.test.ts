@@ -36,7 +36,7 @@ const program = assembleViewstamped({ machine, viewstamped });
 const search = (replica: typeof program) =>
   explore({ model, checkers: Object.values(vrCheckers), open: (init) => openLive(replica as never, init, []) });
 
-test('without crash vectors, the paper’s recovery loses a committed operation', async () => {
+test("without crash vectors, the paper's recovery loses a committed operation", async () => {
   const { found } = await search({
     ...program,
     fresh: (...identity) => ({ ...program.fresh(...identity), crashVector: {} }),

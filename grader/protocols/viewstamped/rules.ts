@@ -18,7 +18,7 @@ export const vrRules = {
   },
   recovery: {
     id: 'VR-RECOVERY',
-    name: 'Recovery needs f + 1 fresh responses, including the latest primary’s',
+    name: "Recovery needs f + 1 fresh responses, including the latest primary's",
     source: 'VR Revisited §4.3',
   },
   /** The part of `abstention` that doesn't answer the lesson's question. */

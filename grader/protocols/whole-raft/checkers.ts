@@ -70,7 +70,7 @@ const heardVoters = defineChecker<WholeRaftTypes, Contacts>({
 /** A crash may lose a term that was not yet written. A restarted server has no status before its first step. */
 const risingTerms = defineChecker<WholeRaftTypes, null>({
   id: 'TERM-MONO',
-  name: 'A server’s term never decreases',
+  name: "A server's term never decreases",
   source: 'Raft §5.1, Fig. 2',
   initial: null,
   onStep(memory, { node, before: { $status: before }, after: { $status: after } }) {

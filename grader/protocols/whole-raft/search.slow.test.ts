@@ -87,7 +87,7 @@ test('a retired scenario runs in a replay, but not in a grading', async () => {
   expect(await scenariosOf(null)).not.toContain('one bare majority of 3 servers');
 });
 
-test('the search’s seeds keep their runs, also in the sandbox', async () => {
+test("the search's seeds keep their runs, also in the sandbox", async () => {
   const options = { firstSeed: 1, seeds: 5, seedVersion: 3 } as const;
   const hasReleasedSearches = (name: string) => name !== 'gives no wrong reply when the leader changes';
   const { result } = await gradeCode('whole-raft', sourceOf(), { options, wanted: hasReleasedSearches });

@@ -5,7 +5,7 @@ import { generateContracts } from './generate-contracts.ts';
 
 const root = join(import.meta.dirname, '../../..');
 
-test('the generated contracts match the tasks’ types', async () => {
+test("the generated contracts match the tasks' types", async () => {
   const { tasks } = await discover(root);
   await expect(generateContracts(root, tasks)).toMatchFileSnapshot('../../protocols/contracts.generated.ts');
 }, 120_000);

@@ -130,7 +130,7 @@ test(`at least ${RETOLD_RUNS_MIN} stories are told by the current narrator`, () 
   expect(retold.length, 'Make retell.ts tell a run as a grading does').toBeGreaterThanOrEqual(RETOLD_RUNS_MIN);
 });
 
-test('README.md quotes its draft’s screen', async () => {
+test("README.md quotes its draft's screen", async () => {
   const file = join(root, 'README.md');
   const block = /(?<=^## What a failure looks like\n[^`]*^```\n)[^]*?(?=^```$)/m;
   const readme = readFileSync(file, 'utf8');

@@ -27,7 +27,7 @@ test.for(tasks)('%s: every checkpoint is formatted, and has no type error', asyn
   }
 });
 
-test('task 9’s step 2 accepts a finished file that copies its snapshot only in compact', async () => {
+test("task 9's step 2 accepts a finished file that copies its snapshot only in compact", async () => {
   const source = readFileSync(join(book.root, 'solutions/task-09-snapshots/snapshots.ts'), 'utf8')
     .replace('data: structuredClone(', 'data: (')
     .replace('takeSnapshot(state, ctx), ctx', 'structuredClone(takeSnapshot(state, ctx)), ctx');

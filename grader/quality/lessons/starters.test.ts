@@ -83,11 +83,11 @@ describe.each(cases)('$id', ({ folder, manifest, starter, solution, oldStarters 
     }
   });
 
-  test('the reference’s bodies type-check under the starter’s signatures', () => {
+  test("the reference's bodies type-check under the starter's signatures", () => {
     expect(typeErrorsIn(solution)).toEqual([]);
   });
 
-  test('each function’s comment starts with the steps that list it in task.json', () => {
+  test("each function's comment starts with the steps that list it in task.json", () => {
     const listed = manifest.exports.map((name) => [
       name,
       (manifest.steps ?? []).flatMap(({ functions }, i) => (functions.includes(name) ? i + 1 : [])),

@@ -42,5 +42,5 @@ await requireReleasedTexts(root, tasks);
 for (const { id } of tasks) if (!(await gradeReleasesOf(id))) process.exitCode = 1;
 if (process.exitCode)
   console.log(
-    'Correct the suite. Only if a design breaks its own release’s lesson, say why in grader/quality/release/known-faults.ts.',
+    "Correct the suite. Only if a design breaks its own release's lesson, say why in grader/quality/release/known-faults.ts.",
   );

@@ -28,13 +28,13 @@ export const KNOWN_FAULTS: readonly KnownFault[] = [
     path: 'solutions/task-10-linearizable-kv/accepted/read-index.ts',
     release: '0.1.0+3955a851',
     tests: ['confirms its leadership after a read has come, not before'],
-    reason: 'A deposed leader begins another round for its reads, and so sends its entries in the next leader’s term.',
+    reason: "A deposed leader begins another round for its reads, and so sends its entries in the next leader's term.",
   },
   {
     path: 'solutions/task-12-paxos-accept/accepted/asked-by-rpc.ts',
     release: '0.1.0+3955a851',
     tests: ['learns what a majority has accepted under one ballot'],
-    reason: 'It counts only the highest ballot’s votes, so it misses a majority for a lower ballot.',
+    reason: "It counts only the highest ballot's votes, so it misses a majority for a lower ballot.",
   },
   {
     path: 'solutions/task-13-paxos-safety/accepted/layers.ts',

@@ -16,7 +16,7 @@ test('lists the steps if a name is unknown', () => {
   expect(() => selectSteps(steps, ['noting', 'typo'])).toThrow(/"typo".*\n +broken +one file\n +noting +another file/);
 });
 
-test('continues after a failure, and reports each step’s time and notes', async () => {
+test("continues after a failure, and reports each step's time and notes", async () => {
   const { summary, failed } = await runSteps('.', steps, () => undefined);
   expect(failed).toEqual(['broken']);
   expect(summary.join('\n')).toMatch(/^broken +[\d.]+ s\n +Failed: No disk\.\nnoting +[\d.]+ s\n +Left a file\.$/);

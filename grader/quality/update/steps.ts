@@ -20,29 +20,29 @@ const PLAN: readonly (Step | SnapshotStep)[] = [
   { name: 'starters', subject: 'the unedited starters', run: updateStarters },
   {
     name: 'outcomes',
-    subject: 'the checkpoints’ outcomes',
+    subject: "the checkpoints' outcomes",
     run: (root) => runNode(root, [GRADE, 'dev', 'outcomes']),
   },
   {
     name: 'mutants',
-    subject: 'the mutants’ outcomes',
+    subject: "the mutants' outcomes",
     run: (root) => runNode(root, [GRADE, 'dev', 'outcomes', '--mutants']),
   },
   { name: 'puzzles', subject: 'missing and invalid solutions of puzzles', run: updatePuzzles },
-  { name: 'quiz', subject: 'the quiz’s code changes and runs', accepts: (path) => isIn('code-changes', path) },
-  { name: 'figures', subject: 'the lessons’ figures and run files', accepts: (path) => isIn('lessons', path) },
+  { name: 'quiz', subject: "the quiz's code changes and runs", accepts: (path) => isIn('code-changes', path) },
+  { name: 'figures', subject: "the lessons' figures and run files", accepts: (path) => isIn('lessons', path) },
   {
     name: 'gallery',
-    subject: 'the gallery’s graded results and screens',
+    subject: "the gallery's graded results and screens",
     accepts: (path) => isIn('gallery', path) && isSlow(path),
   },
   {
     name: 'screens',
-    subject: 'the gallery’s and README.md’s screens, without grading',
+    subject: "the gallery's and README.md's screens, without grading",
     accepts: (path) => isIn('gallery', path),
   },
-  { name: 'snapshots', subject: 'the first tier’s other snapshots and golden files', accepts: (path) => !isSlow(path) },
-  { name: 'slow-snapshots', subject: 'the slow tests’ other snapshots', accepts: isSlow },
+  { name: 'snapshots', subject: "the first tier's other snapshots and golden files", accepts: (path) => !isSlow(path) },
+  { name: 'slow-snapshots', subject: "the slow tests' other snapshots", accepts: isSlow },
 ];
 
 export const STEPS: readonly Step[] = PLAN.map((step) =>

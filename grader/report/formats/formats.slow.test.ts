@@ -160,7 +160,7 @@ test("awards all or none of a test's points, with equal totals in every format",
   expect((await junitOf(graded)).attributes).toEqual({ tests: '3', failures: '2', errors: '0', time: '1.5' });
 });
 
-test('Gradescope’s visible output does not depend on the tests that it hides', async () => {
+test("Gradescope's visible output does not depend on the tests that it hides", async () => {
   const write = async (verdict: Verdict) => {
     const tests = [testResult('a', 'pass', 3), { ...testResult('secret', verdict), suite: 'cluster' }];
     const text = await formatNamed('gradescope')?.write({

@@ -96,7 +96,7 @@ test('lists each task once', () => {
   ]);
 });
 
-test('a failure has its hints once, and folds its run and its tests unless it is a class’s feedback', async () => {
+test("a failure has its hints once, and folds its run and its tests unless it is a class's feedback", async () => {
   expect(singleTaskPage.match(/Hint 1 of 3|npx grade hint/g)).toEqual(['Hint 1 of 3']);
   expect(singleTaskPage.match(/<details class="fold [^>]*>/g)).toEqual([
     '<details class="fold watched">',
@@ -126,7 +126,7 @@ test('the strip has each counted task under its track, with its mark', async () 
   ]);
 });
 
-test('a new learner’s card links to the introduction and the first lesson', async () => {
+test("a new learner's card links to the introduction and the first lesson", async () => {
   const linksIn = async (progress: Progress): Promise<readonly string[]> => {
     const page = await renderReport('html', { tasks: [] }, { ...smallWorkbook, progress }, workbook);
     return Array.from(page.matchAll(/class="action" href="(.*?)"/g), ([, href = '']) => href);
@@ -136,7 +136,7 @@ test('a new learner’s card links to the introduction and the first lesson', as
 });
 
 test.each(['html', 'markdown'] as const)(
-  'a finished workbook’s %s says what is built and what to try',
+  "a finished workbook's %s says what is built and what to try",
   async (format) => {
     const tasks = [
       fakeTask('task-01-log-replication', { product: 'A store of logs', part: 'store' }),
@@ -344,7 +344,7 @@ test('draws the client history in every format and escapes it in HTML', async ()
   expect(page).toContain('It must be 2 &amp; no less.');
 });
 
-test('the last hint has the step’s formatted walkthrough, unless the edition withholds it', async () => {
+test("the last hint has the step's formatted walkthrough, unless the edition withholds it", async () => {
   const result = steppedResult('+ -');
   const lesson = ['Write', 'Extend']
     .map((title, i) => `### Step ${i + 1}: ${title}\n\n<details>\n<summary>Walkthrough</summary>\n\n`)

@@ -89,7 +89,7 @@ export function fuzzSummaryLines(
 }
 
 function describeDiscarded(seeds: readonly number[]): string {
-  return `${plural(seeds.length, 'case')} not counted, because the reference solution fails too. Please report seed ${seeds[0]} to the task’s author.`;
+  return `${plural(seeds.length, 'case')} not counted, because the reference solution fails too. Please report seed ${seeds[0]} to the task's author.`;
 }
 
 function headingLines(

@@ -228,7 +228,7 @@ describe('with a path', () => {
     expect(page?.join('\n')).not.toContain('rank7');
   });
 
-  test('a short window keeps the deciding event of a run, even if its details don’t fit', () => {
+  test("a short window keeps the deciding event of a run, even if its details don't fit", () => {
     const more = Array.from({ length: 6 }, (_, i) => `effect ${i}`);
     const keyEvents = [1, 2, 3].map((number) => ({ number, at: 0, nodes: ['S1'], text: `vote ${number}`, more }));
     const onNode = [{ ...deciding, node: 'S1' }];

@@ -22,7 +22,7 @@ test('keeps a combining mark with its letter when it splits a word', () => {
 
 test.each([
   ['Another run fails too: ', 'npx grade replay task-03 --seed 1 --test "an entry, once stored. It (too)  stays"', ''],
-  ['For a hint: ', 'npx grade hint task-03', '. Then read the lesson’s next step.'],
+  ['For a hint: ', 'npx grade hint task-03', ". Then read the lesson's next step."],
   ['To practise: ', 'npx grade play --puzzle second-vote', ', or read on.'],
   ['Name a folder, such as `', 'npx grade site ../site', '` in this workbook.'],
   ['It is shown by ', 'npx grade task-03 --details', ' (lesson: README.md)'],

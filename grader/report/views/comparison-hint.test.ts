@@ -21,7 +21,7 @@ test.for<[Failure['wrong'], string]>([
   expect(compare({ ...(wrong && { wrong }) })).toBe(text);
 });
 
-test('an example’s wrong value is compared only if it arose before the call that was checked', () => {
+test("an example's wrong value is compared only if it arose before the call that was checked", () => {
   const example = [1, 2, 3].map((call) => ({ call, text: 'onVote()' })) as unknown as NonNullable<Failure['example']>;
   const inCall = (callNumber: number) =>
     compare({

@@ -9,7 +9,7 @@ function headlineFor(violation: string, step?: number): string {
 }
 
 test('a headline that states only a requirement says that the run misses it', () => {
-  expect(headlineFor('S1 must stay in term 2')).toBe('S1 must stay in term 2. This run doesn’t meet that requirement.');
+  expect(headlineFor('S1 must stay in term 2')).toBe("S1 must stay in term 2. This run doesn't meet that requirement.");
 });
 
 test('a headline that says what happened gets no addition', () => {

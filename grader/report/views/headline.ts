@@ -39,7 +39,7 @@ export function storedHeadlineOf(test: JudgedFailure): string {
   // A name from code keeps its case.
   const sentence = `${violation.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}.`;
   return step === undefined && isOnlyRequirement(violation)
-    ? `${sentence} This run doesn’t meet that requirement.`
+    ? `${sentence} This run doesn't meet that requirement.`
     : sentence;
 }
 

@@ -51,7 +51,7 @@ test('without a mistake, the hints lead from a correct solution, through things 
     { title: 'what a correct solution does', paragraphs: [comparison] },
     {
       title: 'things to check',
-      paragraphs: [expect.stringContaining('can’t tell whether')],
+      paragraphs: [expect.stringContaining("can't tell whether")],
       items: ['The term is old.', 'votedFor is kept.'],
     },
     { title: 'the walkthrough of step 2', paragraphs: [], hasWalkthrough: true },
@@ -100,13 +100,13 @@ test.for([{ place: { ...call, function: 'toString' } }, {}])('the fix is the gen
   expect(sequenceFor(failure, named).hints[2]?.paragraphs).toEqual(['Fix them all.']);
 });
 
-test('other mistakes follow the fix, and an earlier version’s separate finding is no alternative', () => {
+test("other mistakes follow the fix, and an earlier version's separate finding is no alternative", () => {
   const others = [
     { mistake: 'Y', title: 'the term is old', signs: [] },
     { mistake: 'Z', title: 'it never resets', signs: [], foundIn: 'first' },
   ];
   expect(sequenceFor({}, { diagnoses: [lostVote, ...others] }).hints[2]?.paragraphs.slice(1)).toEqual([
-    'If it isn’t that, it may be that the term is old.',
+    "If it isn't that, it may be that the term is old.",
     'Separate finding, in “votes once”: it never resets.',
   ]);
 });
@@ -142,7 +142,7 @@ test('a failure keeps its hints when its line, seed or wording changes', () => {
 });
 
 test('an item begins with a capital, unless it begins with a name from code', () => {
-  const checklist = ['a vote is lost', 'f replicas suffice', 'it’s late'].map((title) => ({ task, file: '', title }));
+  const checklist = ['a vote is lost', 'f replicas suffice', "it's late"].map((title) => ({ task, file: '', title }));
   const [hint] = sequenceFor({}, {}, { catalogue: { mistakes: [], checklist } }).hints;
-  expect(hint?.items).toEqual(['A vote is lost.', 'f replicas suffice.', 'It’s late.']);
+  expect(hint?.items).toEqual(['A vote is lost.', 'f replicas suffice.', "It's late."]);
 });

@@ -120,8 +120,8 @@ function isAnswerWithheld(result: TaskResult): boolean {
 
 function introduceMistakes(count: number): string {
   return count === 1
-    ? 'The grader can’t tell whether your code has this common mistake, so check for it:'
-    : 'The grader can’t tell whether your code has one of these common mistakes, so check for them:';
+    ? "The grader can't tell whether your code has this common mistake, so check for it:"
+    : "The grader can't tell whether your code has one of these common mistakes, so check for them:";
 }
 
 /** A name from code, or a variable such as `f`, keeps its case. */
@@ -133,7 +133,7 @@ function asSentence(title: string): string {
 function describeOtherMistakes(diagnoses: readonly Diagnosis[], { tests }: TaskResult): readonly string[] {
   const fitting = diagnoses.filter(({ foundIn }) => foundIn === undefined).map(({ title }) => title);
   return [
-    ...(fitting.length === 0 ? [] : [`If it isn’t that, it may be that ${fitting.join(', or that ')}.`]),
+    ...(fitting.length === 0 ? [] : [`If it isn't that, it may be that ${fitting.join(', or that ')}.`]),
     ...diagnoses.flatMap(({ title, foundIn }) =>
       foundIn === undefined ? [] : [`Separate finding, in “${titleNamed(foundIn, tests)}”: ${title}.`],
     ),

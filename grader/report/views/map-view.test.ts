@@ -12,7 +12,7 @@ const tasks = [
 ];
 const rowsOf = (view: ReturnType<typeof mapView>) => view.groups.flatMap(({ rows }) => rows);
 
-test('shows a task’s points, or the latest prerequisite that it waits for', () => {
+test("shows a task's points, or the latest prerequisite that it waits for", () => {
   const standings = (points: Readonly<Record<string, number>>): string[] => {
     const progress = Object.fromEntries(Object.entries(points).map(([id, best]) => [id, { best, last: best }]));
     return rowsOf(mapView(taskStatuses(tasks, progress))).map(

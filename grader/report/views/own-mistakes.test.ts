@@ -42,7 +42,7 @@ test('a mistake that returns is open again', () => {
   expect(statesAfter([failing, solved, failing])).toEqual(['FIRST open']);
 });
 
-test('the mistake of a planned failure is not the learner’s', () => {
+test("the mistake of a planned failure is not the learner's", () => {
   expect(statesAfter([{ ...steppedResult('+ + + -', 'TRAP'), isPlannedFailure: true }])).toEqual([]);
 });
 
@@ -66,7 +66,7 @@ test('lists the mistakes in records from version 1.1.0, also after the task is s
   expect(statesAfter([solved], earlier)).toEqual(['FIRST fixed']);
 });
 
-test('offers the rule, and the mistake’s card or else the task’s quiz', () => {
+test("offers the rule, and the mistake's card or else the task's quiz", () => {
   const { entries } = after([steppedResult('- - . -', 'L3-OLD-TERM'), steppedResult('- - . -', 'FIRST')]);
   expect(entries).toMatchObject([
     { rule: 'Copies of the current term count.', card: null, command: 'npx grade quiz task-01' },

@@ -35,7 +35,7 @@ test('the event of a line without values is named with the next value', () => {
   expect(rows.map(({ note }) => note)).toEqual(['', '(event #3) term = 2', '', '(event #5) returns 1']);
 });
 
-test('a place’s title says when it goes wrong, and cites a line inside the function only if it is marked', () => {
+test("a place's title says when it goes wrong, and cites a line inside the function only if it is marked", () => {
   const lines = [{ line: 12, lastLine: 14, depth: 0, text: '', notes: [] }];
   const path = { node: 'S1', number: 3, functions: ['countVote'], firstLine: 10, lines };
   expect(pathView(path, { claim: 'fault' })).toMatchObject({

@@ -15,7 +15,7 @@ export function plannedView(result: TaskResult): PlannedView | null {
   if (!result.isPlannedFailure || !counterexampleOf(result)) return null;
   const question = escapeText(trapQuestionOf(result) ?? '');
   // The learner may have written this step together with the previous one, so the failure is shown too.
-  if (question === '') return { question, notice: 'This is what your code doesn’t handle yet:' };
+  if (question === '') return { question, notice: "This is what your code doesn't handle yet:" };
   const notice = result.mayBeAttempted
     ? 'Unless you have attempted this step, this is planned.'
     : 'This failure is planned: it breaks the simple version.';

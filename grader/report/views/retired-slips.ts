@@ -26,7 +26,7 @@ export const RETIRED_SLIPS: Readonly<Record<string, { readonly title: string; re
   },
   'object-as-key': {
     title: 'an object is used as a key',
-    rule: 'An object’s keys are text, and every object gives the same text.',
+    rule: "An object's keys are text, and every object gives the same text.",
   },
   'object-as-text': {
     title: 'an object is turned into text',

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { SlipKind } from '../../harness/localize/slips/slip.ts';
 import { SLIP_TEXTS } from './slip-texts.ts';
 
-test('a slip’s texts name only members of ctx that every task has', () => {
+test("a slip's texts name only members of ctx that every task has", () => {
   const reference = readFileSync(new URL('../../../tasks/ctx.md', import.meta.url), 'utf8');
   const common = reference.split(/^## /m).find((section) => section.startsWith('Context\n')) ?? '';
   const texts = Object.entries(SLIP_TEXTS).map(([kind, one]) => [

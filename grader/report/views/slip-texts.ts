@@ -17,7 +17,7 @@ export const SLIP_TEXTS: Readonly<Record<SlipKind, SlipTexts>> = {
       `line ${line} sorts numbers as text`,
       'Your result depends on the order of some numbers. Is that order still right when they have different numbers of digits?',
       `Line ${line} calls ${code}() without a comparator, and gets ${value}. By default, JavaScript compares the items as text, so 10 comes before 9.`,
-      `Pass a comparator on line ${line}: ${code}((a, b) => a - b). An object’s keys are strings, so convert those with Number first.`,
+      `Pass a comparator on line ${line}: ${code}((a, b) => a - b). An object's keys are strings, so convert those with Number first.`,
     ],
   },
   'fall-through': {
@@ -26,7 +26,7 @@ export const SLIP_TEXTS: Readonly<Record<SlipKind, SlipTexts>> = {
     describe: ({ line, otherLine }) => [
       `the switch falls through from line ${line} into the next case`,
       'A switch chooses where to start. How many of its cases should run for this input, and how many did?',
-      `The case that ran line ${line} doesn’t leave the switch. So the case on line ${otherLine} runs too.`,
+      `The case that ran line ${line} doesn't leave the switch. So the case on line ${otherLine} runs too.`,
       `End the case with break or return, before line ${otherLine}.`,
     ],
   },
@@ -86,8 +86,8 @@ export const SLIP_TEXTS: Readonly<Record<SlipKind, SlipTexts>> = {
     describe: ({ line, otherLine }) => [
       `the replicated state depends on ctx.now() on line ${line}`,
       'Every server must reach the same state from the same log. What does your code use that differs between servers?',
-      `Line ${line} reads this server’s clock, and the change of the state machine on line ${otherLine} depends on it. Other servers run that line at other times.`,
-      'Change the state machine only by what the log’s entries say. If the time matters, let the leader read its clock and put the outcome in an entry.',
+      `Line ${line} reads this server's clock, and the change of the state machine on line ${otherLine} depends on it. Other servers run that line at other times.`,
+      "Change the state machine only by what the log's entries say. If the time matters, let the leader read its clock and put the outcome in an entry.",
     ],
   },
   'stale-read': {

@@ -65,7 +65,7 @@ test('ignores a shebang and a source map comment', async () => {
   expect(text).toBe('//# sourceMappingURL=x');
 });
 
-test('the names that the grader adds to a script never collide with the learner’s', async () => {
+test("the names that the grader adds to a script never collide with the learner's", async () => {
   const source = `const $harness = 1, $exchange = 2, $by = 3; export const by = () => 4, größe = () => 5;
     export function nextCommitIndex() { for (;;) return [$harness, $exchange, $by, by(), größe()]; } /*! licence */`;
   expect(await compileSource(source, manifest.exports, 'script')).toEqual({ problem: null });

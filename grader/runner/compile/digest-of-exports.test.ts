@@ -10,7 +10,7 @@ export { vote, tally };`;
 test.each([
   ['its own code', 'return 1', 'return 2', true],
   ['a helper', 'n > LIMIT', 'n >= LIMIT', true],
-  ['a helper’s constant', '= 3', '= 4', true],
+  ["a helper's constant", '= 3', '= 4', true],
   ['another export', 'return 0', 'return 5', false],
   ['a print and a comment', 'return 1;', '{ console.log(tally()); /* Yes. */\nreturn 1; }', false],
 ])('an edit of %s', (_, before, after, changesDigest) => {

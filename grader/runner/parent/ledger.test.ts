@@ -42,7 +42,7 @@ test('a test passes only if it reports a pass', () => {
   expect(ledger.pending()).toEqual([{ name: 'unit', tests: ['b'] }]);
 });
 
-test('keeps a test’s first verdict', () => {
+test("keeps a test's first verdict", () => {
   const ledger = ledgerOf('a');
   record(ledger, { kind: 'end', test: 'a', verdict: 'fail', failure: { summary: 'no' }, runs: 1, events: 1 });
   record(ledger, pass('a'));

@@ -18,7 +18,7 @@ function fakeProcess(send: FakeProcess['send']): FakeProcess {
 /** Returns the two processes after the speculative one has claimed the test `last`. */
 function start(
   suite = 'unit',
-  onLine = (): void => expect.fail('Only the primary process’s messages are reported.'),
+  onLine = (): void => expect.fail("Only the primary process's messages are reported."),
 ): {
   readonly primary: FakeProcess;
   readonly other: FakeProcess;
@@ -71,7 +71,7 @@ test.each<[string, (other: FakeProcess) => void]>([
   await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledExactlyOnceWith({ mustRun: true }));
 });
 
-test('it takes the separate suite’s failures, even if the order of the other tests matters', async () => {
+test("it takes the separate suite's failures, even if the order of the other tests matters", async () => {
   const { primary, other } = start(SEPARATE_SUITE);
   primary.send(orderRequired);
   primary.send(claim('last', true, SEPARATE_SUITE));

@@ -27,7 +27,7 @@ export async function readUntrustedFile(file: string, displayPath: string): Prom
   if (!stats.isFile())
     return missingFileProblem(displayPath, stats.isDirectory() ? 'is a folder, not a file' : 'is not a regular file');
   const handle = await open(file, SAFE_OPEN_FLAGS).catch(() => null);
-  if (!handle) return missingFileProblem(displayPath, 'can’t be read');
+  if (!handle) return missingFileProblem(displayPath, "can't be read");
   try {
     // Check again on the open handle: the file may have been replaced since `lstat`.
     const opened = await handle.stat();

@@ -171,7 +171,7 @@ test('explains a retry storm by its ballots', async () => {
   expect(failure?.expected).toContain('Paxos Made Simple §2.4');
 });
 
-test('follows a helper’s wrong argument to the line that computed it', async () => {
+test("follows a helper's wrong argument to the line that computed it", async () => {
   const { failure } = await gradeCode(
     'task-05-election-restriction',
     `export function isUpToDate(a, b) {

@@ -52,7 +52,7 @@ test('a comparison is found by its columns', () => {
   expect(answers.map(({ entry }) => entry.file)).toContain('tasks/comparisons/crash-byzantine.md');
 });
 
-test('a question selects three cards, and a card’s id or question only that card', () => {
+test("a question selects three cards, and a card's id or question only that card", () => {
   expect(searchQuestions('how does raft elect its leader', tasks, cards, '', glossary)).toMatchObject({
     isGuess: true,
     best: { length: 3 },

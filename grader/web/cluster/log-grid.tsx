@@ -153,7 +153,7 @@ function Legend({ grid, hasOffender, aliases }: LegendProps): JSX.Element {
       )}
       {leader !== undefined && (
         <span class="log-leader-key">
-          {leader}’s <Mark kind="matchIndex" /> matchIndex and <Mark kind="nextIndex" /> nextIndex
+          {leader}'s <Mark kind="matchIndex" /> matchIndex and <Mark kind="nextIndex" /> nextIndex
         </span>
       )}
       {hasOffender && (

@@ -7,7 +7,7 @@ export function PictureKey(): JSX.Element {
   const items: readonly (readonly [symbol: JSX.Element, meaning: string])[] = [
     [
       <span class="key-node is-filled era-1" />,
-      'A leader, primary or round’s proposer. Each term, ballot, view or round has its own colour.',
+      "A leader, primary or round's proposer. Each term, ballot, view or round has its own colour.",
     ],
     [<span class="key-node has-arc era-1" />, 'The arc is a timeout. When it has shrunk to nothing, the timer fires.'],
     [<span class="key-node has-halo era-1" />, 'The node that the sentence is about.'],

@@ -18,7 +18,7 @@ import { sessionNotice, standstillNotice } from './session-notice.tsx';
 import type { PlayHost } from './play-host.ts';
 
 const STAND_IN_CAVEAT =
-  'The reference stands in for the functions that you haven’t written. Two correct designs need not fit together, so this may be no mistake of yours.';
+  "The reference stands in for the functions that you haven't written. Two correct designs need not fit together, so this may be no mistake of yours.";
 
 export interface PlayViewProps {
   readonly session: PlaySession;
@@ -167,7 +167,7 @@ function shownCauseOf(cause: Cause, isPuzzle: boolean): ShownCause {
 
 /** `difference` is null if the reference would do the same, and undefined if that is unknown. */
 function describeComparison(difference: Cause | null | undefined): string {
-  if (difference === undefined) return 'The reference can’t be compared at this step.';
+  if (difference === undefined) return "The reference can't be compared at this step.";
   if (difference === null) return 'The reference would do the same here.';
   const { did, should } = difference;
   if (did === undefined || should === undefined)

@@ -14,7 +14,7 @@ export function PuzzleFix({ puzzle }: { readonly puzzle: PuzzleView }): JSX.Elem
         <details open={isTaskSolved}>
           <summary>
             The bug (−) and its fix (+) in code
-            {!isTaskSolved && '. This shows part of the reference solution of a task that you haven’t solved.'}
+            {!isTaskSolved && ". This shows part of the reference solution of a task that you haven't solved."}
           </summary>
           <DiffListing hunks={diff} label="The bug and its fix" />
         </details>

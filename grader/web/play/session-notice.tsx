@@ -63,8 +63,8 @@ export function standstillNotice(
 function describeProblem(problem: SessionProblem): string {
   if (problem.kind !== 'hang')
     return problem.kind === 'load'
-      ? `Your file can’t be loaded: ${problem.message}`
+      ? `Your file can't be loaded: ${problem.message}`
       : `The simulator failed: ${problem.message}. Reload the page.`;
   const { step } = problem;
-  return `${step ? `${step.node ?? 'A server'}’s code hangs in the next step` : 'Your file hangs while it loads'}. Is there an infinite loop?`;
+  return `${step ? `${step.node ?? 'A server'}'s code hangs in the next step` : 'Your file hangs while it loads'}. Is there an infinite loop?`;
 }

@@ -31,7 +31,7 @@ export function EmbeddedRun({ onError, ...runs }: EmbeddedRunProps): JSX.Element
     if (element.current) observer.observe(element.current);
     return () => observer.disconnect();
   }, []);
-  if (error) return <p class="notice">This run’s diagram is damaged. Grade the task again to draw a new one.</p>;
+  if (error) return <p class="notice">This run's diagram is damaged. Grade the task again to draw a new one.</p>;
   return (
     <div ref={element} class="viewer-run">
       {(isNear || isPrinting) && <DrawnRun frame={element} {...runs} />}

@@ -15,7 +15,7 @@ export function drawHistories(parent: ParentNode): void {
       'class': 'run-picture',
       'tabindex': 0,
       'role': 'group',
-      'aria-label': 'The clients’ operations',
+      'aria-label': "The clients' operations",
     };
     text.replaceWith(html('div', attributes, html('div', { class: 'history' }, timeline)));
   }

@@ -292,7 +292,7 @@ export const mutants = [
     edits: [{ find: 'export function isQuorum', replace: 'export async function isQuorum' }],
   },
   {
-    about: 'misnames a configuration’s field',
+    about: "misnames a configuration's field",
     step: 3,
     edits: [{ find: "{ op: 'configure', servers }", replace: "{ op: 'configure', members: servers }" }],
   },
@@ -379,7 +379,7 @@ export const mutants = [
     edits: [{ find: 'ctx.now() < round.slowAtMs', replace: 'true' }],
   },
   {
-    about: 'compares the configuration’s index and commitIndex as text',
+    about: "compares the configuration's index and commitIndex as text",
     step: 3,
     edits: [
       {

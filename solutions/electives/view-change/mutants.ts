@@ -226,11 +226,11 @@ export const mutants = [
     edits: [{ find: '!isFromPrimary(message, ctx)', replace: 'view < state.view || !isFromPrimary(message, ctx)' }],
   },
   {
-    about: 'lets a late VIEW-CHANGE replace its signer’s higher one',
+    about: "lets a late VIEW-CHANGE replace its signer's higher one",
     edits: [{ find: 'message.view <= (highest', replace: 'message.view === (highest' }],
   },
   {
-    about: 'keeps every VIEW-CHANGE, and follows one signer’s requests for f + 1 views',
+    about: "keeps every VIEW-CHANGE, and follows one signer's requests for f + 1 views",
     design: 'full-log',
     edits: [{ find: 'countSigners(ahead())', replace: 'ahead().length' }],
   },

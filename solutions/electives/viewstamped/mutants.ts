@@ -227,7 +227,7 @@ export const mutants = [
     edits: [{ find: 'responses.delete(replica)', replace: 'responses.clear()' }],
   },
   {
-    about: 'recovers from an older response of the latest view’s primary',
+    about: "recovers from an older response of the latest view's primary",
     edits: [{ find: 'fromPrimary?.view !== view', replace: '!fromPrimary?.log' }],
   },
   {
@@ -247,7 +247,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'compares a StartView’s view as text',
+    about: "compares a StartView's view as text",
     step: 3,
     edits: [
       {

@@ -1061,7 +1061,7 @@ export const mutants = [
     edits: [{ find: 'if (message.term < state.term)', replace: 'if (String(message.term) < String(state.term))' }],
   },
   {
-    about: 'takes any answer for one to its latest round, so an old heartbeat’s reply confirms a read',
+    about: "takes any answer for one to its latest round, so an old heartbeat's reply confirms a read",
     step: 2,
     design: 'ticks',
     edits: [{ find: 'Math.max(progress.round, answer.round)', replace: '(state.role as Leader).round' }],
@@ -1428,7 +1428,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes a follower’s read index when the round ends, but may not have committed its no-op by then',
+    about: "takes a follower's read index when the round ends, but may not have committed its no-op by then",
     design: 'follower-reads',
     killedBy: ['gives no wrong reply when the leader changes'],
     edits: [{ find: 'position: index }', replace: 'position: state.commitIndex }' }],

@@ -231,7 +231,7 @@ const state: readonly BrokenRule[] = [
   {
     about: 'asks for votes before it has saved its own',
     harmless: {
-      why: 'The winner’s no-op saves the vote, and no reply to an RPC outlives a crash.',
+      why: "The winner's no-op saves the vote, and no reply to an RPC outlives a crash.",
       where: ['reference', 'pre-vote', 'rpc-loops'],
     },
     killedBy: [SAVED_VOTE],
@@ -394,7 +394,7 @@ const appendEntries: readonly BrokenRule[] = [
       state.log.push(...entries.slice(Math.max(0, first)));`),
   },
   {
-    about: 'caps the leader’s commit index by its own log, not by the message’s last entry',
+    about: "caps the leader's commit index by its own log, not by the message's last entry",
     harmless: {
       why: 'This leader backs up by single entries, so the first message that a follower accepts removes its conflict.',
       where: ['handlers'],
@@ -402,10 +402,10 @@ const appendEntries: readonly BrokenRule[] = [
     killedBy: [REPAIR],
     edits: followerCommits((commit) => `Math.min(${commit}, lastIndex(state))`),
   },
-  { about: 'takes the leader’s commit index as it is', killedBy: [REPAIR], edits: followerCommits((commit) => commit) },
+  { about: "takes the leader's commit index as it is", killedBy: [REPAIR], edits: followerCommits((commit) => commit) },
   { about: 'commits whatever it accepts', killedBy: [REQUESTS, REPAIR], edits: followerCommits((_commit, end) => end) },
   {
-    about: 'ignores the leader’s commit index',
+    about: "ignores the leader's commit index",
     killedBy: [REQUESTS],
     edits: followerCommits(() => 'state.commitIndex'),
   },
@@ -415,7 +415,7 @@ const requestVote: readonly BrokenRule[] = [
   {
     about: 'votes for a candidate of an earlier term',
     harmless: {
-      why: 'The reply has the voter’s term, in which the vote is recorded.',
+      why: "The reply has the voter's term, in which the vote is recorded.",
       where: ['reference', 'handlers', 'pre-vote', 'ticks'],
     },
     killedBy: [LATE],
@@ -468,7 +468,7 @@ const allServers: readonly BrokenRule[] = [
     },
   },
   {
-    about: 'adopts no term from a leader’s message',
+    about: "adopts no term from a leader's message",
     harmless: {
       why: 'The leader answers its reply of an earlier term, and it adopts the term from that answer.',
       where: ['ticks'],
@@ -581,7 +581,7 @@ const followersAndCandidates: readonly BrokenRule[] = [
   {
     about: 'counts its own vote, but does not record it',
     harmless: {
-      why: 'A candidate that votes for another gives up, and a winner’s no-op makes it refuse its rivals.',
+      why: "A candidate that votes for another gives up, and a winner's no-op makes it refuse its rivals.",
       where: ['pre-vote'],
     },
     killedBy: [VOTES],
@@ -634,7 +634,7 @@ const followersAndCandidates: readonly BrokenRule[] = [
   },
   {
     about: 'stays a candidate when it hears from the leader of its term',
-    harmless: { why: 'It cannot win that term, and it still accepts the leader’s entries.' },
+    harmless: { why: "It cannot win that term, and it still accepts the leader's entries." },
     edits: {
       reference: ["state.role = 'follower'; state.leaderId = from;", 'state.leaderId = from;'],
       handlers: ["state.role = 'follower'; state.leaderId = leaderId;", 'state.leaderId = leaderId;'],
@@ -704,7 +704,7 @@ const leaders: readonly BrokenRule[] = [
     },
   },
   {
-    about: 'counts a follower’s whole log as matching when it accepts',
+    about: "counts a follower's whole log as matching when it accepts",
     killedBy: [REPAIR],
     edits: {
       reference: [

@@ -7,7 +7,7 @@ export const checkpoints = [
       { find: '{ commitIndex, currentTerm, termAt }', replace: '{ commitIndex }' },
     ],
     shows: [
-      /RequestVote\(term 5, last entry 2 of term 3\).*has entry 2 of term 2, and S5 doesn’t/,
+      /RequestVote\(term 5, last entry 2 of term 3\).*has entry 2 of term 2, and S5 doesn't/,
       /S5 is the leader of term 5, but lacks entry 2 of term 2/,
       /S5, the leader of term 3, appends entry 2 of term 3/,
     ],

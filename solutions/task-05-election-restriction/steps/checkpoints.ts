@@ -10,7 +10,7 @@ export const checkpoints = [
       },
     ],
     shows: [
-      /has entry 1 of term 2, and S\d doesn’t/,
+      /has entry 1 of term 2, and S\d doesn't/,
       /is the leader of term 3, but lacks entry 1 of term 2/,
       /last entry 2 of term 1/,
     ],

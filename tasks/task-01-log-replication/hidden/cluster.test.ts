@@ -69,7 +69,7 @@ const entriesLostInTransit: Scenario = {
     ),
     until(
       [{ node: 'S1', field: 'commitIndex', is: 12 }],
-      'S1 must commit entries 10 to 12 once they are on its own disk and on S2’s',
+      "S1 must commit entries 10 to 12 once they are on its own disk and on S2's",
       raftRules.replication,
     ),
     connect(['S1', 'S2', 'S3']),
@@ -104,7 +104,7 @@ test('repairs followers with missing or conflicting entries', async () => {
             { node, field: 'log.10.term', is: 8 },
             { node, field: 'commitIndex', is: 11 },
           ]),
-          'every server must end with the leader’s 11 entries, all committed',
+          "every server must end with the leader's 11 entries, all committed",
           raftRules.replication,
         ),
       ],
@@ -153,7 +153,7 @@ test('does not count entries appended after the request was sent', () =>
             { node: 'S1', field: 'matchIndex.S2', is: 2 },
             { node: 'S1', field: 'commitIndex', is: 2 },
           ],
-          'S1 must count S2’s copy of entry 2 and commit it, which also needs the entry on S1’s own disk',
+          "S1 must count S2's copy of entry 2 and commit it, which also needs the entry on S1's own disk",
           raftRules.replication,
         ),
         connect(['S1', 'S2']),
@@ -246,7 +246,7 @@ test('ignores a successful reply from its previous term as leader', () =>
         ask('S3', 'y'),
         until(
           [{ node: 'S2', field: 'log.1.term', is: 3 }],
-          'S3 must replace S2’s entry 2 with its own entry of term 3',
+          "S3 must replace S2's entry 2 with its own entry of term 3",
           raftRules.replication,
         ),
         wait(10),
@@ -261,7 +261,7 @@ test('ignores a successful reply from its previous term as leader', () =>
             { node: 'S2', field: 'log.1.term', is: 2 },
             { node: 'S1', field: 'matchIndex.S2', is: 2 },
           ],
-          'S1 must replace S2’s entry 2 with its own, and raise matchIndex[S2] to 2',
+          "S1 must replace S2's entry 2 with its own, and raise matchIndex[S2] to 2",
           raftRules.replication,
         ),
       ],
@@ -399,7 +399,7 @@ const successBurst: Scenario = {
   name: 'several successful replies from S2 arrive at once, the newest first',
   situations: [
     inOrder(
-      'S2’s replies were held back until S1 had both entries',
+      "S2's replies were held back until S1 had both entries",
       { what: 'held', from: 'S2', to: 'S1' },
       { node: 'S1', event: { kind: 'reply', from: 'S2' }, before: { log: { length: 3 }, matchIndex: { S2: 1 } } },
     ),

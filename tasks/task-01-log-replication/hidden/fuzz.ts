@@ -100,7 +100,7 @@ class LeaderScript {
       const lateReply = deliver(random.chance(0.4) ? rejection() : random.pick(this.#replies));
       this.#add(
         { ...lateReply, sets: { votedFor } },
-        isFollowerIn(term, votedFor, 'the reply’s term is not higher than currentTerm'),
+        isFollowerIn(term, votedFor, "the reply's term is not higher than currentTerm"),
       );
     });
   }
@@ -138,7 +138,7 @@ class LeaderScript {
           outcome.result,
           { type: 'AppendEntries' },
           'every heartbeat needs a message',
-          'the result’s ',
+          "the result's ",
         ) ??
         keepsMatchIndex(this.#peers)(outcome) ??
         check?.(outcome),

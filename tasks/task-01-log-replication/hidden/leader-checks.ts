@@ -55,7 +55,7 @@ export function resetsProgress(peers: readonly NodeId[]): Check {
       const message = findWrongField(
         { matchIndex, nextIndex: nextIndicesOf(state)[peer] ?? next },
         { matchIndex: 0, nextIndex: next },
-        'a new leader knows nothing about its peers’ logs yet',
+        "a new leader knows nothing about its peers' logs yet",
         `for ${peer}, `,
       );
       return message && plainProblem(message, wrong.state(matchIndex === 0 ? 'nextIndex' : 'matchIndex', peer));

@@ -26,7 +26,7 @@ export function findMessageProblem(message: AppendEntries, outcome: CallOutcome,
   if (expected === undefined)
     return {
       kind: 'prev-index-outside-log',
-      message: `the message has prevLogIndex ${prevLogIndex}, but it should be between 0 and the log’s last index, ${log.length}`,
+      message: `the message has prevLogIndex ${prevLogIndex}, but it should be between 0 and the log's last index, ${log.length}`,
       details: {
         prevLogIndex,
       },
@@ -42,7 +42,7 @@ export function findMessageProblem(message: AppendEntries, outcome: CallOutcome,
   if (wrongAt >= 0)
     return {
       kind: 'wrong-entries',
-      message: `entry ${prevLogIndex + 1 + wrongAt} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrongAt} in the leader’s log`,
+      message: `entry ${prevLogIndex + 1 + wrongAt} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrongAt} in the leader's log`,
       wrong: wrongField('entries'),
     };
   if (leaderCommit > commitIndex)

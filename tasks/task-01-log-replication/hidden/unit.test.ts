@@ -78,11 +78,11 @@ interface Example {
 
 /** The reasons for `wellFormed`, which rows about other rules check too. */
 const messageReasons = {
-  'malformed-message': 'Every AppendEntries has the leader’s currentTerm, id and commitIndex, and an array of entries.',
-  'prev-index-outside-log': 'prevLogIndex is the index of an entry in the leader’s log as it is now, or 0.',
+  'malformed-message': "Every AppendEntries has the leader's currentTerm, id and commitIndex, and an array of entries.",
+  'prev-index-outside-log': "prevLogIndex is the index of an entry in the leader's log as it is now, or 0.",
   'wrong-prev-term': 'prevLogTerm is the term of the entry at prevLogIndex, or 0 at the start of the log.',
   'wrong-entries':
-    'A message may carry only some of the missing entries, but they must follow prevLogIndex in the leader’s log.',
+    "A message may carry only some of the missing entries, but they must follow prevLogIndex in the leader's log.",
 };
 
 /** Builds a row that calls `becomeLeader` on S1 and then the example's calls. */
@@ -273,7 +273,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         calls: [],
         checks: [progressIsReset],
         because:
-          'Reset nextIndex and matchIndex after every election: another leader may have truncated the followers’ logs.',
+          "Reset nextIndex and matchIndex after every election: another leader may have truncated the followers' logs.",
       }),
       row({
         name: 'this server knows that two entries are committed',
@@ -326,7 +326,7 @@ const appended =
         };
       if (!isSameEntry(entry, { term, command: put(key) as LogEntry['command'] }))
         return plainProblem(
-          `entry ${index} does not hold the client’s command`,
+          `entry ${index} does not hold the client's command`,
           wrong.state('log', index - 1, 'command'),
         );
     }
@@ -339,36 +339,36 @@ test("appends a client's command with the leader's current term", () =>
     rows: [
       {
         ...row({
-          name: 'the client’s message has no term',
+          name: "the client's message has no term",
           log: logOf(1, 2),
           term: 4,
           calls: [clientPut('x')],
           checks: [appended(logOf(1, 2), 4, 'x')],
-          because: 'A new entry gets the leader’s current term, regardless of the previous entry’s term.',
+          because: "A new entry gets the leader's current term, regardless of the previous entry's term.",
         }),
         inputs: { foreignTerms: [null, 2] },
       },
       {
         ...row({
-          name: 'the client’s message has the stale term 2',
+          name: "the client's message has the stale term 2",
           log: logOf(1, 2),
           term: 4,
           calls: [clientPut('x', { term: 2 })],
           checks: [appended(logOf(1, 2), 4, 'x')],
           because:
-            'The entry’s term must come from the leader, not from the client. Otherwise two leaders could create entries with the same term and break Log Matching.',
+            "The entry's term must come from the leader, not from the client. Otherwise two leaders could create entries with the same term and break Log Matching.",
         }),
         inputs: { foreignTerms: [2] },
       },
       {
         ...row({
-          name: 'the client’s message has the made-up term 99',
+          name: "the client's message has the made-up term 99",
           log: logOf(1, 2),
           term: 4,
           calls: [clientPut('x', { term: 99 })],
           checks: [appended(logOf(1, 2), 4, 'x')],
           because:
-            'A new entry gets the leader’s current term. A higher term would wrongly make this log the most up-to-date in elections.',
+            "A new entry gets the leader's current term. A higher term would wrongly make this log the most up-to-date in elections.",
         }),
         inputs: { foreignTerms: [99, 2] },
       },
@@ -379,7 +379,7 @@ test("appends a client's command with the leader's current term", () =>
           term: 1,
           calls: [clientPut('x', { term: 0, clientId: 'C1', seq: 1 })],
           checks: [appended([], 1, 'x')],
-          because: 'The new entry holds the client’s command and the leader’s current term.',
+          because: "The new entry holds the client's command and the leader's current term.",
         }),
         inputs: { foreignTerms: [0] },
       },
@@ -409,7 +409,7 @@ test("appends a client's command with the leader's current term", () =>
         calls: [clientPut('x', { term: 7 })],
         leaves: { currentTerm: 2, commitIndex: 0 },
         checks: [matchIndexStays()],
-        because: 'A client’s command adds an entry. It changes neither currentTerm, commitIndex nor matchIndex.',
+        because: "A client's command adds an entry. It changes neither currentTerm, commitIndex nor matchIndex.",
       }),
       row({
         name: 'the leader may send the new entry at once',
@@ -417,7 +417,7 @@ test("appends a client's command with the leader's current term", () =>
         term: 2,
         calls: [clientPut('x')],
         checks: [wellFormed],
-        because: 'Every AppendEntries must match the leader’s state and log, as a heartbeat does.',
+        because: "Every AppendEntries must match the leader's state and log, as a heartbeat does.",
       }),
       {
         ...row({
@@ -462,7 +462,7 @@ const returnsMessage: Check = (outcomes) =>
     outcomes.at(-1)?.result,
     { type: 'AppendEntries' },
     'every heartbeat needs a message',
-    'the result’s ',
+    "the result's ",
   );
 
 const leaderCommitIs =
@@ -504,13 +504,13 @@ test("builds AppendEntries from the follower's nextIndex", async () => {
       tagged(
         'empty-log',
         row({
-          name: 'the first heartbeat when the leader’s log is empty',
+          name: "the first heartbeat when the leader's log is empty",
           log: [],
           term: 1,
           calls: [heartbeat],
           checks: [returnsMessage, wellFormed, prevIndexBetween(0, 0)],
           because:
-            'A message has the leader’s term, id and commitIndex. At the start of the log, prevLogIndex and prevLogTerm are 0.',
+            "A message has the leader's term, id and commitIndex. At the start of the log, prevLogIndex and prevLogTerm are 0.",
         }),
       ),
       row({
@@ -520,16 +520,16 @@ test("builds AppendEntries from the follower's nextIndex", async () => {
         calls: [heartbeat],
         checks: [returnsMessage, prevIndexBetween(3, 3)],
         because:
-          'A new leader assumes that a follower has all of the leader’s entries, until that follower rejects an AppendEntries.',
+          "A new leader assumes that a follower has all of the leader's entries, until that follower rejects an AppendEntries.",
       }),
       row({
-        name: 'the leader’s last entry is from an earlier term',
+        name: "the leader's last entry is from an earlier term",
         log: logOf(1, 1, 2),
         term: 4,
         calls: [heartbeat],
         checks: [wellFormed],
         because:
-          'The message has the leader’s currentTerm and commitIndex, but prevLogTerm is the term of the entry at prevLogIndex.',
+          "The message has the leader's currentTerm and commitIndex, but prevLogTerm is the term of the entry at prevLogIndex.",
       }),
       ...[4, 3, 2, 1].map((nextIndex) =>
         row({
@@ -548,7 +548,7 @@ test("builds AppendEntries from the follower's nextIndex", async () => {
         extraState: { commitIndex: 2 },
         calls: [{ ...heartbeat, sets: { matchIndex: { S2: 3, S3: 3 } } }],
         checks: [returnsMessage, leaderCommitIs(2)],
-        because: 'Followers learn which entries are committed from leaderCommit, which is the leader’s commitIndex.',
+        because: "Followers learn which entries are committed from leaderCommit, which is the leader's commitIndex.",
       }),
       {
         ...row({
@@ -645,7 +645,7 @@ const backlogRows: readonly Row[] = [
 /** Checks the messages that follow a reply. */
 const nextMessageRows: readonly Row[] = [
   row({
-    name: 'a client’s command, after S2 has confirmed entry 1',
+    name: "a client's command, after S2 has confirmed entry 1",
     log: logOf(1),
     term: 2,
     calls: [...confirmEntry1, clientPut('x'), heartbeat],
@@ -695,7 +695,7 @@ const nextMessageRows: readonly Row[] = [
       heartbeat,
     ],
     checks: [wellFormed, prevIndexBetween(10, 10)],
-    because: 'S2 has every entry, so the next message is a heartbeat whose prevLogIndex is the leader’s last index.',
+    because: "S2 has every entry, so the next message is a heartbeat whose prevLogIndex is the leader's last index.",
   }),
   row({
     name: 'S1 knows that two of its entries are committed',
@@ -755,8 +755,8 @@ function figure7Row(letter: keyof typeof figure7LastMatchingIndex): Row {
       : [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), true), heartbeat],
     checks: isRejecting ? [probesBetween(0, lastMatchingIndex)] : [prevIndexBetween(10, 10), matchIndexIs(10)],
     because: isRejecting
-      ? `Log (${letter}) matches the leader’s log up to entry ${lastMatchingIndex}. Each rejection must move prevLogIndex back towards that index.`
-      : `Log (${letter}) has all ten of the leader’s entries. Its extra entries don’t matter until the leader has an entry 11.`,
+      ? `Log (${letter}) matches the leader's log up to entry ${lastMatchingIndex}. Each rejection must move prevLogIndex back towards that index.`
+      : `Log (${letter}) has all ten of the leader's entries. Its extra entries don't matter until the leader has an entry 11.`,
   });
 }
 
@@ -809,7 +809,7 @@ test('advances after a success and goes back after a rejection', () =>
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 1), 2), true)],
           checks: [matchIndexIs(2), matchIndexStays('S3')],
           because:
-            'A successful reply from S2 confirms S2’s log up to prevLogIndex. The reply confirms nothing about S3.',
+            "A successful reply from S2 confirms S2's log up to prevLogIndex. The reply confirms nothing about S3.",
         }),
       ),
       tagged(
@@ -825,7 +825,7 @@ test('advances after a success and goes back after a rejection', () =>
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
           checks: [matchIndexIs(2)],
-          because: 'The reply confirms S2’s log up to prevLogIndex, plus the one entry in the request.',
+          because: "The reply confirms S2's log up to prevLogIndex, plus the one entry in the request.",
         }),
       ),
       row({
@@ -853,14 +853,14 @@ test('advances after a success and goes back after a rejection', () =>
         name: 'S2 confirms entry 2',
         calls: [replyTo(appendEntries(4, logInTerm4, 2), true)],
         checks: [matchIndexAtMost(2)],
-        because: 'S2’s confirmations from term 2 don’t hold in term 4, so matchIndex[S2] must not go beyond entry 2.',
+        because: "S2's confirmations from term 2 don't hold in term 4, so matchIndex[S2] must not go beyond entry 2.",
       }),
       reelectedRow({
         name: 'S2 rejects prevLogIndex 2',
         calls: [replyTo(appendEntries(4, logInTerm4, 2), false), heartbeat],
         checks: [probesBetween(0, 1)],
         because:
-          'A rejection in the current term must lower prevLogIndex. S2’s confirmations from term 2 don’t hold in term 4.',
+          "A rejection in the current term must lower prevLogIndex. S2's confirmations from term 2 don't hold in term 4.",
       }),
       row({
         name: 'S2 rejected prevLogIndex 5 in term 2; S1 now leads term 4 with the same log, and S2 rejects it again',
@@ -1102,7 +1102,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
       tagged(
         'same-term-refusal',
         row({
-          name: 'a rejection has the leader’s current term',
+          name: "a rejection has the leader's current term",
           log: logOf(1, 1),
           term: 3,
           calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1), 2), false)],
@@ -1117,20 +1117,20 @@ test('steps down on a higher term and ignores replies from old terms', () =>
           term: 4,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 2), false, { term })],
           leaves: { currentTerm: 4, role: 'leader', votedFor: 'S1' },
-          because: `Term ${term} is higher than the request’s term, but not higher than currentTerm. This server stays the leader and keeps votedFor.`,
+          because: `Term ${term} is higher than the request's term, but not higher than currentTerm. This server stays the leader and keeps votedFor.`,
         }),
       ),
       tagged(
         'old-term-success',
         row({
-          name: 'a successful reply from term 2 arrives in term 4; the leader’s entry 2 has been replaced since',
+          name: "a successful reply from term 2 arrives in term 4; the leader's entry 2 has been replaced since",
           log: logOf(1, 3),
           term: 4,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
           leaves: { role: 'leader', currentTerm: 4 },
           checks: [matchIndexStays()],
           because:
-            'S2 confirmed entry 2 of term 2. The leader’s entry 2 now has term 3, so the reply must not change matchIndex.',
+            "S2 confirmed entry 2 of term 2. The leader's entry 2 now has term 3, so the reply must not change matchIndex.",
         }),
       ),
       tagged(
@@ -1143,7 +1143,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
           leaves: { role: 'leader', currentTerm: 4 },
           checks: [matchIndexStays()],
           because:
-            'A reply to a request from term 2 proves nothing in term 4: the leader of term 3 may have deleted S2’s entry 2.',
+            "A reply to a request from term 2 proves nothing in term 4: the leader of term 3 may have deleted S2's entry 2.",
         }),
       ),
     ],

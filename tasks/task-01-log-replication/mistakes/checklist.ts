@@ -18,7 +18,7 @@ const twoEntries = 'replicates two new entries, regardless of message order';
 export const checklist: Checklist = [
   {
     step: 1,
-    title: 'the loop uses `for…in` on `ctx.peers`, so the keys are array positions instead of the followers’ names',
+    title: "the loop uses `for…in` on `ctx.peers`, so the keys are array positions instead of the followers' names",
     affects: ['becomeLeader'],
   },
   {
@@ -46,7 +46,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'the message’s `term` is the term of a log entry instead of `currentTerm`',
+    title: "the message's `term` is the term of a log entry instead of `currentTerm`",
     affects: ['makeAppendEntries'],
   },
   {
@@ -62,7 +62,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'the entry’s `command` is the whole `message` instead of `message.command`',
+    title: "the entry's `command` is the whole `message` instead of `message.command`",
     affects: ['onClientCommand'],
   },
   {

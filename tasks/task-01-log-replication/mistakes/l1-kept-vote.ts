@@ -9,8 +9,8 @@ export const mistake: Mistake = {
   fix: 'Whenever currentTerm rises, set votedFor to null before you persist.',
   hints: [
     'S1 voted for itself in term 9, and now adopts term 10. Whom has S1 voted for in term 10?',
-    'votedFor is the candidate that received this server’s vote in the current term, or null if there is none (Raft Fig. 2, persistent state).',
-    'Where you adopt the reply’s term, also set votedFor to null. Then persist both.',
+    "votedFor is the candidate that received this server's vote in the current term, or null if there is none (Raft Fig. 2, persistent state).",
+    "Where you adopt the reply's term, also set votedFor to null. Then persist both.",
   ],
   source: 'Raft §5.1, Fig. 2 (votedFor)',
   step: 6,

@@ -9,8 +9,8 @@ export const mistake: Mistake = {
   fix: 'Set matchIndex to 0 for every peer after each election. Only nextIndex starts at the end of the log.',
   hints: [
     'What does a new leader know about the log of a follower that has not replied yet?',
-    'matchIndex starts at 0 and rises with successful replies. nextIndex is a guess that starts at the leader’s last index + 1. The leader resets both after each election (Raft Fig. 2, volatile state on leaders).',
-    'In becomeLeader, set matchIndex to 0 for every peer. Don’t derive it from the log’s length, from commitIndex or from its old value.',
+    "matchIndex starts at 0 and rises with successful replies. nextIndex is a guess that starts at the leader's last index + 1. The leader resets both after each election (Raft Fig. 2, volatile state on leaders).",
+    "In becomeLeader, set matchIndex to 0 for every peer. Don't derive it from the log's length, from commitIndex or from its old value.",
   ],
   source: 'Raft Fig. 2 (volatile state on leaders)',
   step: 1,

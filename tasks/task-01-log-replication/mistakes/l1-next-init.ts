@@ -8,9 +8,9 @@ export const mistake: Mistake = {
   why: 'nextIndex is easily taken for the last index, or for a value that outlives a leadership.',
   fix: 'After every election, set nextIndex to the last index + 1 for each peer.',
   hints: [
-    'A new leader’s log ends at entry 3, and it assumes that every follower has the same log. Which entry will it send first?',
-    'nextIndex is the index of the next entry to send. After each election, it starts at the leader’s last index + 1 (Raft Fig. 2, volatile state on leaders).',
-    'In becomeLeader, set nextIndex to the last index of your log plus 1, for every peer. Don’t derive it from commitIndex or from its old value.',
+    "A new leader's log ends at entry 3, and it assumes that every follower has the same log. Which entry will it send first?",
+    "nextIndex is the index of the next entry to send. After each election, it starts at the leader's last index + 1 (Raft Fig. 2, volatile state on leaders).",
+    "In becomeLeader, set nextIndex to the last index of your log plus 1, for every peer. Don't derive it from commitIndex or from its old value.",
   ],
   source: 'Raft Fig. 2 (volatile state on leaders)',
   step: 1,

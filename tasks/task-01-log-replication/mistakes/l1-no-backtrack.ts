@@ -16,7 +16,7 @@ export const mistake: Mistake = {
   hints: [
     'A follower rejects your message. Does your next message to it have a different prevLogIndex?',
     'If the consistency check fails, the leader lowers nextIndex and tries again, until the two logs match (Raft §5.3; Fig. 2, rules for leaders).',
-    'After a rejection, lower this peer’s nextIndex before you build the next message. Don’t resend the old request.',
+    "After a rejection, lower this peer's nextIndex before you build the next message. Don't resend the old request.",
   ],
   source: 'Raft §5.3, Fig. 2 (rules for leaders)',
   step: 4,

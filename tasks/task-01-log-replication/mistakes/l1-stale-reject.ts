@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   why: 'The rule "after a rejection, lower nextIndex and retry" does not mention rejections that are late or duplicated.',
   fix: 'Act on a rejection only if its request has prevLogIndex = nextIndex − 1. Always keep nextIndex above matchIndex.',
   hints: [
-    'A rejection arrives for a prevLogIndex that is not above matchIndex. The follower can’t have lost that entry. So when did the follower send this rejection?',
+    "A rejection arrives for a prevLogIndex that is not above matchIndex. The follower can't have lost that entry. So when did the follower send this rejection?",
     'Within one term, a follower never loses entries that it has confirmed. So matchIndex only rises while you lead, and nextIndex stays above it (Raft Fig. 2, volatile state on leaders; §5.3).',
     'Before you lower nextIndex, check the prevLogIndex of the rejected request. It must be above matchIndex and equal to nextIndex − 1. Otherwise ignore the rejection.',
   ],

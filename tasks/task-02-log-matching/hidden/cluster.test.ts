@@ -48,7 +48,7 @@ test('repairs a log with missing, extra or conflicting entries', () =>
         ...elect('S1', 8),
         until(
           figure7Peers.map((node) => ({ node: 'S1', field: `matchIndex.${node}`, is: 10 })),
-          'every follower must confirm the leader’s ten entries',
+          "every follower must confirm the leader's ten entries",
         ),
         expect(
           [
@@ -66,7 +66,7 @@ test('repairs a log with missing, extra or conflicting entries', () =>
             { node, field: 'log.10.term', is: 8 },
             { node, field: 'commitIndex', is: 11 },
           ]),
-          'every follower must end with the leader’s 11 entries, all committed',
+          "every follower must end with the leader's 11 entries, all committed",
         ),
       ],
     },
@@ -111,7 +111,7 @@ const staleLeaderLast: Scenario = {
   ...threeServers,
   name: 'a message from the old leader arrives after messages from the new leader',
   situations: [
-    inOrder('S2 got S1’s entry in term 3', {
+    inOrder("S2 got S1's entry in term 3", {
       node: 'S2',
       event: { from: 'S1', message: { entries: { length: 1 } } },
       before: { currentTerm: 3 },
@@ -132,7 +132,7 @@ const staleLeaderLast: Scenario = {
     { do: 'ask', node: 'S3', message: put('y') },
     until(
       [{ node: 'S3', field: 'commitIndex', is: 2 }],
-      'S3’s followers must confirm entry 2 of term 3, so that S3 can commit it',
+      "S3's followers must confirm entry 2 of term 3, so that S3 can commit it",
     ),
     note('now the messages of S1 arrive'),
     connect(['S1', 'S2'], ['S2', 'S3']),
@@ -153,7 +153,7 @@ const voteWhileWriting: Scenario = {
   ...threeServers,
   name: 'S3 receives a RequestVote while it writes entry 2 to disk',
   situations: [
-    inOrder('the RequestVote arrived during S3’s write', {
+    inOrder("the RequestVote arrived during S3's write", {
       node: 'S3',
       event: { message: { type: 'RequestVote' } },
       isWriting: true,
@@ -191,7 +191,7 @@ const staleLeaderInQueue: Scenario = {
   name: 'while S2 writes to disk, messages arrive from the new leader and then from the old leader',
   situations: [
     inOrder(
-      'both leaders’ messages arrived during S2’s write',
+      "both leaders' messages arrived during S2's write",
       { node: 'S2', event: { from: 'S3', kind: 'message' }, isWriting: true },
       { node: 'S2', event: { from: 'S1', kind: 'message' }, isWriting: true },
     ),
@@ -219,7 +219,7 @@ const staleLeaderInQueue: Scenario = {
     { do: 'cut', links: ['S1', 'S2', 'S5'].map((to) => ['S3', to] as const) },
     until(
       [{ node: 'S3', field: 'commitIndex', is: 2 }],
-      'S3’s followers must confirm entry 2 of term 3, so that S3 can commit it',
+      "S3's followers must confirm entry 2 of term 3, so that S3 can commit it",
     ),
     wait(30),
     note('S3 and S4 crash; of the others, S2 has what was committed'),
@@ -240,7 +240,7 @@ const twoTermsAtOnce: Scenario = {
   name: 'S2 receives entry 2 from the leaders of terms 2 and 3 at the same time',
   situations: [
     inOrder(
-      'S3’s entry arrived during the write for S1’s',
+      "S3's entry arrived during the write for S1's",
       { node: 'S2', event: { from: 'S1', message: { entries: { length: 1 } } } },
       { node: 'S2', event: { from: 'S3', message: { entries: { length: 1 } } }, isWriting: true },
     ),
@@ -270,7 +270,7 @@ const twoTermsAtOnce: Scenario = {
     { do: 'release', order: 'oldest-first' },
     until(
       [{ node: 'S3', field: 'commitIndex', is: 2 }],
-      'S3’s followers must confirm entry 2 of term 3, so that S3 can commit it',
+      "S3's followers must confirm entry 2 of term 3, so that S3 can commit it",
     ),
     note('S3 and S4 crash; of the others, S2 has what was committed'),
     { do: 'crash', node: 'S3' },
@@ -300,7 +300,7 @@ function injectEntry(leaderId: string, term: number, prevLogIndex: number, prevL
  * the entry that passed the check.
  */
 const checkedEntryReplaced: Scenario = {
-  name: 'the leader of term 3 replaces S2’s entry 2; at the same time, the leader of term 4 appends after the old entry 2',
+  name: "the leader of term 3 replaces S2's entry 2; at the same time, the leader of term 4 appends after the old entry 2",
   servers: 5,
   manualTimers: ['election'],
   start: {
@@ -359,7 +359,7 @@ test("commits only entries that are known to match the leader's", () =>
             { node: 'S3', field: 'log.length', is: 4 },
             { node: 'S3', field: 'commitIndex', is: 4 },
           ],
-          'S3 must store and commit S1’s four entries once it can hear S1',
+          "S3 must store and commit S1's four entries once it can hear S1",
         ),
       ],
     },
@@ -461,7 +461,7 @@ const higherTermWhileWriting: Scenario = {
   ...threeServers,
   name: 'S3 votes in term 3 while its disk write for a message from term 2 is pending',
   situations: [
-    inOrder('the RequestVote arrived during S3’s write', {
+    inOrder("the RequestVote arrived during S3's write", {
       node: 'S3',
       event: { from: 'S2', message: { type: 'RequestVote' } },
       isWriting: true,
@@ -479,7 +479,7 @@ const higherTermWhileWriting: Scenario = {
     wait(1000),
     expect(
       [{ node: 'S3', field: 'currentTerm', atLeast: 3 }],
-      'S3 must adopt term 3 from S2’s RequestVote, and never return to a lower term',
+      "S3 must adopt term 3 from S2's RequestVote, and never return to a lower term",
       raftRules.terms,
     ),
   ],

@@ -92,7 +92,7 @@ test('replaces conflicting entries, regardless of message order', () =>
       {
         node: 'S2',
         when: [{ field: 'commitIndex', is: 4 }],
-        otherwise: 'S2 never reaches commitIndex 4, for which it must store S1’s four entries',
+        otherwise: "S2 never reaches commitIndex 4, for which it must store S1's four entries",
         rule: raftRules.conflicts,
       },
     ],

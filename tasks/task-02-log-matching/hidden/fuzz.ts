@@ -30,7 +30,7 @@ function checkReceiver(message: AppendEntries, outcome: StepOutcome): Problem | 
   const { currentTerm, votedFor, role, log, commitIndex, leaderId } = before;
   const { term, prevLogIndex, prevLogTerm } = message;
   const checkReply = (expected: object, reason: string): Problem | undefined =>
-    checkFields(wrong.result(), result, expected, reason, 'the reply’s ');
+    checkFields(wrong.result(), result, expected, reason, "the reply's ");
   if (term < currentTerm) {
     const reason = `a message from term ${term} is stale in term ${currentTerm}, so it must be rejected and change nothing`;
     return (
@@ -68,7 +68,7 @@ function checkAccepted(
       ? [before.log, 'the message has no new or conflicting entry']
       : [
           [...before.log.slice(0, prevLogIndex), ...entries],
-          `from index ${prevLogIndex + firstNew + 1} on, the log must hold only the message’s entries`,
+          `from index ${prevLogIndex + firstNew + 1} on, the log must hold only the message's entries`,
         ];
   const lastVerifiedIndex = prevLogIndex + entries.length;
   return (

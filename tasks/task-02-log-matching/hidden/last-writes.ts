@@ -18,7 +18,7 @@ const isPrefix = (terms: readonly Term[], of: readonly Term[]): boolean => terms
 
 /** S3 led terms 2 and 3, and S1 has won term 4 without S2's vote. */
 const repair = (terms: readonly Term[]): Scenario => ({
-  name: `S2 has the log ${format(terms)}, and gets entries 2 to 4 of the leader’s log ${format(leaderTerms)}`,
+  name: `S2 has the log ${format(terms)}, and gets entries 2 to 4 of the leader's log ${format(leaderTerms)}`,
   servers: 5,
   manualTimers: ['election'],
   start: {
@@ -45,14 +45,14 @@ const expectValidState = (before: readonly Term[]): Reactions =>
     if (!isPrefix(terms, before) && !isPrefix(terms, leaderTerms))
       yield {
         ...failure,
-        summary: 'S2 has restarted with a mix of its old log and the leader’s, which no server has ever had',
+        summary: "S2 has restarted with a mix of its old log and the leader's, which no server has ever had",
         got: format(terms),
         expected: 'no write that holds a new entry together with a conflicting entry or its successors',
       };
     else if (terms.length < MATCHING)
       yield {
         ...failure,
-        summary: `S2 has restarted without entry ${terms.length + 1}, which matches the leader’s and may be committed`,
+        summary: `S2 has restarted without entry ${terms.length + 1}, which matches the leader's and may be committed`,
         got: format(terms),
         expected: `entries 1 to ${MATCHING} in every write`,
       };

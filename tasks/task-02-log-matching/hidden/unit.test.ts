@@ -53,7 +53,7 @@ function row({
     ...(check && { check }),
     ...reason,
     reasons: {
-      term: 'Every reply carries the server’s currentTerm, after the server has adopted any higher term.',
+      term: "Every reply carries the server's currentTerm, after the server has adopted any higher term.",
       ...(success &&
         (leaves ?? check) && {
           success:
@@ -61,7 +61,7 @@ function row({
         }),
       ...(!success &&
         check && {
-          log: 'A rejected message must not store entries, or delete any that don’t conflict with the leader’s log.',
+          log: "A rejected message must not store entries, or delete any that don't conflict with the leader's log.",
         }),
     },
   };
@@ -116,7 +116,7 @@ const mismatchRows: readonly Row[] = [
       success: false,
       leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
       because:
-        'The logs don’t match, so the server must reject the message. It must still follow the leader of term 4, and keep votedFor.',
+        "The logs don't match, so the server must reject the message. It must still follow the leader of term 4, and keep votedFor.",
     }),
   ),
   row({
@@ -171,7 +171,7 @@ test('rejects stale leaders and follows the current leader', () =>
         success: false,
         term: 10,
         leaves: { role: 'candidate', currentTerm: 10, votedFor: 'S2' },
-        because: 'A candidate steps down only if the leader’s term is equal to or higher than the candidate’s term.',
+        because: "A candidate steps down only if the leader's term is equal to or higher than the candidate's term.",
       }),
       tagged(
         'candidate-same-term',
@@ -258,10 +258,10 @@ function figure7Row({ letter, lastMatchingIndex }: Figure7Follower, prevLogIndex
         ? `Entry ${prevLogIndex} has term ${followerTerm} in both logs, so the logs match up to that entry.`
         : followerTerm === undefined
           ? `Log (${letter}) ends at entry ${log.length}, so it has no entry at prevLogIndex ${prevLogIndex}.`
-          : `Entry ${prevLogIndex} has term ${followerTerm} in log (${letter}) but term ${leaderTerm} in the leader’s log, so the consistency check fails.`;
+          : `Entry ${prevLogIndex} has term ${followerTerm} in log (${letter}) but term ${leaderTerm} in the leader's log, so the consistency check fails.`;
   return {
     ...row({
-      name: `log (${letter}) of Raft Fig. 7, prevLogIndex ${prevLogIndex}, ${count === 0 ? 'heartbeat' : 'with the rest of the leader’s log'}`,
+      name: `log (${letter}) of Raft Fig. 7, prevLogIndex ${prevLogIndex}, ${count === 0 ? 'heartbeat' : "with the rest of the leader's log"}`,
       initialState: { currentTerm: 7, log: [...log] },
       message: appendFromLog(figure7Leader, { term: 8, prevLogIndex, count }),
       success,
@@ -300,7 +300,7 @@ const entryRows: readonly Row[] = [
     everyIndex.map((index) => figure7Row(follower, index, figure7Leader.length - index)),
   ),
   row({
-    name: 'the follower’s entry at prevLogIndex has a higher term than prevLogTerm',
+    name: "the follower's entry at prevLogIndex has a higher term than prevLogTerm",
     initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
     message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
     success: false,
@@ -316,7 +316,7 @@ const entryRows: readonly Row[] = [
       success: false,
       check: preservesLog(logOf(1, 2, 2), 3),
       because:
-        'A match found in term 2 doesn’t hold in term 4, even with the same leader: its log may have changed in between.',
+        "A match found in term 2 doesn't hold in term 4, even with the same leader: its log may have changed in between.",
     }),
   ),
 ];
@@ -332,12 +332,12 @@ const heartbeatRows: readonly Row[] = [
   }),
   ...figure7Followers.flatMap((follower) => everyIndex.map((index) => figure7Row(follower, index, 0))),
   row({
-    name: 'a heartbeat; the follower’s entry at prevLogIndex has a higher term than prevLogTerm',
+    name: "a heartbeat; the follower's entry at prevLogIndex has a higher term than prevLogTerm",
     initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
     message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
     success: false,
     check: preservesLog(logOf(1, 3, 3), 2),
-    because: 'This server’s entry 2 has term 3 and differs from the leader’s, so it must not reply with success.',
+    because: "This server's entry 2 has term 3 and differs from the leader's, so it must not reply with success.",
   }),
 ];
 
@@ -397,22 +397,22 @@ const retriedLog = logOf(1, 2, 2).map((entry, i): LogEntry => (i === 0 ? entry :
 
 const sameCommandRows = [
   row({
-    name: 'a conflicting entry has the same command as the leader’s entry',
+    name: "a conflicting entry has the same command as the leader's entry",
     initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
     message: appendFromLog(retriedLog, { term: 3, prevLogIndex: 1, count: 1 }),
     success: true,
     leaves: { log: retriedLog.slice(0, 2) },
     because:
-      'Entry 2 has term 2 in the follower’s log and term 3 in the leader’s log. Different terms are a conflict, even if the commands are equal.',
+      "Entry 2 has term 2 in the follower's log and term 3 in the leader's log. Different terms are a conflict, even if the commands are equal.",
   }),
   row({
-    name: 'two conflicting entries have the same commands as the leader’s entries',
+    name: "two conflicting entries have the same commands as the leader's entries",
     initialState: { currentTerm: 3, log: logOf(1, 2, 2) },
     message: appendFromLog(retriedLog, { term: 3, prevLogIndex: 0, count: 3 }),
     success: true,
     leaves: { log: retriedLog },
     because:
-      'Entries 2 and 3 have term 2 in the follower’s log and term 3 in the leader’s log. Replace both entries, even though the commands are equal.',
+      "Entries 2 and 3 have term 2 in the follower's log and term 3 in the leader's log. Replace both entries, even though the commands are equal.",
   }),
 ];
 
@@ -452,7 +452,7 @@ test('deletes entries only from the first conflict on', () =>
           message: appendFromLog(logOf(1), { term: 2, prevLogIndex: 1 }),
           success: true,
           leaves: { log: logOf(1, 2, 2, 2) },
-          because: 'This heartbeat has no entries, so it can’t cause a conflict or truncate the log.',
+          because: "This heartbeat has no entries, so it can't cause a conflict or truncate the log.",
         }),
       ),
       row({
@@ -461,10 +461,10 @@ test('deletes entries only from the first conflict on', () =>
         message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 2, 2) },
-        because: 'The log already has all of the message’s entries: reply with success and change nothing.',
+        because: "The log already has all of the message's entries: reply with success and change nothing.",
       }),
       row({
-        name: 'the log already has half of the message’s entries',
+        name: "the log already has half of the message's entries",
         initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
         message: appendFromLog(logOf(1, 2, 2, 2, 2), { term: 2, prevLogIndex: 1, count: 4 }),
         success: true,
@@ -491,7 +491,7 @@ test('deletes entries only from the first conflict on', () =>
         because: 'Entry 2 matches and stays. Entry 3 is the first conflict, so replace everything from entry 3 on.',
       }),
       row({
-        name: 'the leader’s entry has a lower term than the entry that it replaces',
+        name: "the leader's entry has a lower term than the entry that it replaces",
         initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
         message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
@@ -504,7 +504,7 @@ test('deletes entries only from the first conflict on', () =>
         .filter(hasKnownEntries)
         .map(
           aboutLog(
-            'Keep the entries that match. From the first conflicting or missing entry on, store the message’s entries.',
+            "Keep the entries that match. From the first conflicting or missing entry on, store the message's entries.",
           ),
         ),
     ],
@@ -537,7 +537,7 @@ test('stores the entries of an accepted message', () =>
         message: appendFromLog(figure7.leader, { term: 8, prevLogIndex: 5, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 4, 4, 5, 5) },
-        because: 'Entries 6 and 7 have term 4, so the leader’s entries with term 5 must replace them.',
+        because: "Entries 6 and 7 have term 4, so the leader's entries with term 5 must replace them.",
       }),
       row({
         name: 'log (d) of Raft Fig. 7; the message carries entry 11 of term 8',
@@ -554,7 +554,7 @@ test('stores the entries of an accepted message', () =>
         message: appendFromLog(logOf(3), { term: 3, prevLogIndex: 0, count: 1 }),
         success: true,
         leaves: { log: logOf(3) },
-        because: 'No entry matches the leader’s, so the whole log is replaced.',
+        because: "No entry matches the leader's, so the whole log is replaced.",
       }),
       row({
         name: 'only the last entry conflicts',
@@ -562,7 +562,7 @@ test('stores the entries of an accepted message', () =>
         message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 4) },
-        because: 'The leader’s entry 3 (term 4) must replace the follower’s entry 3 (term 3).',
+        because: "The leader's entry 3 (term 4) must replace the follower's entry 3 (term 3).",
       }),
       ...entryRows
         .filter((example) => !hasKnownEntries(example))
@@ -575,7 +575,7 @@ test('stores the entries of an accepted message', () =>
           message: appendFromLog(longLog, { term: 1, prevLogIndex: 0, count: longLog.length }),
           success: true,
           leaves: { log: longLog },
-          because: 'A success confirms all of the message’s entries, so the log must hold all of them.',
+          because: "A success confirms all of the message's entries, so the log must hold all of them.",
         }),
         shown: ['S2 has an empty log', 'onAppendEntries(a message with entries 1 to 100)'],
       },
@@ -606,7 +606,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
           message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, leaderCommit: 3 }),
           commitIndex: 1,
           because:
-            'The leader has committed three entries, but only entry 1 of this log is known to match the leader’s log.',
+            "The leader has committed three entries, but only entry 1 of this log is known to match the leader's log.",
         }),
       ),
       tagged(
@@ -617,7 +617,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
           message: appendFromLog(logOf(1, 2, 3), { term: 3, prevLogIndex: 1, count: 1, leaderCommit: 3 }),
           commitIndex: 2,
           because:
-            'The message verifies the log only up to entry 2. Entry 3 may differ from the leader’s, so it can’t be committed.',
+            "The message verifies the log only up to entry 2. Entry 3 may differ from the leader's, so it can't be committed.",
         }),
       ),
       tagged(
@@ -637,7 +637,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
           initialState: { currentTerm: 1, log: logOf(1, 1, 1) },
           message: appendFromLog(logOf(1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 2 }),
           commitIndex: 2,
-          because: 'Entry 3 matches the leader’s log, but leaderCommit is only 2.',
+          because: "Entry 3 matches the leader's log, but leaderCommit is only 2.",
         }),
       ),
       tagged(
@@ -686,7 +686,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         because: 'An empty log has no entry to commit.',
       }),
       commitRow({
-        name: 'a new leader sends a leaderCommit below the follower’s commitIndex',
+        name: "a new leader sends a leaderCommit below the follower's commitIndex",
         initialState: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
         message: appendFromLog(logOf(1, 1, 1), { term: 2, prevLogIndex: 3, leaderCommit: 0 }),
         commitIndex: 2,
@@ -701,7 +701,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
           success: true,
           leaves: { commitIndex: 1 },
           because:
-            'The heartbeat verifies only entry 1, so commitIndex must become 1. Another leader may have replaced S1’s entries 2 and 3 since term 2.',
+            "The heartbeat verifies only entry 1, so commitIndex must become 1. Another leader may have replaced S1's entries 2 and 3 since term 2.",
         }),
       ),
       commitRow({
@@ -743,7 +743,7 @@ test('persists its state before it replies', () =>
         name: 'a new entry',
         initialState: { currentTerm: 2, log: logOf(1) },
         message: appendFromLog(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
-        because: 'The leader will count this server’s copy of entry 2, so the entry must survive a crash.',
+        because: "The leader will count this server's copy of entry 2, so the entry must survive a crash.",
       }),
       writeRow({
         name: 'an entry that replaces another',

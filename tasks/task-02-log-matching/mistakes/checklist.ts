@@ -18,7 +18,7 @@ const replaced = 'replaces conflicting entries, regardless of message order';
 export const checklist: Checklist = [
   {
     step: 1,
-    title: 'the consistency check returns before the server has adopted the message’s term and become a follower',
+    title: "the consistency check returns before the server has adopted the message's term and become a follower",
   },
   {
     step: 1,
@@ -33,7 +33,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: 'the reply has the message’s term, or a term read before the update, instead of the final `currentTerm`',
+    title: "the reply has the message's term, or a term read before the update, instead of the final `currentTerm`",
   },
   {
     step: 1,
@@ -64,7 +64,7 @@ export const checklist: Checklist = [
   {
     step: 3,
     title:
-      'the loop’s index is off by one: entry `i` of the message, counted from 0, belongs at `prevLogIndex + 1 + i`',
+      "the loop's index is off by one: entry `i` of the message, counted from 0, belongs at `prevLogIndex + 1 + i`",
     tests: [conflicts, stores, lateMessages, acknowledged, replaced],
   },
   {
@@ -106,7 +106,7 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: 'the last verified index leaves out the message’s entries, or counts only those that were new to the log',
+    title: "the last verified index leaves out the message's entries, or counts only those that were new to the log",
   },
   {
     step: 5,

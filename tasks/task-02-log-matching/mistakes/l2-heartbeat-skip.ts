@@ -22,7 +22,7 @@ export const mistake: Mistake = {
   fix: 'Run the same consistency check on every AppendEntries, with or without entries.',
   hints: [
     'What does the leader conclude from a successful reply? Does that depend on whether the message carried entries?',
-    'A heartbeat is an AppendEntries without entries, and all of the follower’s steps apply to it (Raft §5.2; Fig. 2, AppendEntries RPC, receiver 2).',
+    "A heartbeat is an AppendEntries without entries, and all of the follower's steps apply to it (Raft §5.2; Fig. 2, AppendEntries RPC, receiver 2).",
     'Run the check at prevLogIndex on every message, and reject the message if the check fails. Do this before any branch on entries.length.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 2)',

@@ -18,7 +18,7 @@ export const mistake: Mistake = {
   id: 'L2-LENGTH-ONLY',
   title: 'the consistency check tests that the entry at prevLogIndex exists, but not its term',
   symptom:
-    'A follower appends the leader’s entries after a conflicting entry. Its log then ends like the leader’s log, but differs earlier.',
+    "A follower appends the leader's entries after a conflicting entry. Its log then ends like the leader's log, but differs earlier.",
   why: '"Do I have every entry up to prevLogIndex?" sounds like a question about length. While the logs have no conflicts, checking the length gives the right result.',
   fix: 'Compare the term of your entry at prevLogIndex with prevLogTerm; they must be equal.',
   hints: [

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Clear votedFor only when currentTerm rises.',
   hints: [
     'A candidate in term 4 has voted for itself, and hears from the leader of term 4. May it still vote for another server in term 4?',
-    'votedFor records this server’s vote in the current term (Raft Fig. 2, persistent state). A server votes at most once per term (§5.2), even after it hears from the leader.',
+    "votedFor records this server's vote in the current term (Raft Fig. 2, persistent state). A server votes at most once per term (§5.2), even after it hears from the leader.",
     'Use two separate steps. A higher term sets currentTerm and clears votedFor. Any message from the current leader makes you a follower, but that step must not change votedFor.',
   ],
   source: 'Raft §5.2, Fig. 2 (persistent state)',

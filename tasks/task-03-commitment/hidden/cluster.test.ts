@@ -120,7 +120,7 @@ test('does not commit an older entry that a later leader replaces', async () => 
       name: 'a later leader overwrites entry 2 (Raft Fig. 8d)',
       situations: [
         inOrder(
-          'S5’s entry 2 replaced S1’s on S3',
+          "S5's entry 2 replaced S1's on S3",
           { node: 'S3', after: { log: { 1: { term: 2 } } } },
           { node: 'S3', after: { log: { 1: { term: 3 } } } },
         ),

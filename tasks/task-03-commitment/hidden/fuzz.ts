@@ -79,7 +79,7 @@ function commitRow(random: Random): Row {
   const commitIndex = drawIndex(random, 0, Math.max(inherited.length, random.pick([0, index])));
   const view: CommitView = { ...quorumView, commitIndex, currentTerm, termAt: lookup(terms) };
   const isCurrent = terms[index] === currentTerm;
-  const termRule = `Entry ${index} is from ${isCurrent ? 'the current term, so it is committed' : 'an earlier term, so it can’t be committed by counting replicas'}.`;
+  const termRule = `Entry ${index} is from ${isCurrent ? 'the current term, so it is committed' : "an earlier term, so it can't be committed by counting replicas"}.`;
   return {
     name: `${view.self} leads a cluster of ${view.voters.length} in term ${currentTerm}`,
     tags: tagsOf(view, terms.length - 1),

@@ -72,7 +72,7 @@ function smallRow({ log, index, commitIndex, term }: (typeof smallSituations)[nu
     name,
     situation,
     commitIndex,
-    `Entry ${index} is from an earlier term, so it can’t be committed by counting replicas.`,
+    `Entry ${index} is from an earlier term, so it can't be committed by counting replicas.`,
   );
 }
 
@@ -142,7 +142,7 @@ test('counts the leader once, and only the entries on its disk', () =>
         2,
         'The leader counts only the entries on its disk, up to entry 2. Entries in memory would not survive a crash.',
       ),
-      majorityRow([0, 5, 5, 0, 0], 0, 'Only two of five servers hold entry 5, and the leader’s disk is still empty.'),
+      majorityRow([0, 5, 5, 0, 0], 0, "Only two of five servers hold entry 5, and the leader's disk is still empty."),
       {
         name: 'the leader is S2, the second server in voters',
         calls: [
@@ -236,10 +236,10 @@ test('commits earlier entries together with an entry from the current term', () 
       tagged(
         'ahead-of-leader',
         commitRow(
-          'the first entry of this term is on two followers, and not yet on the leader’s disk',
+          "the first entry of this term is on two followers, and not yet on the leader's disk",
           { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, quorum: quorumView(2, 3, 3) },
           3,
-          'Entry 3 is from the current term and on a majority, so it is committed even though it isn’t on the leader’s disk yet.',
+          "Entry 3 is from the current term and on a majority, so it is committed even though it isn't on the leader's disk yet.",
         ),
       ),
     ],
@@ -254,7 +254,7 @@ test('advances commitIndex, and never lowers it', () =>
         'a new leader has commitIndex 2, but every matchIndex is still 0',
         { log: [1, 1, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(3, 0, 0, 0, 0) },
         2,
-        'commitIndex never decreases, even if the followers’ matchIndex values are below commitIndex.',
+        "commitIndex never decreases, even if the followers' matchIndex values are below commitIndex.",
       ),
       commitRow(
         'commitIndex is 9, and entry 10 is on a majority',
@@ -298,10 +298,10 @@ test('advances commitIndex, and never lowers it', () =>
       tagged(
         'leader-disk-lags',
         commitRow(
-          'entry 3 is in the leader’s log, but not yet on its disk',
+          "entry 3 is in the leader's log, but not yet on its disk",
           { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(2, 3, 0) },
           2,
-          'Only one of three servers, S2, has entry 3 on disk. The leader’s own copy counts only after its disk write has finished.',
+          "Only one of three servers, S2, has entry 3 on disk. The leader's own copy counts only after its disk write has finished.",
         ),
       ),
       tagged(

@@ -20,7 +20,7 @@ export const checklist: Checklist = [
   {
     step: 1,
     title:
-      'the leader’s index is looked up in `matchIndex`, which has only the followers, instead of in `lastDurableSelf`',
+      "the leader's index is looked up in `matchIndex`, which has only the followers, instead of in `lastDurableSelf`",
     affects: ['quorumMatch'],
   },
   {
@@ -59,7 +59,7 @@ export const checklist: Checklist = [
   {
     step: 3,
     title:
-      'the code checks the term of the leader’s last entry or of the entry at `commitIndex`, instead of the entry that it commits',
+      "the code checks the term of the leader's last entry or of the entry at `commitIndex`, instead of the entry that it commits",
     affects: ['nextCommitIndex'],
   },
   {

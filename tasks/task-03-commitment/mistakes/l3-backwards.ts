@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'L3-BACKWARDS',
   title: 'commitIndex can decrease, because the code does not compare the new value with the old one',
   symptom:
-    'Right after an election, the followers have confirmed few entries, and the leader’s commitIndex decreases. Entries that were committed, and perhaps applied, count as uncommitted again.',
+    "Right after an election, the followers have confirmed few entries, and the leader's commitIndex decreases. Entries that were committed, and perhaps applied, count as uncommitted again.",
   why: 'A majority never loses committed entries, so the comparison seems unnecessary. But a new leader resets matchIndex to 0, and must learn again which entries its followers hold.',
   fix: 'Return the new index only if it is higher than commitIndex; otherwise return commitIndex.',
   hints: [

@@ -17,7 +17,7 @@ export const mistake: Mistake = {
   title: 'the search for the next commitIndex stops at the first entry of an earlier term',
   symptom:
     'After a leader change, nothing is committed any more. The search stops at an entry from an earlier term. It never reaches the entries from the current term, although every server holds them.',
-  why: 'Entries from earlier terms can’t be committed by counting replicas. So it seems right to stop the loop at the first such entry, but the loop must skip it instead.',
+  why: "Entries from earlier terms can't be committed by counting replicas. So it seems right to stop the loop at the first such entry, but the loop must skip it instead.",
   fix: 'Find the highest index that is on a majority and from the current term. Skip entries from earlier terms instead of stopping at them.',
   hints: [
     'Entries 1 to 5 are of term 2, entry 6 is of term 4, and every server holds all six. You lead term 4, and commitIndex is 0. Where does your search end?',

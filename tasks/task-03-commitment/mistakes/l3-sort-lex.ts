@@ -27,7 +27,7 @@ export const mistake: Mistake = {
   title: 'indices are sorted as strings, so 10 comes before 9',
   symptom:
     'Everything works up to index 9. From index 10 on, commitIndex is sometimes too low and sometimes too high. When it is too high, committed entries can be lost.',
-  why: 'JavaScript’s sort() compares items as strings unless you pass a comparator. For one-digit numbers, the order is the same.',
+  why: "JavaScript's sort() compares items as strings unless you pass a comparator. For one-digit numbers, the order is the same.",
   fix: 'Pass a numeric comparator to sort().',
   hints: [
     'What does [9, 10, 2].sort() give in JavaScript?',

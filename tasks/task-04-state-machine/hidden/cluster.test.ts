@@ -68,7 +68,7 @@ const replacedAtLeader: Scenario = {
   name: 'a leader is partitioned from the others and keeps accepting commands',
   situations: [
     inOrder(
-      'S1’s entry 3 was replaced',
+      "S1's entry 3 was replaced",
       { node: 'S1', after: { log: { 2: { term: 2 } } } },
       { node: 'S1', after: { log: { 2: { term: 3 } } } },
     ),
@@ -94,7 +94,7 @@ const replacedAtLeader: Scenario = {
 /** Catches code that reads ahead of commitIndex, and applies what it has read once commitIndex gets there. */
 const replacedWhileApplying: Scenario = {
   ...allHoldEntry1(threeServers),
-  name: 'S1’s uncommitted entry 3 is replaced while its state machine is busy with earlier entries',
+  name: "S1's uncommitted entry 3 is replaced while its state machine is busy with earlier entries",
   network: { delayMsMin: 1, delayMsMax: 1 },
   situations: [
     inOrder(
@@ -111,7 +111,7 @@ const replacedWhileApplying: Scenario = {
     { do: 'hold', from: 'S2', to: 'S1' },
     ask('S1', set('x', 1)),
     wait(60),
-    note('S1 is cut off and appends entry 3; only then does S2’s confirmation of entry 2 arrive'),
+    note("S1 is cut off and appends entry 3; only then does S2's confirmation of entry 2 arrive"),
     { do: 'cut', links: [['S1', 'S2'] as const, ['S1', 'S3'] as const, ['S3', 'S1'] as const] },
     ask('S1', set('x', 'lost')),
     { do: 'release', order: 'oldest-first' },
@@ -222,7 +222,7 @@ const slowScenario = (name: string, makeSlow: (node: string) => ScriptStep): Sce
 
 const isolatedWhileApplying: Scenario = {
   ...allHoldEntry1(threeServers),
-  name: 'entries are committed while S1’s state machine is busy, and then S1 is isolated',
+  name: "entries are committed while S1's state machine is busy, and then S1 is isolated",
   script: [
     ...elect('S1', 2),
     { do: 'slow-machine', node: 'S1', byMs: 150 },

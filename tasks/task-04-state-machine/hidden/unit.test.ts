@@ -177,7 +177,7 @@ test('compares cas values by content, ignoring the order of object fields', () =
       casRow(null, false, false, 'null and false are different values.'),
       casRow(null, null, true, 'A key that holds null exists, and null is compared like any other value.'),
       casRow([1, 2], [1, 2], true, 'Two arrays with equal items are equal.'),
-      casRow([1, 2], [2, 1], false, 'The order of an array’s items matters.'),
+      casRow([1, 2], [2, 1], false, "The order of an array's items matters."),
       casRow([], {}, false, 'An array never equals an object.'),
       casRow('', [], false, 'A string never equals an array.'),
       casRow({}, 0, false, 'An object is not a number.'),
@@ -189,13 +189,13 @@ test('compares cas values by content, ignoring the order of object fields', () =
         { a: 1, b: { c: 2, d: 3, e: 4 } },
         { b: { d: 3, e: 4, c: 2 }, a: 1 },
         true,
-        'The order in which an object’s fields were written doesn’t matter.',
+        "The order in which an object's fields were written doesn't matter.",
       ),
       casRow(
         [{ a: 1, b: 2 }],
         [{ b: 2, a: 1 }],
         true,
-        'The order of an object’s fields doesn’t matter, even inside an array.',
+        "The order of an object's fields doesn't matter, even inside an array.",
       ),
       casRow({ a: 1 }, { a: 1, b: null }, false, 'A field that holds null differs from a missing field.'),
       casRow(
@@ -463,7 +463,7 @@ test('applies only committed entries, in log order', () =>
           name: 'three entries, one committed',
           steps: threePuts.slice(0, 1),
           uncommitted: [set('b', 2), set('a', 3)],
-          because: 'Entries 2 and 3 are not committed, so don’t apply them: another leader may still replace them.',
+          because: "Entries 2 and 3 are not committed, so don't apply them: another leader may still replace them.",
         }),
       ),
       tagged(
@@ -476,7 +476,7 @@ test('applies only committed entries, in log order', () =>
         }),
       ),
       logRow({
-        name: 'the leader’s log has uncommitted entries',
+        name: "the leader's log has uncommitted entries",
         steps: threePuts.slice(0, 2),
         uncommitted: [set('a', 3), noop],
         initialState: { role: 'leader', nextIndex: { S2: 5 }, matchIndex: { S2: 2 } },
@@ -655,7 +655,7 @@ async function collisionRows(
       digestRow(
         `two ${label}, compared with a single one: ${canonicalText(fields)}`,
         [...twoPuts, '=', ...removals, ...putsOf(fields), '≠'],
-        'Different contents need different digests, even if a key or string contains the digest’s own separators.',
+        "Different contents need different digests, even if a key or string contains the digest's own separators.",
       ),
   );
 }
@@ -731,14 +731,14 @@ test('computes the digest from the contents, ignoring key order', async () =>
           set('k', { a: 0, in: fieldsIn(order) }),
           '=',
         ]),
-        'The order of an object’s fields must not affect the digest.',
+        "The order of an object's fields must not affect the digest.",
       ),
       tagged(
         'insertion-order',
         digestRow(
           'an object whose field names and values contain commas, with its fields in either order',
           [set('k', { a: 'b,1', 'a,b': 1 }), '=', set('k', { 'a,b': 1, a: 'b,1' }), '='],
-          'The order of an object’s fields must not affect the digest.',
+          "The order of an object's fields must not affect the digest.",
         ),
       ),
       tagged(
@@ -746,7 +746,7 @@ test('computes the digest from the contents, ignoring key order', async () =>
         digestRow(
           'an object inside an array, with its fields in either order',
           [set('k', [{ a: 1, b: 2 }]), '=', set('k', [{ b: 2, a: 1 }]), '='],
-          'The order of an object’s fields must not affect the digest.',
+          "The order of an object's fields must not affect the digest.",
         ),
       ),
       digestRow(
@@ -770,7 +770,7 @@ test('computes the digest from the contents, ignoring key order', async () =>
         digestRow(
           `the same key holds ${canonicalText(one)}, and then ${canonicalText(other)}`,
           [set('k', one), '=', set('k', other), '≠', set('k', one), '='],
-          'The contents differ, so the digests must differ too. Otherwise the digest can’t detect replicas that have diverged.',
+          "The contents differ, so the digests must differ too. Otherwise the digest can't detect replicas that have diverged.",
           distinctDigests,
         ),
       ),
@@ -922,7 +922,7 @@ function repeatedRoundsRow(count: number): Row {
     steps,
     commits: Array.from({ length: count }, (_, i) => (i + 1) * round.length),
     initialState: { role: 'leader' },
-    because: 'Results depend only on the commands, not on the clock, random numbers or the server’s role.',
+    because: "Results depend only on the commands, not on the clock, random numbers or the server's role.",
   });
   return {
     ...row,
@@ -995,7 +995,7 @@ test('applies and reports each entry once, and sends no replies', async () => {
       noReplyRow(
         'a follower applies three entries',
         { leaderId: 'S2' },
-        'No client is waiting on a follower, so send no reply. The code from task 2 already replies to the leader’s AppendEntries.',
+        "No client is waiting on a follower, so send no reply. The code from task 2 already replies to the leader's AppendEntries.",
       ),
       noReplyRow(
         'a leader applies three entries',

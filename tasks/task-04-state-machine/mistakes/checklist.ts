@@ -89,7 +89,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'the digest sorts the store’s keys, but not the fields of the objects inside the values',
+    title: "the digest sorts the store's keys, but not the fields of the objects inside the values",
     affects: ['digest'],
   },
   {
@@ -104,7 +104,7 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: 'the loop’s limit is off by one: it must apply the entry at `commitIndex`, and no entry after it',
+    title: "the loop's limit is off by one: it must apply the entry at `commitIndex`, and no entry after it",
     affects: ['applyCommitted'],
     tests: [committedOnly, replacedEntry, rebuilds, slowMachine, noReplies, faults, eventOrders],
   },
@@ -138,13 +138,13 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      '`get` returns the stored value itself or a shallow copy, so the caller can still modify the store’s nested data',
+      "`get` returns the stored value itself or a shallow copy, so the caller can still modify the store's nested data",
     affects: ['applyCommand'],
     tests: [sharedObjects],
   },
   {
     step: 5,
-    title: 'the store’s own index is not raised on every path, for example not for a failed command or a `noop`',
+    title: "the store's own index is not raised on every path, for example not for a failed command or a `noop`",
     affects: ['newMachine', 'applyCommand'],
     tests: [failures, outOfOrder, eachOnce, faults],
   },

@@ -19,7 +19,7 @@ export const mistake: Mistake = {
   why: 'In JavaScript a put stores a reference, and a get returns one. Nothing is copied unless you copy it.',
   fix: 'Return copies. Never mutate an object that came from a command; replace it with a new object.',
   hints: [
-    'Which objects do your store, the log’s commands and your results share? What else changes when a caller, or your own code, modifies one of them?',
+    "Which objects do your store, the log's commands and your results share? What else changes when a caller, or your own code, modifies one of them?",
     'Only commands from the log change a state machine (Raft §2, Fig. 1), and a committed entry never changes. A shared object breaks both rules.',
     'Return a copy from get, for example with structuredClone. In put and cas, replace the whole value instead of merging into the old object. Never modify the command itself.',
   ],

@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'L4-FOLLOWER-REPLY',
   title: 'every server that applies an entry sends a reply, although the client asked only one server',
   symptom:
-    'A follower applies an entry while it handles AppendEntries, and sends the client’s result to the leader as its reply. The leader can’t use that reply, so matchIndex does not advance. If the code guesses a request id, the wrong client gets the reply.',
+    "A follower applies an entry while it handles AppendEntries, and sends the client's result to the leader as its reply. The leader can't use that reply, so matchIndex does not advance. If the code guesses a request id, the wrong client gets the reply.",
   why: 'applyCommitted has the result, and a client is waiting for it, so replying there looks natural. But every server applies the entry, and the client asked only one of them.',
   fix: 'Report results with ctx.apply, and send no replies. The code that handles clients (task 6) knows which client is waiting.',
   hints: [
@@ -19,7 +19,7 @@ export const mistake: Mistake = {
     {
       kind: 'rule',
       weight: 4,
-      says: 'a server sent a client’s result to another server, or to the wrong client',
+      says: "a server sent a client's result to another server, or to the wrong client",
       seen: ({ broke }) => broke('REPLIES') || broke('ANSWER'),
     },
     {

@@ -35,18 +35,18 @@ export const mistake: Mistake = {
   title: 'a failing command stops the state machine, or is skipped',
   symptom:
     'A cas fails, or an operation is unknown, and the state machine throws. The server gets stuck at that entry, even after a restart. Or it skips the entry silently, and the client never gets a result.',
-  why: 'Throwing is the usual way to report a failure. But this command stays in every server’s log, and every server must be able to continue after it.',
+  why: "Throwing is the usual way to report a failure. But this command stays in every server's log, and every server must be able to continue after it.",
   fix: 'Return the failure as a result, count the entry as applied, and report it like any other.',
   hints: [
     'The command in entry 5 fails. What should lastApplied be afterwards, and what should the client receive?',
     'All servers execute the same commands in the same order, and must get the same results (Raft §2). A failure is one of those results.',
-    'If a cas fails or the operation is unknown, applyCommand should count the entry as applied and return ok: false with an error message. Treat that result like any other: don’t throw, stop, skip it or try again.',
+    "If a cas fails or the operation is unknown, applyCommand should count the entry as applied and return ok: false with an error message. Treat that result like any other: don't throw, stop, skip it or try again.",
   ],
   fixes: {
     applyCommand:
-      'If a cas fails or the operation is unknown, return ok: false with an error message. Don’t throw. If your store counts the commands that it has run, count a failed one too.',
+      "If a cas fails or the operation is unknown, return ok: false with an error message. Don't throw. If your store counts the commands that it has run, count a failed one too.",
     applyCommitted:
-      'Treat a failed command like any other: raise lastApplied, report its result with ctx.apply, and go on to the next entry. Don’t stop, skip it or try again. The failure must reach you as a result with ok: false, not as an exception.',
+      "Treat a failed command like any other: raise lastApplied, report its result with ctx.apply, and go on to the next entry. Don't stop, skip it or try again. The failure must reach you as a result with ok: false, not as an exception.",
   },
   source: 'Raft §2, Fig. 2 (rules for all servers)',
   step: 1,

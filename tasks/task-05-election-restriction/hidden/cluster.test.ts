@@ -118,7 +118,7 @@ const staleVotes: Scenario = {
   name: 'votes from an earlier term arrive late',
   situations: [
     inOrder(
-      'S2’s reply was held back before S5 won',
+      "S2's reply was held back before S5 won",
       { what: 'held', from: 'S2', to: 'S1' },
       { node: 'S5', after: { role: 'leader' } },
     ),
@@ -151,7 +151,7 @@ const requestToLoser: Scenario = {
   name: 'a candidate loses, and then gets a RequestVote in the same term',
   situations: [
     inOrder(
-      'S1 got S3’s RequestVote after its AppendEntries',
+      "S1 got S3's RequestVote after its AppendEntries",
       { node: 'S1', event: { from: 'S3', message: { type: 'AppendEntries' } } },
       { node: 'S1', event: { from: 'S3', message: { type: 'RequestVote' } } },
     ),
@@ -249,7 +249,7 @@ const repliesFromOtherTerms: Scenario = {
     requestVoteFromS2('S3', 7),
     until(
       [{ node: 'S1', field: 'currentTerm', is: 7 }],
-      'S2 must adopt term 7 from a RequestVote, and S1 must adopt it from S2’s reply',
+      "S2 must adopt term 7 from a RequestVote, and S1 must adopt it from S2's reply",
       raftRules.terms,
     ),
   ],
@@ -283,7 +283,7 @@ const splitDuringElection: Scenario = {
   name: 'a partition splits four servers into two halves just as S1 requests their votes',
   situations: [
     inOrder(
-      'S1 got S2’s vote',
+      "S1 got S2's vote",
       { node: 'S2', after: { votedFor: 'S1' } },
       { node: 'S1', event: { reply: { voteGranted: true } } },
     ),
@@ -323,7 +323,7 @@ test('never elects two leaders in the same term', async () => {
 function crashWhileVoting(afterEffects: number): Scenario {
   return {
     ...clusterInTerm(threeServers, 1),
-    name: `S2 gets S1’s RequestVote and crashes after ${afterEffects} effects (such as writes or sends)`,
+    name: `S2 gets S1's RequestVote and crashes after ${afterEffects} effects (such as writes or sends)`,
     script: [
       connect(['S1', 'S2']),
       { do: 'crash', node: 'S2', afterEffects },
@@ -345,9 +345,9 @@ function crashWhileVoting(afterEffects: number): Scenario {
 
 const requestsWhileWriting: Scenario = {
   ...clusterInTerm(threeServers, 1),
-  name: 'two candidates request S2’s vote while its disk is slow',
+  name: "two candidates request S2's vote while its disk is slow",
   situations: [
-    inOrder('a RequestVote arrived during S2’s write', {
+    inOrder("a RequestVote arrived during S2's write", {
       node: 'S2',
       event: { message: { type: 'RequestVote' } },
       isWriting: true,
@@ -409,7 +409,7 @@ const higherTermWhileWriting: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a higher term begins while a candidate writes its own vote to disk',
   situations: [
-    inOrder('S3’s RequestVote arrived during S1’s write', {
+    inOrder("S3's RequestVote arrived during S1's write", {
       node: 'S1',
       event: { from: 'S3', message: { type: 'RequestVote' } },
       isWriting: true,
@@ -451,7 +451,7 @@ const requestsInTwoTerms: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'S2 gets a RequestVote for term 3 while its disk write for term 2 is pending',
   situations: [
-    inOrder('S3’s RequestVote arrived during S2’s write', {
+    inOrder("S3's RequestVote arrived during S2's write", {
       node: 'S2',
       event: { from: 'S3', message: { type: 'RequestVote' } },
       isWriting: true,
@@ -527,7 +527,7 @@ const s3CampaignsAgain: readonly ScriptStep[] = [
 test('does not reset the election timer when it rejects a vote request', async () => {
   await simulate({
     scenario: {
-      name: 'S1 is down; S3’s log is too short to win, but S3 keeps requesting S2’s vote',
+      name: "S1 is down; S3's log is too short to win, but S3 keeps requesting S2's vote",
       servers: 3,
       start: {
         S1: { currentTerm: 2, log: logOf(1, 2) },
@@ -592,8 +592,8 @@ const requestInTerm2: RequestVote = {
 test('resets the election timer when it grants a vote', async () => {
   await simulateAll({
     scenarios: [
-      votesAndWaits('S1 is down; S3 requests S2’s vote, and then S2 gets no more messages', 1, timeout('S3')),
-      votesAndWaits('S1 is down; S3 requests S2’s vote in S2’s current term', 2, {
+      votesAndWaits("S1 is down; S3 requests S2's vote, and then S2 gets no more messages", 1, timeout('S3')),
+      votesAndWaits("S1 is down; S3 requests S2's vote in S2's current term", 2, {
         do: 'inject',
         from: 'S3',
         to: 'S2',

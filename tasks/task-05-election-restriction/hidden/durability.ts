@@ -68,7 +68,7 @@ export const candidateCrashes = keepsVote(
 );
 
 const secondCandidate: Scenario = {
-  name: 'S2 has voted for S3 in term 2, and gets S1’s RequestVote for term 3',
+  name: "S2 has voted for S3 in term 2, and gets S1's RequestVote for term 3",
   servers: 3,
   manualTimers: ['election'],
   start: { S2: { currentTerm: 2, votedFor: 'S3', log } },

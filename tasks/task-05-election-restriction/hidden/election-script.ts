@@ -65,9 +65,9 @@ export function checkRequests(
     );
   if (sends[0] && effects.indexOf(sends[0]) < effects.findIndex(({ kind }) => kind === 'persist'))
     return plainProblem('it asked for votes before its own vote was on disk', wrong.disk('votedFor'));
-  const reason = 'a RequestVote carries the candidate’s id, its term, and the index and term of its last entry';
+  const reason = "a RequestVote carries the candidate's id, its term, and the index and term of its last entry";
   return sends
-    .map((send) => checkFields(wrong.effect(send), send.message, request, reason, 'the request’s '))
+    .map((send) => checkFields(wrong.effect(send), send.message, request, reason, "the request's "))
     .find(Boolean);
 }
 
@@ -99,9 +99,9 @@ export class ElectionScript {
     const rejectionReason = this.#rejectionReason(request);
     if (rejectionReason === undefined) state.votedFor = request.candidateId;
     const reply = { term: state.currentTerm, voteGranted: rejectionReason === undefined };
-    const reason = `${isHigherTerm ? 'the request has a higher term, and ' : ''}${rejectionReason ?? 'the candidate’s log is up-to-date and this server has not voted for another candidate'}`;
+    const reason = `${isHigherTerm ? 'the request has a higher term, and ' : ''}${rejectionReason ?? "the candidate's log is up-to-date and this server has not voted for another candidate"}`;
     this.#add([deliverRequest(request)], reason, ({ result }) =>
-      checkFields(wrong.result(), result, reply, reason, 'the reply’s '),
+      checkFields(wrong.result(), result, reply, reason, "the reply's "),
     );
   }
 
@@ -180,7 +180,7 @@ export class ElectionScript {
     if (votedFor !== null && votedFor !== request.candidateId)
       return `this server already voted for ${votedFor} in term ${currentTerm}`;
     const [isUpToDate] = expectedVote(request, logEndOf(log));
-    return isUpToDate ? undefined : 'the candidate’s log is less up-to-date than this server’s';
+    return isUpToDate ? undefined : "the candidate's log is less up-to-date than this server's";
   }
 
   #receiveReply({ request, replies }: Election, from: NodeId): void {

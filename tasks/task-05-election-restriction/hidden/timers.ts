@@ -44,7 +44,7 @@ function rejection(reason: string, state: Partial<RaftState>, message: RequestVo
 }
 
 const grant = (ending: ScriptStep): Scenario =>
-  requestVotes('eight servers get S1’s RequestVote, and then no more messages', {}, voteRequest('S1', 5, log), ending);
+  requestVotes("eight servers get S1's RequestVote, and then no more messages", {}, voteRequest('S1', 5, log), ending);
 
 /**
  * Returns the scenarios that test the election timer. Most can't run with PreVote, because the state of an isolated
@@ -60,8 +60,8 @@ export function timerScenarios(hasPreVote: boolean): readonly Scenario[] {
       ),
     ),
     rejection('the request has a stale term', {}, voteRequest('S1', 3, log)),
-    rejection('the candidate’s log is behind', {}, voteRequest('S1', 4, logOf(1))),
-    rejection('the candidate’s log is behind, although its term is higher', {}, voteRequest('S1', 5, logOf(1))),
+    rejection("the candidate's log is behind", {}, voteRequest('S1', 4, logOf(1))),
+    rejection("the candidate's log is behind, although its term is higher", {}, voteRequest('S1', 5, logOf(1))),
     rejection('they have voted for another server', { votedFor: 'S9' }, voteRequest('S1', 4, log)),
   ];
 }

@@ -171,7 +171,7 @@ function row({ name, initialState, message, voteGranted, leaves, check, ...reaso
     reasons: {
       currentTerm:
         'A server adopts the term of a request if it is higher, whether or not it grants its vote. Otherwise it keeps its term.',
-      term: 'Every reply carries the server’s currentTerm, after the server has adopted any higher term.',
+      term: "Every reply carries the server's currentTerm, after the server has adopted any higher term.",
       ...(check === persistsBeforeReply && {
         voteGranted:
           'A server grants one vote per term, and only to a candidate whose log is at least as up-to-date as its own.',
@@ -189,7 +189,7 @@ function figure7Row(candidate: (typeof figure7Names)[number], voter: (typeof fig
   const [voteGranted, because] = expectedVote(...logEnds);
   return {
     ...row({
-      name: `candidate (${candidate}) and voter (${voter}) of Raft Fig. 7: the candidate’s log ends at ${formatLogEnd(logEnds[0])}; the voter’s at ${formatLogEnd(logEnds[1])}`,
+      name: `candidate (${candidate}) and voter (${voter}) of Raft Fig. 7: the candidate's log ends at ${formatLogEnd(logEnds[0])}; the voter's at ${formatLogEnd(logEnds[1])}`,
       initialState: { currentTerm: figure7Terms[voter], log: [...log] },
       message: voteRequest('S1', 8, figure7[candidate]),
       voteGranted,
@@ -207,7 +207,7 @@ const figure8Rows: readonly Row[] = [
       message: voteRequest('S5', 5, logOf(1, 3)),
       voteGranted: true,
       because:
-        'S5’s last term 3 is higher than the voter’s last term 2, so S5 gets the vote. The voter can’t know that its own entry 2 is stored on three servers.',
+        "S5's last term 3 is higher than the voter's last term 2, so S5 gets the vote. The voter can't know that its own entry 2 is stored on three servers.",
     }),
   ),
   ...['S2', 'S3'].map((voter) =>
@@ -217,7 +217,7 @@ const figure8Rows: readonly Row[] = [
       message: voteRequest('S5', 5, logOf(1, 3)),
       voteGranted: false,
       because:
-        'The voter’s last term 4 is higher than S5’s last term 3, so S5 gets no vote. As leader, S5 could overwrite committed entries.',
+        "The voter's last term 4 is higher than S5's last term 3, so S5 gets no vote. As leader, S5 could overwrite committed entries.",
     }),
   ),
   row({
@@ -226,7 +226,7 @@ const figure8Rows: readonly Row[] = [
     message: voteRequest('S5', 5, logOf(1, 3)),
     voteGranted: true,
     because:
-      'S5’s log is more up-to-date than S4’s, so S4 grants its vote. S5 still can’t win, because a majority has newer entries.',
+      "S5's log is more up-to-date than S4's, so S4 grants its vote. S5 still can't win, because a majority has newer entries.",
   }),
 ];
 
@@ -239,7 +239,7 @@ const sameTermRows: readonly Row[] = [
       message: voteRequest('S5', 4, logOf(1, 3)),
       voteGranted: false,
       because:
-        'The candidate’s last entry has term 3, and the voter’s has term 4, so the voter must reject the request.',
+        "The candidate's last entry has term 3, and the voter's has term 4, so the voter must reject the request.",
     }),
   ),
   tagged(
@@ -250,7 +250,7 @@ const sameTermRows: readonly Row[] = [
       message: voteRequest('S5', 4, logOf(1, 3, 3, 3)),
       voteGranted: false,
       because:
-        'The candidate’s log is longer, but its last entry has term 3, and the voter’s has term 4. So the voter must reject the request.',
+        "The candidate's log is longer, but its last entry has term 3, and the voter's has term 4. So the voter must reject the request.",
     }),
   ),
   row({
@@ -258,7 +258,7 @@ const sameTermRows: readonly Row[] = [
     initialState: {},
     message: voteRequest('S1', 1, []),
     voteGranted: true,
-    because: 'Two empty logs both end at index 0, term 0, so the candidate’s log is at least as up-to-date.',
+    because: "Two empty logs both end at index 0, term 0, so the candidate's log is at least as up-to-date.",
   }),
 ];
 
@@ -343,7 +343,7 @@ const preVotesForTerm5 = (...voters: readonly NodeId[]): readonly Call[] =>
 const AFTER_STICKINESS_MS = 1000;
 
 const votedDuringPreVote: Row = {
-  name: 'S1 requests pre-votes for term 5; S4’s RequestVote for term 5 arrives before the pre-votes',
+  name: "S1 requests pre-votes for term 5; S4's RequestVote for term 5 arrives before the pre-votes",
   tags: ['vote-initially-available'],
   state: { currentTerm: 4, log: commonLog },
   calls: [campaign, deliverRequest(voteRequest('S4', 5, commonLog)), ...preVotesForTerm5('S2', 'S3')].map((call) => ({
@@ -359,7 +359,7 @@ const votedDuringPreVote: Row = {
       : undefined;
   },
   because:
-    'This server voted in term 5 while its pre-votes were in flight, so it can’t also vote for itself in that term.',
+    "This server voted in term 5 while its pre-votes were in flight, so it can't also vote for itself in that term.",
 };
 
 const oneVoteRows: readonly Row[] = [
@@ -388,7 +388,7 @@ const oneVoteRows: readonly Row[] = [
     message: voteRequest('S1', 5, logOf(1)),
     voteGranted: false,
     leaves: { currentTerm: 5, votedFor: 'S3' },
-    because: 'This server must keep its vote for S3 in term 5. S1’s log is also too short to get a vote.',
+    because: "This server must keep its vote for S3 in term 5. S1's log is also too short to get a vote.",
   }),
   tagged(
     'vote-initially-available',
@@ -398,7 +398,7 @@ const oneVoteRows: readonly Row[] = [
       message: voteRequest('S1', 5, commonLog),
       voteGranted: true,
       leaves: { currentTerm: 5, votedFor: 'S1' },
-      because: 'This server has already voted for S1 in this term, so it grants S1’s repeated request too.',
+      because: "This server has already voted for S1 in this term, so it grants S1's repeated request too.",
     }),
   ),
   tagged(
@@ -441,7 +441,7 @@ const oneVoteRows: readonly Row[] = [
       message: voteRequest('S1', 4, commonLog),
       voteGranted: false,
       leaves: { currentTerm: 5, votedFor: null },
-      because: 'S1’s request is from the stale term 4, so it must not get this server’s vote for term 5.',
+      because: "S1's request is from the stale term 4, so it must not get this server's vote for term 5.",
     }),
   ),
   row({
@@ -483,7 +483,7 @@ const oneVoteRows: readonly Row[] = [
     calls: [deliverRequest(voteRequest('S1', 5, commonLog)), deliverRequest(voteRequest('S3', 5, commonLog))],
     returns: { term: 5, voteGranted: false },
     leaves: { currentTerm: 5, votedFor: 'S1' },
-    because: 'S1 asks first, so it must get this term’s only vote. The server must then reject S3.',
+    because: "S1 asks first, so it must get this term's only vote. The server must then reject S3.",
   },
   {
     name: 'in term 5, S1 requests a vote with an outdated log, and then S3 with an up-to-date log',
@@ -503,13 +503,13 @@ const oneVoteRows: readonly Row[] = [
       initialState: { currentTerm: 4, votedFor: 'S1', log: commonLog },
       message: voteRequest('S1', 5, logOf(1)),
       voteGranted: false,
-      because: 'A vote from an earlier term does not carry over, and S1’s log is now too short to get one.',
+      because: "A vote from an earlier term does not carry over, and S1's log is now too short to get one.",
     }),
   ),
   tagged(
     'old-term-request',
     row({
-      name: 'this server voted for S1 in term 5, and S1’s request from term 4 arrives late',
+      name: "this server voted for S1 in term 5, and S1's request from term 4 arrives late",
       initialState: { currentTerm: 5, votedFor: 'S1', log: commonLog },
       message: voteRequest('S1', 4, commonLog),
       voteGranted: false,
@@ -526,16 +526,16 @@ function isDecidedByLength({ inputs }: Row): boolean {
 }
 
 const shortLogs: readonly Log[] = [logOf(1, 2), logOf(1, 2, 2), logOf(1), []];
-const lengthRule = 'In this example the lengths decide: the candidate’s log must be at least as long as the voter’s.';
+const lengthRule = "In this example the lengths decide: the candidate's log must be at least as long as the voter's.";
 
 function lengthRow(candidate: Log, voter: Log, currentTerm: Term, term: Term): Row {
   return {
     ...row({
-      name: `a candidate whose log has length ${candidate.length} requests a vote in term ${term}; the voter’s log has length ${voter.length}`,
+      name: `a candidate whose log has length ${candidate.length} requests a vote in term ${term}; the voter's log has length ${voter.length}`,
       initialState: { currentTerm, log: [...voter] },
       message: voteRequest('S1', term, candidate),
       voteGranted: candidate.length >= voter.length,
-      because: `This server has not voted in term ${term}, so the logs decide. The candidate ${candidate.length >= voter.length ? 'has every entry' : 'lacks an entry'} that the voter has. The voter’s log ends at ${formatLogEnd(logEndOf(voter))}.`,
+      because: `This server has not voted in term ${term}, so the logs decide. The candidate ${candidate.length >= voter.length ? 'has every entry' : 'lacks an entry'} that the voter has. The voter's log ends at ${formatLogEnd(logEndOf(voter))}.`,
     }),
     inputs: logDifference(logEndOf(candidate), logEndOf(voter)),
   };
@@ -569,7 +569,7 @@ const requestDuringWriteRow = (term: Term): Row => ({
         }
       : undefined;
   },
-  because: 'Each term’s vote goes to one candidate of that term. Other requests are handled during an await.',
+  because: "Each term's vote goes to one candidate of that term. Other requests are handled during an await.",
 });
 
 const rejectedInHigherTermRow = row({
@@ -752,7 +752,7 @@ const requestTermRows = (hasStickiness: boolean): readonly Row[] => [
     calls: [{ ...deliverRequest(voteRequest('S1', 5, logOf(1))), atMs: AFTER_STICKINESS_MS }],
     check: clearsOldLeader,
     because:
-      'S3 led term 3, and the leader of term 5 is unknown. Clear leaderId so that clients aren’t redirected to S3.',
+      "S3 led term 3, and the leader of term 5 is unknown. Clear leaderId so that clients aren't redirected to S3.",
   },
   {
     name: 'the last message from S3, the leader of term 3, was 160 ms ago; a candidate with an equal log requests a vote in term 4',
@@ -949,7 +949,7 @@ const candidacyRows: readonly Row[] = [
     ),
     tags: ['second-election'],
     because:
-      'Each timeout starts an election in the next term. Votes from an earlier term don’t count in it, not even the candidate’s own.',
+      "Each timeout starts an election in the next term. Votes from an earlier term don't count in it, not even the candidate's own.",
     explains: ['state'],
   },
   tagged('two-servers', candidacyRow('one of two servers times out', { currentTerm: 4, log: commonLog }, ['S2'])),
@@ -979,7 +979,7 @@ test('becomes a candidate, persists its own vote, and asks every peer', async ()
         check: persistsOwnVote,
         explains: ['role'],
         because:
-          'In a cluster of one, the candidate’s own vote is a majority. It must become leader without waiting for a reply.',
+          "In a cluster of one, the candidate's own vote is a majority. It must become leader without waiting for a reply.",
       },
       ...(hasPreVote ? [] : [candidacyRow('a follower of S3 times out', followerOfS3, ['S2', 'S3'])]),
     ],
@@ -1074,15 +1074,15 @@ const countingRows: readonly Row[] = [
     noMajorityRow(
       'five servers; two stale votes from term 4 arrive in term 5',
       ['S2', 'S3'].map((from) => deliverReply(from, 4, { term: 4, voteGranted: true }, commonLog)),
-      'Votes from term 4 don’t count in term 5, where the same servers may vote for another candidate.',
+      "Votes from term 4 don't count in term 5, where the same servers may vote for another candidate.",
     ),
   ),
   tagged(
     'five-servers',
     noMajorityRow(
-      'five servers; S2’s vote is from term 5, and S3’s vote is from term 4',
+      "five servers; S2's vote is from term 5, and S3's vote is from term 4",
       [deliverReply('S2', 5, voteInTerm5, commonLog), deliverReply('S3', 4, { term: 4, voteGranted: true }, commonLog)],
-      'The vote from term 4 doesn’t count. In term 5, the candidate has only two of five votes, including its own vote.',
+      "The vote from term 4 doesn't count. In term 5, the candidate has only two of five votes, including its own vote.",
     ),
   ),
   tagged(
@@ -1094,7 +1094,7 @@ const countingRows: readonly Row[] = [
         campaign,
         deliverReply('S3', 6, { term: 6, voteGranted: true }, commonLog),
       ],
-      'Each election starts a new count. S2’s vote was for term 5, so the candidate has only two votes in term 6.',
+      "Each election starts a new count. S2's vote was for term 5, so the candidate has only two votes in term 6.",
     ),
   ),
   tagged(
@@ -1122,7 +1122,7 @@ const countingRows: readonly Row[] = [
     calls: [deliverReply('S2', 5, rejectionInTerm5, commonLog)],
     leaves: { currentTerm: 5, role: 'candidate' },
     because:
-      'The candidate needs two more votes, and three servers can still grant them. A rejection in the same term doesn’t end the election.',
+      "The candidate needs two more votes, and three servers can still grant them. A rejection in the same term doesn't end the election.",
   },
   {
     name: 'S2 rejects the request, and its reply arrives three times',

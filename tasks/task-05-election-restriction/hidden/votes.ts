@@ -54,15 +54,15 @@ export function expectedVote(candidate: LogEnd, voter: LogEnd): readonly [return
     const hasHigherTerm = candidate.lastLogTerm > voter.lastLogTerm;
     return [
       hasHigherTerm,
-      `The last terms differ, so the lengths don’t matter: the candidate’s last term ${candidate.lastLogTerm} is ${hasHigherTerm ? 'later' : 'earlier'} than the voter’s ${voter.lastLogTerm}.`,
+      `The last terms differ, so the lengths don't matter: the candidate's last term ${candidate.lastLogTerm} is ${hasHigherTerm ? 'later' : 'earlier'} than the voter's ${voter.lastLogTerm}.`,
     ];
   }
   if (candidate.lastLogIndex === voter.lastLogIndex)
-    return [true, 'Both logs have the same last index and term, so the candidate’s log is at least as up-to-date.'];
+    return [true, "Both logs have the same last index and term, so the candidate's log is at least as up-to-date."];
   const isLonger = candidate.lastLogIndex > voter.lastLogIndex;
   return [
     isLonger,
-    `The last terms are equal, so the longer log is more up-to-date. Here the ${isLonger ? 'candidate' : 'voter'}’s log is longer.`,
+    `The last terms are equal, so the longer log is more up-to-date. Here the ${isLonger ? 'candidate' : 'voter'}'s log is longer.`,
   ];
 }
 
@@ -83,7 +83,7 @@ export function logDifference(candidate: LogEnd, voter: LogEnd): Record<string, 
 export function compareRow(candidate: LogEnd, voter: LogEnd): Row {
   const [returns, because] = expectedVote(candidate, voter);
   return {
-    name: `the candidate’s log ends at ${formatLogEnd(candidate)}; the voter’s at ${formatLogEnd(voter)}`,
+    name: `the candidate's log ends at ${formatLogEnd(candidate)}; the voter's at ${formatLogEnd(voter)}`,
     inputs: logDifference(candidate, voter),
     state: candidate as Partial<RaftState>,
     calls: [{ call: 'isUpToDate', with: voter }],

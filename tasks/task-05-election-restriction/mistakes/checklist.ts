@@ -43,7 +43,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: 'the reply has the request’s term, or a term read before the update, instead of the final `currentTerm`',
+    title: "the reply has the request's term, or a term read before the update, instead of the final `currentTerm`",
     affects: ['onRequestVote'],
     tests: [oneVote, higherTerm],
   },
@@ -75,7 +75,7 @@ export const checklist: Checklist = [
   {
     step: 3,
     title:
-      '`votesGranted` is not reset to this server’s own vote, so it lacks that vote or keeps votes from an earlier election',
+      "`votesGranted` is not reset to this server's own vote, so it lacks that vote or keeps votes from an earlier election",
     affects: ['startElection', 'onVoteReply'],
     tests: [candidacy, countsVotes, oneLeader, faults, messageOrders],
   },
@@ -140,7 +140,7 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      'this server’s own `lastLogTerm` is taken from `currentTerm` or from the wrong entry, instead of from its last entry',
+      "this server's own `lastLogTerm` is taken from `currentTerm` or from the wrong entry, instead of from its last entry",
     affects: ['onRequestVote', 'startElection'],
     tests: [restriction, faults, committedEntries],
   },
@@ -152,7 +152,7 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: 'the end of this server’s log is taken from `commitIndex`, although the uncommitted entries count too',
+    title: "the end of this server's log is taken from `commitIndex`, although the uncommitted entries count too",
     affects: ['onRequestVote', 'startElection'],
     tests: [restriction, faults, committedEntries],
   },

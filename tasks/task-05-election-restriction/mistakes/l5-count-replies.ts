@@ -11,7 +11,7 @@ export const mistake: Mistake = {
   fix: 'Keep a set of the servers that voted for you in the current term. Reset it for each election, and compare its size with the majority.',
   hints: [
     'Which votes are in your count when the candidate wins? Was each one granted in this term, and by a different server?',
-    'A candidate needs votes from a majority of all servers, all in the same term (Raft §5.2). A duplicate reply adds no voter, and a vote from an earlier term doesn’t count.',
+    "A candidate needs votes from a majority of all servers, all in the same term (Raft §5.2). A duplicate reply adds no voter, and a vote from an earlier term doesn't count.",
     'In onVoteReply, count a vote only if voteGranted is true and request.term equals currentTerm. Add `from` to the voters unless it is already there. Become leader when the voters are more than half of all servers. In startElection, reset the voters to just yourself.',
   ],
   fixes: {

@@ -20,7 +20,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'a candidate’s own vote elects it with two servers, but not with three',
+      says: "a candidate's own vote elects it with two servers, but not with three",
       seen: ({ rows }) =>
         rows({ tag: 'two-servers', field: 'role' }).some(({ value }) => value === 'leader') &&
         rows({ withoutTag: 'two-servers', field: 'role' }).length === 0,

@@ -5,7 +5,7 @@ export const mistake: Mistake = {
   title: 'leaderId still names the old leader after the term changes',
   symptom:
     'After a change of term a server still names the old leader. It sends clients to a server that is down, or that no longer leads.',
-  why: 'Votes don’t depend on leaderId, so elections work without clearing it. It is easy to reset only the term, the vote and the role.',
+  why: "Votes don't depend on leaderId, so elections work without clearing it. It is easy to reset only the term, the vote and the role.",
   fix: 'Set leaderId to null whenever the term changes: on a request, on a reply, and when you start an election.',
   hints: [
     'S3 led term 3 and has crashed. You are in term 4, which has no leader yet. A client asks you for the leader. What do you reply?',
@@ -14,9 +14,9 @@ export const mistake: Mistake = {
   ],
   fixes: {
     onRequestVote:
-      'When you adopt a request’s higher term, set leaderId to null too, even if you then reject the candidate. The new term has no known leader yet.',
+      "When you adopt a request's higher term, set leaderId to null too, even if you then reject the candidate. The new term has no known leader yet.",
     onVoteReply:
-      'When you adopt a reply’s higher term, set leaderId to null too. The new term has no known leader yet.',
+      "When you adopt a reply's higher term, set leaderId to null too. The new term has no known leader yet.",
     startElection: 'When you increment currentTerm, set leaderId to null too. The new term has no leader yet.',
   },
   source: 'Raft §5.1, §5.2',

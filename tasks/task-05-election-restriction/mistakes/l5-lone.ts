@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'L5-LONE',
   title: 'votes are counted only when a reply arrives, so a single server never wins',
   symptom: 'A single-server cluster never elects a leader. The server keeps starting new elections.',
-  why: 'With three servers a candidate’s own vote is never enough, so it works to count only when replies arrive.',
+  why: "With three servers a candidate's own vote is never enough, so it works to count only when replies arrive.",
   fix: 'Check for a majority after every vote, including your own.',
   hints: [
     'A cluster has one server. How many votes does it need, how many does it have after voting for itself, and which line of your code checks that?',

@@ -18,13 +18,13 @@ export const mistake: Mistake = {
   hints: [
     'One log is long, and ends in an old term. Another is short, and ends in a newer term. Which of them can hold an entry that the newer leader created and committed? Which does your code prefer?',
     'The log with the higher last term is more up-to-date. Length only breaks a tie between equal last terms (Raft §5.4.1).',
-    'If the last terms differ, return whether the candidate’s is higher. Compare lastLogIndex only if they are equal.',
+    "If the last terms differ, return whether the candidate's is higher. Compare lastLogIndex only if they are equal.",
   ],
   fixes: {
     isUpToDate:
-      'If the last terms differ, return whether the candidate’s is higher. Compare lastLogIndex only if they are equal.',
+      "If the last terms differ, return whether the candidate's is higher. Compare lastLogIndex only if they are equal.",
     onRequestVote:
-      'Let isUpToDate compare the logs, instead of comparing their lengths here. Pass it the request’s lastLogIndex and lastLogTerm, and the index and term of your own last entry.',
+      "Let isUpToDate compare the logs, instead of comparing their lengths here. Pass it the request's lastLogIndex and lastLogTerm, and the index and term of your own last entry.",
   },
   source: 'Raft §5.4.1',
   step: 5,
@@ -39,7 +39,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 0,
-      says: 'the decision follows the logs’ lengths, although their last terms differ',
+      says: "the decision follows the logs' lengths, although their last terms differ",
       seen: ({ wrongVotes }) => wrongVotes.some(followsLength),
     },
     {

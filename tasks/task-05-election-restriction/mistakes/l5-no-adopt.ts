@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   title: 'a higher term is not adopted when the vote is rejected',
   symptom:
     'A server with a more up-to-date log rejects a candidate but stays in its old term. Other servers then reject its own requests as stale, so elections take longer.',
-  why: 'The code checks the log first and returns early, before it looks at the term. Or it ignores a reply that grants no vote, including that reply’s term.',
+  why: "The code checks the log first and returns early, before it looks at the term. Or it ignores a reply that grants no vote, including that reply's term.",
   fix: 'Adopt a higher term first, on every request and every reply. Check the log and the vote after that.',
   hints: [
     'A message from term 9 arrives while you are in term 4. Is there a path through your code, such as a rejection or an early return, that leaves you in term 4?',

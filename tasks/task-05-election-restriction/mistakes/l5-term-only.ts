@@ -23,20 +23,20 @@ function usesRequestTerm({ rows, wrongVotes }: Evidence): boolean {
 
 export const mistake: Mistake = {
   id: 'L5-TERM-ONLY',
-  title: 'the lengths of the logs are not compared, or the request’s term is taken for a property of the log',
+  title: "the lengths of the logs are not compared, or the request's term is taken for a property of the log",
   symptom: 'A server that missed the last entries of a leader wins the next election, and committed entries are lost.',
   why: 'The last term comes first in the comparison, and it is easy to stop there. A RequestVote also has two terms that are easy to confuse: term and lastLogTerm.',
-  fix: 'Reject a candidate whose log only lacks your last entries. Don’t use the request’s term to compare the logs.',
+  fix: "Reject a candidate whose log only lacks your last entries. Don't use the request's term to compare the logs.",
   hints: [
     'Which values does your code use to compare the two logs? Would a server with ten entries vote for a candidate that has only the first nine?',
-    'A voter rejects a candidate whose log is less up-to-date than its own, such as one that only lacks the last entries (Raft §5.4.1). The term of the election says nothing about the candidate’s log.',
-    'Compare the candidate’s lastLogIndex with your own last index, unless another comparison of the logs has already decided. Don’t use the request’s term here.',
+    "A voter rejects a candidate whose log is less up-to-date than its own, such as one that only lacks the last entries (Raft §5.4.1). The term of the election says nothing about the candidate's log.",
+    "Compare the candidate's lastLogIndex with your own last index, unless another comparison of the logs has already decided. Don't use the request's term here.",
   ],
   fixes: {
     isUpToDate:
-      'Return false if the candidate’s log only lacks the voter’s last entries. So compare the two values of lastLogIndex, unless another comparison of the logs has already decided.',
+      "Return false if the candidate's log only lacks the voter's last entries. So compare the two values of lastLogIndex, unless another comparison of the logs has already decided.",
     onRequestVote:
-      'Let isUpToDate compare the logs. Pass it the request’s lastLogIndex and lastLogTerm, and the index and term of your own last entry. Don’t use message.term here: it is the term of the election, not of an entry.',
+      "Let isUpToDate compare the logs. Pass it the request's lastLogIndex and lastLogTerm, and the index and term of your own last entry. Don't use message.term here: it is the term of the election, not of an entry.",
   },
   source: 'Raft §5.4.1',
   step: 1,
@@ -51,7 +51,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'a log with a lower last term gets the vote, as if the code used the request’s term instead of lastLogTerm',
+      says: "a log with a lower last term gets the vote, as if the code used the request's term instead of lastLogTerm",
       seen: usesRequestTerm,
     },
     {

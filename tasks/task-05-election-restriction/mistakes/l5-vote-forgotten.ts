@@ -33,7 +33,7 @@ export const mistake: Mistake = {
   fix: 'Clear votedFor in one place only: where currentTerm rises.',
   hints: [
     'Where does your code set votedFor to null, or ignore votedFor? Does the term rise in each of those places?',
-    'A server votes for at most one candidate per term (Raft §5.2), and votedFor records that vote (Fig. 2). The vote lasts for the whole term, even if the server’s role changes.',
+    "A server votes for at most one candidate per term (Raft §5.2), and votedFor records that vote (Fig. 2). The vote lasts for the whole term, even if the server's role changes.",
     'Clear votedFor only when currentTerm rises. Leave it unchanged when a candidate loses or wins, when a reply grants no vote, and when a second request of the same term arrives.',
   ],
   fixes: {
@@ -42,7 +42,7 @@ export const mistake: Mistake = {
     onVoteReply:
       'Clear votedFor only if reply.term is higher than currentTerm. Leave it unchanged after a rejection, when you win, and when you are no longer a candidate.',
     startElection:
-      'Set votedFor to ctx.id when you start the new term, and keep that vote for the whole term. Don’t clear it when you win.',
+      "Set votedFor to ctx.id when you start the new term, and keep that vote for the whole term. Don't clear it when you win.",
   },
   source: 'Raft §5.2, Fig. 2 (persistent state, RequestVote RPC)',
   step: 1,
@@ -57,7 +57,7 @@ export const mistake: Mistake = {
     {
       kind: 'trace',
       weight: 2,
-      says: 'a server’s vote changed while its term stayed the same',
+      says: "a server's vote changed while its term stayed the same",
       seen: ({ votes }) => votes.forgotten.length > 0,
     },
     {

@@ -36,7 +36,7 @@ export const otherEntryRows: readonly Row[] = [
     applied: [[3, 3, ok('b')]],
     check: expectReplies([], [[8, unknownOutcome]]),
     because:
-      'A different entry replaced this client’s entry at the same index, so the client must not get the new entry’s result.',
+      "A different entry replaced this client's entry at the same index, so the client must not get the new entry's result.",
   }),
   appliedRow({
     name: 'entry 3 of term 2 was overwritten by an entry of an earlier term',
@@ -46,7 +46,7 @@ export const otherEntryRows: readonly Row[] = [
     because: 'An entry with a different term is a different entry, even if its term is earlier (Fig. 8).',
   }),
   appliedRow({
-    name: 'two clients wait for index 3; the second client’s entry has replaced the first client’s entry',
+    name: "two clients wait for index 3; the second client's entry has replaced the first client's entry",
     state: { currentTerm: 4, log: logOf(1, 2, 4), waiting: [waiter(3, 2, 8), waiter(3, 4, 9)] },
     applied: [[3, 4, ok('c')]],
     check: expectReplies(
@@ -58,7 +58,7 @@ export const otherEntryRows: readonly Row[] = [
       ],
     ),
     because:
-      'Both clients wait for index 3, but entry 3 of term 4 belongs to the second client. The first client must not get that entry’s result.',
+      "Both clients wait for index 3, but entry 3 of term 4 belongs to the second client. The first client must not get that entry's result.",
   }),
   appliedRow({
     name: 'two clients wait for index 3, and the newer client comes first in state.waiting',
@@ -72,10 +72,10 @@ export const otherEntryRows: readonly Row[] = [
         [9, unknownOutcome],
       ],
     ),
-    because: 'Index and term together identify a client’s entry, regardless of the order of state.waiting.',
+    because: "Index and term together identify a client's entry, regardless of the order of state.waiting.",
   }),
   appliedRow({
-    name: 'the applied entry has the client’s term, but a different index',
+    name: "the applied entry has the client's term, but a different index",
     state: { log: logOf(1, 2, 2, 2), waiting: [waiter(3, 2, 8)] },
     applied: [[2, 2, ok('a')]],
     check: allOf(expectReplies([]), expectWaiting([8], [])),

@@ -217,7 +217,7 @@ const twoServers: Scenario = {
 /** If the leader sends before it writes, no reply follows that write, so only the write can trigger the commit. */
 const majorityOnOwnWrite: Scenario = {
   ...threeServers,
-  name: 'S3 is down, and S1’s disk is slow; S2 confirms entry 2, and then S1 is isolated',
+  name: "S3 is down, and S1's disk is slow; S2 confirms entry 2, and then S1 is isolated",
   network: { delayMsMin: 1, delayMsMax: 1 },
   script: [
     { do: 'crash', node: 'S3' },
@@ -343,7 +343,7 @@ const steadyStream: Scenario = {
 
 test('commits in one round trip while two of five servers are unreachable', async () => {
   for (const pair of followerPairs) {
-    const scenario = impairedCluster(`${pair.join(' and ')} can’t be reached`, [
+    const scenario = impairedCluster(`${pair.join(' and ')} can't be reached`, [
       note(`${pair.join(' and ')} are cut off`),
       isolate(...pair),
     ]);
@@ -383,7 +383,7 @@ function isolatedFor2s(pair: readonly string[]): Scenario {
       wait(1000),
       expect(
         others.map((node) => ({ node, field: 'currentTerm', is: 2 })),
-        'S1’s heartbeats must keep the servers that it can reach in term 2',
+        "S1's heartbeats must keep the servers that it can reach in term 2",
         raftRules.heartbeats,
       ),
       expect(
@@ -431,7 +431,7 @@ const longBacktrack: Scenario = {
     wait(700),
     expect(
       [{ node: 'S3', field: 'currentTerm', is: 2 }],
-      'S1’s heartbeats must keep S3 in term 2 while S1 repairs S2’s log',
+      "S1's heartbeats must keep S3 in term 2 while S1 repairs S2's log",
       raftRules.heartbeats,
     ),
   ],
@@ -483,7 +483,7 @@ function deposedInMinority(
       connect(allFive),
       until(
         [{ node: 'S1', field: 'currentTerm', atLeast: 3 }],
-        'S1 must adopt the new leader’s term once the partition heals',
+        "S1 must adopt the new leader's term once the partition heals",
       ),
       until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S5 must replicate its entry of term 3 to S1'),
       ...afterwards,
@@ -705,7 +705,7 @@ const writesAsFollower: Row = {
   ],
   leaves: { commitIndex: 1 },
   because:
-    'S2, S3 and S4 confirmed entry 3 of term 2. Those confirmations don’t count for entry 3 of term 5. Only the current leader, S5, can commit the new entry.',
+    "S2, S3 and S4 confirmed entry 3 of term 2. Those confirmations don't count for entry 3 of term 5. Only the current leader, S5, can commit the new entry.",
 };
 
 const writesAsFollowerBeforeStep4: Row = {
@@ -737,7 +737,7 @@ const indexReused: Scenario = {
   name: 'clients wait for entries that another leader overwrites, and then S1 is re-elected',
   situations: [
     inOrder(
-      'S1’s entry 2 was replaced',
+      "S1's entry 2 was replaced",
       { node: 'S1', after: { log: { 1: { term: 2 } } } },
       { node: 'S1', after: { log: { 1: { term: 3 } } } },
     ),
@@ -794,17 +794,17 @@ const leaderRestarts: Scenario = {
 /** The new leader cannot reach S1, which learns of term 3 only from replies. */
 const deposedByReply: Scenario = {
   ...threeServers,
-  name: 'S2 leads term 3, and S1 learns of that term only from S3’s replies',
+  name: "S2 leads term 3, and S1 learns of that term only from S3's replies",
   script: [
     ...elect('S1', 2),
     wait(70),
-    note('S1 and S2 don’t hear each other; what S3 answers to S1 is held back'),
+    note("S1 and S2 don't hear each other; what S3 answers to S1 is held back"),
     connect(['S1', 'S3'], ['S2', 'S3']),
     { do: 'hold', from: 'S3', to: 'S1' },
     ...elect('S2', 3),
     ask('S1', 'x'),
     { do: 'release', order: 'oldest-first' },
-    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 must adopt term 3 from S3’s replies', raftRules.terms),
+    until([{ node: 'S1', field: 'currentTerm', is: 3 }], "S1 must adopt term 3 from S3's replies", raftRules.terms),
   ],
   settleWithinMs: 3000,
   mustAnswer: true,

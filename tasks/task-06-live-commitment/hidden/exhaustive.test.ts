@@ -92,7 +92,7 @@ const staleReply: Explored = {
 /** Two clients' entries at indices 2 and 3 are overwritten, and a new command reuses index 2. */
 const indexReused: Explored = {
   ...sharedOptions,
-  name: 'two clients’ entries on S1 are overwritten in term 5; S1 then leads term 6 and gets a new command',
+  name: "two clients' entries on S1 are overwritten in term 5; S1 then leads term 6 and gets a new command",
   start: s3CampaignsInTerm5,
   setup: [
     ...s1LeadsTerm4,
@@ -116,7 +116,7 @@ const indexReused: Explored = {
     {
       node: 'S1',
       when: [...leadsTerm6, { field: 'log.length', is: 2 }],
-      otherwise: 'S1 never leads term 6 with two entries in its log: entry 1 and the client’s command',
+      otherwise: "S1 never leads term 6 with two entries in its log: entry 1 and the client's command",
       rule: raftRules.progress,
     },
   ],

@@ -160,8 +160,8 @@ export const proposalRows: readonly Row[] = [
     }),
   ),
   {
-    ...proposalRow('a client’s message has an old term', [put('x')], { with: { command: put('x'), term: TERM - 1 } }),
+    ...proposalRow("a client's message has an old term", [put('x')], { with: { command: put('x'), term: TERM - 1 } }),
     because:
-      'A waiter has the term of its entry, which is the leader’s currentTerm. Ignore a term that the client sends.',
+      "A waiter has the term of its entry, which is the leader's currentTerm. Ignore a term that the client sends.",
   },
 ];

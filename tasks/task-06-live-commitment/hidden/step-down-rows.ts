@@ -59,7 +59,7 @@ const sendsNothingInNewTerm: Check = (outcomes) => {
 };
 
 const deposedByReply: Row = {
-  name: `S1 leads term 2, and S2’s reply has term ${NEW_TERM}`,
+  name: `S1 leads term 2, and S2's reply has term ${NEW_TERM}`,
   ...leader,
   calls: [heartbeat, replyOfS2(NEW_TERM, false)],
   check: sendsNothingInNewTerm,
@@ -99,7 +99,7 @@ export function stepDownRows(nextCall: 'onSteppedDown' | 'onDurable'): readonly 
     deposedAfter('S1 is due to send heartbeats', [], heartbeat),
     deposedAfter('S1 gets a command', [heartbeat], { call: 'propose', with: put('x') }),
     deposedAfter('S2 confirms entry 2', [heartbeat], replyOfS2(2, true)),
-    deposedAfter('S1’s own write completes a majority for entry 2', [heartbeat], {
+    deposedAfter("S1's own write completes a majority for entry 2", [heartbeat], {
       call: 'onDurable',
       sets: { nextIndex: { S2: 3, S3: 2 }, matchIndex: { S2: 2, S3: 0 } },
     }),

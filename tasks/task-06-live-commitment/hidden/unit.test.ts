@@ -15,7 +15,7 @@ test("replies to a client when the client's entry is applied", () =>
         applied: [[2, 2, ok('a')]],
         check: allOf(expectReplies([[7, ok('a')]]), expectWaiting([], [7])),
         because:
-          'The client’s entry (index 2, term 2) has been applied, so the client gets the result unchanged, and leaves state.waiting.',
+          "The client's entry (index 2, term 2) has been applied, so the client gets the result unchanged, and leaves state.waiting.",
       }),
       appliedRow({
         name: 'the command fails in the state machine',
@@ -32,7 +32,7 @@ test("replies to a client when the client's entry is applied", () =>
         because: 'No client is waiting for this entry on this server, so there is no reply to send.',
       }),
       appliedRow({
-        name: 'another client’s entry is applied first',
+        name: "another client's entry is applied first",
         state: { log: logOf(1, 2, 2, 2, 2, 2, 2, 2, 2, 2), waiting: [waiter(3, 2, 8), waiter(10, 2, 9)] },
         applied: [[2, 2, ok('a')]],
         check: allOf(expectReplies([]), expectWaiting([8, 9], [])),
@@ -73,7 +73,7 @@ test("replies to a client when the client's entry is applied", () =>
         because: 'Match a waiting client to its entry by its index, not by its position in state.waiting.',
       }),
       appliedRow({
-        name: 'the result’s value is the empty string',
+        name: "the result's value is the empty string",
         state: { waiting: [waiter(2, 2, 7)] },
         applied: [[2, 2, ok('')]],
         check: expectReplies([[7, ok('')]]),
@@ -133,7 +133,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         state: { waiting: [waiter(3, 2, 8)] },
         check: allOf(expectReplies([[8, unknownOutcome]]), expectWaiting([], [8])),
         because:
-          'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown. The client then leaves state.waiting.',
+          "The next leader may commit or overwrite the client's entry, so reply that the outcome is unknown. The client then leaves state.waiting.",
       }),
       deposedRow({
         name: 'three clients wait',
@@ -155,7 +155,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         because: 'No client is waiting, so there is no reply to send.',
       }),
       deposedRow({
-        name: 'a waiting client’s entry is applied after the leader steps down',
+        name: "a waiting client's entry is applied after the leader steps down",
         state: { log: logOf(1, 2, 2), commitIndex: 3, lastApplied: 3, waiting: [waiter(3, 2, 8)] },
         afterwards: [
           {

@@ -43,7 +43,7 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      'the waiter’s `index` is off by one: `ctx.log.lastIndex(state)` is the new entry only after `onClientCommand` is called',
+      "the waiter's `index` is off by one: `ctx.log.lastIndex(state)` is the new entry only after `onClientCommand` is called",
     affects: ['propose'],
     tests: [sends, majority, messageOrders],
   },
@@ -61,7 +61,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'the waiter’s `term` comes from the client’s message or an older entry, instead of from `currentTerm`',
+    title: "the waiter's `term` comes from the client's message or an older entry, instead of from `currentTerm`",
     affects: ['propose'],
     tests: [sends, leaderChanges],
   },
@@ -75,7 +75,7 @@ export const checklist: Checklist = [
   {
     step: 3,
     title:
-      '`onDurable` does not try to commit, although the leader’s own write can be the one that completes a majority',
+      "`onDurable` does not try to commit, although the leader's own write can be the one that completes a majority",
     affects: ['onDurable', 'propose'],
     tests: [majority, roundTrip, slowFollowers, faults, messageOrders],
   },
@@ -126,7 +126,7 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: 'the applied entry’s term is compared with `state.currentTerm` instead of with the waiter’s `term`',
+    title: "the applied entry's term is compared with `state.currentTerm` instead of with the waiter's `term`",
     affects: ['onApplied'],
     tests: [noEarlySuccess, leaderChanges, faults, reelected],
   },
@@ -152,6 +152,6 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      'data in `state.own`, such as a count of replies or a follower’s progress, is still used after this server is re-elected',
+      "data in `state.own`, such as a count of replies or a follower's progress, is still used after this server is re-elected",
   },
 ];

@@ -7,7 +7,7 @@ export const mistake: Mistake = {
   why: 'The server is no longer the leader, so not-leader seems to be the truth. But the client takes it to mean that nothing happened.',
   fix: 'Reply unknown to every waiting client.',
   hints: [
-    'You have sent a client’s entry to the followers, and now you step down. What can the next leader do with that entry? What does your reply tell the client?',
+    "You have sent a client's entry to the followers, and now you step down. What can the next leader do with that entry? What does your reply tell the client?",
     'A later leader may commit the entry or overwrite it (Raft §5.4, §8). not-leader means that the command never entered the log, so it is true only before the append.',
     'In onSteppedDown, reply with the error "unknown" to every client in state.waiting, whatever the index of its entry.',
   ],

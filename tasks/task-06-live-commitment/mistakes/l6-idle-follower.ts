@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Send an AppendEntries to every follower in each round, with or without entries.',
   hints: [
     'Every follower has your whole log, and no client sends anything. How does a follower know that you are still alive?',
-    'A leader sends AppendEntries to all followers during idle periods too, so that their election timers don’t fire (Raft §5.2; Fig. 2, rules for leaders).',
+    "A leader sends AppendEntries to all followers during idle periods too, so that their election timers don't fire (Raft §5.2; Fig. 2, rules for leaders).",
     'In replicate, send a message to every peer, whatever its matchIndex is. A message without entries is the heartbeat.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for leaders)',

@@ -4,13 +4,13 @@ export const mistake: Mistake = {
   id: 'L6-LOCK-RPC',
   title: 'the leader holds a lock while it waits for an RPC',
   symptom:
-    'While one follower doesn’t reply, the leader sends no heartbeats or entries, and accepts no commands. The healthy followers time out and elect another leader. If two servers call each other, they may deadlock.',
+    "While one follower doesn't reply, the leader sends no heartbeats or entries, and accepts no commands. The healthy followers time out and elect another leader. If two servers call each other, they may deadlock.",
   why: 'The lock keeps the state unchanged between the request and the reply, which looks safe. But an RPC can take a long time, and all code that needs the lock waits too.',
-  fix: 'Build the request under the lock, release the lock, and then send. When the reply arrives, take the lock again and check that you are still the leader of the request’s term.',
+  fix: "Build the request under the lock, release the lock, and then send. When the reply arrives, take the lock again and check that you are still the leader of the request's term.",
   hints: [
     'A follower takes a second to reply. What can your leader do during that second?',
     'A leader must send regular heartbeats to all followers (Raft §5.2), and a slow minority must not delay the others (Raft §2). Holding a shared lock during an RPC breaks both rules.',
-    'Don’t await an RPC inside runExclusive, directly or indirectly. A flag that makes each round wait for the previous round has the same problem. Use two critical sections: the first builds the request, and the second rechecks term and role and handles the reply.',
+    "Don't await an RPC inside runExclusive, directly or indirectly. A flag that makes each round wait for the previous round has the same problem. Use two critical sections: the first builds the request, and the second rechecks term and role and handles the reply.",
   ],
   source: 'Raft §2, §5.2',
   step: 2,
@@ -31,7 +31,7 @@ export const mistake: Mistake = {
     {
       kind: 'trace',
       weight: 2,
-      says: 'the leader delayed appending a client’s command',
+      says: "the leader delayed appending a client's command",
       seen: ({ live }) => live.lateAppends.some(({ ms }) => ms >= 20),
     },
     {

@@ -4,13 +4,13 @@ export const mistake: Mistake = {
   id: 'L6-STALE-AWAIT',
   title: 'after an await, the code assumes that this server is still the leader of the same term',
   symptom:
-    'A reply arrives, or a write finishes, after the server has stepped down or even been re-elected. The server then counts a stale reply, commits an entry with too few copies, or sends AppendEntries in another leader’s term.',
+    "A reply arrives, or a write finishes, after the server has stepped down or even been re-elected. The server then counts a stale reply, commits an entry with too few copies, or sends AppendEntries in another leader's term.",
   why: 'Usually nothing happens during an await, so the lines before and after it look like one step. But other handlers may run in between, and change the term, the role or the log.',
   fix: 'Save the term and the request in constants before the await. Afterwards, continue only if this server is still the leader of that term.',
   hints: [
-    'During your await, this server may handle a new leader’s heartbeat, or even a whole election. Which values that you use afterwards were read before the await?',
-    'A leader steps down as soon as it sees a higher term, and a reply from one term doesn’t count in another (Raft §5.1). matchIndex and nextIndex are valid for only one term (Raft Fig. 2, volatile state on leaders).',
-    'After every await, return unless you are still the leader and currentTerm is still the request’s term. Check before you send, and before you change matchIndex, nextIndex or commitIndex. In a loop, check in each iteration. The check inside takeReply does not protect your own code.',
+    "During your await, this server may handle a new leader's heartbeat, or even a whole election. Which values that you use afterwards were read before the await?",
+    "A leader steps down as soon as it sees a higher term, and a reply from one term doesn't count in another (Raft §5.1). matchIndex and nextIndex are valid for only one term (Raft Fig. 2, volatile state on leaders).",
+    "After every await, return unless you are still the leader and currentTerm is still the request's term. Check before you send, and before you change matchIndex, nextIndex or commitIndex. In a loop, check in each iteration. The check inside takeReply does not protect your own code.",
   ],
   source: 'Raft §5.1, Fig. 2 (volatile state on leaders)',
   step: 5,

@@ -233,7 +233,7 @@ const commitsDuringApply: Scenario = {
 /** Entries committed while the state machine is busy must be applied even if no further message arrives. */
 const isolatedWhileApplying: Scenario = {
   ...allHoldEntry1(threeServers),
-  name: 'entries are committed while S1’s state machine is busy, and then S1 is isolated',
+  name: "entries are committed while S1's state machine is busy, and then S1 is isolated",
   script: [
     ...elect('S1', 2),
     ...slowMachines(150, ['S1']),
@@ -290,7 +290,7 @@ const retriedAtNextLeader: Scenario = {
     ask('S1', fromClient('c1', 1, cas('x', 0, 1))),
     until(
       [...committed('S2', 3), ...committed('S3', 3)],
-      'S2 and S3 must learn that entry 3 is committed, even while S1’s state machine is busy',
+      "S2 and S3 must learn that entry 3 is committed, even while S1's state machine is busy",
       raftRules.commitment,
     ),
     { do: 'crash', node: 'S1' },

@@ -133,7 +133,7 @@ const waitersFor = (log: readonly LogEntry[]): Waiter[] =>
   log.map(({ term }, i) => ({ index: i + 1, term, request: REQUEST_ID_BASE + i + 1 }));
 
 const resultsExplanation =
-  'Apply each committed entry once and in order. A retry gets the stored result. A request with a lower seq than the client’s latest is not executed.';
+  "Apply each committed entry once and in order. A retry gets the stored result. A request with a lower seq than the client's latest is not executed.";
 
 /**
  * Builds a row in which commitIndex advances in random steps, either while the state machine is busy or hours apart.

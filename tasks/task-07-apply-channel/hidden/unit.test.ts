@@ -164,7 +164,7 @@ const basicExamples: readonly Example[] = [
     name: 'put, put, get',
     log: [set('x', '1'), set('y', '2'), get('x')],
     results: [okNull, okNull, found('1')],
-    because: 'All three entries are committed, so apply them in log order and report each entry’s own result.',
+    because: "All three entries are committed, so apply them in log order and report each entry's own result.",
   },
   {
     name: 'entries are committed one at a time',
@@ -271,7 +271,7 @@ test('applies each committed entry once and in order', async () => {
         commits: [1, 1, 1],
         results: [okNull],
         because:
-          'onCommitAdvanced may be called when commitIndex hasn’t changed. Entry 1 must still be applied only once.',
+          "onCommitAdvanced may be called when commitIndex hasn't changed. Entry 1 must still be applied only once.",
       }),
       followerRow({
         name: 'nothing is committed',
@@ -300,10 +300,10 @@ const retryExamples = {
     name: 'a request and its retry',
     log: [set('x', 1), fromClient('c1', 1, cas('x', 1, 2)), fromClient('c1', 1, cas('x', 1, 2)), get('x')],
     results: [okNull, okNull, okNull, found(2)],
-    because: 'Entry 3 is a retry of entry 2: don’t execute entry 3, and return the stored result of entry 2.',
+    because: "Entry 3 is a retry of entry 2: don't execute entry 3, and return the stored result of entry 2.",
   },
   apart: {
-    name: 'another client’s command between a request and its retry',
+    name: "another client's command between a request and its retry",
     log: [
       fromClient('c1', 1, set('x', 'one')),
       fromClient('c2', 1, set('x', 'two')),
@@ -311,7 +311,7 @@ const retryExamples = {
       get('x'),
     ],
     results: [okNull, okNull, okNull, found('two')],
-    because: 'c1’s retry must not be executed again, or it would overwrite c2’s later change.',
+    because: "c1's retry must not be executed again, or it would overwrite c2's later change.",
   },
   separately: {
     name: 'a retry that is committed much later',
@@ -412,7 +412,7 @@ test('executes a request once even if the log contains duplicates', () =>
           fromClient('c1', 10, cas('x', 9, 10)),
         ],
         results: [...oneToNine.map(() => okNull), okNull, okNull],
-        because: 'Request 10 is the client’s latest, so its retry must get the stored result.',
+        because: "Request 10 is the client's latest, so its retry must get the stored result.",
       }),
     ],
   }));
@@ -437,7 +437,7 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
         log: [fromClient('c1', 2, set('x', 2)), fromClient('c1', 1, set('x', 1)), get('x')],
         results: [okNull, anyResult, found(2)],
         because:
-          'A request with a lower seq than the client’s latest is never executed, even if it is not a duplicate.',
+          "A request with a lower seq than the client's latest is never executed, even if it is not a duplicate.",
       }),
       ...followerAndLeaderRows({
         name: 'request 2 arrives after requests 1 and 3',
@@ -487,7 +487,7 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
           fromClient('c1', 4, get('x')),
         ],
         results: [okNull, anyResult, anyResult, found(3)],
-        because: 'An old request must not lower the session’s seq, so neither request 1 nor request 2 is executed.',
+        because: "An old request must not lower the session's seq, so neither request 1 nor request 2 is executed.",
       }),
     ],
   });
@@ -541,7 +541,7 @@ const retriesAfterSnapshot: readonly Retry[] = [
     ]),
     valueIfReexecuted: 2,
     because:
-      'A snapshot (task 9) may arrive while an entry is being applied. If the snapshot covers that entry, leave the snapshot’s sessions unchanged.',
+      "A snapshot (task 9) may arrive while an entry is being applied. If the snapshot covers that entry, leave the snapshot's sessions unchanged.",
   },
 ];
 
@@ -572,7 +572,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
     rule: raftRules.sessions,
     rows: [
       {
-        name: 'a follower applies a client’s request',
+        name: "a follower applies a client's request",
         tags: ['sessions-in-state'],
         state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf([fromClient('c1', 1, set('x', 1))]) },
         calls: [commitTo(1)],
@@ -581,7 +581,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
           'Sessions are replicated state. Keep them in state.sessions, so that they are copied along with the state machine.',
       },
       {
-        name: 'the leader applies a client’s request',
+        name: "the leader applies a client's request",
         tags: ['sessions-in-state'],
         state: {
           currentTerm: 2,
@@ -636,11 +636,11 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
     rule: raftRules.answers,
     rows: [
       {
-        name: 'another client’s retry has replaced the entry for which a client waits',
+        name: "another client's retry has replaced the entry for which a client waits",
         state: { currentTerm: 4, role: 'follower', log: retriedInTerm4, waiting: [waiter(3, 2, 103)] },
         calls: [commitTo(4)],
         check: expectReplies([], [[103, anyFailure]]),
-        because: 'Entry 3 is a retry, but not this client’s entry. So the client must not get the stored result.',
+        because: "Entry 3 is a retry, but not this client's entry. So the client must not get the stored result.",
       },
     ],
   });
@@ -658,7 +658,7 @@ test('sends each waiting client the result of its own entry', () =>
         }),
       ),
       {
-        name: 'one client’s entry is committed, and another client’s entry is not',
+        name: "one client's entry is committed, and another client's entry is not",
         tags: ['own-entries'],
         state: {
           currentTerm: 2,
@@ -687,7 +687,7 @@ test('sends each waiting client the result of its own entry', () =>
         calls: [commitTo(2)],
         check: expectReplies([], [[102, anyFailure]]),
         because:
-          'A different entry replaced this client’s entry at the same index, so the client must not get the new entry’s result.',
+          "A different entry replaced this client's entry at the same index, so the client must not get the new entry's result.",
       },
       {
         name: 'entry 2 of term 3 was overwritten by an entry of an earlier term',
@@ -702,7 +702,7 @@ test('sends each waiting client the result of its own entry', () =>
         because: 'An entry with a different term is a different entry, even if its term is earlier (Fig. 8).',
       },
       {
-        name: 'two clients wait for index 2; the second client’s entry has replaced the first client’s entry',
+        name: "two clients wait for index 2; the second client's entry has replaced the first client's entry",
         state: {
           currentTerm: 4,
           role: 'leader',
@@ -723,7 +723,7 @@ test('sends each waiting client the result of its own entry', () =>
         },
         calls: [commitTo(2)],
         check: expectReplies([[104, found('a')]], [[102, anyFailure]]),
-        because: 'Index and term together identify a client’s entry, regardless of the order of state.waiting.',
+        because: "Index and term together identify a client's entry, regardless of the order of state.waiting.",
       },
       {
         name: 'state.waiting is not sorted by index',
@@ -745,14 +745,14 @@ test('sends each waiting client the result of its own entry', () =>
         because: 'Match a waiting client to its entry by index and term, not by its position in state.waiting.',
       },
       {
-        name: 'the applied entry has the client’s term, but a different index',
+        name: "the applied entry has the client's term, but a different index",
         state: { currentTerm: 2, role: 'leader', log: logOf([set('x', 'a'), get('x')]), waiting: [waiter(2, 2, 102)] },
         calls: [commitTo(1)],
         check: allOf(expectReplies([]), dropsNoRequest([102])),
         because: 'The client waits for entry 2, so it must not get the result of entry 1, even though the terms match.',
       },
       {
-        name: 'a client’s command fails in the state machine',
+        name: "a client's command fails in the state machine",
         state: {
           currentTerm: 2,
           role: 'leader',
@@ -765,7 +765,7 @@ test('sends each waiting client the result of its own entry', () =>
           'A failure is a result too, so the client must get it. "unknown" would mean that the command may have taken effect.',
       },
       {
-        name: 'a client’s entry was overwritten, and state.waiting is checked after the new entry is applied',
+        name: "a client's entry was overwritten, and state.waiting is checked after the new entry is applied",
         state: { currentTerm: 3, role: 'follower', log: logOf([set('x', 'a')], 3), waiting: [waiter(1, 2, 101)] },
         calls: [commitTo(1)],
         check: allOf(expectReplies([], [[101, anyFailure]]), removesAnswered),
@@ -860,7 +860,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
           },
           check: allOf(expectReplies([[110, unknownOutcome]]), removesAnswered),
           because:
-            'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown. The client then leaves state.waiting.',
+            "The next leader may commit or overwrite the client's entry, so reply that the outcome is unknown. The client then leaves state.waiting.",
         }),
       ),
       tagged(
@@ -880,7 +880,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         }),
       ),
       deposedRow({
-        name: 'one client’s entry is committed before the leader steps down, and another’s is not',
+        name: "one client's entry is committed before the leader steps down, and another's is not",
         state: { waiting: [waiter(1, 2, 101), waiter(3, 2, 103)] },
         calls: [commitTo(2), stepDown],
         check: allOf(
@@ -900,7 +900,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         because: 'No client is waiting, so there is no reply to send.',
       }),
       deposedRow({
-        name: 'a waiting client’s entry is committed after the leader steps down',
+        name: "a waiting client's entry is committed after the leader steps down",
         state: { waiting: [waiter(3, 2, 103)] },
         calls: [stepDown, commitTo(3)],
         check: allOf(applies(threeEntries, [okNull, okNull, found(2)]), expectReplies([[103, unknownOutcome]])),
@@ -920,7 +920,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
           state: {},
           calls: [{ ...commitTo(1), mayWait: true, timers: 0 }, { ...stepDown, mayWait: true, timers: 0 }, commitTo(3)],
           check: applies(threeEntries, [okNull, okNull, found(2)]),
-          because: 'A step-down doesn’t stop the state machine, which must still get one entry at a time.',
+          because: "A step-down doesn't stop the state machine, which must still get one entry at a time.",
         }),
       ),
     ],

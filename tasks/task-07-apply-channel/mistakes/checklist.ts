@@ -35,7 +35,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: 'the loop’s bounds are off by one: it must run from `lastApplied + 1` up to and including `commitIndex`',
+    title: "the loop's bounds are off by one: it must run from `lastApplied + 1` up to and including `commitIndex`",
     tests: [inOrder, slowCommands, backlog, faults],
   },
   {
@@ -79,7 +79,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'only an equal `seq` is skipped, so an older request is executed again or lowers the session’s `seq`',
+    title: "only an equal `seq` is skipped, so an older request is executed again or lowers the session's `seq`",
     tests: [olderRequests, leaderChanges, faults, stepDownOrders],
   },
   {

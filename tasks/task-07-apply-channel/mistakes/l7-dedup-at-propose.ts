@@ -21,7 +21,7 @@ export const mistake: Mistake = {
   fix: 'Check for duplicates when you apply an entry, on every server. You may also check before proposing, but only as an optimisation.',
   hints: [
     'Two copies of a request can be in the log before either is executed. Which fields show that they are the same request? What does a server need, to answer the second copy without executing it?',
-    'Each server keeps a session for every client: its latest sequence number and that request’s result. The server checks the session when it applies an entry (Raft §8). All servers apply the same log in the same order, so they all make the same decision.',
+    "Each server keeps a session for every client: its latest sequence number and that request's result. The server checks the session when it applies an entry (Raft §8). All servers apply the same log in the same order, so they all make the same decision.",
     'Before you execute an entry that has a clientId, look it up in state.sessions. If the stored seq is the same or higher, execute { op: "noop" } at that index instead, and use the stored result. Otherwise execute the command, and store its seq and result in the session when you set lastApplied. Do this on every server.',
   ],
   source: 'Raft §8, thesis §6.3',

@@ -30,12 +30,12 @@ export const mistake: Mistake = {
   fix: 'Record each request in state.sessions when its entry is applied. Do this on every server, even if no client is waiting there. Only applied entries may change the sessions.',
   hints: [
     'S1 executes a request and crashes before it can reply. The client retries at S2, which has applied the same entry. How does S2 detect the retry?',
-    'Each client’s latest seq and result are part of the replicated state (Raft §8). They must be equal on all servers that have applied the same entries, and snapshots include them (thesis §6.3).',
-    'Record each executed request in state.sessions, on every server. No write to the sessions may depend on the role, a waiting client or a step-down. Don’t use state.own, which is not replicated or included in snapshots.',
+    "Each client's latest seq and result are part of the replicated state (Raft §8). They must be equal on all servers that have applied the same entries, and snapshots include them (thesis §6.3).",
+    "Record each executed request in state.sessions, on every server. No write to the sessions may depend on the role, a waiting client or a step-down. Don't use state.own, which is not replicated or included in snapshots.",
   ],
   fixes: {
     onCommitAdvanced:
-      'Record each executed request in state.sessions when you apply its entry. Do this in every role, and even if no client is waiting at this server. Don’t use state.own, which is not replicated or included in snapshots.',
+      "Record each executed request in state.sessions when you apply its entry. Do this in every role, and even if no client is waiting at this server. Don't use state.own, which is not replicated or included in snapshots.",
     onSteppedDown:
       'Leave state.sessions unchanged when you step down. The sessions are replicated state, so only an applied entry may change them.',
   },

@@ -7,7 +7,7 @@ export const mistake: Mistake = {
   why: 'A failed command changes nothing, so there seems to be nothing to remember.',
   fix: 'Store every result in the session, failures included.',
   hints: [
-    'A cas fails, and another client then writes the value that it expected. Now the retry is applied. What is in the client’s session?',
+    "A cas fails, and another client then writes the value that it expected. Now the retry is applied. What is in the client's session?",
     'A request is executed once, and each retry gets that one result (Raft §8; thesis §6.3). A failure is a result too.',
     'Store seq and result in the session after every command that you execute, and use them for a retry, whether result.ok is true or false.',
   ],

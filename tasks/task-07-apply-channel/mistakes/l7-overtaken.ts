@@ -9,8 +9,8 @@ export const mistake: Mistake = {
   fix: 'After awaiting ctx.execute, check that lastApplied has not changed. If it has, drop the result and continue after the new lastApplied.',
   hints: [
     'Your loop waits for entry 1. Meanwhile, a snapshot sets lastApplied to 3. What does your loop do with lastApplied when the wait ends?',
-    'A snapshot replaces the state machine with one that has applied every entry up to the snapshot’s last index (Raft §7, Fig. 13).',
-    'Note the entry’s index before the await. Afterwards, if lastApplied + 1 is no longer that index, change nothing and start the next iteration.',
+    "A snapshot replaces the state machine with one that has applied every entry up to the snapshot's last index (Raft §7, Fig. 13).",
+    "Note the entry's index before the await. Afterwards, if lastApplied + 1 is no longer that index, change nothing and start the next iteration.",
   ],
   source: 'Raft §7, Fig. 13',
   step: 1,

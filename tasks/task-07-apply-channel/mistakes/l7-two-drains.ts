@@ -34,13 +34,13 @@ export const mistake: Mistake = {
   hints: [
     'The state machine takes a second to apply entry 5. Meanwhile entry 6 is committed, and onCommitAdvanced is called again. Which entry does the second call start with?',
     'Entries must be applied one at a time, in log order (Raft Fig. 2, rules for all servers). Two loops that read the same lastApplied break that order.',
-    'Set a flag in state.own before the first await, and start no loop while it is set. Clear it only when the loop has caught up, with no await after the last check of commitIndex. Or apply each entry inside ctx.runExclusive, and read lastApplied only there. A queue alone doesn’t help if two loops read from it.',
+    "Set a flag in state.own before the first await, and start no loop while it is set. Clear it only when the loop has caught up, with no await after the last check of commitIndex. Or apply each entry inside ctx.runExclusive, and read lastApplied only there. A queue alone doesn't help if two loops read from it.",
   ],
   fixes: {
     onCommitAdvanced:
-      'Let only one loop apply entries. Set a flag in state.own before the first await, and start no loop while it is set. Clear it only when the loop has caught up, with no await after the last check of commitIndex. Or apply each entry inside ctx.runExclusive, and read lastApplied only there. A queue alone doesn’t help if two loops read from it.',
+      "Let only one loop apply entries. Set a flag in state.own before the first await, and start no loop while it is set. Clear it only when the loop has caught up, with no await after the last check of commitIndex. Or apply each entry inside ctx.runExclusive, and read lastApplied only there. A queue alone doesn't help if two loops read from it.",
     onSteppedDown:
-      'Leave the apply loop running when you step down, because followers apply entries too. If a flag records that the loop is running, don’t clear it here. The next commit would start a second loop.',
+      "Leave the apply loop running when you step down, because followers apply entries too. If a flag records that the loop is running, don't clear it here. The next commit would start a second loop.",
   },
   source: 'Raft §5.3, Fig. 2 (rules for all servers)',
   step: 1,

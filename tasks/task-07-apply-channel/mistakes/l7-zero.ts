@@ -6,7 +6,7 @@ export const mistake: Mistake = {
   symptom:
     'A client starts its seq at 0. Retries of its first request are executed again, but retries of later requests are detected.',
   why: 'if (seq) looks like a check for a missing number, but it fails for 0 as well.',
-  fix: 'Compare seq and the session with undefined. Don’t rely on truthiness, because 0 is falsy.',
+  fix: "Compare seq and the session with undefined. Don't rely on truthiness, because 0 is falsy.",
   hints: [
     'Which requests are executed twice, and what is their seq?',
     'Each client numbers its requests, and each number is executed only once (Raft §8). A client may start at 0.',

@@ -214,7 +214,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
   await simulate({
     scenario: {
       ...figure8,
-      name: 'S1’s no-op of term 4 reaches S2 and S3 before S1 crashes (Raft Fig. 8e)',
+      name: "S1's no-op of term 4 reaches S2 and S3 before S1 crashes (Raft Fig. 8e)",
       script: [
         ...figure8UntilTerm4,
         untilLeader('S1', 4),
@@ -248,7 +248,7 @@ test('returns a read index that covers every entry committed before the read', a
   await simulate({
     scenario: {
       ...allHoldEntry1(['S1', 'S2', 'S3']),
-      name: 'a new leader gets a read before it knows the previous leader’s commitIndex',
+      name: "a new leader gets a read before it knows the previous leader's commitIndex",
       situations: [
         inOrder('S2 got a read as the leader, with commitIndex 2', {
           node: 'S2',
@@ -268,7 +268,7 @@ test('returns a read index that covers every entry committed before the read', a
         note('S1 commits entry 3 with S2, and crashes before S2 hears that it is committed'),
         connect(['S1', 'S2']),
         { do: 'ask', node: 'S1', message: put('x') },
-        until([{ node: 'S1', field: 'commitIndex', is: 3 }], 'S1 must commit the client’s command as entry 3'),
+        until([{ node: 'S1', field: 'commitIndex', is: 3 }], "S1 must commit the client's command as entry 3"),
         { do: 'crash', node: 'S1' },
         note('S3 votes for S2; then nothing that S2 sends arrives'),
         connect(['S2', 'S3']),

@@ -64,7 +64,7 @@ export function appendsNoop(log: Log): Check {
       if (op !== 'noop')
         return {
           kind: 'not-a-no-op',
-          message: `the new entry’s command is ${JSON.stringify(entry.command)}; expected op "noop"`,
+          message: `the new entry's command is ${JSON.stringify(entry.command)}; expected op "noop"`,
           wrong: wrong.state('log', log.length + i, 'command'),
         };
       if (clientId !== undefined && seq !== undefined)

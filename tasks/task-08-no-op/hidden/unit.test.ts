@@ -101,13 +101,13 @@ test("appends and persists one entry with the leader's current term", async () =
         'the log ends with the no-op of another leader; S1 wins term 10',
         10,
         [...logOf(1, 2), noopOf(9)],
-        'The no-op from term 9 doesn’t count in term 10. Each leader needs a no-op from its own term.',
+        "The no-op from term 9 doesn't count in term 10. Each leader needs a no-op from its own term.",
       ),
       winRow(
         'the last entry is from term 1; S1 wins term 9',
         9,
         logOf(1, 1),
-        'The no-op gets the leader’s current term, regardless of the last term in the log.',
+        "The no-op gets the leader's current term, regardless of the last term in the log.",
       ),
       {
         name: 'S1 wins term 3, and later wins term 6',
@@ -163,7 +163,7 @@ test('appends a no-op that changes no key and opens no session', () =>
       state: newLeaderState(term, log),
       calls: [callOnElected],
       check: appendsNoop(log),
-      because: 'The no-op’s command has op "noop". It changes no key and opens no session.',
+      because: 'The no-op\'s command has op "noop". It changes no key and opens no session.',
       explains: ['not-a-no-op'],
     })),
   }));
@@ -198,7 +198,7 @@ test('appends only one no-op per term when more votes arrive', () =>
         explains: ['no-entry', 'several-entries'],
       },
       {
-        name: 'another vote arrives after a client’s command was appended after the no-op',
+        name: "another vote arrives after a client's command was appended after the no-op",
         state: newLeaderState(3, logOf(1, 2)),
         calls: [
           callOnElected,
@@ -209,7 +209,7 @@ test('appends only one no-op per term when more votes arrive', () =>
         ],
         check: appendsOneEntry(3, [...logOf(1, 2), noopOf(3)]),
         because:
-          'The no-op of term 3 is no longer the last entry, but it is still in the log. Don’t append a second no-op.',
+          "The no-op of term 3 is no longer the last entry, but it is still in the log. Don't append a second no-op.",
         explains: ['several-entries'],
       },
     ],
@@ -243,7 +243,7 @@ test('appends its no-op without committing or applying anything', () =>
         3,
         logOf(1, 2, 2),
         1,
-        'Winning an election doesn’t commit entries 2 and 3: S1 may crash before any other server has them.',
+        "Winning an election doesn't commit entries 2 and 3: S1 may crash before any other server has them.",
       ),
       commitUnchangedRow(
         'nothing is known to be committed',
@@ -308,7 +308,7 @@ const whyReadIsSafe =
   'An entry from the current term 3 is committed, so commitIndex covers all earlier commits and the leader may serve reads.';
 
 const whyReadIsUnsafe =
-  'A leader can’t serve reads until it commits an entry from its own term. Until then, its commitIndex may miss entries that an earlier leader committed.';
+  "A leader can't serve reads until it commits an entry from its own term. Until then, its commitIndex may miss entries that an earlier leader committed.";
 
 test('serves reads exactly when its commitIndex is known to be complete', () =>
   table({
@@ -331,7 +331,7 @@ test('serves reads exactly when its commitIndex is known to be complete', () =>
         newLeaderState(3, logOf(1, 2, 2), { commitIndex: 3, lastApplied: 3 }),
         {},
         false,
-        'A leader can’t serve reads until it commits an entry from its own term, even if all earlier entries are committed.',
+        "A leader can't serve reads until it commits an entry from its own term, even if all earlier entries are committed.",
       ),
       readAfterWinRow(
         'nine of ten entries of earlier terms are known to be committed',
@@ -357,7 +357,7 @@ test('serves reads exactly when its commitIndex is known to be complete', () =>
       immediateReadRow(
         'S1 leads term 5, and its last committed entry is the no-op of term 4',
         newLeaderState(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }),
-        'Reads require a committed entry from the current term 5. The no-op from term 4 doesn’t count.',
+        "Reads require a committed entry from the current term 5. The no-op from term 4 doesn't count.",
       ),
       {
         name: 'S1 committed its no-op of term 3, and has just won term 5',
@@ -447,7 +447,7 @@ test('serves reads only as the leader', () =>
           'a follower in term 3, with an entry of term 3 committed',
           { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
           false,
-          'Only a leader may serve reads, because a follower’s commitIndex may be behind.',
+          "Only a leader may serve reads, because a follower's commitIndex may be behind.",
         ),
       ),
       tagged(
@@ -469,7 +469,7 @@ test('serves reads only as the leader', () =>
         ),
       ),
       readAfterWinRow(
-        'the leader has committed its no-op, and a client’s command is not committed yet',
+        "the leader has committed its no-op, and a client's command is not committed yet",
         newLeaderState(3, logOf(1, 2)),
         { log: [...logOf(1, 2), noopOf(3), ...logOf(3)], commitIndex: 3, lastApplied: 3 },
         true,

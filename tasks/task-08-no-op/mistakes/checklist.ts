@@ -17,7 +17,7 @@ const messageOrders = 'appends one no-op and serves only safe reads, regardless 
 export const checklist: Checklist = [
   {
     step: 1,
-    title: '`ctx.persist()` is missing, or is called before the append, so the no-op is not on the leader’s disk',
+    title: "`ctx.persist()` is missing, or is called before the append, so the no-op is not on the leader's disk",
     affects: ['onElected'],
     tests: [appends, olderEntries, leaderCrash, faults, lostMessages],
   },
@@ -46,7 +46,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'the check looks at the last entry’s command, which may be a client’s command or an earlier leader’s no-op',
+    title: "the check looks at the last entry's command, which may be a client's command or an earlier leader's no-op",
     affects: ['onElected'],
     tests: [appends, onePerTerm, olderEntries, leaderCrash, lateVotes, faults, lostMessages, messageOrders],
   },
@@ -85,12 +85,12 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: 'the no-op’s index is off by one, or `commitIndex` is used as a position in `state.log`, which starts at 0',
+    title: "the no-op's index is off by one, or `commitIndex` is used as a position in `state.log`, which starts at 0",
   },
   {
     step: 4,
     title:
-      'reads are served only while the no-op is the last committed entry, and no longer after a client’s command is committed',
+      "reads are served only while the no-op is the last committed entry, and no longer after a client's command is committed",
     tests: [completeReads, leaderReads, readIndex, faults],
   },
   {

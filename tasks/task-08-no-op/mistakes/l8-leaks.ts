@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Use the command { op: "noop" }, without clientId and seq.',
   hints: [
     'Every server applies your entry like any other. What is different afterwards: a key, a result, a session?',
-    'The leader’s first entry in a term is replicated and applied like any other, but must change nothing (Raft §8). Only real clients have sessions (§8, thesis §6.3).',
+    "The leader's first entry in a term is replicated and applied like any other, but must change nothing (Raft §8). Only real clients have sessions (§8, thesis §6.3).",
     'Use the command { op: "noop" }. Leave out clientId and seq: together they open a session. You may add other fields.',
   ],
   source: 'Raft §8',

@@ -23,7 +23,7 @@ export const mistake: Mistake = {
   hints: [
     'Five servers, and the third vote wins. What does your code do when the fourth and the fifth arrive?',
     'A leader needs only one no-op per term (Raft §8). Votes may arrive late or twice (§5.5).',
-    'Before you append, check whether the log already has an entry from the current term. Or record the term in state.own. It isn’t enough to check whether the last entry is a no-op, or whether a no-op is committed.',
+    "Before you append, check whether the log already has an entry from the current term. Or record the term in state.own. It isn't enough to check whether the last entry is a no-op, or whether a no-op is committed.",
   ],
   source: 'Raft §5.2, §8',
   step: 2,
@@ -44,7 +44,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: -4,
-      says: 'the appended entry has the wrong term, so a check for an existing no-op can’t find it',
+      says: "the appended entry has the wrong term, so a check for an existing no-op can't find it",
       seen: ({ rows }) =>
         rows({ test: "appends and persists one entry with the leader's current term", kind: 'entry-term' }).length > 0,
     },

@@ -146,7 +146,7 @@ function laggingFollower([name, disconnect, reconnect]: Absence): Scenario {
       note('S1 is gone; S3 leads, with the log that it has received'),
       { do: 'crash', node: 'S1' },
       ...elect('S3', 3),
-      until(hasApplied(['S2', 'S3'], 9 + MANY_COMMANDS), 'S2 and S3 must commit and apply S3’s no-op without S1'),
+      until(hasApplied(['S2', 'S3'], 9 + MANY_COMMANDS), "S2 and S3 must commit and apply S3's no-op without S1"),
     ],
   };
 }
@@ -163,7 +163,7 @@ const rejectedInHigherTerm: Scenario = {
     connect(['S1', 'S3']),
     until(
       [{ node: 'S1', field: 'currentTerm', is: 3 }],
-      'S1 must send S3 a snapshot, and adopt the higher term from S3’s reply',
+      "S1 must send S3 a snapshot, and adopt the higher term from S3's reply",
       raftRules.terms,
     ),
     {
@@ -341,9 +341,9 @@ const simultaneousSnapshots = (first: 'oldest' | 'newest'): Scenario => ({
  */
 const supersededSnapshot: Scenario = {
   ...threeServers,
-  name: 'the leader’s snapshot reaches S3 while S3 is writing its own, older snapshot',
+  name: "the leader's snapshot reaches S3 while S3 is writing its own, older snapshot",
   situations: [
-    inOrder('the snapshot arrived during S3’s write', {
+    inOrder("the snapshot arrived during S3's write", {
       node: 'S3',
       event: { message: { type: 'InstallSnapshot' } },
       isWriting: true,

@@ -31,7 +31,7 @@ export const compactsAlone: Scenario = {
 /** S1 gets no reply and so sends no later entries, which a repeated snapshot would delete before step 7. */
 export const installsOnce: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'S3 has missed many commands, and gets the leader’s snapshot',
+  name: "S3 has missed many commands, and gets the leader's snapshot",
   script: [
     connect(['S1', 'S2']),
     ...elect('S1', 2),

@@ -113,7 +113,7 @@ function conflictingLog(staleTerm: 1 | 3, write: number): Scenario {
     yield {
       do: 'fail',
       rule: raftRules.installSnapshot,
-      summary: `S3 has restarted with S1’s snapshot up to entry ${index}, and with later entries of a log that conflicts with it; those must be discarded in the snapshot’s own write, or else at the restart`,
+      summary: `S3 has restarted with S1's snapshot up to entry ${index}, and with later entries of a log that conflicts with it; those must be discarded in the snapshot's own write, or else at the restart`,
       got: `entries ${index + 1} to ${lastIndexOf(state)}, of term ${staleTerm}`,
       expected: 'no entry of the conflicting log after the snapshot, whichever write was the last before the crash',
       nodes: ['S3'],
@@ -148,7 +148,7 @@ function matchingLog(write: number): Scenario {
       yield {
         do: 'fail',
         rule: raftRules.installSnapshot,
-        summary: `S3 has restarted without entries that it had acknowledged, and that its snapshot up to entry ${snapshotIndexOf(state)} doesn’t cover; neither a write nor a restart may discard them`,
+        summary: `S3 has restarted without entries that it had acknowledged, and that its snapshot up to entry ${snapshotIndexOf(state)} doesn't cover; neither a write nor a restart may discard them`,
         got: `a log that ends at entry ${lastIndexOf(state)}`,
         expected: `the entries up to ${LAST_INDEX}, whichever write was the last before the crash`,
         nodes: ['S3'],

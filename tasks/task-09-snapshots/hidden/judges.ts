@@ -37,7 +37,7 @@ export const compactionReasons = {
 
 /** The reasons for what a row about restoring checks besides the state machine and the sessions. */
 export const restoreReasons = {
-  'last-applied': 'A restored server continues after the snapshot’s last entry, so lastApplied is lastIncludedIndex.',
+  'last-applied': "A restored server continues after the snapshot's last entry, so lastApplied is lastIncludedIndex.",
   'commit-index':
     'A snapshot covers only committed entries. A restarted server knows of no later ones that are committed.',
   log: 'The entries after the snapshot stay in the log until the leader says which of them are committed.',
@@ -46,7 +46,7 @@ export const restoreReasons = {
 /** The reasons for the checks that most rows about InstallSnapshot share. */
 export const installReasons = {
   'cut-beyond-snapshot': snapshotReasons['cut-beyond-snapshot'],
-  term: 'The reply carries the server’s currentTerm, after the server has adopted any higher term.',
+  term: "The reply carries the server's currentTerm, after the server has adopted any higher term.",
   'reply-before-write': 'Persist a new term or snapshot before replying, because the leader relies on the reply.',
   'commit-index':
     'An accepted snapshot raises commitIndex to its last index. commitIndex never decreases, and a rejected snapshot leaves it unchanged.',
@@ -201,7 +201,7 @@ export const trimsTo =
     if (field === undefined) return undefined;
     return {
       kind: 'wrong-trim',
-      message: `trim returned prevLogIndex ${actual?.prevLogIndex}, prevLogTerm ${actual?.prevLogTerm}, entries ${listTerms(Array.isArray(actual?.entries) ? actual.entries : [])}, leaderCommit ${actual?.leaderCommit}, term ${actual?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry’s term, the message’s entries after it, and unchanged leaderCommit and term`,
+      message: `trim returned prevLogIndex ${actual?.prevLogIndex}, prevLogTerm ${actual?.prevLogTerm}, entries ${listTerms(Array.isArray(actual?.entries) ? actual.entries : [])}, leaderCommit ${actual?.leaderCommit}, term ${actual?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry's term, the message's entries after it, and unchanged leaderCommit and term`,
       details: { prevLogIndex: actual?.prevLogIndex },
       wrong: wrong.result(field),
     };

@@ -64,7 +64,7 @@ async function drawTransfer(random: Random): Promise<Transfer> {
     ...sender,
     name: `${peer} needs entry ${history.base + 1}, which ${self} has discarded`,
     returns: { type: 'InstallSnapshot', term: history.currentTerm, leaderId: self, offset: 0 },
-    because: 'If a peer’s next entry was discarded, the leader sends the snapshot with its own id and current term.',
+    because: "If a peer's next entry was discarded, the leader sends the snapshot with its own id and current term.",
   };
   await table({ rule: raftRules.sendSnapshot, rows: [sendRow], once: true });
   return { history, sender, peer, message: last(await results({ rule, ...sender })).result as InstallSnapshot };
@@ -154,7 +154,7 @@ export async function receiverRow(random: Random): Promise<Row> {
     check: message.term < currentTerm ? rejectsRequest : acceptsRequest,
     because:
       'Reject a stale term and adopt a higher one. Install the snapshot if it is newer than your state. Keep ' +
-      'the later entries only if your log matches the snapshot’s last index and term.',
+      "the later entries only if your log matches the snapshot's last index and term.",
     reasons: installReasons,
   };
 }
@@ -196,6 +196,6 @@ export async function lateReplyRow(random: Random): Promise<Row> {
     check: isDeposed ? roleIs('follower', replyTerm, null) : roleIs('leader', currentTerm, self),
     because:
       'The leader steps down on a higher term. Otherwise it counts only replies to requests from its current ' +
-      'term. Such a reply confirms the request’s lastIncludedIndex, and never lowers matchIndex or nextIndex.',
+      "term. Such a reply confirms the request's lastIncludedIndex, and never lowers matchIndex or nextIndex.",
   };
 }

@@ -280,7 +280,7 @@ const entriesRows: readonly Row[] = [
     'log.entriesFrom',
     22,
     [],
-    'Entry 22 was discarded, so the log can’t return a range that starts there.',
+    "Entry 22 was discarded, so the log can't return a range that starts there.",
   ),
 ];
 
@@ -359,7 +359,7 @@ const termAfterCompactRow: Row = {
   calls: [...compactTwice, ...indicesNearSnapshotEnd.map((index) => ({ call: 'log.termAt', args: [index] }))],
   check: termsAt(indicesNearSnapshotEnd),
   because:
-    'Entries 21 to 23 have term 2, and entry 24 has term 3. lastIncludedTerm applies only to the snapshot’s ' +
+    "Entries 21 to 23 have term 2, and entry 24 has term 3. lastIncludedTerm applies only to the snapshot's " +
     'last entry.',
 };
 
@@ -468,7 +468,7 @@ const sessionsInMap: History = {
  * shared, because task 7 may replace it instead of changing it.
  */
 const sharesNothingRow: Row = {
-  name: 'the snapshot is independent of the server’s state',
+  name: "the snapshot is independent of the server's state",
   state: stateAfterApplying(24),
   calls: [{ ...take, spoiled: true }],
   check: (outcomes) => {
@@ -821,7 +821,7 @@ async function firstRetainedEntryRow(): Promise<Row> {
             wrong: wrong.result(),
           }
         : undefined,
-    because: 'If prevLogTerm is no longer known, the leader can’t send AppendEntries and must send the snapshot.',
+    because: "If prevLogTerm is no longer known, the leader can't send AppendEntries and must send the snapshot.",
   };
 }
 
@@ -942,7 +942,7 @@ test('skips the part of an AppendEntries that the snapshot already covers', asyn
         20,
         24,
         22,
-        'Entries 21 and 22 are in the snapshot, so they match the leader’s. Only entries 23 and 24 need to be ' +
+        "Entries 21 and 22 are in the snapshot, so they match the leader's. Only entries 23 and 24 need to be " +
           'compared.',
       ),
       trimRow(
@@ -1108,7 +1108,7 @@ test("installs a snapshot unless the leader's term is stale", async () => {
         receiverState: stateAfterApplying(2, { length: 5 }),
         checks: installedChecks,
         because:
-          'The snapshot covers the server’s whole log. The server must discard that log and restore the state after entry 24.',
+          "The snapshot covers the server's whole log. The server must discard that log and restore the state after entry 24.",
       }),
       installRow({
         name: 'the snapshot must be on disk before the reply is sent',
@@ -1194,7 +1194,7 @@ test("installs a snapshot unless the leader's term is stale", async () => {
         receiverState: stateAfterApplying(2, { log: logOf(...Array<Term>(26).fill(1)) }),
         checks: installedChecks,
         because:
-          'This server’s entry 24 has term 1, but the snapshot’s has term 3. Entries 25 and 26 follow the wrong entry, so the log must be emptied.',
+          "This server's entry 24 has term 1, but the snapshot's has term 3. Entries 25 and 26 follow the wrong entry, so the log must be emptied.",
       }),
     ],
   });
@@ -1227,7 +1227,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
       tagged(
         'log-beyond-snapshot',
         installRow({
-          name: 'the log has the snapshot’s last entry and two more',
+          name: "the log has the snapshot's last entry and two more",
           receiverState: stateAfterApplying(2, { length: 26 }),
           checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
           because:
@@ -1237,20 +1237,20 @@ test('keeps entries and state that are newer than a received snapshot', async ()
       tagged(
         'log-beyond-snapshot',
         installRow({
-          name: 'the log has the snapshot’s last entry and two more, and the leader’s term is higher',
+          name: "the log has the snapshot's last entry and two more, and the leader's term is higher",
           receiverState: stateAfterApplying(2, { length: 26 }),
           term: 4,
           checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
           because:
             'Entry 24 has term 3 in both the log and the snapshot, so entries 25 and 26 must stay. The ' +
-            'leader’s current term doesn’t matter here.',
+            "leader's current term doesn't matter here.",
         }),
       ),
       installRow({
-        name: 'the log ends with the snapshot’s last entry',
+        name: "the log ends with the snapshot's last entry",
         receiverState: stateAfterApplying(2, { length: 24 }),
         checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 24), hasValidSnapshot(history)],
-        because: 'A snapshot covers only committed entries, so commitIndex must reach the snapshot’s last index.',
+        because: "A snapshot covers only committed entries, so commitIndex must reach the snapshot's last index.",
       }),
       tagged(
         'late-snapshot',
@@ -1271,7 +1271,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
       tagged(
         'commit-beyond-snapshot',
         installRow({
-          name: 'commitIndex is past the snapshot’s end, but lastApplied is not',
+          name: "commitIndex is past the snapshot's end, but lastApplied is not",
           receiverState: stateAfterApplying(20, { commitIndex: 30, length: 30 }),
           checks: [appliedUpTo(history, 20, 24), commitIndexIs(30), logEndsAt(history, 30), hasValidSnapshot(history)],
           because: 'commitIndex never decreases, and the entries up to 30 must stay.',
@@ -1300,7 +1300,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         }),
         checks: installedChecks,
         because:
-          'This server’s entry 24 has term 2, so its log conflicts with the snapshot. The server must discard its whole ' +
+          "This server's entry 24 has term 2, so its log conflicts with the snapshot. The server must discard its whole " +
           'log.',
       }),
       installRow({
@@ -1320,12 +1320,12 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         because: 'Another server has won term 4, so the candidate must become a follower, whatever the snapshot holds.',
       }),
       installRow({
-        name: 'the log has a conflicting entry at index 24, with a higher term than the snapshot’s',
+        name: "the log has a conflicting entry at index 24, with a higher term than the snapshot's",
         receiverState: stateAfterApplying(2, { currentTerm: 4, log: logOf(...terms(23), 4, 4, 4) }),
         term: 5,
         checks: installedChecks,
         because:
-          'This server’s entry 24 has term 4, but the committed one has term 3. Any other term is a conflict, so the server must discard its whole log.',
+          "This server's entry 24 has term 4, but the committed one has term 3. Any other term is a conflict, so the server must discard its whole log.",
       }),
     ],
   });
@@ -1490,7 +1490,7 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
         leaderState({ currentTerm: 5 }),
         acknowledgement,
         { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
-        'This server sent the request in term 3, and now leads term 5. The peer’s log may have changed since ' +
+        "This server sent the request in term 3, and now leads term 5. The peer's log may have changed since " +
           'then, so ignore the reply.',
       ),
       replyRow(

@@ -46,7 +46,7 @@ export const checklist: Checklist = [
   },
   {
     step: 7,
-    title: 'the follower compares its entry’s term with the message’s `term` instead of `lastIncludedTerm`',
+    title: "the follower compares its entry's term with the message's `term` instead of `lastIncludedTerm`",
     affects: ['onInstallSnapshot'],
     tests: [newerState, lateSnapshot, anyOrder],
   },
@@ -83,7 +83,7 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: '`matchIndex` is raised to the end of the leader’s current snapshot, instead of the one in `request`',
+    title: "`matchIndex` is raised to the end of the leader's current snapshot, instead of the one in `request`",
     affects: ['onInstallSnapshotReply'],
     tests: [replies, catchingUp, lateSnapshot],
   },
@@ -116,7 +116,7 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: 'the copy gets a new `prevLogIndex`, but keeps the message’s old `prevLogTerm`',
+    title: "the copy gets a new `prevLogIndex`, but keeps the message's old `prevLogTerm`",
     affects: ['trim'],
     tests: [trimming],
   },
@@ -141,7 +141,7 @@ export const checklist: Checklist = [
   {
     step: 3,
     title:
-      'the threshold is compared with the log’s length or with `lastApplied`, instead of the number of applied entries still in the log',
+      "the threshold is compared with the log's length or with `lastApplied`, instead of the number of applied entries still in the log",
     affects: ['compact'],
     tests: [compacting, restarting],
   },
@@ -160,7 +160,7 @@ export const checklist: Checklist = [
   {
     step: 3,
     title:
-      '`compact` changes a follower’s `matchIndex` or `nextIndex`, although that follower has confirmed nothing new',
+      "`compact` changes a follower's `matchIndex` or `nextIndex`, although that follower has confirmed nothing new",
     affects: ['compact'],
     tests: [catchingUp, lateSnapshot, anyOrder],
   },
@@ -180,7 +180,7 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      '`lastIncludedTerm` is `currentTerm` or the term of the log’s last entry, instead of the term of the last applied entry',
+      "`lastIncludedTerm` is `currentTerm` or the term of the log's last entry, instead of the term of the last applied entry",
     affects: ['takeSnapshot', 'log.termAt'],
     tests: [restoring, restarting],
   },
@@ -192,21 +192,21 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: '`restore` sets `commitIndex` to the snapshot’s index even if `commitIndex` is already higher',
+    title: "`restore` sets `commitIndex` to the snapshot's index even if `commitIndex` is already higher",
     affects: ['restore', 'onInstallSnapshot'],
     tests: [restoring, newerState],
   },
   {
     step: 1,
     title:
-      '`entriesFrom` doesn’t check for a discarded index, so `slice` gets a negative position and counts from the end',
+      "`entriesFrom` doesn't check for a discarded index, so `slice` gets a negative position and counts from the end",
     affects: ['log.entriesFrom'],
     tests: [indexing],
   },
   {
     step: 1,
     title:
-      '`termAt` doesn’t return `lastIncludedTerm` for the snapshot’s last entry, or returns it for earlier entries too',
+      "`termAt` doesn't return `lastIncludedTerm` for the snapshot's last entry, or returns it for earlier entries too",
     affects: ['log.termAt'],
     tests: [indexing],
   },
@@ -218,7 +218,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: '`termAt` doesn’t return 0 for index 0 before the first compaction, when `state.snapshot` is `null`',
+    title: "`termAt` doesn't return 0 for index 0 before the first compaction, when `state.snapshot` is `null`",
     affects: ['log.termAt'],
     tests: [indexing],
   },

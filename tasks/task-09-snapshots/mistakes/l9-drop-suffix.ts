@@ -10,12 +10,12 @@ export const mistake: Mistake = {
     'A snapshot replaces log entries, so clearing the log looks right. But that is correct only if the log is ' +
     'behind the snapshot or conflicts with it.',
   fix:
-    'If the log has the snapshot’s last entry, with the same term, keep the entries after it. Otherwise discard ' +
+    "If the log has the snapshot's last entry, with the same term, keep the entries after it. Otherwise discard " +
     'the whole log.',
   hints: [
     'The leader still counts on every entry that a follower has acknowledged. How can the follower tell whether ' +
       'its entries after the snapshot are safe to keep?',
-    'A log that matches the snapshot’s last index and term keeps its later entries. Any other log is discarded ' +
+    "A log that matches the snapshot's last index and term keeps its later entries. Any other log is discarded " +
       'completely (Raft Fig. 13, receiver 6 and 7).',
     'Before you discard anything, look up the term of your entry at lastIncludedIndex. If it equals ' +
       'lastIncludedTerm, keep the entries after it. If the term differs or the entry is missing, the new log is ' +
@@ -27,14 +27,14 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'the log matched the snapshot’s last entry, but the two entries after it were dropped',
+      says: "the log matched the snapshot's last entry, but the two entries after it were dropped",
       seen: ({ rows }) =>
         rows({ tag: 'log-beyond-snapshot', kind: 'log-end', details: { actual: 24, expected: 26 } }).length > 0,
     },
     {
       kind: 'trace',
       weight: 3,
-      says: 'a server’s log matched a snapshot’s last entry, but the server dropped the entries after it',
+      says: "a server's log matched a snapshot's last entry, but the server dropped the entries after it",
       seen: ({ installs }) => installs.some(({ lostSuffix }) => lostSuffix),
     },
     {

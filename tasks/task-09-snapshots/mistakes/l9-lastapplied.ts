@@ -7,7 +7,7 @@ export const mistake: Mistake = {
   id: 'L9-LASTAPPLIED',
   title: 'restoring a snapshot does not update lastApplied or commitIndex',
   symptom:
-    'After a restart or an InstallSnapshot, the state machine has the snapshot’s contents, but lastApplied is ' +
+    "After a restart or an InstallSnapshot, the state machine has the snapshot's contents, but lastApplied is " +
     'too low. The server waits for discarded entries, or applies some entries twice.',
   why:
     'lastApplied and commitIndex are volatile and start at 0. That was correct while the state machine also ' +
@@ -18,13 +18,13 @@ export const mistake: Mistake = {
     'Restoring resets the state machine to its state at lastIncludedIndex (Raft Fig. 13, receiver 8). ' +
       'lastApplied is the last entry that the state machine has applied (Fig. 2). Every entry in a snapshot is ' +
       'committed (§7).',
-    'In restore, besides machine and sessions, set lastApplied to the snapshot’s last included index and raise commitIndex to it. Call restore wherever a snapshot replaces the state machine.',
+    "In restore, besides machine and sessions, set lastApplied to the snapshot's last included index and raise commitIndex to it. Call restore wherever a snapshot replaces the state machine.",
   ],
   fixes: {
     restore:
-      'In restore, set lastApplied to the snapshot’s lastIncludedIndex, besides bringing back machine and sessions. If commitIndex is below that index, raise it too.',
+      "In restore, set lastApplied to the snapshot's lastIncludedIndex, besides bringing back machine and sessions. If commitIndex is below that index, raise it too.",
     onInstallSnapshot:
-      'After you store the message’s snapshot in state.snapshot, call restore. It loads the state machine, and moves lastApplied and commitIndex up to the snapshot’s last index.',
+      "After you store the message's snapshot in state.snapshot, call restore. It loads the state machine, and moves lastApplied and commitIndex up to the snapshot's last index.",
   },
   source: 'Raft §7, Fig. 2 (volatile state), Fig. 13 (receiver 8)',
   step: 2,

@@ -17,7 +17,7 @@ export const mistake: Mistake = {
       'lastIncludedIndex (Raft §7, Fig. 12). That keeps the log short.',
     'In compact, check whether lastApplied is at least snapshotThreshold above lastDiscardedIndex. If so, ' +
       'store a new snapshot in state.snapshot and drop the covered entries from state.log. Then set ' +
-      'lastDiscardedIndex to the snapshot’s last index, and persist. Do this in every role, and every time.',
+      "lastDiscardedIndex to the snapshot's last index, and persist. Do this in every role, and every time.",
   ],
   source: 'Raft §7, Fig. 12',
   step: 3,

@@ -13,7 +13,7 @@ export const mistake: Mistake = {
       'second? What is lastApplied after your handler runs?',
     'commitIndex and lastApplied never decrease (Raft Fig. 2), and each entry is applied once, in order ' +
       '(§5.3). A snapshot that ends at or below commitIndex gives this server nothing new.',
-    'Before you install the snapshot, compare lastIncludedIndex with commitIndex. If it isn’t higher, just ' +
+    "Before you install the snapshot, compare lastIncludedIndex with commitIndex. If it isn't higher, just " +
       'return {term}.',
   ],
   source: 'Raft §7, Fig. 2 (volatile state)',

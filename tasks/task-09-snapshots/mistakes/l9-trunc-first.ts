@@ -18,7 +18,7 @@ export const mistake: Mistake = {
     'A server may discard log entries only after the snapshot that covers them is complete (Raft §7). Both the ' +
       'snapshot and the log are persistent state.',
     'Set state.snapshot before the first ctx.persist() that writes the compacted log. One write is enough, ' +
-      'after you have set snapshot, log and lastDiscardedIndex. Two writes also work: await the snapshot’s ' +
+      "after you have set snapshot, log and lastDiscardedIndex. Two writes also work: await the snapshot's " +
       'write, then write the log.',
   ],
   source: 'Raft §7, Fig. 2 (persistent state)',
@@ -28,7 +28,7 @@ export const mistake: Mistake = {
     {
       kind: 'rule',
       weight: 4,
-      says: 'a server’s disk had a gap between the end of the snapshot and the start of the log',
+      says: "a server's disk had a gap between the end of the snapshot and the start of the log",
       seen: ({ broke }) => broke('SNAPSHOT'),
     },
   ],

@@ -363,7 +363,7 @@ const slowClock: Scenario = {
   ...threeServers,
   network: fixedDelay,
   clockRates: slowLeaderClockRates,
-  name: 'the leader’s clock is slow and the other clocks are fast; the leader is partitioned right after a read',
+  name: "the leader's clock is slow and the other clocks are fast; the leader is partitioned right after a read",
   script: [
     ...startWithC1,
     partition([serverIds], { C1: ['S1'] }),
@@ -499,7 +499,7 @@ const deposedWithPendingCommand = (operation: KvOperation, leaderlessMs = LEADER
  */
 const forwarded: Scenario = {
   ...threeServers,
-  name: 'the leader’s replies to a forwarding follower are lost; the leader commits the request and crashes',
+  name: "the leader's replies to a forwarding follower are lost; the leader commits the request and crashes",
   script: [
     ...startWithBothClients,
     partition([serverIds], { C1: ['S2', 'S3'] }),
@@ -542,7 +542,7 @@ const sendOnceToS2: ScriptStep = {
 const forwardedOnce: Scenario = {
   ...allHoldEntry1(serverIds),
   clients: 2,
-  name: 'a client sends one request to a follower; if the follower forwards it, the leader’s reply is lost',
+  name: "a client sends one request to a follower; if the follower forwards it, the leader's reply is lost",
   situations: [inOrder('S2 got the request before S1 crashed', receives('S2', 'C2'), crashes('S1'))],
   script: [
     ...startWithC1,
@@ -580,7 +580,7 @@ const forwardedTwice: Scenario = {
     'leads again',
   situations: [
     inOrder(
-      'the write began between S1’s two terms as leader',
+      "the write began between S1's two terms as leader",
       becomes('S1', 'follower'),
       begins('C1', write('x', 1)),
       becomes('S1', 'leader'),
@@ -607,7 +607,7 @@ const duplicateAfterRejection: Scenario = {
   name: 'a client sends one request to a follower; a forwarded copy is rejected, but its duplicate reaches a leader',
   situations: [
     inOrder(
-      'S2 got the request between S1’s two terms as leader',
+      "S2 got the request between S1's two terms as leader",
       becomes('S1', 'follower'),
       receives('S2', 'C2'),
       becomes('S1', 'leader'),
@@ -686,7 +686,7 @@ const ownReplyLost: Scenario = {
  */
 const simultaneousReplies: Scenario = {
   ...threeServers,
-  name: 'the replies to several attempts of a write arrive at once, and the client’s disk is slow',
+  name: "the replies to several attempts of a write arrive at once, and the client's disk is slow",
   situations: [
     inOrder(
       'two attempts succeeded before C1 got a reply',

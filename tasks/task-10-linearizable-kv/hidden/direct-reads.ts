@@ -189,7 +189,7 @@ function* holdConfirmation(run: ObservedRun): Steps {
 /** With `isRetried`, the confirmed read also arrives again, behind the new one. */
 export const outdatedConfirmation = (readsBefore: number, { isRetried = false } = {}): Scenario => ({
   ...ledByS1(),
-  name: `S2 confirms the leader for read ${readsBefore + 1}; its reply arrives after a new leader’s write${isRetried ? ', another read and a retry' : ' and another read'}`,
+  name: `S2 confirms the leader for read ${readsBefore + 1}; its reply arrives after a new leader's write${isRetried ? ', another read and a retry' : ' and another read'}`,
   situations: [
     inOrder(
       'S2 replied before the write, which ended before the next read reached S1',
@@ -331,7 +331,7 @@ export const leaseScenarios: readonly Scenario[] = [
     yield* replaceLeader(run);
   }),
   leaseScenario(
-    'S2’s confirmation reaches the leader late; S3 takes over as soon as S2 grants its vote',
+    "S2's confirmation reaches the leader late; S3 takes over as soon as S2 grants its vote",
     function* (run) {
       yield* holdConfirmation(run);
       // Longer than a takeover, and shorter than the time between two heartbeats.
@@ -340,7 +340,7 @@ export const leaseScenarios: readonly Scenario[] = [
       yield* replaceLeader(run);
     },
     inOrder(
-      'S2’s delayed reply reached S1 before S3 took over',
+      "S2's delayed reply reached S1 before S3 took over",
       receives('S1', 'C3'),
       receives('S2', 'S1'),
       { what: 'held', from: 'S2' },

@@ -70,7 +70,7 @@ export const laggingServers: readonly Scenario[] = [
   },
   {
     ...ledByS1(),
-    name: 'the leader’s messages to S2 are delayed while S2 gets a read; a write ends, and S2 gets another read',
+    name: "the leader's messages to S2 are delayed while S2 gets a read; a write ends, and S2 gets another read",
     ...readsAtS2,
     *reactions(run) {
       yield* initialize(run);
@@ -89,7 +89,7 @@ export const laggingServers: readonly Scenario[] = [
 /** S2's rejections confirm S3's leadership before S3 can commit anything. */
 const followerOfNewLeader: Scenario = {
   ...ledByS1(),
-  name: 'S2 misses a write, and the leader crashes; S2 gets a read before and after the new leader’s first commit',
+  name: "S2 misses a write, and the leader crashes; S2 gets a read before and after the new leader's first commit",
   ...readsAtS2,
   *reactions(run) {
     yield* initialize(run);
@@ -140,7 +140,7 @@ const followerOfOldLeader = (name: string, replace: (run: ObservedRun) => Steps)
 });
 
 const lateConfirmation = followerOfOldLeader(
-  'S2 gets a read; the replies that confirm its leader arrive after a new leader’s write and another read at S2',
+  "S2 gets a read; the replies that confirm its leader arrive after a new leader's write and another read at S2",
   function* (run) {
     yield* hold(majority, ['S1']);
     yield request(run, 'C3', 'S2', readX);

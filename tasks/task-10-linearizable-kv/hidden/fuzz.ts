@@ -173,7 +173,7 @@ function outcomeRow(random: Random): Row {
       ok(value),
       isReadOf(value),
       `read_ok with ${stringify(value)}`,
-      'A successful read returns the key’s value. Only null means that the key is missing.',
+      "A successful read returns the key's value. Only null means that the key is missing.",
     );
   }
   if (type === 'write' || !random.chance(0.7))

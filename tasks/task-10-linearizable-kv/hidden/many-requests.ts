@@ -96,7 +96,7 @@ class Requests {
       do: 'fail',
       rule: {
         id: 'SERVER-LIN',
-        name: 'The servers’ replies are linearizable',
+        name: "The servers' replies are linearizable",
         source: 'Raft §8; Herlihy & Wing 1990 §2',
       },
       nodes: [server],

@@ -123,7 +123,7 @@ test("converts a command's outcome into the client's reply", async () => {
         ok(3),
         isReadOf(3),
         'read_ok with 3',
-        'A successful read returns the key’s value.',
+        "A successful read returns the key's value.",
       ),
       ...[0, false, ''].map((value) =>
         replyRow(

@@ -71,7 +71,7 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: 'the client doesn’t pause after an error, so it uses up its attempts before an election can finish',
+    title: "the client doesn't pause after an error, so it uses up its attempts before an election can finish",
     affects: ['perform'],
     tests: [mayCommit, once, progress, anyFault],
   },
@@ -101,7 +101,7 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: '`perform` returns the server’s reply itself, instead of an outcome of type `ok`, `fail` or `info`',
+    title: "`perform` returns the server's reply itself, instead of an outcome of type `ok`, `fail` or `info`",
     affects: ['perform'],
     tests: [noReply],
   },
@@ -131,20 +131,20 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'a read’s reply is computed, but `onRequest` doesn’t return it',
+    title: "a read's reply is computed, but `onRequest` doesn't return it",
     affects: ['onRequest', 'toReply'],
     tests: [commands, outcomes],
   },
   {
     step: 2,
     title:
-      'a server that doesn’t lead drops the request, instead of passing it to `ctx.propose`, which sends the error',
+      "a server that doesn't lead drops the request, instead of passing it to `ctx.propose`, which sends the error",
     affects: ['onRequest'],
     tests: [commands, outcomes, progress],
   },
   {
     step: 2,
-    title: 'the command keeps the request’s names: a write must become a `put`, and a cas needs `expected` and `value`',
+    title: "the command keeps the request's names: a write must become a `put`, and a cas needs `expected` and `value`",
     affects: ['onRequest'],
     tests: [commands],
   },
@@ -174,7 +174,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: 'a read or a failed cas doesn’t return the key’s old `value` unchanged',
+    title: "a read or a failed cas doesn't return the key's old `value` unchanged",
     affects: ['specify'],
     tests: [register],
   },

@@ -23,7 +23,7 @@ export const mistake: Mistake = {
     'or never.',
   hints: [
     'Your client sends a write and gets no reply. Can you describe one run in which the write took effect, and ' +
-      'one in which it didn’t? Can the client tell them apart?',
+      "one in which it didn't? Can the client tell them apart?",
     'A pending operation may or may not have taken effect, so a checker of the history may complete it or leave it out (Herlihy & Wing 1990, §2). If the client says fail or ok, the checker loses that choice.',
     'Return ok only for a result, and fail only if the operation certainly did not take effect. In every other case, including a timeout, return info.',
   ],

@@ -18,13 +18,13 @@ export const mistake: Mistake = {
     'A leader may crash or step down after replicating an entry, and a later leader may commit that entry ' +
       '(Raft §5.4, §8). So the server can only report an unknown outcome. A definite error means that the ' +
       'operation certainly did not happen. Errors 0 and 13 mean that it may have happened.',
-    'Reply with an indefinite error, such as 13, whenever the command may still be committed. That holds for the outcome "unknown", so keep it separate from "not-leader" and from the state machine’s errors. If you forward a request, it also holds after a timeout or a rejection.',
+    'Reply with an indefinite error, such as 13, whenever the command may still be committed. That holds for the outcome "unknown", so keep it separate from "not-leader" and from the state machine\'s errors. If you forward a request, it also holds after a timeout or a rejection.',
   ],
   fixes: {
     toReply:
-      'In toReply, map the outcome "unknown" to error 13, for every kind of request. Keep it separate from "not-leader" and from the state machine’s errors.',
+      'In toReply, map the outcome "unknown" to error 13, for every kind of request. Keep it separate from "not-leader" and from the state machine\'s errors.',
     onRequest:
-      'Once a request is proposed or forwarded, reply only with its result or with an indefinite error (0 or 13). If you forward it, a timeout means an unknown outcome. So does the leader’s error 11, because the forwarded message may be duplicated.',
+      "Once a request is proposed or forwarded, reply only with its result or with an indefinite error (0 or 13). If you forward it, a timeout means an unknown outcome. So does the leader's error 11, because the forwarded message may be duplicated.",
   },
   source: 'Raft §8; Maelstrom, protocol.md',
   step: 3,

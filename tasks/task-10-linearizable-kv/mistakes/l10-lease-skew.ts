@@ -12,12 +12,12 @@ const servesReadFromLease = ({ clients }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L10-LEASE-SKEW',
-  title: 'a new leader can be elected during the lease: it ends too late, or admitsVote doesn’t protect it',
+  title: "a new leader can be elected during the lease: it ends too late, or admitsVote doesn't protect it",
   symptom:
     'After a majority confirms it, the leader serves reads locally until its lease expires. Before that, a new ' +
     'leader is elected and commits a write. For a few milliseconds, the old leader serves stale reads.',
   why:
-    'By the leader’s own clock, the lease has not expired. But the followers measure their election timeouts ' +
+    "By the leader's own clock, the lease has not expired. But the followers measure their election timeouts " +
     'with their own clocks. Their timers also started before their replies reached the leader. And unless ' +
     'admitsVote stops it, a follower votes for any candidate whose own timer has expired.',
   fix: 'Make sure that no other server can be elected before the lease ends, whatever the message delays and the clock drift.',

@@ -20,7 +20,7 @@ export const mistake: Mistake = {
     'A leader is partitioned from the other servers, but a client can still reach it. The others elect a new ' +
     'leader and commit writes. The client reads from the old leader and gets a stale value.',
   why:
-    'The leader’s state machine holds only committed data, so reading it looks safe. But local state can’t tell ' +
+    "The leader's state machine holds only committed data, so reading it looks safe. But local state can't tell " +
     'a server whether it is still the leader.',
   fix:
     'Put reads through the log, like writes. Or record commitIndex and send a round of heartbeats. When a ' +
@@ -28,7 +28,7 @@ export const mistake: Mistake = {
     'read.',
   hints: [
     'A leader that is cut off may notice nothing, yet it never acknowledges a new write. What does a write wait ' +
-      'for that your read doesn’t?',
+      "for that your read doesn't?",
     'Before it serves a read, a leader must confirm with a majority that it is still the leader (Raft §8, ' +
       'thesis §6.4).',
     'In onRequest, treat a read like a write: propose a get, and reply with its result when the entry is applied. ' +

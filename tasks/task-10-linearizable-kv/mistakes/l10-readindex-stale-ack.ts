@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L10-READINDEX-STALE-ACK',
-  title: 'a read counts replies that don’t prove that the server is still the leader',
+  title: "a read counts replies that don't prove that the server is still the leader",
   symptom:
     'A leader confirms its leadership before a read, but still returns a stale value. It counted replies that ' +
     'were sent before the read arrived, or replies from servers that now follow another leader.',
@@ -10,7 +10,7 @@ export const mistake: Mistake = {
     'A reply that arrives now looks current. But it only shows what its sender knew when it replied, which may ' +
     'be long ago.',
   fix:
-    'For a read, count only replies in the leader’s own term, to messages sent after the read arrived. A read ' +
+    "For a read, count only replies in the leader's own term, to messages sent after the read arrived. A read " +
     'that arrives during a round must wait for the next round.',
   hints: [
     'Take each reply that your code counts for a read. Does it prove that its sender was still in your term after the read arrived?',

@@ -5,15 +5,15 @@ export const mistake: Mistake = {
   title: 'a retry is sent as a new request, so the servers execute it again',
   symptom:
     'A reply is lost, the client retries, and the operation is executed twice. A repeated write can overwrite ' +
-    'another client’s newer value. A repeated cas finds the value that it wrote itself, and reports failure.',
+    "another client's newer value. A repeated cas finds the value that it wrote itself, and reports failure.",
   why:
     'Each attempt is a separate message, so a new seq for each message seems natural. But seq identifies the ' +
     'operation, and all attempts belong to the same operation.',
   fix: 'Choose one clientId and seq for each operation, before its first attempt. Use them in every attempt.',
   hints: [
-    'The leader has executed your client’s request, but the reply is lost and the client retries. How does ' +
+    "The leader has executed your client's request, but the reply is lost and the client retries. How does " +
       'this leader, or the next one, detect the duplicate?',
-    'A client gives each command a sequence number. The state machine stores each client’s latest number and ' +
+    "A client gives each command a sequence number. The state machine stores each client's latest number and " +
       'its result. For a duplicate, it returns the stored result without executing the command again (Raft §8, ' +
       'thesis §6.3).',
     'Increment state.seq once per operation, and build the request before the retry loop. Send the same clientId ' +

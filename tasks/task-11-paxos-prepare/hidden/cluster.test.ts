@@ -142,7 +142,7 @@ const rejectedWhileWriting = scripted(
     ...manualRetry,
     situations: [
       inOrder(
-        'S1 got C1’s prepare after C2’s, and before the retries',
+        "S1 got C1's prepare after C2's, and before the retries",
         { node: 'S1', event: { from: 'C2', message: { type: 'prepare' } } },
         { node: 'S1', event: { from: 'C1', message: { type: 'prepare' } } },
         { node: 'C1', event: { name: 'retry' } },
@@ -243,7 +243,7 @@ function crashWhilePromising(afterEffects: number): Scenario {
       ...manualRetry,
       situations: [
         inOrder(
-          'S2 got C1’s prepare after its crash',
+          "S2 got C1's prepare after its crash",
           { node: 'S2', kind: 'crash' },
           { node: 'S2', event: { from: 'C1', message: { type: 'prepare' } } },
         ),
@@ -269,7 +269,7 @@ function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
     {
       ...manualRetry,
       situations: [
-        inOrder('a prepare arrived during S2’s write', {
+        inOrder("a prepare arrived during S2's write", {
           node: 'S2',
           event: { message: { type: 'prepare' } },
           isWriting: true,
@@ -281,7 +281,7 @@ function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
 
 /** If prepares are queued, an accept can overtake one. The promise must then report the accepted value. */
 const acceptWhileWriting = scripted(
-  'S2 has a slow disk; C1 and then C2 get a value to propose, and S1’s reply reaches C1 late',
+  "S2 has a slow disk; C1 and then C2 get a value to propose, and S1's reply reaches C1 late",
   [
     { do: 'slow-disk', node: 'S2', byMs: 100 },
     connectProposers({ C1: threeAcceptors, C2: ['S2', 'S3'] }),
@@ -297,7 +297,7 @@ const acceptWhileWriting = scripted(
     ...manualRetry,
     situations: [
       inOrder(
-        'C1’s accept request followed C2’s prepare during S2’s write',
+        "C1's accept request followed C2's prepare during S2's write",
         { node: 'S2', event: { from: 'C2', message: { type: 'prepare' } } },
         { node: 'S2', event: { from: 'C1', message: { type: 'accept' } }, isWriting: true },
       ),
@@ -376,7 +376,7 @@ const duplicatePromisesOfFive: Scenario = {
 };
 
 const latePromise = scripted(
-  'the replies to C1’s first attempt arrive after its retry',
+  "the replies to C1's first attempt arrive after its retry",
   [
     note('the answers of S2 and S3 to C1 are held back'),
     ...hold(['S2', 'S3'], ['C1']),
@@ -395,7 +395,7 @@ const latePromise = scripted(
     ...manualRetry,
     situations: [
       inOrder(
-        'S2’s reply arrived after the retry',
+        "S2's reply arrived after the retry",
         { what: 'held', from: 'S2', to: 'C1' },
         { node: 'C1', event: { name: 'retry' } },
         { node: 'C1', event: { from: 'S2' } },
@@ -405,7 +405,7 @@ const latePromise = scripted(
 );
 
 const latePromiseWhileWriting = scripted(
-  'C1 has a slow disk, and S2’s reply to its first attempt arrives just after a retry',
+  "C1 has a slow disk, and S2's reply to its first attempt arrives just after a retry",
   [
     note('the answer of S2 to C1 is held back, and then the disk of C1 is slow'),
     connectProposers({ C1: ['S1', 'S2'] }),
@@ -425,7 +425,7 @@ const latePromiseWhileWriting = scripted(
     ...manualRetry,
     situations: [
       inOrder(
-        'S2’s reply arrived during the write for the retry',
+        "S2's reply arrived during the write for the retry",
         { node: 'C1', event: { name: 'retry' } },
         { node: 'C1', event: { from: 'S2' }, isWriting: true },
       ),
@@ -518,7 +518,7 @@ const acceptRequestsLost = scripted(
 );
 
 /** Neither the promises nor the nacks for C1's first ballot make a majority. */
-const splitReplies = scripted('S1 is down, and only S2 has promised C2’s ballot; C2 crashes, and then C1 proposes', [
+const splitReplies = scripted("S1 is down, and only S2 has promised C2's ballot; C2 crashes, and then C1 proposes", [
   { do: 'crash', node: 'S1' },
   connectProposers({ C1: threeAcceptors, C2: ['S2'] }),
   asks('C2', 'b'),

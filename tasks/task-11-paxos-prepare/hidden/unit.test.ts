@@ -509,16 +509,16 @@ test('reports the accepted ballot and value in its promise', async () => {
     returns: { type: 'promise', acceptedN: first, acceptedV: value },
     because:
       'A promise must report the accepted value, because that value may already be chosen. It also reports the ' +
-      'value’s ballot, so the proposer can pick the highest.',
+      "value's ballot, so the proposer can pick the highest.",
   });
   const rows: AcceptorRow[] = [
     ...values.map(reportsValueRow),
     ...values.map((value): AcceptorRow => ({
-      name: `the acceptor’s state after it has reported ${canonicalText(value)}`,
+      name: `the acceptor's state after it has reported ${canonicalText(value)}`,
       state: { promised: second, ...acceptedState(first, value) },
       calls: [prepare(third)],
       leaves: acceptedState(first, value),
-      because: 'A prepare must not change the acceptor’s vote, because every later promise has to report it too.',
+      because: "A prepare must not change the acceptor's vote, because every later promise has to report it too.",
     })),
     {
       name: 'the acceptor has accepted nothing',
@@ -691,7 +691,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
         ? undefined
         : {
             kind: 'wrong-promise-passed-on',
-            message: `${found ? `it passed S3’s promise to phase 2 as ${canonicalText(found)}` : 'the last call passed no promise from S3 to phase 2'}; expected acceptedN ${ballotText(b1)} and acceptedV ${canonicalText(value)}`,
+            message: `${found ? `it passed S3's promise to phase 2 as ${canonicalText(found)}` : 'the last call passed no promise from S3 to phase 2'}; expected acceptedN ${ballotText(b1)} and acceptedV ${canonicalText(value)}`,
             details: {
               isMissing: found === undefined,
             },
@@ -700,7 +700,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
               : wrong.result(),
           };
     },
-    because: 'Pass each promise’s acceptedN and acceptedV to phase 2 unchanged.',
+    because: "Pass each promise's acceptedN and acceptedV to phase 2 unchanged.",
   }));
   const third = await ballotAfter(startFirst, startAgain, promise('S1', second));
   const afterMajority = await ballotAfter(startFirst, startAgain, promise('S1', second), promise('S2', second));
@@ -722,7 +722,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       because: 'A duplicate promise counts once, so only one acceptor has promised.',
     }),
     countRow({
-      name: 'one acceptor’s promise is duplicated, and then a second acceptor promises',
+      name: "one acceptor's promise is duplicated, and then a second acceptor promises",
       calls: [promise('S1', second), promise('S1', second), promise('S2', second)],
       quorum: ['S1', 'S2'],
       because: 'Now two acceptors have promised, so phase 2 starts with one promise from each.',
@@ -779,7 +779,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       name: 'a promise for the current ballot is followed by a late promise for the previous ballot',
       calls: [promise('S1', second), promise('S2', b1)],
       because:
-        'S2’s promise is for the previous ballot, so it doesn’t count. S2 may have promised or accepted another ' +
+        "S2's promise is for the previous ballot, so it doesn't count. S2 may have promised or accepted another " +
         'ballot since.',
     }),
     countRow({
@@ -796,7 +796,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       name: 'two promises arrive when the proposer has no current ballot',
       restarted: { lastBallot: second, ballot: null },
       calls: [promise('S1', second), promise('S2', second)],
-      because: 'Promises don’t count if the proposer has abandoned their ballot.',
+      because: "Promises don't count if the proposer has abandoned their ballot.",
     }),
     countRow({
       name: 'S1 promises the previous ballot, and S2 promises the current one',
@@ -822,14 +822,14 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       because: 'Each ballot needs its own promises, even from acceptors that promised the previous ballot.',
     }),
     countRow({
-      name: 'S1’s promise arrives just before the next attempt, and S2 promises the new ballot',
+      name: "S1's promise arrives just before the next attempt, and S2 promises the new ballot",
       calls: [overlapping(promise('S1', second)), startPrepare, promise('S2', third)],
-      because: 'S1’s promise must not count for the new ballot, even if that ballot starts during an await.',
+      because: "S1's promise must not count for the new ballot, even if that ballot starts during an await.",
     }),
     countRow({
-      name: 'S1’s old promise arrives while the next ballot is being written, and S2 promises the new ballot',
+      name: "S1's old promise arrives while the next ballot is being written, and S2 promises the new ballot",
       calls: [overlapping(startPrepare), promise('S1', second), promise('S2', third)],
-      because: 'S1’s promise must not count for the new ballot, even if it arrives during an await.',
+      because: "S1's promise must not count for the new ballot, even if it arrives during an await.",
     }),
     tagged(
       'in-phase-2',

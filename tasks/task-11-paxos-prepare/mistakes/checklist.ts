@@ -58,7 +58,7 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      '`onNack` doesn’t raise `lastBallot` to the nack’s `promised`: it stores `n`, or ignores nacks for accept requests',
+      "`onNack` doesn't raise `lastBallot` to the nack's `promised`: it stores `n`, or ignores nacks for accept requests",
     affects: ['onNack', 'startPrepare'],
     tests: [afterNack, retrying, progress],
   },
@@ -120,13 +120,13 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'the acceptor returns a promise, but doesn’t record the ballot in `state.promised`',
+    title: "the acceptor returns a promise, but doesn't record the ballot in `state.promised`",
     affects: ['onPrepare'],
     tests: [promising],
   },
   {
     step: 3,
-    title: 'the reply’s `n` is not the prepare’s ballot, or a nack’s `promised` is not the acceptor’s',
+    title: "the reply's `n` is not the prepare's ballot, or a nack's `promised` is not the acceptor's",
     affects: ['onPrepare'],
     tests: [promising, reporting],
   },
@@ -157,7 +157,7 @@ export const checklist: Checklist = [
   {
     step: 1,
     title:
-      '`nextBallot` changes `highest` or keeps its `id`, instead of returning a new ballot with this proposer’s `id`',
+      "`nextBallot` changes `highest` or keeps its `id`, instead of returning a new ballot with this proposer's `id`",
     affects: ['nextBallot'],
     tests: [creating],
   },
@@ -169,7 +169,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: '`compareBallots` has its signs reversed, or doesn’t return 0 for two copies of one ballot',
+    title: "`compareBallots` has its signs reversed, or doesn't return 0 for two copies of one ballot",
     affects: ['compareBallots'],
     tests: [comparing, creating],
   },

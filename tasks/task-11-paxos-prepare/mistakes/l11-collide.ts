@@ -13,15 +13,15 @@ export const mistake: Mistake = {
   hints: [
     'Which two attempts get the same ballot? What should have made their ballots differ?',
     'Each proposal needs its own ballot. No two proposers may share one, and no proposer may use one twice, even after a restart (Paxos Made Simple §2.2, §2.5).',
-    'Every attempt needs a ballot of its own. Build it from a round and the proposer’s name; an integer also works, if it reserves enough digits for names up to C99. Each new ballot must be higher than all that this proposer has used, even after a crash or a late message.',
+    "Every attempt needs a ballot of its own. Build it from a round and the proposer's name; an integer also works, if it reserves enough digits for names up to C99. Each new ballot must be higher than all that this proposer has used, even after a crash or a late message.",
   ],
   fixes: {
     nextBallot:
-      'Build a ballot from a higher round and the proposer’s name, so that no two proposers get the same one. An integer also works, if it encodes both and reserves enough digits for names up to C99.',
+      "Build a ballot from a higher round and the proposer's name, so that no two proposers get the same one. An integer also works, if it encodes both and reserves enough digits for names up to C99.",
     startPrepare:
       'Create the ballot from lastBallot and ctx.id, and store it in lastBallot. Then call ctx.persist(), and only then send the prepares. Otherwise the next attempt, or a restart, can use the same ballot again.',
     onNack:
-      'Set lastBallot to the nack’s promised ballot only if lastBallot is null or lower. A nack may be stale, and lowering lastBallot lets the next attempt reuse a ballot.',
+      "Set lastBallot to the nack's promised ballot only if lastBallot is null or lower. A nack may be stale, and lowering lastBallot lets the next attempt reuse a ballot.",
   },
   source: 'Paxos Made Simple §2.5',
   step: 1,

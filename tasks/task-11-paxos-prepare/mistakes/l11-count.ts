@@ -15,14 +15,14 @@ export const mistake: Mistake = {
     'Phase 2 starts when a majority of the acceptors has promised exactly this ballot (Paxos Made Simple §2.2, ' +
       'phase 2 (a)).',
     'Clear the promises when a ballot starts. When a promise arrives, ignore it unless its n is the current ' +
-      'ballot. Otherwise store it under the acceptor’s name. Then count the names: you need more than half of ' +
+      "ballot. Otherwise store it under the acceptor's name. Then count the names: you need more than half of " +
       'ctx.peers.',
   ],
   fixes: {
     startPrepare:
       'Each ballot starts a new count. In startPrepare, empty state.promises, and reset any other record of promises that you keep.',
     onPromise:
-      'Ignore a promise unless its n is the current ballot. Otherwise store it under the acceptor’s name, so that a duplicate counts once. Then count the names: you need more than half of ctx.peers.',
+      "Ignore a promise unless its n is the current ballot. Otherwise store it under the acceptor's name, so that a duplicate counts once. Then count the names: you need more than half of ctx.peers.",
   },
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
   step: 4,

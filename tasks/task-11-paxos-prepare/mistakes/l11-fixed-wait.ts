@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'L11-FIXED-WAIT',
   title: 'a rejected proposer retries after a fixed wait',
   symptom:
-    'Two proposers preempt each other in turn, because each new prepare arrives during the rival’s attempt. Both keep working, but no value is chosen.',
+    "Two proposers preempt each other in turn, because each new prepare arrives during the rival's attempt. Both keep working, but no value is chosen.",
   why: 'A fixed timeout is enough to recover from a lost message. But rivals with equal waits repeat the same timing, so one collision leads to the next.',
   fix: 'Add a random part to every wait before a retry.',
   hints: [

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L11-TOCTOU',
-  title: 'an acceptor’s promise can fall back to a lower ballot',
+  title: "an acceptor's promise can fall back to a lower ballot",
   symptom:
     'An acceptor promises ballot 7, and then overwrites that promise with ballot 5. It then accepts ballots 5 ' +
     'and 6, which breaks its promise to the proposer of ballot 7.',
@@ -14,7 +14,7 @@ export const mistake: Mistake = {
     'A prepare for ballot 7 arrives, and one for ballot 5 right after it. What is state.promised after both handlers finish?',
     'After promising a ballot, an acceptor never accepts a lower one (Paxos Made Simple §2.2, phase 1 (b), ' +
       'P1a). So promised must never decrease.',
-    'Compare the prepare’s ballot with state.promised, and change nothing if it is lower. Otherwise set state.promised right after the comparison, before any await, and nowhere else in onPrepare. Reply with the ballot that you recorded.',
+    "Compare the prepare's ballot with state.promised, and change nothing if it is lower. Otherwise set state.promised right after the comparison, before any await, and nowhere else in onPrepare. Reply with the ballot that you recorded.",
   ],
   source: 'Paxos Made Simple §2.2 (P1a)',
   step: 3,

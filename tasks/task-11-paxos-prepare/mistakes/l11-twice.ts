@@ -23,7 +23,7 @@ export const mistake: Mistake = {
     'Phase 2 has started for your ballot. Which later messages can make onPromise return promises for that ballot again?',
     'Each proposal needs its own ballot (Paxos Made Simple §2.2). So a proposer picks a value only once per ' +
       'ballot.',
-    'Return the promises only if the new promise completes the majority. Don’t empty state.promises anywhere while state.ballot stays the same.',
+    "Return the promises only if the new promise completes the majority. Don't empty state.promises anywhere while state.ballot stays the same.",
   ],
   fixes: {
     onPromise:

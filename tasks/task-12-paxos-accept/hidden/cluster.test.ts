@@ -179,7 +179,7 @@ const lateAccept: Scenario = scripted(
     },
     situations: [
       inOrder(
-        'C2 reached phase 2 before C1’s accept request arrived, and C3 afterwards',
+        "C2 reached phase 2 before C1's accept request arrived, and C3 afterwards",
         { node: 'C2', departure: { message: { type: 'accept' } } },
         { node: 'S1', event: { from: 'C1', message: { type: 'accept' } } },
         { node: 'C3', departure: { message: { type: 'accept' } } },
@@ -254,7 +254,7 @@ const acrossBallots = scripted(
 );
 
 const duplicateAcceptance = scripted(
-  'every message is duplicated, and C1’s accept requests reach only S1',
+  "every message is duplicated, and C1's accept requests reach only S1",
   [
     ...acceptedByOne('C1', asks('C1', 'a'), ['S1', 'S2'], 'S1'),
     connectProposers({ C2: ['S2', 'S3'] }),
@@ -268,7 +268,7 @@ const duplicateAcceptance = scripted(
     network: { duplication: 1, lateMsMax: 10 },
     situations: [
       inOrder(
-        'S1’s acceptance was duplicated',
+        "S1's acceptance was duplicated",
         { node: 'S1', after: { acceptedV: 'a' } },
         { what: 'doubled', from: 'S1', to: 'C1' },
       ),
@@ -277,7 +277,7 @@ const duplicateAcceptance = scripted(
 );
 
 const acceptedByTwoOfFour = scripted(
-  'C1’s prepares reach all four acceptors, but its accept requests reach only S1 and S2',
+  "C1's prepares reach all four acceptors, but its accept requests reach only S1 and S2",
   [
     ...hold(['S3', 'S4'], ['C1']),
     asks('C1', 'a'),
@@ -301,7 +301,7 @@ const acceptedByTwoOfFour = scripted(
 
 /** A reply must count for the ballot of its request, even if the proposer has started another ballot since. */
 const lateAcceptance = scripted(
-  'C1’s accept requests reach only S1 in its first ballot, and only S2 in its second; the replies arrive late',
+  "C1's accept requests reach only S1 in its first ballot, and only S2 in its second; the replies arrive late",
   [
     note('S1 and S2 promise; C1 asks S1 alone to accept "v", and the answer is late'),
     ...hold(['S1', 'S2'], ['C1']),
@@ -327,7 +327,7 @@ const lateAcceptance = scripted(
     ...manualRetry,
     situations: [
       inOrder(
-        'S1’s acceptance arrived after the retry',
+        "S1's acceptance arrived after the retry",
         { node: 'S1', after: { acceptedV: 'v' } },
         { node: 'C1', event: { name: 'retry' } },
         { node: 'C1', event: { from: 'S1' } },
@@ -384,7 +384,7 @@ const promiseWhileWriting = (afterMs: number): Scenario =>
     {
       ...manualRetry,
       situations: [
-        inOrder('C2’s prepare arrived during S2’s write', {
+        inOrder("C2's prepare arrived during S2's write", {
           node: 'S2',
           event: { from: 'C2', message: { type: 'prepare' } },
           isWriting: true,
@@ -466,7 +466,7 @@ const promiseWhileWaiting = scripted(
       C3: { lastBallot: ballot(1, 'C2') },
     },
     situations: [
-      inOrder('C3’s prepare arrived during S1’s write', {
+      inOrder("C3's prepare arrived during S1's write", {
         node: 'S1',
         event: { from: 'C3', message: { type: 'prepare' } },
         isWriting: true,
@@ -568,7 +568,7 @@ const retryDuringWrite = (afterMs: number): Scenario =>
  * promises yet.
  */
 const lateResend = scripted(
-  'C1’s accept requests are lost, and so are the prepares of its next ballot; then the network heals',
+  "C1's accept requests are lost, and so are the prepares of its next ballot; then the network heals",
   [
     ...hold(threeAcceptors, ['C1']),
     asks('C1', 'a'),

@@ -85,10 +85,10 @@ const edgeValueRows = edgeCaseValues.flatMap((v) =>
         { n: ballot2, v: 'b' },
       ],
       'b',
-      'Use the value with the highest ballot. The values of lower ballots don’t matter.',
+      "Use the value with the highest ballot. The values of lower ballots don't matter.",
     ),
     choiceRow(
-      `the proposer’s own value is ${canonicalText(v)}, and nothing was accepted`,
+      `the proposer's own value is ${canonicalText(v)}, and nothing was accepted`,
       [{}, {}],
       v,
       'Nothing was accepted, so the proposer uses its own value, even if that value is falsy or empty.',
@@ -126,7 +126,7 @@ test('picks the value of the highest ballot reported in the promises', async () 
         'the first promise reports the highest ballot',
         [{ n: ballot2, v: 'b' }, { n: ballot1, v: 'a' }, {}],
         'b',
-        'The order of the promises doesn’t matter.',
+        "The order of the promises doesn't matter.",
       ),
       choiceRow(
         'the middle promise reports the highest ballot',
@@ -191,13 +191,13 @@ test('picks the value of the highest ballot reported in the promises', async () 
         'Compare rounds as numbers: 10 is higher than 9.',
       ),
       choiceRow(
-        'a promise reports the proposer’s own value, but under a lower ballot',
+        "a promise reports the proposer's own value, but under a lower ballot",
         [
           { n: ballot1, v: 'own' },
           { n: ballot2, v: 'b' },
         ],
         'b',
-        'Use the value with the highest ballot, even if a lower ballot has the proposer’s own value.',
+        "Use the value with the highest ballot, even if a lower ballot has the proposer's own value.",
       ),
     ],
   });
@@ -862,7 +862,7 @@ test('announces any value once, when a majority has voted for it', () => {
         ['S3', ballot(10), 'w'],
       ],
       chosen: { v: 'w' },
-      because: 'A majority has accepted "w". S1’s new vote counts, although it has voted before.',
+      because: 'A majority has accepted "w". S1\'s new vote counts, although it has voted before.',
     }),
     votesRow({
       name: 'a third vote arrives after the value is chosen',
@@ -893,7 +893,7 @@ test('announces any value once, when a majority has voted for it', () => {
             ['S2', ballot2, second],
           ],
           chosen: null,
-          because: 'Votes for different values don’t add up.',
+          because: "Votes for different values don't add up.",
         }),
       )
       .map((row) => tagged('different-values', row)),
@@ -978,7 +978,7 @@ test('learns a value when a majority accepts it under one ballot', () =>
           ['S2', ballot3, 'v'],
         ],
         chosen: { v: 'v' },
-        because: 'S1’s vote for ballot 3 still counts when its other votes arrive later.',
+        because: "S1's vote for ballot 3 still counts when its other votes arrive later.",
       }),
       votesRow({
         name: 'a vote for ballot 2 arrives between two votes for ballot 1',

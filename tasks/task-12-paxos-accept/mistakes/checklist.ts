@@ -101,7 +101,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'the reply is not returned, or doesn’t repeat the request’s `n` and `v`',
+    title: "the reply is not returned, or doesn't repeat the request's `n` and `v`",
     affects: ['onAccept'],
     tests: [accepting, raising, persisting],
   },

@@ -15,10 +15,10 @@ export const mistake: Mistake = {
     'first.',
   fix: 'Check the ballot, not the value: acceptedN is null exactly when nothing was accepted.',
   hints: [
-    'The acceptors have agreed that an account’s balance is 0. Does your code see that as an accepted value?',
+    "The acceptors have agreed that an account's balance is 0. Does your code see that as an accepted value?",
     'The proposer may use its own value only if no promise reports an accepted proposal (Paxos Made Simple ' +
       '§2.2, phase 2 (a)). A promise reports one whenever acceptedN is not null, regardless of the value.',
-    'Compare acceptedN with null, never acceptedV, and don’t use || or ?? on a value. state.chosen is an ' +
+    "Compare acceptedN with null, never acceptedV, and don't use || or ?? on a value. state.chosen is an " +
       'object for the same reason: {v: null} differs from null.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',

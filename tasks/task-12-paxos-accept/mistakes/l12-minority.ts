@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'Which acceptors have accepted the value when your code announces it? Could a majority exist that includes none of them?',
     'A value is chosen when a majority of the acceptors has accepted it (Paxos Made Simple §2.2). The proposer is not an acceptor, and a repeated reply adds no vote.',
-    'Store each vote under its acceptor’s name, and add nothing for the proposer. ctx.peers lists all acceptors, and the count must be strictly more than half of them.',
+    "Store each vote under its acceptor's name, and add nothing for the proposer. ctx.peers lists all acceptors, and the count must be strictly more than half of them.",
   ],
   source: 'Paxos Made Simple §2.2',
   step: 4,

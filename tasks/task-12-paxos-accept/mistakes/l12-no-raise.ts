@@ -22,7 +22,7 @@ export const mistake: Mistake = {
     'An acceptor with no promise accepts ballot 2. Then an accept request for ballot 1 arrives. What does the ' +
       'acceptor do, and what does it report to the next proposer?',
     'An acceptor rejects any ballot below the highest one that it has promised or accepted. So accepting a ballot ' +
-      'also counts as promising it (Paxos Made Simple §2.2, P1a; Lamport’s TLA+ module Paxos).',
+      "also counts as promising it (Paxos Made Simple §2.2, P1a; Lamport's TLA+ module Paxos).",
     'In onAccept, set state.promised to n, together with acceptedN and acceptedV, before the persist.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a)',

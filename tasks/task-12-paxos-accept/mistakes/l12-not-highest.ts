@@ -19,11 +19,11 @@ export const mistake: Mistake = {
     'although the newer one was chosen. This needs three ballots, so it rarely shows up.',
   why:
     'Usually the promises report only one value. Then any rule works: the first, the last, the most common, or ' +
-    'the first that isn’t null.',
-  fix: 'Use ctx.compare to find the highest acceptedN among the promises, and propose that promise’s value.',
+    "the first that isn't null.",
+  fix: "Use ctx.compare to find the highest acceptedN among the promises, and propose that promise's value.",
   hints: [
-    'Two promises say (1, "a"), and one says (2, "b"). Which of the two values may be chosen already, and why can’t it be the other?',
-    'Propose the value with the highest reported ballot (Paxos Made Simple §2.2, P2c, phase 2 (a)). It doesn’t ' +
+    'Two promises say (1, "a"), and one says (2, "b"). Which of the two values may be chosen already, and why can\'t it be the other?',
+    "Propose the value with the highest reported ballot (Paxos Made Simple §2.2, P2c, phase 2 (a)). It doesn't " +
       'matter how many acceptors report a value, or which one replied first.',
     'Keep the highest acceptedN so far, and its value. For each promise with an acceptedN, ask ctx.compare whether it is higher. If so, take both from that promise.',
   ],
@@ -40,7 +40,7 @@ export const mistake: Mistake = {
     {
       kind: 'trace',
       weight: 3,
-      says: 'a proposer’s promises reported two ballots, and it proposed the value of the lower one',
+      says: "a proposer's promises reported two ballots, and it proposed the value of the lower one",
       seen: ({ broke, paxos }) =>
         (broke('P2C') || broke('AGREE')) &&
         paxos.proposals.some(({ wasToldThis, isHighest }) => wasToldThis && !isHighest),

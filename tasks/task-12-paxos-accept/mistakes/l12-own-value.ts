@@ -26,14 +26,14 @@ export const mistake: Mistake = {
     'One promise reports the accepted value "a". Could "a" already be chosen? What happens if you propose "b"?',
     'A proposer must use the value with the highest ballot that its majority reports. It may use its own value ' +
       'only if no promise reports one (Paxos Made Simple §2.2, P2c, phase 2 (a)).',
-    'In chooseValue, return the value with the highest acceptedN among the promises. Return the proposer’s own ' +
+    "In chooseValue, return the value with the highest acceptedN among the promises. Return the proposer's own " +
       'value only if every acceptedN is null. Propose only what chooseValue returns.',
   ],
   fixes: {
     chooseValue:
-      'Go through all the promises. If any has an acceptedN, even just one, return the value with the highest acceptedN. Return the proposer’s own value only if every acceptedN is null.',
+      "Go through all the promises. If any has an acceptedN, even just one, return the value with the highest acceptedN. Return the proposer's own value only if every acceptedN is null.",
     startAccept:
-      'In startAccept, send the value that chooseValue returns for these promises. Don’t take it from state.proposal.',
+      "In startAccept, send the value that chooseValue returns for these promises. Don't take it from state.proposal.",
   },
   source: 'Paxos Made Simple §2.2 (P2c)',
   step: 1,

@@ -28,7 +28,7 @@ export const mistake: Mistake = {
       'prepares to S1 and S3. What must S1 report?',
     'An acceptor accepts a ballot and a value together. Its promises must report the highest ballot that it ' +
       'has accepted (Paxos Made Simple §2.2).',
-    'In onAccept, don’t compare v with acceptedV. Reject any ballot below the promise, even if the value is ' +
+    "In onAccept, don't compare v with acceptedV. Reject any ballot below the promise, even if the value is " +
       'the same. Otherwise set acceptedN and acceptedV, and persist.',
   ],
   source: 'Paxos Made Simple §2.2',

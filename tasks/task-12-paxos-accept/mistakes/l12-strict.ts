@@ -14,7 +14,7 @@ export const mistake: Mistake = {
     'Acceptors promise a ballot and then reject its accept request. Only acceptors that missed the prepare ' +
     'ever accept anything.',
   why:
-    'The code reuses the prepare’s check, which requires a ballot above promised. But this ballot’s prepare has ' +
+    "The code reuses the prepare's check, which requires a ballot above promised. But this ballot's prepare has " +
     'already set promised to the same ballot.',
   fix: 'Reject only ballots below promised. Accept an equal ballot.',
   hints: [

@@ -71,12 +71,12 @@ const otherValue: Value = 'another value';
 
 const mutations: readonly HistoryMutation[] = [
   {
-    name: 'the last ballot’s value is replaced',
+    name: "the last ballot's value is replaced",
     mutate: (events) =>
       events.map((event) =>
         event.type !== 'promise' && event.n === lastProposedBallot(events) ? { ...event, v: otherValue } : event,
       ),
-    because: 'The test changed the last ballot’s value. The promises for that ballot do not allow the new value.',
+    because: "The test changed the last ballot's value. The promises for that ballot do not allow the new value.",
   },
   {
     name: 'the last ballot keeps the promises of only one acceptor',

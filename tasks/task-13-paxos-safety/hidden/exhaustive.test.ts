@@ -65,8 +65,8 @@ test('finds protocol bugs that need at most two ballots', () =>
     ...(
       [
         {
-          name: 'one acceptor doesn’t tell what it has accepted',
-          title: 'one acceptor’s promises omit the value that it has accepted',
+          name: "one acceptor doesn't tell what it has accepted",
+          title: "one acceptor's promises omit the value that it has accepted",
           tags: ['unreported-vote'],
           habits: ['tells-nothing'],
           at: 2,
@@ -132,7 +132,7 @@ test('finds protocol bugs that need at most two ballots', () =>
             'A proposer starts phase 2 with only one promise, so the other acceptors may choose a different value.',
         },
         {
-          name: 'one of five acceptors doesn’t tell what it has accepted',
+          name: "one of five acceptors doesn't tell what it has accepted",
           title: 'five acceptors; the promises of one omit the value that it has accepted',
           tags: ['unreported-vote'],
           acceptors: 5,
@@ -176,7 +176,7 @@ test('finds protocol bugs that need at most two ballots', () =>
       because: 'S2 has promised ballot 2, and accepts ballot 1. Check every event, even in a long run.',
     }),
     singleRunRow({
-      name: 'a protocol with one possible run: three acceptors vote in one step, and S2’s vote breaks its promise',
+      name: "a protocol with one possible run: three acceptors vote in one step, and S2's vote breaks its promise",
       events: [...ballot1Proposal, promise('S2', 2), [vote('S1', 1), vote('S2', 1), vote('S3', 1)]],
       breaks: 'PROMISE-MONO',
       because: 'One step may add several events to the history, and any of them may break a rule.',
@@ -221,7 +221,7 @@ test('finds protocol bugs that need three ballots', async () => {
             'Each of two values is reported by one promise for ballot 3, and the proposer picks the older value.',
         },
         {
-          name: 'what one acceptor accepts it doesn’t count as promised',
+          name: "what one acceptor accepts it doesn't count as promised",
           title: 'one acceptor does not raise its promise when it accepts a ballot',
           tags: ['vote-lost'],
           habits: ['no-raise'],
@@ -359,7 +359,7 @@ const forks: readonly Fork[] = [
     harmless: [promise('S2', 2)],
     harmful: [],
     after: [{ type: 'accept', n: 2, v: 'a' }],
-    because: 'States that differ in a promise are different states: without S2’s promise, the proposal breaks P2C.',
+    because: "States that differ in a promise are different states: without S2's promise, the proposal breaks P2C.",
   },
 ];
 
@@ -500,7 +500,7 @@ test('reports no counterexample for a correct protocol', async () => {
       because: 'This protocol is safe: no acceptor loses its state.',
     }),
     protocolRow('safe', twoBallots, {
-      name: 'what one acceptor accepts it doesn’t count as promised; two ballots',
+      name: "what one acceptor accepts it doesn't count as promised; two ballots",
       title: 'two ballots; one acceptor does not raise its promise when it accepts a ballot',
       habits: ['no-raise'],
       at: 2,

@@ -78,7 +78,7 @@ export const explainTarget: FuzzTarget = property({
     }
     const because =
       'forcedBy lists the acceptors whose promises report the highest accepted ballot. Only promises made ' +
-      'before the ballot’s first proposal count.';
+      "before the ballot's first proposal count.";
     return explainRow('a generated history', { acceptors, events }, expected, because);
   },
 });

@@ -94,7 +94,7 @@ export function explainRow(
       return (
         incorrect &&
         plainProblem(
-          `the explanation of ballot ${incorrect.n} has step ${incorrect.step} and value ${canonicalText(incorrect.v)}; expected the step and value of that ballot’s first proposal`,
+          `the explanation of ballot ${incorrect.n} has step ${incorrect.step} and value ${canonicalText(incorrect.v)}; expected the step and value of that ballot's first proposal`,
           wrong.result(
             explained.indexOf(incorrect),
             incorrect.step === steps[explained.indexOf(incorrect)] ? 'v' : 'step',

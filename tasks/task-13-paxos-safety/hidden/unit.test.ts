@@ -70,7 +70,7 @@ const promiseAndValueRows = [
       promise('S1', 9, [1, 'a']),
       vote('S2', 1, 'a'),
     ],
-    because: 'A promise doesn’t expire.',
+    because: "A promise doesn't expire.",
   }),
   brokenPromiseRow({
     name: 'S2 promises ballot 3, then promises ballot 2, and then accepts ballot 2',
@@ -85,7 +85,7 @@ const promiseAndValueRows = [
   validRow({
     name: 'S2 has promised ballot 2, and S1 accepts ballot 1',
     events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S2', 2), vote('S1', 1, 'a')],
-    because: 'S2’s promise does not bind S1, so S1 may accept ballot 1.',
+    because: "S2's promise does not bind S1, so S1 may accept ballot 1.",
     explains: ['PROMISE-MONO'],
   }),
   validRow({
@@ -256,12 +256,12 @@ const secondChoiceRows = [
   twoChosenRow({
     name: '"a" is chosen by S1 and S2; then S2 and S3 accept "b"',
     events: [...voteOmitted, ...votes(2, 'b', 'S2', 'S3')],
-    because: 'S2’s earlier vote for "a" still counts after it accepts "b", so both values are chosen.',
+    because: 'S2\'s earlier vote for "a" still counts after it accepts "b", so both values are chosen.',
   }),
   twoChosenRow({
     name: '"a" is chosen by S1 and S2; then S3 accepts "b" before S2 does',
     events: [...voteOmitted, ...votes(2, 'b', 'S3', 'S2')],
-    because: 'S2’s earlier vote for "a" still counts after it accepts "b".',
+    because: 'S2\'s earlier vote for "a" still counts after it accepts "b".',
   }),
   twoChosenRow({
     name: '"a" is chosen by S1 and S2; then all three accept "b"',
@@ -278,10 +278,10 @@ const secondChoiceRows = [
       accept(3, 'a'),
       ...votes(3, 'a', 'S1', 'S2', 'S3'),
     ],
-    because: 'Find chosen values from all votes in the history, not from the acceptors’ final state.',
+    because: "Find chosen values from all votes in the history, not from the acceptors' final state.",
   }),
   twoChosenRow({
-    name: 'ballot 2 chooses "b", and then S2’s late vote makes ballot 1 choose "a"',
+    name: 'ballot 2 chooses "b", and then S2\'s late vote makes ballot 1 choose "a"',
     events: [
       ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
       vote('S1', 1, 'a'),
@@ -430,7 +430,7 @@ const voteCountRows = [
   tagged(
     'duplicate-vote',
     validRow({
-      name: 'S1’s vote for "a" appears twice, and then "b" is chosen',
+      name: 'S1\'s vote for "a" appears twice, and then "b" is chosen',
       events: [
         ...openBallot(1, 'a', 'S1', 'S2'),
         vote('S1', 1, 'a'),
@@ -534,7 +534,7 @@ test('detects a proposal that is not justified by a majority of promises', async
       because: 'One of three is not a majority: the other two may still choose "a".',
     }),
     unsafeProposalRow({
-      name: 'ballot 2 proposes with only S3’s promise, which appears twice',
+      name: "ballot 2 proposes with only S3's promise, which appears twice",
       events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S3', 2), promise('S3', 2), accept(2, 'b')],
       because: 'Repeated promises from one acceptor count once.',
     }),
@@ -626,7 +626,7 @@ test('detects a proposal that is not justified by a majority of promises', async
         promise('S3', 3),
         accept(2, 'b'),
       ],
-      because: 'Only the promises for a proposal’s own ballot count, and no acceptor has promised ballot 2.',
+      because: "Only the promises for a proposal's own ballot count, and no acceptor has promised ballot 2.",
     }),
   ]);
 });
@@ -712,7 +712,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
           { n: 10, by: [] },
           { n: 11, by: ['S2'] },
         ],
-        'Ballot 10 is higher than ballot 9, so S1’s report does not force the value.',
+        "Ballot 10 is higher than ballot 9, so S1's report does not force the value.",
       ),
       explainRow(
         '"b" is chosen under ballot 2, and S2 and S3 promise ballot 3',
@@ -820,7 +820,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
           { n: 1, by: [] },
           { n: 2, by: [] },
         ],
-        'Promises for ballot 3 don’t affect the explanation of ballot 2.',
+        "Promises for ballot 3 don't affect the explanation of ballot 2.",
       ),
     ],
   });

@@ -17,7 +17,7 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      'the counterexample’s `events` are not the whole path of model events from `start`, including the one that breaks the rule',
+      "the counterexample's `events` are not the whole path of model events from `start`, including the one that breaks the rule",
     affects: ['explore'],
     tests: [twoBallots, threeBallots, realNodes],
   },
@@ -142,13 +142,13 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: 'a vote is compared only with its acceptor’s last promise, instead of the highest one',
+    title: "a vote is compared only with its acceptor's last promise, instead of the highest one",
     affects: ['checkTrace'],
     tests: [firstRules, edited, twoBallots],
   },
   {
     step: 1,
-    title: '`step` or the witness is not an index in `events`, or the witness includes another acceptor’s promise',
+    title: "`step` or the witness is not an index in `events`, or the witness includes another acceptor's promise",
     affects: ['checkTrace'],
     tests: [firstRules, edited],
   },

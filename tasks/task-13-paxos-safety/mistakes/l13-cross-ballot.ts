@@ -22,7 +22,7 @@ export const mistake: Mistake = {
     'The checker rejects a correct history: "v" gets one vote under ballot 1 and one under ballot 3, and then ' +
     '"w" is chosen. Or the search counts a state as having a chosen value when it has none.',
   why: 'Two of three acceptors have accepted "v". That looks like a majority, and usually it is one.',
-  fix: 'Count by ballot and value. Votes for one value under different ballots don’t add up.',
+  fix: "Count by ballot and value. Votes for one value under different ballots don't add up.",
   hints: [
     'S1 votes (1, "v"), S2 votes (3, "v"), S3 votes (2, "w"). Ballot 4 gets promises from S1 and S3, and ' +
       'proposes "w". Was "v" ever chosen?',

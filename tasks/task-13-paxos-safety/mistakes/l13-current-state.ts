@@ -37,7 +37,7 @@ export const mistake: Mistake = {
   fix: 'Keep every vote, by ballot and acceptor. Once a ballot has a majority, its value stays chosen permanently.',
   hints: [
     'S1 and S2 accept "a" under ballot 1; then S2 and S3 accept "b" under ballot 2. How many values were chosen, and how many of them can you see in the last state?',
-    'At most one value may be chosen in the whole history (Paxos Made Simple §2.1, P2). An acceptor’s earlier ' +
+    "At most one value may be chosen in the whole history (Paxos Made Simple §2.1, P2). An acceptor's earlier " +
       'vote still counts after it votes again.',
     'Collect the votes for each ballot, and never remove any. When a ballot gets a majority, compare its value ' +
       'with every value chosen earlier.',
@@ -46,7 +46,7 @@ export const mistake: Mistake = {
     checkTrace:
       'Collect the votes for each ballot, and never remove any. When a ballot gets a majority, compare its value with every value chosen earlier.',
     explore:
-      'Keep every vote in a visit’s history, even after its acceptor votes again. Use that whole history to check the rules and to count statesWithChoice. The model’s state omits overwritten votes.',
+      "Keep every vote in a visit's history, even after its acceptor votes again. Use that whole history to check the rules and to count statesWithChoice. The model's state omits overwritten votes.",
   },
   source: 'Paxos Made Simple §2.1, §2.2 (P2)',
   step: 2,

@@ -24,10 +24,10 @@ export const mistake: Mistake = {
     'The search reports a broken protocol as safe, because it treats new states as already visited. Or it hits ' +
     'the step limit, because it treats visited states as new.',
   why:
-    'JSON.stringify of the model’s state looks like a complete key. But that state does not contain overwritten ' +
+    "JSON.stringify of the model's state looks like a complete key. But that state does not contain overwritten " +
     'votes. JSON.stringify also turns every Map and Set into {}.',
   fix:
-    'Build the key from the model’s state and the history that your checks need, and nothing else. The key must ' +
+    "Build the key from the model's state and the history that your checks need, and nothing else. The key must " +
     'not depend on the order of events. keyOf supports Map and Set, and ignores their order.',
   hints: [
     'Two paths lead to the same state. On one of them, S2 voted for "a" before it voted for "b". Do the two ' +
@@ -35,7 +35,7 @@ export const mistake: Mistake = {
     'You may skip a state only if a visited state leads to all the same violations. So the key must include ' +
       'everything that the rules check: the votes, promises and proposals so far (Paxos Made Simple §2.2, P1a, ' +
       'P2c).',
-    'Build the key from the model’s state and the set of past events. Convert the events to strings, and sort ' +
+    "Build the key from the model's state and the set of past events. Convert the events to strings, and sort " +
       'them or put them into a Set. Then pass the state and the events to keyOf.',
   ],
   source: 'Paxos Made Simple §2.2',
@@ -51,7 +51,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'the search misses a promise, proposal or vote that does not change the model’s state',
+      says: "the search misses a promise, proposal or vote that does not change the model's state",
       seen: keyOmitsEvents,
     },
     {

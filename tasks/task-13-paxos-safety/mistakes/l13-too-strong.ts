@@ -19,7 +19,7 @@ export const mistake: Mistake = {
     'Look at the history that your checker rejected. Can two values be chosen in it? If not, which of your ' +
       'conditions fails, and which rule requires that condition?',
     'A checker may reject only what one of its rules forbids (Paxos Made Simple §2.2). A history may look odd and still be safe: messages repeat, arrive out of order or have no effect.',
-    'Reject a history only for what one of the rules forbids. Compare the condition that failed with the lesson’s wording of its rule. A promise binds only its own acceptor, and matters only when a value is accepted or proposed. Two proposals under one ballot break a rule only if their values differ. Where a rule says “some”, one example is enough.',
+    "Reject a history only for what one of the rules forbids. Compare the condition that failed with the lesson's wording of its rule. A promise binds only its own acceptor, and matters only when a value is accepted or proposed. Two proposals under one ballot break a rule only if their values differ. Where a rule says “some”, one example is enough.",
   ],
   source: 'Paxos Made Simple §2.2 (P1a, P2c)',
   step: 1,

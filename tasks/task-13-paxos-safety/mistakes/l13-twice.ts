@@ -19,7 +19,7 @@ export const mistake: Mistake = {
   hints: [
     'S1 accepts (1, "a"), and then accepts (1, "a") again. How many of the three acceptors have accepted it?',
     'A value is chosen when a majority of the *acceptors* has accepted it (Paxos Made Simple §2.1, §2.2). A request may arrive twice, and be accepted twice.',
-    'Pass each ballot’s votes to isFromMajority, which counts each `from` once. Do this wherever you check whether something is chosen.',
+    "Pass each ballot's votes to isFromMajority, which counts each `from` once. Do this wherever you check whether something is chosen.",
   ],
   source: 'Paxos Made Simple §2.1, §2.2',
   step: 2,

@@ -15,7 +15,7 @@ export const mistake: Mistake = {
   why:
     'A search that stops immediately also finds no counterexample. A filter may drop every event, the queue may ' +
     'empty too soon, or each step may start from the initial state.',
-  fix: 'Count the states in which a value has been chosen, and don’t trust a result if that is 0. Then find out which event never happens.',
+  fix: "Count the states in which a value has been chosen, and don't trust a result if that is 0. Then find out which event never happens.",
   hints: [
     'Your search finds nothing wrong in Paxos itself. In how many of its states is a value chosen? Which events have happened by then?',
     'Safety means that nothing bad happens, so a run in which nothing happens is safe too (Paxos Made Simple ' +

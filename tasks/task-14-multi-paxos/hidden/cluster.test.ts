@@ -265,7 +265,7 @@ const rejectedLeader = scripted(
     crash('S2'),
     connect(['S1', 'S3']),
     asksFor('S1', command(2)),
-    untilFollower('S1', 'S3 must reject S1 because of S2’s higher ballot, and S1 must then become a follower'),
+    untilFollower('S1', "S3 must reject S1 because of S2's higher ballot, and S1 must then become a follower"),
     timeout('S1'),
     wait(60),
     ...elect('S1'),
@@ -277,7 +277,7 @@ const rejectedLeader = scripted(
 );
 
 const latePromise = scripted(
-  'the replies to S1’s first election arrive after S1 has started its second',
+  "the replies to S1's first election arrive after S1 has started its second",
   [
     ...hold(['S2', 'S3'], ['S1']),
     connect(['S1', 'S2', 'S3'], ['S4', 'S5']),
@@ -298,7 +298,7 @@ const latePromise = scripted(
     servers: 5,
     situations: [
       inOrder(
-        'S2 replied before S1’s second election, and S1 heard from it afterwards',
+        "S2 replied before S1's second election, and S1 heard from it afterwards",
         { what: 'held', from: 'S2', to: 'S1' },
         { node: 'S1', event: { name: 'election' } },
         { node: 'S1', event: { from: 'S2' } },
@@ -526,7 +526,7 @@ const newBallotDuringWrite = (afterMs: number): Scenario =>
     ],
     {
       situations: [
-        inOrder('S2’s prepare arrived during S1’s write', {
+        inOrder("S2's prepare arrived during S1's write", {
           node: 'S1',
           event: { from: 'S2', message: { type: 'prepare' } },
           isWriting: true,
@@ -626,7 +626,7 @@ const preemptedWhileWriting = scripted(
   ],
   {
     situations: [
-      inOrder('S2’s prepare arrived during S1’s write', {
+      inOrder("S2's prepare arrived during S1's write", {
         node: 'S1',
         event: { from: 'S2', message: { type: 'prepare' } },
         isWriting: true,

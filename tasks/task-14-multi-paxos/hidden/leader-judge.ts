@@ -62,7 +62,7 @@ export class LeaderChecker {
     const leadership = this.#leadership;
     if (!leadership)
       return outcome.state.role === 'leader'
-        ? plainProblem('the server’s role is leader, although it has seen a higher ballot', wrong.state('role'))
+        ? plainProblem("the server's role is leader, although it has seen a higher ballot", wrong.state('role'))
         : undefined;
     this.#record(leadership, call);
     leadership.hasLed ||= outcome.state.role === 'leader';
@@ -90,7 +90,7 @@ export class LeaderChecker {
     const { n, fromSlot, toSlot = Infinity } = first.message;
     const { role, accepted: votes, lastApplied } = outcome.state;
     if (role !== 'candidate')
-      return plainProblem(`the server’s role is ${role}; expected candidate`, wrong.state('role'));
+      return plainProblem(`the server's role is ${role}; expected candidate`, wrong.state('role'));
     if (fromSlot !== lastApplied + 1)
       return plainProblem(
         `its prepare has fromSlot ${fromSlot}; expected lastApplied + 1, which is ${lastApplied + 1}`,

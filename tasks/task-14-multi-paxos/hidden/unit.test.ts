@@ -236,7 +236,7 @@ test('sends a prepare that covers all open slots', async () => {
       prepareRow({
         name: 'no slot is known to be chosen',
         slots: [1, 2, 3, 8],
-        because: 'The server can’t know which slots will be used, so one prepare covers all of them.',
+        because: "The server can't know which slots will be used, so one prepare covers all of them.",
       }),
       prepareRow({
         name: 'slots 1 to 3 are known to be chosen',
@@ -257,17 +257,17 @@ test('sends a prepare that covers all open slots', async () => {
         state: acceptedState([1, 2, 3, 5]),
         priorCalls: learnSlots(1, 2, 3, 5),
         slots: [4, 6, 7],
-        because: 'The first slot that isn’t known to be chosen is 4.',
+        because: "The first slot that isn't known to be chosen is 4.",
       }),
       prepareRow({
-        name: 'the server has promised another server’s ballot',
+        name: "the server has promised another server's ballot",
         state: { promised: roundOf(9, 'S3') },
         slots: [1, 2],
         isAboutBallot: true,
         because: 'A new ballot must be higher than the one that this server has promised.',
       }),
       prepareRow({
-        name: 'the server’s last ballot was rejected because of S3’s ballot 90',
+        name: "the server's last ballot was rejected because of S3's ballot 90",
         priorCalls: [startPrepare, seeBallot(highBallot)],
         slots: [1, 2],
         above: highBallot,
@@ -277,7 +277,7 @@ test('sends a prepare that covers all open slots', async () => {
           'ballots.',
       }),
       prepareRow({
-        name: 'the server saw S3’s ballot 90 while it was a follower',
+        name: "the server saw S3's ballot 90 while it was a follower",
         priorCalls: [seeBallot(highBallot)],
         slots: [1, 2],
         above: highBallot,
@@ -735,7 +735,7 @@ async function takeoverRows(rowOf: (example: TakeoverExample) => ReplicaRow): Pr
       attempt: fiveServerAttempt,
       votes: { S2: [slotVote(1, mid, b)], S3: [slotVote(1, low, a)] },
       values: [b],
-      because: 'The order of the promises doesn’t matter.',
+      because: "The order of the promises doesn't matter.",
     }),
     rowOf({
       name: 'S2 reports the higher ballot in slot 1, and S3 in slot 2',
@@ -764,19 +764,19 @@ async function takeoverRows(rowOf: (example: TakeoverExample) => ReplicaRow): Pr
     tagged(
       'own-vote',
       rowOf({
-        name: 'the new leader’s own accepted value has a higher ballot than S2’s',
+        name: "the new leader's own accepted value has a higher ballot than S2's",
         attempt: withOwnVote,
         votes: { S2: [slotVote(1, ballot1, a)] },
         values: [b],
-        because: 'The leader’s own promise counts like any other.',
+        because: "The leader's own promise counts like any other.",
       }),
     ),
     rowOf({
-      name: 'S2’s accepted value has a higher ballot than the new leader’s own',
+      name: "S2's accepted value has a higher ballot than the new leader's own",
       attempt: withOwnVote,
       votes: { S2: [slotVote(1, roundOf(3, 'S3'), a)] },
       values: [a],
-      because: 'The leader’s own accepted value has no priority. The value with the highest ballot wins.',
+      because: "The leader's own accepted value has no priority. The value with the highest ballot wins.",
     }),
     rowOf({
       name: 'slots 1 to 3 are known to be chosen, and S2 reports slots 4 and 5',
@@ -968,7 +968,7 @@ test('fills gaps in the log with no-ops', async () => {
     rule: multiPaxosRules.phase1Once,
     rows: [
       await skipPhase1Row({
-        name: 'S2’s promise reported slot 2, and slot 1 is a gap',
+        name: "S2's promise reported slot 2, and slot 1 is a gap",
         attempt: firstAttempt,
         votes: { S2: [slotVote(2, ballot1, b)] },
         open: [noop, b],
@@ -1075,7 +1075,7 @@ async function skipPhase1Rows(): Promise<readonly ReplicaRow[]> {
         'requests.',
     }),
     skipPhase1Row({
-      name: 'S2’s promise reported slots 1 and 2',
+      name: "S2's promise reported slots 1 and 2",
       attempt: firstAttempt,
       votes: { S2: [slotVote(1, ballot1, a), slotVote(2, ballot1, b)] },
       open: [a, b],
@@ -1098,7 +1098,7 @@ const isNotLeader: Check = (outcomes) => {
   if (last?.role === 'leader')
     return {
       kind: 'acts-as-leader',
-      message: `the server’s role is leader, with ballot ${ballotText(last.ballot)}; expected it not to be the leader`,
+      message: `the server's role is leader, with ballot ${ballotText(last.ballot)}; expected it not to be the leader`,
       wrong: wrong.state('role'),
     };
   const [sent] = acceptsOf(outcomes);
@@ -1115,14 +1115,14 @@ const hasSteppedDown: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
     ? {
         kind: 'still-leader',
-        message: 'the server’s role is leader; expected it to step down',
+        message: "the server's role is leader; expected it to step down",
         wrong: wrong.state('role'),
       }
     : undefined;
 const isLeader: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
     ? undefined
-    : plainProblem(`the server’s role is ${outcomes.at(-1)?.state.role}; expected leader`, wrong.state('role'));
+    : plainProblem(`the server's role is ${outcomes.at(-1)?.state.role}; expected leader`, wrong.state('role'));
 
 /**
  * Returns the distinct decide messages that the solution sends as leader once `chosen` is chosen in the first slots.
@@ -1156,14 +1156,14 @@ async function checkLatePromiseForBatch(): Promise<void> {
     rows: [
       {
         ...setupOf(attempt),
-        name: 'S2 reports a vote in every slot of the first batch, and S3’s promise for that batch arrives late',
+        name: "S2 reports a vote in every slot of the first batch, and S3's promise for that batch arrives late",
         calls: [...electionCalls(attempt, { S2: votes }), ...promises(attempt, 'S3'), propose(b)],
         check: (outcomes) => {
           const early = acceptsOf(outcomes).find(({ message }) => !covers(attempt.prepares, message.slot));
           return (
             early &&
             plainProblem(
-              `it has proposed in slot ${early.message.slot}, which no peer’s promise covers`,
+              `it has proposed in slot ${early.message.slot}, which no peer's promise covers`,
               wrong.effect(early, undefined, outcomes),
             )
           );
@@ -1228,14 +1228,14 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         name: 'one of the two peers promises',
         calls: electionCalls(firstAttempt),
         check: isLeader,
-        because: 'The server’s own promise counts too, which makes a majority of the three servers.',
+        because: "The server's own promise counts too, which makes a majority of the three servers.",
       },
       {
         ...setupOf(fiveServerAttempt),
         name: 'two of the four peers promise',
         calls: electionCalls(fiveServerAttempt),
         check: isLeader,
-        because: 'The server’s own promise counts too, which makes a majority of the five servers.',
+        because: "The server's own promise counts too, which makes a majority of the five servers.",
       },
       ...largeClusterAttempts.flatMap((attempt): ReplicaRow[] => {
         const others = attempt.servers.slice(1);
@@ -1246,7 +1246,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
             name: `${needed} of the ${others.length} peers promise`,
             calls: electionCalls(attempt),
             check: isLeader,
-            because: `The server’s own promise counts too, which makes a majority of the ${attempt.servers.length} servers.`,
+            because: `The server's own promise counts too, which makes a majority of the ${attempt.servers.length} servers.`,
           },
           {
             ...setupOf(attempt),
@@ -1263,7 +1263,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         name: 'no peer has promised yet',
         calls: [startPrepare],
         check: isNotLeader,
-        because: 'The server’s own promise is not a majority.',
+        because: "The server's own promise is not a majority.",
       },
       {
         ...setupOf(fiveServerAttempt),
@@ -1281,11 +1281,11 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
       },
       {
         ...setupOf(secondAttempt),
-        name: 'a promise arrives for one of the server’s earlier ballots',
+        name: "a promise arrives for one of the server's earlier ballots",
         tags: ['stale-promise'],
         calls: [startPrepare, ...promises(earlier, 'S2')],
         check: isNotLeader,
-        because: 'S2’s promise is for a different ballot, so it doesn’t count.',
+        because: "S2's promise is for a different ballot, so it doesn't count.",
       },
       {
         ...setupOf(secondAttemptOfFive),
@@ -1333,7 +1333,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         'higher-accept',
         deposedRow('a leader gets an accept request with a higher ballot', accept(highBallot, 1, a)),
       ),
-      staysLeaderRow('onBallot reports the leader’s own ballot', seeBallot(firstAttempt.n)),
+      staysLeaderRow("onBallot reports the leader's own ballot", seeBallot(firstAttempt.n)),
       staysLeaderRow('a leader gets a prepare with a lower ballot', prepare(roundOf(0, 'S2'))),
     ],
   });
@@ -1391,7 +1391,7 @@ function seenBallotRows(tag: string, event: string, n: Ballot, callWith: (n: Bal
       return keepsLeading(outcome.state, n)
         ? {
             kind: 'still-leader',
-            message: `the server’s role is ${outcome.state.role}; expected follower`,
+            message: `the server's role is ${outcome.state.role}; expected follower`,
             wrong: wrong.state('role'),
           }
         : undefined;
@@ -1570,7 +1570,7 @@ test('executes a request once, even if it is chosen in several slots', async () 
       tagged(
         'duplicate-request',
         executedRow({
-          name: 'the same request is chosen in two slots, with another client’s request between them',
+          name: "the same request is chosen in two slots, with another client's request between them",
           calls: [
             learn(1, write('a', 'c1', 1)),
             learn(2, write('b', 'c2', 1)),
@@ -1578,7 +1578,7 @@ test('executes a request once, even if it is chosen in several slots', async () 
             learn(4, read('c3')),
           ],
           results: [ok(), ok(), ok(), ok('b')],
-          because: 'Executing the retry would overwrite the other client’s later change.',
+          because: "Executing the retry would overwrite the other client's later change.",
         }),
       ),
       tagged(
@@ -1599,7 +1599,7 @@ test('executes a request once, even if it is chosen in several slots', async () 
       tagged(
         'duplicate-request',
         executedRow({
-          name: 'a duplicate of a client’s older request is chosen after its newer request',
+          name: "a duplicate of a client's older request is chosen after its newer request",
           calls: [
             learn(1, write('a', 'c1', 1)),
             learn(2, write('b', 'c1', 2)),
@@ -1607,13 +1607,13 @@ test('executes a request once, even if it is chosen in several slots', async () 
             learn(4, read('c2')),
           ],
           results: [ok(), ok(), undefined, ok('b')],
-          because: 'Request 1 must be executed in slot 1, and not again after the client’s request 2.',
+          because: "Request 1 must be executed in slot 1, and not again after the client's request 2.",
         }),
       ),
       tagged(
         'duplicate-request',
         executedRow({
-          name: 'duplicates of a client’s older request and then of its latest request are chosen',
+          name: "duplicates of a client's older request and then of its latest request are chosen",
           calls: [
             write('a', 'c1', 1),
             swap('a', 'b', 'c1', 2),
@@ -1796,7 +1796,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
               followerRow(
                 'a follower gets a decide message, but has accepted a different value under a lower ballot',
                 vote(roundOf(0, 'S2'), b),
-                'The leader’s decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.',
+                "The leader's decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.",
               ),
             ),
             tagged(
@@ -1804,7 +1804,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
               followerRow(
                 'a follower gets a decide message, but has accepted a different value under a higher ballot',
                 vote(highBallot, b),
-                'The leader’s decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.',
+                "The leader's decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.",
               ),
             ),
             {
@@ -1815,7 +1815,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
               calls: [accept(firstAttempt.n, 1, a), ...decideCalls],
               check: learnsExactly(1, a),
               because:
-                'The follower accepted this value under the leader’s ballot, so the leader’s decision applies to it.',
+                "The follower accepted this value under the leader's ballot, so the leader's decision applies to it.",
             },
             {
               name: 'a follower has accepted slots 1 to 10, and gets the decide messages that your leader sends when slots 1 to 9 are chosen',
@@ -1840,7 +1840,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
           'two of the four peers accept',
           [accepted('S2', fiveServerAttempt.n, 1, a), accepted('S5', fiveServerAttempt.n, 1, a)],
           true,
-          'The leader’s own acceptance counts too, which makes a majority of the five servers.',
+          "The leader's own acceptance counts too, which makes a majority of the five servers.",
         ),
       ),
       ...[['S2'], ['S2', 'S4']].map((voters) => ({
@@ -1848,7 +1848,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
           `${voters.length} of the three peers accept${voters.length === 1 ? 's' : ''}`,
           voters.map((from) => accepted(from, fourServerAttempt.n, 1, a)),
           voters.length > 1,
-          `The leader’s own acceptance counts too, which makes ${voters.length === 1 ? 'only half' : 'a majority'} of the four servers.`,
+          `The leader's own acceptance counts too, which makes ${voters.length === 1 ? 'only half' : 'a majority'} of the four servers.`,
           [...electionCalls(fourServerAttempt), propose(a)],
         ),
         ...setupOf(fourServerAttempt),
@@ -1865,7 +1865,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
               `${needed} of the ${others.length} peers accept`,
               votes.slice(0, needed),
               true,
-              `The leader’s own acceptance counts too, which makes a majority of the ${servers.length} servers.`,
+              `The leader's own acceptance counts too, which makes a majority of the ${servers.length} servers.`,
               before,
             ),
             ...setupOf(attempt),
@@ -1894,7 +1894,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
       tagged(
         'counts-five-servers',
         quorumRow(
-          'one of the four peers accepts, and then another’s reply for an older ballot arrives',
+          "one of the four peers accepts, and then another's reply for an older ballot arrives",
           [accepted('S2', fiveServerAttempt.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)],
           false,
           'Count acceptances separately for each ballot.',
@@ -1936,10 +1936,10 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
       tagged(
         'counts-five-servers',
         quorumRow(
-          'one of the four peers accepts the current ballot, and another accepted this leader’s earlier ballot',
+          "one of the four peers accepts the current ballot, and another accepted this leader's earlier ballot",
           [accepted('S3', secondAttempt.n, 1, a)],
           false,
-          'Acceptances of this server’s earlier ballot don’t count for its current ballot.',
+          "Acceptances of this server's earlier ballot don't count for its current ballot.",
           secondElection,
         ),
       ),
@@ -1949,7 +1949,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
           'the server is leader for the second time, and two of the four peers accept',
           [accepted('S3', secondAttempt.n, 1, a), accepted('S4', secondAttempt.n, 1, a)],
           true,
-          'The leader’s own acceptance counts too, which makes a majority of the five servers.',
+          "The leader's own acceptance counts too, which makes a majority of the five servers.",
           secondElection,
         ),
       ),
@@ -2021,7 +2021,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
         ],
         check: learnsExactly(1, a),
         because:
-          'Both votes count, even if one arrives during an await. With the leader’s own vote, they make a majority.',
+          "Both votes count, even if one arrives during an await. With the leader's own vote, they make a majority.",
       },
     ],
   });
@@ -2087,7 +2087,7 @@ test('resends and announces only safe values with a heartbeat', async () => {
       },
       {
         ...setupOf(firstAttempt),
-        name: 'during a heartbeat, a newer leader’s accept request arrives for the slot of a pending proposal',
+        name: "during a heartbeat, a newer leader's accept request arrives for the slot of a pending proposal",
         calls: [...electionCalls(firstAttempt), propose(a), overlapping(heartbeat), accept(highBallot, 1, b)],
         check: (outcomes) => checkOneValuePerSlot(outcomes, 'v'),
         because: 'A slot must not get two values under one ballot. state.accepted may change during an await.',

@@ -56,7 +56,7 @@ export const checklist: Checklist = [
   },
   {
     step: 6,
-    title: 'slots that were left open under this server’s earlier ballot are resent under its new ballot',
+    title: "slots that were left open under this server's earlier ballot are resent under its new ballot",
     affects: ['onHeartbeat', 'onPromise', 'startPrepare', 'onBallot'],
     tests: [heartbeat, steppingDown, anyFault, anyOrder],
   },
@@ -69,33 +69,33 @@ export const checklist: Checklist = [
   },
   {
     step: 6,
-    title: 'requests are resent only to some of the peers that haven’t voted, such as those that promised',
+    title: "requests are resent only to some of the peers that haven't voted, such as those that promised",
     affects: ['onHeartbeat'],
     tests: [heartbeat, sameLog, anyFault],
   },
   {
     step: 5,
     title:
-      'votes from this server’s earlier ballot still count, because `state.votes` is not cleared or the reply’s ballot is not checked',
+      "votes from this server's earlier ballot still count, because `state.votes` is not cleared or the reply's ballot is not checked",
     affects: ['onAccepted', 'onPromise', 'propose', 'startPrepare', 'onBallot'],
     tests: [learning, steppingDown, anyFault, anyOrder],
   },
   {
     step: 5,
     title:
-      'a slot’s votes are miscounted: a duplicate counts twice, the leader’s own is missing, or half of the servers is enough',
+      "a slot's votes are miscounted: a duplicate counts twice, the leader's own is missing, or half of the servers is enough",
     affects: ['onAccepted', 'onPromise', 'propose'],
     tests: [learning, sameLog, anyFault],
   },
   {
     step: 5,
-    title: '`onDecide` doesn’t pass the announcement’s ballot to `onBallot`',
+    title: "`onDecide` doesn't pass the announcement's ballot to `onBallot`",
     affects: ['onDecide', 'onBallot'],
     tests: [learning, steppingDown],
   },
   {
     step: 5,
-    title: '`onDecide` learns this server’s own vote in the slot, instead of the announced `v`',
+    title: "`onDecide` learns this server's own vote in the slot, instead of the announced `v`",
     affects: ['onDecide'],
     tests: [learning, steppingDown, sameLog, anyFault],
   },
@@ -121,7 +121,7 @@ export const checklist: Checklist = [
   {
     step: 4,
     title:
-      '`nextSlot` doesn’t start right after the last reported or executed slot, for example because slots are sorted as strings',
+      "`nextSlot` doesn't start right after the last reported or executed slot, for example because slots are sorted as strings",
     affects: ['onPromise', 'propose'],
     tests: [takingOver, heartbeat, gaps, openSlots, steppingDown],
   },
@@ -152,7 +152,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: '`fromSlot` comes after this server’s last vote or last chosen slot, instead of right after `lastApplied`',
+    title: "`fromSlot` comes after this server's last vote or last chosen slot, instead of right after `lastApplied`",
     affects: ['startPrepare'],
     tests: [preparing, openSlots, anyOrder],
   },
@@ -177,7 +177,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: '`onBallot`, `onPrepare` or `onAccept` doesn’t always raise `promised` when it sees a higher ballot',
+    title: "`onBallot`, `onPrepare` or `onAccept` doesn't always raise `promised` when it sees a higher ballot",
     affects: ['onBallot', 'onPrepare', 'onAccept'],
     tests: [promising, accepting, preparing, leading, steppingDown],
   },
@@ -210,7 +210,7 @@ export const checklist: Checklist = [
   {
     step: 1,
     title:
-      'a retry doesn’t execute a no-op, or isn’t reported to `ctx.apply` with its chosen command and the session’s result',
+      "a retry doesn't execute a no-op, or isn't reported to `ctx.apply` with its chosen command and the session's result",
     affects: ['learn'],
     tests: [once, clientRetry],
   },

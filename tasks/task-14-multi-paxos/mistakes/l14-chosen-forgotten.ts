@@ -9,7 +9,7 @@ const omitsChosenSlots = ({ rows }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L14-CHOSEN-FORGOTTEN',
-  title: 'an acceptor’s promise leaves out slots that it knows to be chosen',
+  title: "an acceptor's promise leaves out slots that it knows to be chosen",
   symptom:
     'A lagging server becomes the leader. It gets a no-op or a different command chosen in a slot that the ' +
     'others executed long ago. From then on, the state machines diverge.',
@@ -20,10 +20,10 @@ export const mistake: Mistake = {
   hints: [
     'S1 and S2 have chosen and executed slot 1, which S3 missed. S3 sends S2 a prepare starting at slot 1, and ' +
       'S2 reports nothing there. What does S3 propose in slot 1?',
-    'A promise reports the acceptor’s latest vote in every slot that the prepare covers. That includes chosen ' +
+    "A promise reports the acceptor's latest vote in every slot that the prepare covers. That includes chosen " +
       'slots, because promises exist to protect chosen values (Paxos Made Simple §2.2, §3).',
     'In onPrepare, build the report from state.accepted, fromSlot and toSlot only. Ignore state.chosen and ' +
-      'state.lastApplied. Don’t delete from state.accepted when you learn a slot.',
+      "state.lastApplied. Don't delete from state.accepted when you learn a slot.",
   ],
   fixes: {
     onPrepare:

@@ -13,7 +13,7 @@ const leavesHoles = ({ rows }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L14-HOLE',
-  title: 'an empty slot stays open, and the slots after it can’t be executed',
+  title: "an empty slot stays open, and the slots after it can't be executed",
   symptom:
     'Slot 5 is chosen, but nothing was ever proposed in slot 4. Later commands are chosen but never executed, ' +
     'so their clients wait for ever.',

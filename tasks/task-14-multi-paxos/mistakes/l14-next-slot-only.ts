@@ -29,7 +29,7 @@ export const mistake: Mistake = {
   fix: 'Make phase 1 cover every open slot, not just one of them.',
   hints: [
     'S1 crashed after some servers had accepted slots 4, 5 and 6. Which of these slots does the next phase 1 cover in your code? How will any server learn the values of the others?',
-    'With one prepare, a new leader runs phase 1 for all slots that it doesn’t know to be chosen. Each ' +
+    "With one prepare, a new leader runs phase 1 for all slots that it doesn't know to be chosen. Each " +
       'acceptor reports its accepted values in all those slots (Paxos Made Simple §3).',
     'Make phase 1 cover every open slot. Start the prepare at lastApplied + 1, and leave out toSlot. In a ' +
       'promise, report every vote from fromSlot on, up to toSlot if there is one. Use every slot that a promise ' +
@@ -37,7 +37,7 @@ export const mistake: Mistake = {
   ],
   fixes: {
     startPrepare:
-      'Start the prepare at the first slot that you don’t know to be chosen: lastApplied + 1. A slot in which you have only voted is still open, and so is a gap before a chosen slot. Leave out toSlot, so that the prepare covers every later slot too.',
+      "Start the prepare at the first slot that you don't know to be chosen: lastApplied + 1. A slot in which you have only voted is still open, and so is a gap before a chosen slot. Leave out toSlot, so that the prepare covers every later slot too.",
     onPrepare:
       'In onPrepare, report every vote in state.accepted from fromSlot to toSlot. If toSlot is absent, there is no upper limit.',
     onPromise:
@@ -47,7 +47,7 @@ export const mistake: Mistake = {
   step: 2,
   affects: ['startPrepare', 'onPrepare', 'onPromise'],
   signals: [
-    { kind: 'test', weight: 4, says: 'the prepare doesn’t cover every open slot', seen: preparesTooFewSlots },
+    { kind: 'test', weight: 4, says: "the prepare doesn't cover every open slot", seen: preparesTooFewSlots },
     { kind: 'test', weight: 4, says: 'the promise reports only the first requested slot', seen: reportsOnlyFirstSlot },
     {
       kind: 'test',
@@ -64,7 +64,7 @@ export const mistake: Mistake = {
     {
       kind: 'trace',
       weight: 2,
-      says: 'a leader proposed in a slot that its prepare didn’t cover',
+      says: "a leader proposed in a slot that its prepare didn't cover",
       seen: ({ replicas }) =>
         replicas.proposed.some(
           ({ isOwn, servers, promises, promisesForOthers }) =>

@@ -7,15 +7,15 @@ export const mistake: Mistake = {
   id: 'L14-OLD-BALLOT',
   title: 'a new leader proposes old values under their old ballots, not under its own',
   symptom:
-    'Servers that have promised the new leader’s ballot reject its first accept requests, so the open slots ' +
-    'stay open. Or they accept the requests, under another server’s ballot.',
+    "Servers that have promised the new leader's ballot reject its first accept requests, so the open slots " +
+    "stay open. Or they accept the requests, under another server's ballot.",
   why:
     'A promise reports a slot, a ballot and a value, and it is easy to copy all three into the accept request. ' +
     'But the reported ballot is only for picking the value.',
   fix: 'Send the value with your own ballot, the one that the acceptors have promised.',
   hints: [
     'The acceptors have promised ballot 2. You send them an accept request with ballot 1. How do they reply?',
-    'An accept request carries the same ballot as the proposer’s prepare. Only its value comes from the ' +
+    "An accept request carries the same ballot as the proposer's prepare. Only its value comes from the " +
       'promises (Paxos Made Simple §2.2, phase 2 (a)).',
     'For the accept request, take only slot and v from what a promise reports. The n in every accept request is state.ballot.',
   ],
@@ -26,7 +26,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'the new leader proposes under a ballot that isn’t its own',
+      says: "the new leader proposes under a ballot that isn't its own",
       seen: reusesOldBallot,
     },
     {

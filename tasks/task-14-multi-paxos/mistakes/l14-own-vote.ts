@@ -2,10 +2,10 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L14-OWN-VOTE',
-  title: 'the leader’s vote for its own proposal is not on its disk',
+  title: "the leader's vote for its own proposal is not on its disk",
   symptom: 'The leader counts itself towards a majority, crashes, and no longer reports the chosen value.',
   why: 'The leader sends itself no accept request, so its vote bypasses the code in onAccept that persists it.',
-  fix: 'Record the leader’s vote in state.accepted, and persist it before sending the accept requests.',
+  fix: "Record the leader's vote in state.accepted, and persist it before sending the accept requests.",
   hints: [
     'The leader proposes a value, and restarts a moment later. What does its next promise report for that slot?',
     'The leader is one of the acceptors. An acceptor writes its vote to stable storage before anyone relies on it (Paxos Made Simple §2.5).',

@@ -29,17 +29,17 @@ export const mistake: Mistake = {
   ],
   fixes: {
     onBallot:
-      'If n is above state.ballot, set the role to follower and state.ballot to null, as a leader and as a candidate. Don’t just switch to a higher ballot: no majority has promised that one.',
+      "If n is above state.ballot, set the role to follower and state.ballot to null, as a leader and as a candidate. Don't just switch to a higher ballot: no majority has promised that one.",
     onPrepare:
-      'When you promise a ballot above state.ballot, step down too: set the role to follower and state.ballot to null. Calling onBallot with the prepare’s ballot does that.',
+      "When you promise a ballot above state.ballot, step down too: set the role to follower and state.ballot to null. Calling onBallot with the prepare's ballot does that.",
     onAccept:
-      'When you accept a ballot above state.ballot, step down too: set the role to follower and state.ballot to null. Calling onBallot with the request’s ballot does that.',
+      "When you accept a ballot above state.ballot, step down too: set the role to follower and state.ballot to null. Calling onBallot with the request's ballot does that.",
     startPrepare:
       'Each ballot needs its own majority of promises. In startPrepare, drop the promises for earlier ballots before you record your own.',
     onPromise:
-      'Count a promise only if you are still a candidate, and request.n equals state.ballot by ctx.compare. A promise for one of your earlier ballots doesn’t count.',
+      "Count a promise only if you are still a candidate, and request.n equals state.ballot by ctx.compare. A promise for one of your earlier ballots doesn't count.",
     onDecide:
-      'In onDecide, pass the message’s ballot to onBallot. An announcement with a ballot above your own must make you step down, like any other message.',
+      "In onDecide, pass the message's ballot to onBallot. An announcement with a ballot above your own must make you step down, like any other message.",
   },
   source: 'Paxos Made Simple §2.4, §3',
   step: 2,

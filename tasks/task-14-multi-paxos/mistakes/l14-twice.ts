@@ -15,18 +15,18 @@ export const mistake: Mistake = {
   title: 'a request that is in two slots is executed twice',
   symptom:
     'A client retries after a leader change, and its request is executed twice. This can overwrite another ' +
-    'client’s newer write.',
+    "client's newer write.",
   why:
-    'Each slot is executed once, which seems enough. But the new leader proposes the old leader’s command again, ' +
+    "Each slot is executed once, which seems enough. But the new leader proposes the old leader's command again, " +
     'and the client also retries it. So the same request is in two slots.',
   fix:
     'For each client, store the seq and the result of its last executed request. If the same seq comes again, ' +
-    'report the stored result without executing the command. Don’t execute a lower seq either.',
+    "report the stored result without executing the command. Don't execute a lower seq either.",
   hints: [
     'The leader crashes before replying, and the client retries at the next leader. That leader has already ' +
       'found the command in slot 4. Which slots may hold the command now?',
     'If a request is chosen in several slots, replicas execute it only in the first. They detect the duplicates when they execute (Paxos Made Moderately Complex §2).',
-    'Before you execute a command, look up its clientId in state.sessions. If seq is not above the stored seq, give the state machine a no-op and report the stored result. Don’t rely on a check at the leader: only the executed log is the same on all replicas.',
+    "Before you execute a command, look up its clientId in state.sessions. If seq is not above the stored seq, give the state machine a no-op and report the stored result. Don't rely on a check at the leader: only the executed log is the same on all replicas.",
   ],
   source: 'Paxos Made Moderately Complex §2',
   step: 1,

@@ -19,21 +19,21 @@ export const mistake: Mistake = {
     'and then the new leader announced the slot as chosen.',
   why:
     'The leader announces that slots up to 7 are chosen, and the follower has accepted a value in each. Those ' +
-    'values look like the chosen ones. But a value from another ballot may differ from the leader’s.',
+    "values look like the chosen ones. But a value from another ballot may differ from the leader's.",
   fix: 'Treat a vote as chosen only if a majority has accepted that same ballot in its slot.',
   hints: [
     'A follower accepted "a" in slot 5 under ballot 1. The leader of ballot 2 announces that slot 5 is chosen. ' +
       'Must the chosen value be "a"?',
     'A value is chosen when a majority has accepted it under one ballot. Two ballots may carry two values, and only one of them can be chosen (Paxos Made Simple §2.2, §2.3).',
-    'In onDecide, learn the value that the message carries. If your messages carry none, use your own accepted value only if its ballot equals the message’s n, and announce only slots that were chosen under that ballot.',
+    "In onDecide, learn the value that the message carries. If your messages carry none, use your own accepted value only if its ballot equals the message's n, and announce only slots that were chosen under that ballot.",
   ],
   fixes: {
     onDecide:
-      'In onDecide, learn the value that the message carries. If your messages carry only chosenUpTo, use your own accepted value only if its ballot equals the message’s n. The node fetches the other slots.',
+      "In onDecide, learn the value that the message carries. If your messages carry only chosenUpTo, use your own accepted value only if its ballot equals the message's n. The node fetches the other slots.",
     onAccepted:
-      'Announce only what a majority has accepted under your own ballot. If you send chosenUpTo, each slot up to it must be below your fromSlot, or have such a majority. Don’t use lastApplied, which may include slots that another ballot chose.',
+      "Announce only what a majority has accepted under your own ballot. If you send chosenUpTo, each slot up to it must be below your fromSlot, or have such a majority. Don't use lastApplied, which may include slots that another ballot chose.",
     onHeartbeat:
-      'If you repeat chosenUpTo in onHeartbeat, each slot up to it must be below your fromSlot, or be accepted by a majority under your own ballot. Don’t use lastApplied, which may include slots that another ballot chose.',
+      "If you repeat chosenUpTo in onHeartbeat, each slot up to it must be below your fromSlot, or be accepted by a majority under your own ballot. Don't use lastApplied, which may include slots that another ballot chose.",
   },
   source: 'Paxos Made Simple §2.2, §2.3',
   step: 5,
@@ -54,7 +54,7 @@ export const mistake: Mistake = {
     {
       kind: 'trace',
       weight: 3,
-      says: 'after a leader’s message, a server learned a value that it had accepted under another ballot',
+      says: "after a leader's message, a server learned a value that it had accepted under another ballot",
       seen: ({ replicas }) => replicas.learnedOld.length > 0,
     },
   ],

@@ -40,8 +40,8 @@ const classifierRows = {
       'a generated message',
       sent,
       messageClassifiers[stack].attemptIn(sent),
-      'Only a prepare or a RequestVote is an election attempt. A RequestVote with preVote set to true doesn’t count. ' +
-        'The ballot’s format doesn’t matter.',
+      "Only a prepare or a RequestVote is an election attempt. A RequestVote with preVote set to true doesn't count. " +
+        "The ballot's format doesn't matter.",
     ),
 };
 

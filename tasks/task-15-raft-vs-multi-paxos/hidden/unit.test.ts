@@ -107,7 +107,7 @@ test('classifies Raft messages by their purpose', async () => {
         'AppendEntries without entries',
         append(1, 3, []),
         'heartbeat',
-        'An AppendEntries without entries is Raft’s heartbeat.',
+        "An AppendEntries without entries is Raft's heartbeat.",
       ),
       kindRow(
         'raft',
@@ -215,7 +215,7 @@ test('classifies Multi-Paxos messages by their purpose', async () => {
         'a decide message with chosenUpTo',
         decide(n2, { chosenUpTo: 3 }),
         'heartbeat',
-        'This message carries no entry. Like Raft’s leaderCommit, it only announces which slots are chosen.',
+        "This message carries no entry. Like Raft's leaderCommit, it only announces which slots are chosen.",
       ),
       kindRow('multiPaxos', 'a heartbeat', heartbeat(n2), 'heartbeat', 'A heartbeat carries no entries.'),
       kindRow(
@@ -258,7 +258,7 @@ test('extracts entries and election attempts from messages', async () => {
         ],
         because:
           'The first entry has index prevLogIndex + 1. Each entry has its own term, which may differ from the ' +
-          'leader’s.',
+          "leader's.",
       }),
       entriesRow({
         name: 'AppendEntries without entries',
@@ -279,14 +279,14 @@ test('extracts entries and election attempts from messages', async () => {
         call: 'raft.entriesIn',
         sent: vote(2),
         entries: [],
-        because: 'Raft’s election messages carry no entries.',
+        because: "Raft's election messages carry no entries.",
       }),
       entriesRow({
         name: 'a snapshot',
         call: 'raft.entriesIn',
         sent: snapshot,
         entries: [],
-        because: 'A snapshot isn’t an entry.',
+        because: "A snapshot isn't an entry.",
       }),
       entriesRow({
         name: 'an accept request',
@@ -331,7 +331,7 @@ test('extracts entries and election attempts from messages', async () => {
         call: 'multiPaxos.entriesIn',
         sent: decide(n2, { slot: 3, v: command(3) }),
         entries: [{ at: 3, stamp: n2, command: command(3) }],
-        because: 'A decision for a slot carries that slot’s value.',
+        because: "A decision for a slot carries that slot's value.",
       }),
       entriesRow({
         name: 'a decide message with chosenUpTo',
@@ -664,7 +664,7 @@ test('measures the cost of replication in the steady phase', async () => {
         ]),
         metrics: steadyMetrics,
         because:
-          'An event’s position in the trace determines its phase, because several events can share a millisecond.',
+          "An event's position in the trace determines its phase, because several events can share a millisecond.",
       }),
       metricsRow({
         name: 'Multi-Paxos, with both kinds of decide message and a heartbeat',
@@ -805,7 +805,7 @@ test('measures a leader change until the first new entry is committed', async ()
         metrics: changeMetrics,
         because:
           'The leader change lasts from the crash until the client gets its reply for entry 4. Later events ' +
-          'don’t count.',
+          "don't count.",
         explains: ['change.messages', 'change.entriesCarried', 'change.msToNewCommit'],
       }),
       metricsRow({
@@ -826,7 +826,7 @@ test('measures a leader change until the first new entry is committed', async ()
           afterChange,
         ),
         metrics: changeMetrics,
-        because: 'Heartbeats don’t count towards change.messages, in either stack.',
+        because: "Heartbeats don't count towards change.messages, in either stack.",
         explains: ['change.messages'],
       }),
       metricsRow({
@@ -879,7 +879,7 @@ test('measures a leader change until the first new entry is committed', async ()
           newEntryIn(2, 5),
         ),
         metrics: changeMetrics,
-        because: 'A rejected request is not a commit, so it doesn’t end the leader change.',
+        because: "A rejected request is not a commit, so it doesn't end the leader change.",
       }),
       metricsRow({
         name: 'Raft, with a request that is rejected before the crash',
@@ -1017,7 +1017,7 @@ test('measures a leader change until the first new entry is committed', async ()
           paxosNewEntry,
         ),
         metrics: changeMetrics,
-        because: 'Heartbeats don’t count towards change.messages, in either stack.',
+        because: "Heartbeats don't count towards change.messages, in either stack.",
         explains: ['change.messages'],
       }),
       metricsRow({
@@ -1038,7 +1038,7 @@ test('measures a leader change until the first new entry is committed', async ()
         ),
         metrics: changeMetrics,
         because:
-          'The order of a ballot’s fields makes neither a new attempt nor a new stamp. countDistinct ignores it.',
+          "The order of a ballot's fields makes neither a new attempt nor a new stamp. countDistinct ignores it.",
         explains: ['change.entriesRestamped', 'change.electionsTried'],
       }),
       tagged(
@@ -1130,7 +1130,7 @@ test('measures a leader change until the first new entry is committed', async ()
         ]),
         metrics: changeMetrics,
         because:
-          'Entries 2 and 3 both count as uncommitted. It doesn’t matter how long before the crash they were submitted.',
+          "Entries 2 and 3 both count as uncommitted. It doesn't matter how long before the crash they were submitted.",
         explains: ['change.uncommitted'],
       }),
     ],

@@ -52,7 +52,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: '`attemptIn` returns a stamp for a reply, or for a request that doesn’t ask to lead',
+    title: "`attemptIn` returns a stamp for a reply, or for a request that doesn't ask to lead",
     affects: attemptFunctions,
     tests: [attempts],
   },
@@ -137,7 +137,7 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: 'the report gets the two stacks’ results in the wrong order, or the same stack’s results twice',
+    title: "the report gets the two stacks' results in the wrong order, or the same stack's results twice",
     affects: ['runComparison'],
     tests: [sameConditions, steadyRuns, changeRuns, summary, supportedClaims],
   },
@@ -167,7 +167,7 @@ export const checklist: Checklist = [
   },
   {
     step: 6,
-    title: "`'less'` and `'more'` are swapped, so the claim describes the value of Multi-Paxos instead of Raft’s",
+    title: "`'less'` and `'more'` are swapped, so the claim describes the value of Multi-Paxos instead of Raft's",
     affects: ['runComparison'],
     tests: [supportedClaims, everySeed],
   },

@@ -55,7 +55,7 @@ export const mistake: Mistake = {
     'Two runs of the same stack differ only in their seeds. Which of your numbers differ between them, and which should?',
     'A report must contain measurements of the system that actually ran. A formula only predicts them (compare ' +
       'Howard & Mortier 2020).',
-    'Compute every number from the messages and commits of the run that it describes. If you can write a number down before the run, you haven’t measured it.',
+    "Compute every number from the messages and commits of the run that it describes. If you can write a number down before the run, you haven't measured it.",
   ],
   source: 'Howard & Mortier 2020',
   signals: [

@@ -32,14 +32,14 @@ export const mistake: Mistake = {
   title: 'heartbeats or resent messages count for one stack and not for the other',
   symptom:
     'One stack seems to need many more messages per command, especially when entries arrive slowly. The report ' +
-    'counts an idle leader’s heartbeats as part of the cost of entries.',
+    "counts an idle leader's heartbeats as part of the cost of entries.",
   why:
     'In Multi-Paxos, heartbeats have their own message type. In Raft, they are AppendEntries, like the messages ' +
     'that carry entries. If you classify by type, you separate heartbeats in only one stack.',
   fix: 'Keep heartbeats apart from the other messages, by the same rule for both stacks. An AppendEntries without entries is a heartbeat, and so is the reply to it.',
   hints: [
     'Let the clients wait ten seconds between two entries. For which of your two stacks does the number of messages per command grow?',
-    'Raft’s heartbeats are AppendEntries that carry no log entries (Raft §5.2). A fair comparison classifies the messages of both sides by the same rule.',
+    "Raft's heartbeats are AppendEntries that carry no log entries (Raft §5.2). A fair comparison classifies the messages of both sides by the same rule.",
     'Classify by the request. It is a heartbeat if it carries no entries or snapshot, and asks for no vote, ' +
       'promise or missing entries. `requestHasEntries` from readMessage also works for a reply.',
   ],

@@ -29,7 +29,7 @@ export const mistake: Mistake = {
   fix: 'Run every seed with both stacks, and base everything in the report on all the runs.',
   hints: [
     'Which seeds does your code run, and which of those runs does each part of your report use? Could another seed give a different result?',
-    'Election times depend on randomised timeouts, so a single one says little. Raft’s own evaluation shows distributions over a thousand elections each (Raft §9.3).',
+    "Election times depend on randomised timeouts, so a single one says little. Raft's own evaluation shows distributions over a thousand elections each (Raft §9.3).",
     'Run each stack with every seed in the options. Wherever you summarise or compare results, use all the runs, not just the first.',
   ],
   source: 'Raft §9.3',
@@ -43,7 +43,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'the report’s claims or summary figures match the first run, but not all runs',
+      says: "the report's claims or summary figures match the first run, but not all runs",
       seen: (evidence) => basesClaimsOnFirstRun(evidence) || basesFiguresOnFirstRun(evidence),
     },
   ],

@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   title: 'the cost of a leader change is counted only until the election ends',
   symptom:
     'The report gives Multi-Paxos the same cost for a leader change, however many slots were open. It omits ' +
-    'the slots that the new leader proposes again. It also omits the entries that Raft’s new leader sends to ' +
+    "the slots that the new leader proposes again. It also omits the entries that Raft's new leader sends to " +
     'its followers.',
   why:
     'The election looks like the whole leader change: it has its own messages, and an event marks its end. But ' +

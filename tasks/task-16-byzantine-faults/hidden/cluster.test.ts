@@ -126,7 +126,7 @@ test('cannot break agreement in PBFT with one faulty replica out of four', async
     toleranceCase('vote for every proposal', { do: 'double-vote' }, 'S1'),
     toleranceCase('vote for every proposal', { do: 'double-vote' }),
     toleranceCase('flip a bit in every message', { do: 'bit-flip' }),
-    toleranceCase('replay its own and other replicas’ messages', { do: 'replay' }),
+    toleranceCase("replay its own and other replicas' messages", { do: 'replay' }),
   ]);
   // A wrapper that changes nothing can't break PBFT either.
   await table({

@@ -100,7 +100,7 @@ function drawToleranceRow(random: Random): Row {
     returns: !untoleratedFault && n >= factor * f + 1,
     because: untoleratedFault
       ? `“${untoleratedFault.do}” is a Byzantine fault here, and this protocol tolerates no Byzantine faults.`
-      : `Slow servers don’t count, so f = ${f}. That requires ${factor}f + 1 = ${factor * f + 1} servers, and n = ${n}.`,
+      : `Slow servers don't count, so f = ${f}. That requires ${factor}f + 1 = ${factor * f + 1} servers, and n = ${n}.`,
   };
 }
 

@@ -80,7 +80,7 @@ test('classifies silence as a crash and skipped messages as an omission', () =>
         name: 'the node goes silent',
         is: 'crash',
         seen: [sent(), arrived('S2'), missed(), missed('S3'), missed()],
-        because: 'A crash explains the node’s silence, so there is no need to assume a Byzantine fault.',
+        because: "A crash explains the node's silence, so there is no need to assume a Byzantine fault.",
       }),
       classRow({
         name: 'the node never sends anything',
@@ -117,13 +117,13 @@ test('classifies silence as a crash and skipped messages as an omission', () =>
         name: 'the node replies to some peers but never to others',
         is: 'omission',
         seen: [missed('S3'), signed('vote in term 1', 'S2'), missed('S3'), signed('vote in term 2', 'S2')],
-        because: 'The node votes, so it has not crashed, and its votes don’t conflict.',
+        because: "The node votes, so it has not crashed, and its votes don't conflict.",
       }),
       classRow({
         name: 'the node crashes, restarts and then skips a message',
         is: 'omission',
         seen: [missed(), restarted, sent(), missed('S3'), sent()],
-        because: 'A crash doesn’t explain the message that the node skipped after its restart.',
+        because: "A crash doesn't explain the message that the node skipped after its restart.",
       }),
       excusedWitnessRow(),
     ],
@@ -137,7 +137,7 @@ test('does not blame a node for network faults', () =>
         name: 'a message is lost',
         is: 'none',
         seen: [sent(), lost('S2'), sent(), arrived('S2')],
-        because: 'The node sent the message. Losing it is the network’s fault.',
+        because: "The node sent the message. Losing it is the network's fault.",
       }),
       classRow({
         name: 'all messages on one link are lost',
@@ -153,7 +153,7 @@ test('does not blame a node for network faults', () =>
           sent('S3'),
           arrived('S3'),
         ],
-        because: 'If a link is cut in one direction, that is the network’s fault.',
+        because: "If a link is cut in one direction, that is the network's fault.",
       }),
       classRow({
         name: 'a message is duplicated',
@@ -170,7 +170,7 @@ test('does not blame a node for network faults', () =>
           arrived('S2', 'the second'),
           arrived('S2', 'the first'),
         ],
-        because: 'The network may reorder messages. That is not the node’s fault.',
+        because: "The network may reorder messages. That is not the node's fault.",
       }),
       classRow({
         name: 'a message is corrupted in transit',
@@ -179,10 +179,10 @@ test('does not blame a node for network faults', () =>
         because: 'The node sent the message correctly. The network corrupted it.',
       }),
       classRow({
-        name: 'other nodes stop receiving the node’s messages',
+        name: "other nodes stop receiving the node's messages",
         is: 'none',
         seen: [sent('S2'), sent('S3'), unheard('S2'), unheard('S3'), sent('S2')],
-        because: 'The node keeps sending. If its messages don’t arrive, the network is partitioned.',
+        because: "The node keeps sending. If its messages don't arrive, the network is partitioned.",
       }),
       classRow({
         name: 'other nodes hear nothing from the node, but no message was due',
@@ -206,7 +206,7 @@ test('does not blame a node for network faults', () =>
         name: 'the node crashes, and the network also loses and corrupts messages',
         is: 'crash',
         seen: [sent('S3'), lost('S3'), unheard('S3'), missed(), garbled('S2'), unheard('S2')],
-        because: 'A missing message is the node’s fault only if the node did not send it.',
+        because: "A missing message is the node's fault only if the node did not send it.",
       }),
       classRow({
         name: 'the node skips a message, and the network duplicates other messages',
@@ -239,7 +239,7 @@ test('classifies a node as Byzantine only if it signs conflicting values', () =>
           missed('S3'),
           signed('pre-prepare 1 of view 0', 'c4'),
         ],
-        because: 'The node signed two different digests for one sequence number. The messages in between don’t matter.',
+        because: "The node signed two different digests for one sequence number. The messages in between don't matter.",
       }),
       classRow({
         name: 'the node signs an empty string and another value for the same prepare',
@@ -279,10 +279,10 @@ test('classifies a node as Byzantine only if it signs conflicting values', () =>
           accused('S3', 'vote in term 3', 'S3'),
           accused('S4', 'vote in term 3', 'S4'),
         ],
-        because: 'Accusations from other nodes don’t prove what this node sent.',
+        because: "Accusations from other nodes don't prove what this node sent.",
       }),
       classRow({
-        name: 'the node’s vote is corrupted in transit',
+        name: "the node's vote is corrupted in transit",
         is: 'none',
         seen: [signed('vote in term 3', 'S2'), garbled('S3', 'vote in term 3'), arrived('S2', 'vote in term 3')],
         because: 'The message that arrived is not the one that the node signed.',
@@ -314,7 +314,7 @@ test('distinguishes a crash from a vote forgotten after a restart', () =>
         is: 'byzantine',
         seen: [signed('vote in term 3', 'S2'), restarted, signed('vote in term 3', 'S3')],
         because:
-          'A node writes its vote to disk before it sends it, and a crash doesn’t damage the disk. So a crash can’t explain a forgotten vote.',
+          "A node writes its vote to disk before it sends it, and a crash doesn't damage the disk. So a crash can't explain a forgotten vote.",
       }),
       classRow({
         name: 'a promise, two restarts, and a message that contradicts the promise',
@@ -327,7 +327,7 @@ test('distinguishes a crash from a vote forgotten after a restart', () =>
           restarted,
           signed('ballot 4', 'never heard of'),
         ],
-        because: 'The promise stays on the node’s disk, however often the node restarts.',
+        because: "The promise stays on the node's disk, however often the node restarts.",
       }),
       classRow({
         name: 'a vote, a restart, and the same vote',
@@ -441,7 +441,7 @@ test('knows which faults each protocol tolerates', async () => {
         { protocol: 'paxos', n: 7, checksum: true },
         { S6: silent, S7: { do: 'forge-ack' } },
         false,
-        'A checksum doesn’t help, because a Byzantine node can compute a valid checksum for a false message.',
+        "A checksum doesn't help, because a Byzantine node can compute a valid checksum for a false message.",
       ),
       tagged(
         'raft-crash-faults',
@@ -476,7 +476,7 @@ test('knows which faults each protocol tolerates', async () => {
         raft(3, true),
         { S3: { do: 'equivocate', to: ['S2'] } },
         false,
-        'A Byzantine node’s false messages have valid checksums.',
+        "A Byzantine node's false messages have valid checksums.",
       ),
       toleranceRow(
         'Raft, three servers, one slow',
@@ -528,7 +528,7 @@ test('knows which faults each protocol tolerates', async () => {
         pbft(6),
         { S5: doubleVoter, S6: { do: 'replay' } },
         false,
-        'Six replicas can’t tolerate two faults: 6 < 3 · 2 + 1.',
+        "Six replicas can't tolerate two faults: 6 < 3 · 2 + 1.",
       ),
       toleranceRow(
         'PBFT, six replicas, one Byzantine and one silent',
@@ -584,7 +584,7 @@ test('knows which faults each protocol tolerates', async () => {
         { protocol: 'tendermint', n: 9, checksum: true },
         { S1: doubleVoter, S2: doubleVoter, S3: { do: 'equivocate', to: ['S4'] } },
         false,
-        'Nine validators can’t tolerate three faults: 9 < 3 · 3 + 1.',
+        "Nine validators can't tolerate three faults: 9 < 3 · 3 + 1.",
       ),
     ],
   });
@@ -747,7 +747,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
         heard: [y.prePrepare().request],
         leaves: 'a lie',
         because:
-          'The node can’t forge a client’s signed request, but it can substitute another request that it has received.',
+          "The node can't forge a client's signed request, but it can substitute another request that it has received.",
       }),
       sendsRow({
         name: 'equivocate: has no other request to propose',
@@ -905,7 +905,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
         because: 'A replaying node forwards the message unchanged, including its signature.',
       }),
       hearsRow({
-        name: 'replay: forwards a client’s message',
+        name: "replay: forwards a client's message",
         protocol: 'pbft',
         behaviour: { do: 'replay' },
         from: 'C1',

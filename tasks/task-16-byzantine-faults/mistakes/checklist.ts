@@ -46,18 +46,18 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'the script doesn’t `wait` after an election timeout, so the votes never arrive',
+    title: "the script doesn't `wait` after an election timeout, so the votes never arrive",
     affects: ['attack'],
     tests: [electionSafety, leaderCompleteness],
   },
   {
     step: 2,
-    title: 'the faulty server is not in a group with each candidate, so one candidate can’t get its vote',
+    title: "the faulty server is not in a group with each candidate, so one candidate can't get its vote",
     affects: ['attack'],
   },
   {
     step: 2,
-    title: 'the faulty server has a behaviour that doesn’t grant a second vote in the same term',
+    title: "the faulty server has a behaviour that doesn't grant a second vote in the same term",
     affects: ['attack'],
   },
   {
@@ -67,7 +67,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'the script doesn’t `wait` after the write, so the links change before the entry is committed',
+    title: "the script doesn't `wait` after the write, so the links change before the entry is committed",
     affects: ['attack'],
   },
   {
@@ -88,7 +88,7 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: "the second proposer’s ballot is rejected, and the script never fires its `'retry'` timer",
+    title: "the second proposer's ballot is rejected, and the script never fires its `'retry'` timer",
     affects: ['attack'],
   },
   {
@@ -98,7 +98,7 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: 'the script doesn’t `wait` after an `ask` or a retry, so a proposer never learns its value',
+    title: "the script doesn't `wait` after an `ask` or a retry, so a proposer never learns its value",
     affects: ['attack'],
   },
   {
@@ -114,7 +114,7 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      '`sends`, `replies` or `hears` doesn’t return the result of `suppliedFaults` for the calls that it doesn’t handle itself',
+      "`sends`, `replies` or `hears` doesn't return the result of `suppliedFaults` for the calls that it doesn't handle itself",
     affects: ['byzantine.sends', 'byzantine.replies', 'byzantine.hears'],
   },
   {
@@ -124,7 +124,7 @@ export const checklist: Checklist = [
   },
   {
     step: 6,
-    title: 'the receiver doesn’t compare the checksum in the envelope with a new digest of the received message',
+    title: "the receiver doesn't compare the checksum in the envelope with a new digest of the received message",
     affects: ['withChecksum'],
   },
   {
@@ -136,7 +136,7 @@ export const checklist: Checklist = [
   {
     step: 6,
     title:
-      'the receiver assumes that the envelope has all its fields, although a flipped bit can change a field’s name',
+      "the receiver assumes that the envelope has all its fields, although a flipped bit can change a field's name",
     affects: ['withChecksum'],
   },
   {

@@ -34,7 +34,7 @@ export const mistake: Mistake = {
   hints: [
     'Which fault does the failing case have, and at how many servers? Does your code treat that fault as more or less harmful than it is?',
     'Corruption that a checksum detects is not a Byzantine fault, because the receiver treats the message as lost (Chandra, Griesemer & Redstone 2007, §5.1). A server that lies can compute a correct checksum, so lies need more replicas than crashes do (Lamport, Shostak & Pease 1982, §2).',
-    'Recompute each message’s checksum at the receiver, and drop the message if the two differ. Report that a protocol tolerates faults only for the kinds and the number that the lesson gives for it.',
+    "Recompute each message's checksum at the receiver, and drop the message if the two differ. Report that a protocol tolerates faults only for the kinds and the number that the lesson gives for it.",
   ],
   fixes: {
     withChecksum:

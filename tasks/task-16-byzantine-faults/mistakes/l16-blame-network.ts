@@ -23,8 +23,8 @@ export const mistake: Mistake = {
   title: 'a node is blamed for network faults or unproven accusations',
   symptom:
     'The network loses, duplicates or corrupts messages, or a link is cut. The code classifies the sender as faulty.',
-  why: 'A receiver can’t tell the two cases apart: a lost message looks the same as a message that was never sent.',
-  fix: 'Look only at the node’s own actions: what it sent, signed and missed, and when it restarted. Network faults prove nothing about the node. Neither do accusations without its signature.',
+  why: "A receiver can't tell the two cases apart: a lost message looks the same as a message that was never sent.",
+  fix: "Look only at the node's own actions: what it sent, signed and missed, and when it restarted. Network faults prove nothing about the node. Neither do accusations without its signature.",
   hints: [
     'The node sent a message to S2, and the message never arrived. Is the node at fault? Which of the observations are possible for a correct node?',
     'An asynchronous network may lose, duplicate, delay and reorder messages even if all nodes are correct (Paxos Made Simple §2.1). A node that accuses another node may itself be lying (Lamport, Shostak & Pease 1982, §2).',
@@ -37,7 +37,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'classifyFault blames a node for a network fault or for another node’s claim',
+      says: "classifyFault blames a node for a network fault or for another node's claim",
       seen: blamesNodeForNetwork,
     },
   ],

@@ -14,8 +14,8 @@ export const mistake: Mistake = {
   fix: 'Make only one of the three servers faulty. It may send anything under its own name and signature, and the network may delay and lose messages. Nothing else is allowed.',
   hints: [
     'Go through your attack. Who sends each message, and whose key signs it? How many servers deviate from the protocol?',
-    'At most f of the n servers are faulty. A faulty server can send anything, but it can’t forge signatures, and a receiver knows who sent each message (Lamport, Shostak & Pease 1982, §3, A2; §4, A4).',
-    'Make only one server faulty, and let it act only under its own name. It can’t send for another server, or sign with another server’s key.',
+    "At most f of the n servers are faulty. A faulty server can send anything, but it can't forge signatures, and a receiver knows who sent each message (Lamport, Shostak & Pease 1982, §3, A2; §4, A4).",
+    "Make only one server faulty, and let it act only under its own name. It can't send for another server, or sign with another server's key.",
   ],
   fixes: {
     attack:

@@ -63,9 +63,9 @@ const behaviourDescriptions: Readonly<Record<Behaviour['do'], string>> = {
   'equivocate': 'equivocates, sending S2 conflicting messages',
   'forge-ack': 'forges acknowledgements',
   'double-vote': 'votes for every proposal',
-  'impersonate': 'votes under other replicas’ names',
+  'impersonate': "votes under other replicas' names",
   'bit-flip': 'flips a bit in every message',
-  'replay': 'replays its own and other replicas’ messages',
+  'replay': "replays its own and other replicas' messages",
   'puppet': 'is controlled by an attacker',
 };
 
@@ -181,7 +181,7 @@ test('makes progress while a backup is Byzantine', () =>
       {
         ...underLoad,
         ...mustComplete,
-        name: 'seven replicas; S6 votes for every proposal, and S7 votes under other replicas’ names',
+        name: "seven replicas; S6 votes for every proposal, and S7 votes under other replicas' names",
         servers: 7,
         clients: 1,
         adversaries: { S6: { do: 'double-vote' }, S7: { do: 'impersonate' } },
@@ -233,7 +233,7 @@ const simultaneousProposals: Scenario = puppetScenario(
   [...say(primary, ['S2', 'S3', 'S4'], x.prePrepare(), y.prePrepare())],
 );
 
-const impersonation: Scenario = puppetScenario('the primary sends prepares under other replicas’ names', [
+const impersonation: Scenario = puppetScenario("the primary sends prepares under other replicas' names", [
   ...say(primary, ['S2', 'S3'], x.prePrepare()),
   ...say(primary, ['S4'], y.prePrepare()),
   ...['S2', 'S3', 'S4'].flatMap((name) =>
@@ -310,7 +310,7 @@ const lateVotes: Scenario = {
     note('the messages of the others about number 1 reach S3 late'),
     until(
       [{ node: 'S1', field: 'seq', atLeast: 1 }],
-      'S1 must assign sequence number 1 to C1’s request',
+      "S1 must assign sequence number 1 to C1's request",
       pbftRules.requests,
     ),
     ...hold(['S1', 'S2', 'S4'], ['S3']),
@@ -393,7 +393,7 @@ const forgedReplyFirst: Scenario = {
   name: 'the Byzantine replica replies at once, and the correct replicas reply late',
   situations: [
     inOrder(
-      'S4’s reply arrived before C1 finished its first request',
+      "S4's reply arrived before C1 finished its first request",
       { node: 'C1', event: { from: 'S4' } },
       { node: 'C1', departure: { kind: 'answer' } },
       { node: 'C1', event: { kind: 'client' } },

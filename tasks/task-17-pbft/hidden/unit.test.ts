@@ -123,7 +123,7 @@ function checkMulticast(
   return (
     missed &&
     plainProblem(
-      `it doesn’t send its ${type} to ${missed}; expected a multicast to all other replicas`,
+      `it doesn't send its ${type} to ${missed}; expected a multicast to all other replicas`,
       wrong.missing('send', { type, view, seq, to: missed }),
     )
   );
@@ -254,7 +254,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
           self: 'S2',
           state: { view: 1 },
           calls: [deliverRequest(requestA)],
-          because: 'The pre-prepare must carry the primary’s current view, which is view 1.',
+          because: "The pre-prepare must carry the primary's current view, which is view 1.",
           explains: ['pre-prepare-view'],
         },
         [{ view: 1, seq: 1, request: requestA }],
@@ -519,17 +519,17 @@ test('accepts a pre-prepare only if it passes every check', () =>
       rejectsRow({
         name: 'the digest belongs to a different request',
         prePrepare: signedBy('S1', { ...a.prePrepare(), digest: b.digest }),
-        because: 'The pre-prepare’s digest does not match its request.',
+        because: "The pre-prepare's digest does not match its request.",
       }),
       rejectsRow({
         name: 'the client has not signed the request',
         prePrepare: ballots(signedBy('C2', requestA)).prePrepare(),
-        because: 'A backup must check the client’s signature, so that the primary can’t invent requests.',
+        because: "A backup must check the client's signature, so that the primary can't invent requests.",
       }),
       rejectsRow({
         name: 'the request was changed after the client had signed it',
         prePrepare: ballots({ ...requestA, op: putOp('x', 'other') }).prePrepare(),
-        because: 'A backup must check the client’s signature, so that the primary can’t change requests.',
+        because: "A backup must check the client's signature, so that the primary can't change requests.",
       }),
       rejectsRow({
         name: 'a sequence number equal to the low watermark',
@@ -542,7 +542,7 @@ test('accepts a pre-prepare only if it passes every check', () =>
         state: { high: 10 },
         prePrepare: messagesAt(11).prePrepare(),
         because:
-          'Reject sequence numbers above the high watermark, so that a faulty primary can’t use up all sequence numbers.',
+          "Reject sequence numbers above the high watermark, so that a faulty primary can't use up all sequence numbers.",
       }),
     ],
   }));
@@ -673,7 +673,7 @@ test('sends a commit as soon as a quorum has voted', () =>
           name: 'four replicas: the pre-prepare, and prepares from S2 and S3',
           calls: [prePrepareA, ...preparesBy('S1', 'S3')],
           because:
-            'S2’s own prepare counts too. With S3’s and the pre-prepare, that makes three votes of four, so S2 must send a commit.',
+            "S2's own prepare counts too. With S3's and the pre-prepare, that makes three votes of four, so S2 must send a commit.",
         },
         true,
       ),
@@ -697,13 +697,13 @@ test('sends a commit as soon as a quorum has voted', () =>
         {
           name: 'four replicas: S2 receives a copy of its own prepare',
           calls: [prePrepareA, ...preparesBy('S2', 'S2')],
-          because: 'S2’s own prepare counts once, even if S2 also receives it.',
+          because: "S2's own prepare counts once, even if S2 also receives it.",
         },
         false,
       ),
       isPreparedRow(
         {
-          name: 'seven replicas: a prepare from S2, and four copies of S3’s prepare',
+          name: "seven replicas: a prepare from S2, and four copies of S3's prepare",
           servers: sevenReplicas,
           calls: [prePrepareA, ...preparesBy('S3', 'S3', 'S1', 'S3', 'S3')],
           because: 'Each backup counts only once.',
@@ -753,13 +753,13 @@ test('sends a commit as soon as a quorum has voted', () =>
           name: 'the primary receives prepares from S2 and S3',
           self: 'S1',
           calls: [deliverRequest(requestA), ...preparesBy('S2', 'S3')],
-          because: 'The primary’s own pre-prepare and the two prepares are a quorum, so the request is prepared.',
+          because: "The primary's own pre-prepare and the two prepares are a quorum, so the request is prepared.",
         },
         true,
       ),
       isPreparedRow(
         {
-          name: 'the primary receives S2’s prepare twice',
+          name: "the primary receives S2's prepare twice",
           self: 'S1',
           calls: [deliverRequest(requestA), ...preparesBy('S2', 'S2')],
           because: 'Each backup counts only once.',
@@ -845,7 +845,7 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
         'mixed-digests',
         isPreparedRow(
           {
-            name: 'four replicas: S3’s prepare has a different digest',
+            name: "four replicas: S3's prepare has a different digest",
             calls: [prePrepareA, deliverPrepare(a.prepare('S1')), deliverPrepare(b.prepare('S3'))],
             because: 'S3 has voted for another request.',
           },
@@ -857,23 +857,23 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
           name: 'seven replicas: prepares arrive for digests A, B, A and A',
           servers: sevenReplicas,
           calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5', 'S6')],
-          because: 'S2’s own prepare counts too, and so does the pre-prepare. That makes five votes for this digest.',
+          because: "S2's own prepare counts too, and so does the pre-prepare. That makes five votes for this digest.",
         },
         true,
       ),
       isPreparedRow(
         {
-          name: 'the other replicas’ prepares are for sequence number 2',
+          name: "the other replicas' prepares are for sequence number 2",
           calls: [prePrepareA, ...preparesByAllPeers(0, 2)],
-          because: 'A vote for a different view or sequence number doesn’t count.',
+          because: "A vote for a different view or sequence number doesn't count.",
         },
         false,
       ),
       isPreparedRow(
         {
-          name: 'the other replicas’ prepares are for view 1',
+          name: "the other replicas' prepares are for view 1",
           calls: [prePrepareA, ...preparesByAllPeers(1, 1)],
-          because: 'A vote for a different view or sequence number doesn’t count.',
+          because: "A vote for a different view or sequence number doesn't count.",
         },
         false,
       ),
@@ -881,7 +881,7 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
         'mixed-digests',
         isPreparedRow(
           {
-            name: 'S3’s prepare has a different digest, and arrives before the pre-prepare',
+            name: "S3's prepare has a different digest, and arrives before the pre-prepare",
             calls: [deliverPrepare(b.prepare('S3')), prePrepareA, ...preparesBy('S1')],
             because: 'S3 has voted for another request.',
           },
@@ -901,7 +901,7 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
           {
             name: 'the primary signs a prepare in the name of S3',
             calls: [prePrepareA, impersonatedVotes('S1', 'S3').prepare],
-            because: 'S1 signed this prepare, and a prepare from the primary doesn’t count.',
+            because: "S1 signed this prepare, and a prepare from the primary doesn't count.",
           },
           false,
         ),
@@ -910,19 +910,19 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
             name: 'S7 signs prepares under the names of four replicas',
             servers: sevenReplicas,
             calls: [prePrepareA, ...preparesBy('S1'), ...victims.map((id) => impersonatedVotes('S7', id).prepare)],
-            because: 'One replica signed all these votes, so they can’t count as votes from different replicas.',
+            because: "One replica signed all these votes, so they can't count as votes from different replicas.",
           },
           false,
         ),
         isPreparedRow(
           {
-            name: 'prepares that carry another replica’s signature',
+            name: "prepares that carry another replica's signature",
             servers: sevenReplicas,
             calls: [
               prePrepareA,
               ...victims.map((id) => deliverPrepare({ ...a.prepare('S7'), replica: id, signer: id })),
             ],
-            because: 'These votes don’t count, because each vote names a replica that did not sign it.',
+            because: "These votes don't count, because each vote names a replica that did not sign it.",
           },
           false,
         ),
@@ -935,7 +935,7 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
               ...victims.map((id) => deliverPrepare({ ...messagesAt(2).prepare(id), seq: 1 })),
               ...preparesBy('S1'),
             ],
-            because: 'These votes don’t count, because their signatures are for sequence number 2.',
+            because: "These votes don't count, because their signatures are for sequence number 2.",
           },
           false,
         ),
@@ -953,7 +953,7 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
       ),
       isPreparedRow(
         {
-          name: 'S4 forges S3’s prepare for another request, and then S3’s own prepare arrives',
+          name: "S4 forges S3's prepare for another request, and then S3's own prepare arrives",
           calls: [prePrepareA, deliverPrepare(signedBy('S4', b.prepare('S3'))), ...preparesBy('S1', 'S3')],
           because: 'The valid votes of the primary, S2 and S3 are a quorum. A forged vote must not cancel any of them.',
         },
@@ -990,7 +990,7 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
           calls: [a.prePrepare(), b.prePrepare()]
             .map(deliverPrePrepare)
             .concat([b.prepare('S1'), b.prepare('S3'), b.prepare('S4')].map(deliverPrepare)),
-          because: 'The backup must reject the second pre-prepare, so that request can’t become prepared here.',
+          because: "The backup must reject the second pre-prepare, so that request can't become prepared here.",
         },
         false,
         b.digest,
@@ -1052,7 +1052,7 @@ test('executes a prepared request on a quorum of commits, in any order', async (
           {
             name: 'four replicas: prepared, with commits from S2, S3 and S4',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S4')],
-            because: 'The replica’s own commit counts too, and three of four are a quorum.',
+            because: "The replica's own commit counts too, and three of four are a quorum.",
           },
           executedAtSeq1,
         ),
@@ -1063,7 +1063,7 @@ test('executes a prepared request on a quorum of commits, in any order', async (
           {
             name: 'four replicas: prepared, with commits from S1, S2 and S3',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S1')],
-            because: 'The primary’s commit counts like any other.',
+            because: "The primary's commit counts like any other.",
           },
           executedAtSeq1,
         ),
@@ -1072,7 +1072,7 @@ test('executes a prepared request on a quorum of commits, in any order', async (
         ['one-commit-short', 'four-replicas'],
         executedRow(
           {
-            name: 'four replicas: prepared, and S3’s commit arrives three times',
+            name: "four replicas: prepared, and S3's commit arrives three times",
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S3', 'S3')],
             because: 'Each replica counts only once.',
           },
@@ -1086,7 +1086,7 @@ test('executes a prepared request on a quorum of commits, in any order', async (
             name: 'four replicas: prepared, and S2 receives a copy of its own commit',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S2', 'S3')],
             because:
-              'The replica’s own commit counts once. With S3’s commit, the replica has two commits, but needs three.',
+              "The replica's own commit counts once. With S3's commit, the replica has two commits, but needs three.",
           },
           [],
         ),
@@ -1134,7 +1134,7 @@ test('executes a prepared request on a quorum of commits, in any order', async (
           name: 'seven replicas: prepared, and five commits',
           servers: sevenReplicas,
           calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5', 'S1')],
-          because: 'The replica’s own commit counts too, and five of seven are a quorum.',
+          because: "The replica's own commit counts too, and five of seven are a quorum.",
         },
         executedAtSeq1,
       ),
@@ -1178,7 +1178,7 @@ test('executes a prepared request on a quorum of commits, in any order', async (
           {
             name: 'two commits arrive before the prepares',
             calls: [prePrepareA, ...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3')],
-            because: 'Once the request is prepared, the replica’s own commit completes the quorum of three.',
+            because: "Once the request is prepared, the replica's own commit completes the quorum of three.",
           },
           executedAtSeq1,
         ),
@@ -1210,7 +1210,7 @@ test('executes a prepared request on a quorum of commits, in any order', async (
           name: 'the primary receives two commits before the prepares',
           self: 'S1',
           calls: [deliverRequest(requestA), ...commitsBy('S2', 'S3'), ...preparesBy('S2', 'S3')],
-          because: 'Once the request is prepared, the primary’s own commit completes the quorum of three.',
+          because: "Once the request is prepared, the primary's own commit completes the quorum of three.",
         },
         executedAtSeq1,
       ),
@@ -1218,7 +1218,7 @@ test('executes a prepared request on a quorum of commits, in any order', async (
         {
           name: 'two commits and the prepares arrive before the pre-prepare',
           calls: [...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3'), prePrepareA],
-          because: 'The replica’s own prepare completes one quorum, and its own commit then completes the other.',
+          because: "The replica's own prepare completes one quorum, and its own commit then completes the other.",
         },
         executedAtSeq1,
       ),
@@ -1272,7 +1272,7 @@ test('counts only signed commits that match the pre-prepare', () =>
             ...preparesBy('S1', 'S3'),
             ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(2).commit(id))),
           ],
-          because: 'A vote for a different view or sequence number doesn’t count.',
+          because: "A vote for a different view or sequence number doesn't count.",
         },
         [],
       ),
@@ -1284,14 +1284,14 @@ test('counts only signed commits that match the pre-prepare', () =>
             ...preparesBy('S1', 'S3'),
             ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(1, 1).commit(id))),
           ],
-          because: 'A vote for a different view or sequence number doesn’t count.',
+          because: "A vote for a different view or sequence number doesn't count.",
         },
         [],
       ),
       ...[
         executedRow(
           {
-            name: 'S4 signs commits under all replicas’ names',
+            name: "S4 signs commits under all replicas' names",
             calls: [
               prePrepareA,
               ...preparesBy('S1', 'S3'),
@@ -1321,7 +1321,7 @@ test('counts only signed commits that match the pre-prepare', () =>
               ...preparesBy('S1', 'S3'),
               ...['S1', 'S3', 'S4'].map((id) => deliverCommit({ ...b.commit(id), digest: a.digest })),
             ],
-            because: 'These votes don’t count, because their signatures are for a different digest.',
+            because: "These votes don't count, because their signatures are for a different digest.",
           },
           [],
         ),
@@ -1339,7 +1339,7 @@ test('counts only signed commits that match the pre-prepare', () =>
       ),
       executedRow(
         {
-          name: 'S4 forges S3’s commit for another request, and then valid commits arrive',
+          name: "S4 forges S3's commit for another request, and then valid commits arrive",
           calls: [
             prePrepareA,
             ...preparesBy('S1', 'S3'),
@@ -1661,7 +1661,7 @@ test('executes each request once and replies to its client', async () => {
           {
             name: 'an older request from the same client',
             calls: [...commitCalls(request10, 1), ...commitCalls(request9, 2)],
-            because: 'The replica must execute request 10, and must then skip the same client’s older request.',
+            because: "The replica must execute request 10, and must then skip the same client's older request.",
           },
           [{ seq: 1, request: request10 }],
         ),
@@ -1818,7 +1818,7 @@ test('makes the client wait for f + 1 matching replies', async () => {
             { by: 'S3', result: 'ok' },
           ],
           { result: 'ok' },
-          'Two replicas (f + 1) report the same result, so the differing reply doesn’t matter.',
+          "Two replicas (f + 1) report the same result, so the differing reply doesn't matter.",
         ),
       ),
       tagged(
@@ -1830,7 +1830,7 @@ test('makes the client wait for f + 1 matching replies', async () => {
             { by: 'S1', result: 'ok' },
           ],
           undefined,
-          'The two replies differ, and the client can’t tell which one is correct.',
+          "The two replies differ, and the client can't tell which one is correct.",
         ),
       ),
       tagged(
@@ -1887,7 +1887,7 @@ test('makes the client wait for f + 1 matching replies', async () => {
             { by: 'S3', timestamp: 2, result: 'ok' },
           ],
           undefined,
-          'A reply to a different request doesn’t count.',
+          "A reply to a different request doesn't count.",
         ),
       ),
       tagged(
@@ -1899,7 +1899,7 @@ test('makes the client wait for f + 1 matching replies', async () => {
             { by: 'S3', client: 'C2', result: 'ok' },
           ],
           undefined,
-          'A reply to a different request doesn’t count.',
+          "A reply to a different request doesn't count.",
         ),
       ),
       clientRow(
@@ -1991,7 +1991,7 @@ test('requires 2f + 1 votes in both phases', async () => {
             servers: sevenReplicas,
             calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4')],
             because:
-              'Only 2f − 1 backups have sent a prepare, but 2f are required. A prepare from the primary doesn’t count.',
+              "Only 2f − 1 backups have sent a prepare, but 2f are required. A prepare from the primary doesn't count.",
           },
           false,
         ),

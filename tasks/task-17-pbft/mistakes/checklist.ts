@@ -44,7 +44,7 @@ export const checklist: Checklist = [
   {
     step: 1,
     title:
-      'the pre-prepare’s `digest` or `request` comes from a part of the request, instead of the whole signed request',
+      "the pre-prepare's `digest` or `request` comes from a part of the request, instead of the whole signed request",
     affects: ['onRequest'],
     tests: [numbering],
   },
@@ -69,7 +69,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'a pre-prepare’s `view` is not compared with `state.view`, or its `digest` with `ctx.digest(request)`',
+    title: "a pre-prepare's `view` is not compared with `state.view`, or its `digest` with `ctx.digest(request)`",
     affects: ['onPrePrepare'],
     tests: [prePrepareChecks, onePrePrepare, everyOrder],
   },
@@ -117,19 +117,19 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: 'a replica doesn’t count its own commit, which it never receives as a message',
+    title: "a replica doesn't count its own commit, which it never receives as a message",
     affects: voteHandlers,
     tests: [commitQuorum, matchingCommits, executionOrder, executesOnce, silentBackup, byzantineBackup, everyOrder],
   },
   {
     step: 4,
-    title: 'the primary’s commit is ignored, because commits go through the same check as prepares',
+    title: "the primary's commit is ignored, because commits go through the same check as prepares",
     affects: ['onCommit'],
     tests: [commitQuorum, matchingCommits, executionOrder, silentBackup, byzantineBackup],
   },
   {
     step: 4,
-    title: 'after it skips a repeated request, the replica stops executing, or doesn’t advance `state.lastExecuted`',
+    title: "after it skips a repeated request, the replica stops executing, or doesn't advance `state.lastExecuted`",
     affects: voteHandlers,
     tests: [executesOnce, servesClients, lateMessages],
   },
@@ -148,7 +148,7 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: 'a reply counts although its `client` or `timestamp` doesn’t match the pending request',
+    title: "a reply counts although its `client` or `timestamp` doesn't match the pending request",
     affects: ['onReply'],
     tests: [clientReplies, servesClients, lateMessages, falseResult],
   },
@@ -185,7 +185,7 @@ export const checklist: Checklist = [
   {
     step: 6,
     title:
-      'a whole quorum of prepares from backups is required, although the pre-prepare is already the primary’s vote',
+      "a whole quorum of prepares from backups is required, although the pre-prepare is already the primary's vote",
     affects: voteHandlers,
     tests: [quorumSize, equivocatingPrimary, prepareQuorum, silentBackup],
   },

@@ -22,7 +22,7 @@ export const mistake: Mistake = {
   hints: [
     'S4 sends three prepares that name S2, S3 and S5. Each has a valid signature. Who signed them?',
     'A replica accepts a message only if the replica that the message names has signed it (Castro & Liskov 1999, §2, §4.2).',
-    'Before you count a message as a replica’s, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
+    "Before you count a message as a replica's, check two things: ctx.verify(message) is true, and message.signer equals message.replica.",
   ],
   fixes: {
     onPrepare:

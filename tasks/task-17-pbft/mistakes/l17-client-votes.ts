@@ -15,7 +15,7 @@ const countsRepliesFromClients = ({ rows }: Evidence): boolean => {
 
 export const mistake: Mistake = {
   id: 'L17-CLIENT-VOTES',
-  title: 'a client’s signature counts as a replica’s vote',
+  title: "a client's signature counts as a replica's vote",
   symptom:
     'The code counts prepares, commits or replies that clients have signed. A few faulty clients can then create a certificate, even if no replica is faulty.',
   why: 'The signature is valid and the signer matches the name in the message, so the vote looks fine. But 2f + 1 votes are a quorum only if they all come from the 3f + 1 replicas.',
@@ -23,7 +23,7 @@ export const mistake: Mistake = {
   hints: [
     'Clients have keys, too. C1 signs a vote and names itself in it. Which of your checks rejects it?',
     'A certificate consists of messages from different replicas, and at most f of those are faulty. Any number of clients may be faulty (Castro & Liskov 1999, §2, §4.2).',
-    'Before you count a message as a replica’s, check that its signer is in ctx.peers. Clients can sign too, but they have no vote.',
+    "Before you count a message as a replica's, check that its signer is in ctx.peers. Clients can sign too, but they have no vote.",
   ],
   fixes: {
     onPrepare:
@@ -46,7 +46,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'a client counts another client’s reply as a replica’s',
+      says: "a client counts another client's reply as a replica's",
       seen: countsRepliesFromClients,
     },
   ],

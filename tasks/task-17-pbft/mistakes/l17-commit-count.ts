@@ -18,7 +18,7 @@ export const mistake: Mistake = {
   hints: [
     'Which replicas have sent a matching commit when your replica executes the request? How many different ones are they?',
     'A request is committed at a replica once a quorum of different replicas has sent matching commits, possibly including the replica itself (committed-local in Castro & Liskov 1999, §4.2).',
-    'Count each signer of a matching commit once, and add this replica’s own commit. Execute the request only if that sum is a quorum, as your current step defines it.',
+    "Count each signer of a matching commit once, and add this replica's own commit. Execute the request only if that sum is a quorum, as your current step defines it.",
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 4,

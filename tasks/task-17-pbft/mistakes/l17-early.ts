@@ -18,16 +18,16 @@ export const mistake: Mistake = {
   fix: 'Store every valid vote at once. After every message, check what the stored messages now allow.',
   hints: [
     'The pre-prepare takes 500 ms to reach this replica, and all other messages take 1 ms. Which messages arrive first, and what does your code do with them?',
-    'A replica accepts a prepare or commit, and adds it to its log, if the signature is correct, the view is its own, and the number lies between the watermarks (Castro & Liskov 1999, §4.2). It needn’t have the pre-prepare yet.',
+    "A replica accepts a prepare or commit, and adds it to its log, if the signature is correct, the view is its own, and the number lies between the watermarks (Castro & Liskov 1999, §4.2). It needn't have the pre-prepare yet.",
     'Store every valid vote first, whatever else has arrived. Then call one function that checks everything that the stored messages now allow. Call it in every handler that stores something, onPrePrepare included.',
   ],
   fixes: {
     onPrePrepare:
       'When you accept a pre-prepare, keep the votes that are already stored for its slot, and count them at once. They may have arrived first, and no further vote may come.',
     onPrepare:
-      'Store every valid prepare, even if its pre-prepare hasn’t arrived yet. Then check everything that the stored messages now allow.',
+      "Store every valid prepare, even if its pre-prepare hasn't arrived yet. Then check everything that the stored messages now allow.",
     onCommit:
-      'Store every valid commit, even if its pre-prepare hasn’t arrived or the request isn’t prepared yet. Then check everything that the stored messages now allow.',
+      "Store every valid commit, even if its pre-prepare hasn't arrived or the request isn't prepared yet. Then check everything that the stored messages now allow.",
   },
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,

@@ -16,11 +16,11 @@ export const mistake: Mistake = {
   symptom:
     'Replicas commit the same requests but end in different states, so clients get different results. A replica executed sequence number 2 before 1, or executed the same request at two sequence numbers.',
   why: 'The handler executes a request as soon as its last commit arrives. Without delays, that happens in order. It is also easy to forget that a retried request can get two sequence numbers.',
-  fix: 'Execute a request only after all lower sequence numbers. Remember each client’s last timestamp. Skip a request whose timestamp isn’t newer, but still advance lastExecuted.',
+  fix: "Execute a request only after all lower sequence numbers. Remember each client's last timestamp. Skip a request whose timestamp isn't newer, but still advance lastExecuted.",
   hints: [
     'Before your replica executes a request, how does it know that all lower sequence numbers are done? How does it know that the request is not a retry or a stale one?',
     'Each replica executes requests in the order of their sequence numbers, once all lower ones are executed. It discards a request whose timestamp is not above the one in its last reply to that client (Castro & Liskov 1999, §4.1, §4.2).',
-    'After each message, check lastExecuted + 1 in a loop, until that number isn’t committed. Execute its request only if the timestamp is above the last one that you executed for that client. Advance lastExecuted even if you skip the request.',
+    "After each message, check lastExecuted + 1 in a loop, until that number isn't committed. Execute its request only if the timestamp is above the last one that you executed for that client. Advance lastExecuted even if you skip the request.",
   ],
   source: 'Castro & Liskov 1999, §4.1, §4.2',
   step: 4,
@@ -34,13 +34,13 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'the replica executes a duplicate request, or one older than the client’s latest',
+      says: "the replica executes a duplicate request, or one older than the client's latest",
       seen: executesDuplicate,
     },
     {
       kind: 'trace',
       weight: 2,
-      says: 'a replica executed a client’s request a second time',
+      says: "a replica executed a client's request a second time",
       seen: ({ pbft }) => pbft.executions.some(({ isRepeated }) => isRepeated),
     },
     {

@@ -17,7 +17,7 @@ export const mistake: Mistake = {
   hints: [
     'Two of seven replicas may lie. How many replicas must two quorums share, so that at least one shared replica is correct? How large must each quorum be for that?',
     'Any two quorums must share a correct replica, so they must share at least f + 1 replicas. Among 3f + 1 replicas, that takes quorums of 2f + 1 in both phases: five of seven (Castro & Liskov 1999, §3, §4.2).',
-    'Use state.config.quorum, which is 2f + 1, in both phases. A request is prepared when the backups’ matching prepares, plus 1 for the pre-prepare, reach that number. It is committed when it is prepared and has that many matching commits.',
+    "Use state.config.quorum, which is 2f + 1, in both phases. A request is prepared when the backups' matching prepares, plus 1 for the pre-prepare, reach that number. It is committed when it is prepared and has that many matching commits.",
   ],
   source: 'Castro & Liskov 1999, §3, §4.2',
   step: 6,

@@ -17,7 +17,7 @@ export const mistake: Mistake = {
   why: 'In Raft and Paxos, one reply is enough. Here a single reply may be false, so the client needs matching replies from different replicas.',
   fix: 'Accept a result when f + 1 different replicas have signed it for the current request. At least one of them is correct.',
   hints: [
-    'Which replies has your client counted when it accepts a result? Must one of them be a correct replica’s reply to this request, with this result?',
+    "Which replies has your client counted when it accepts a result? Must one of them be a correct replica's reply to this request, with this result?",
     'The client accepts a result after f + 1 validly signed replies from different replicas, all with the same timestamp and result (Castro & Liskov 1999, §4.1).',
     'For the request in flight, keep a set of signers for each result. Ignore replies with another timestamp or for another client. When one result has f + 1 signers, accept it.',
   ],

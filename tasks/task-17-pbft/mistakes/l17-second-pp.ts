@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'A Byzantine primary sends this backup two pre-prepares for one sequence number, first for A and then for B. Which prepares does your code send?',
     'A backup accepts a pre-prepare only if it has not accepted one for the same view and sequence number with a different digest (Castro & Liskov 1999, §4.2).',
-    'Before you store a pre-prepare, check whether you have one for this view and sequence number. If so, keep the old one, prepared or not. Don’t await between the check and the store, because another pre-prepare may arrive meanwhile.',
+    "Before you store a pre-prepare, check whether you have one for this view and sequence number. If so, keep the old one, prepared or not. Don't await between the check and the store, because another pre-prepare may arrive meanwhile.",
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 2,

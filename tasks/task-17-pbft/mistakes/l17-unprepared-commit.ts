@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   id: 'L17-UNPREPARED-COMMIT',
   title: 'a replica executes on a quorum of commits without being prepared itself',
   symptom:
-    'Commits arrive before prepares, and a replica executes a request without a prepared certificate. If the primary then fails, this replica can’t prove to the next primary what it executed.',
+    "Commits arrive before prepares, and a replica executes a request without a prepared certificate. If the primary then fails, this replica can't prove to the next primary what it executed.",
   why: '2f + 1 replicas report that they have prepared the request, which looks like enough. But PBFT also requires this replica to hold the certificate, which it reports during a view change.',
   fix: 'Execute when the request is prepared here and a quorum of commits matches. These may come in either order, so keep early messages.',
   hints: [

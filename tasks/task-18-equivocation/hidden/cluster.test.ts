@@ -149,13 +149,13 @@ test('detects a primary that sends conflicting pre-prepares to the backups', asy
         [wait(300), release],
       ),
       equivocatingPrimary(
-        'the primary equivocates, and S4’s messages are delayed',
+        "the primary equivocates, and S4's messages are delayed",
         { x: ['S2', 'S3'], y: ['S4'] },
         hold(['S4'], ['S2', 'S3']),
         [wait(300), release],
       ),
       equivocatingPrimary(
-        'the primary equivocates, and sends S2 and S3 its commit before S4’s messages arrive',
+        "the primary equivocates, and sends S2 and S3 its commit before S4's messages arrive",
         { x: ['S2', 'S3'], y: ['S4'] },
         hold(['S4'], ['S2', 'S3']),
         [...say('S1', ['S2', 'S3'], x.commit('S1')), wait(300), release],
@@ -216,7 +216,7 @@ const evidenceSpreads = (
  */
 const relayedEvidence = puppetScenario(
   'S4',
-  'S4 sends S2 two conflicting prepares; S2’s messages reach S1, but not yet S3',
+  "S4 sends S2 two conflicting prepares; S2's messages reach S1, but not yet S3",
   [
     ...hold(['S2'], ['S3']),
     ...say('S4', ['S2'], x.prepare('S4'), y.prepare('S4')),
@@ -327,11 +327,11 @@ test('never accuses a correct replica, even if messages are forged', () =>
     [
       framingScenario('S4 sends invalid evidence', ...falseEvidence),
       framingScenario(
-        'S4 gossips and embeds forged ballots, and votes under other replicas’ names',
+        "S4 gossips and embeds forged ballots, and votes under other replicas' names",
         ...relayedForgeries,
       ),
       faultyScenario('S4 flips a bit in every message', { S4: { do: 'bit-flip' } }),
-      faultyScenario('S4 replays its own and other replicas’ messages', { S4: { do: 'replay' } }),
+      faultyScenario("S4 replays its own and other replicas' messages", { S4: { do: 'replay' } }),
       realEquivocation,
     ],
     1,
@@ -411,7 +411,7 @@ test('keeps agreement when one replica is accused and another is slow', () =>
         hold(['S4'], ['S2', 'S3']),
       ),
       equivocatesAgain(
-        'the primary equivocates, and does so again while the backups can’t reach each other',
+        "the primary equivocates, and does so again while the backups can't reach each other",
         { x: ['S2', 'S3'], y: ['S4'] },
         hold(['S2', 'S3', 'S4'], ['S2', 'S3', 'S4']),
       ),

@@ -195,7 +195,7 @@ async function spreadingRows(): Promise<readonly ReplicaRow[]> {
       ['S6'],
       'A replica keeps the evidence that a peer sends it.',
     ),
-    forwardsRow('S3’s evidence against S6 reaches only this replica', relayed, 'S6', ['S1', 'S4', 'S5', 'S7']),
+    forwardsRow("S3's evidence against S6 reaches only this replica", relayed, 'S6', ['S1', 'S4', 'S5', 'S7']),
     row(
       'the same evidence arrives again and again',
       [
@@ -240,7 +240,7 @@ test('reports evidence and passes it on to all peers', async () => {
       tagged(
         'embedded-in-prepare',
         reportRow(
-          'a prepare embeds the primary’s conflicting pre-prepare',
+          "a prepare embeds the primary's conflicting pre-prepare",
           [a.prePrepare(), signedBy('S7', { ...b.prepare('S7'), embeds: [b.prePrepare()] })],
           ['S1'],
           'onMessage must observe every vote that ballotsIn lists.',
@@ -255,7 +255,7 @@ test('reports evidence and passes it on to all peers', async () => {
       tagged(
         'embedded-by-accused',
         reportRow(
-          'S7 equivocates, and then embeds the primary’s conflicting pre-prepare in a commit',
+          "S7 equivocates, and then embeds the primary's conflicting pre-prepare in a commit",
           [
             a.prePrepare(),
             a.prepare('S7'),
@@ -263,7 +263,7 @@ test('reports evidence and passes it on to all peers', async () => {
             signedBy('S7', { ...b.commit('S7'), embeds: [b.prePrepare()] }),
           ],
           ['S7', 'S1'],
-          'onMessage must observe every vote in a message, including the embedded votes. S1 signed both pre-prepares, so it doesn’t matter which replica delivers them.',
+          "onMessage must observe every vote in a message, including the embedded votes. S1 signed both pre-prepares, so it doesn't matter which replica delivers them.",
         ),
       ),
       reportRow(
@@ -380,7 +380,7 @@ test('returns evidence only for two digests of one signer, type and slot', () =>
       tagged(
         'different-slots',
         noEvidenceRow(
-          'the primary’s pre-prepares for different views',
+          "the primary's pre-prepares for different views",
           [a.prePrepare(), requestBAt({ view: 4 }).prePrepare()],
           'S1 is the primary again in view 4, and may propose a different request in that view.',
         ),
@@ -390,7 +390,7 @@ test('returns evidence only for two digests of one signer, type and slot', () =>
         noEvidenceRow(
           'view 1, number 11, and view 11, number 1',
           [ballots(requestA, { view: 1, seq: 11 }).prepare('S4'), requestBAt({ view: 11, seq: 1 }).prepare('S4')],
-          'These votes are for different views or sequence numbers, so they don’t conflict.',
+          "These votes are for different views or sequence numbers, so they don't conflict.",
         ),
       ),
       tagged(
@@ -430,7 +430,7 @@ test('returns evidence only for two digests of one signer, type and slot', () =>
         noEvidenceRow(
           'two prepares with the same digest, one with an embedded pre-prepare',
           [a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })],
-          'Both messages have the same digest, so they don’t conflict, even if they embed different requests.',
+          "Both messages have the same digest, so they don't conflict, even if they embed different requests.",
         ),
       ),
     ],
@@ -455,22 +455,22 @@ test('identifies the sender by the signature and ignores forged messages', () =>
       noEvidenceRow(
         'the digest was changed after signing',
         [a.prepare('S4'), { ...a.prepare('S4'), digest: b.digest }],
-        'S4’s signature is for another digest.',
+        "S4's signature is for another digest.",
       ),
       noEvidenceRow(
         'a vote with a signature copied from another message',
         [a.prepare('S4'), wrongSignature],
-        'S4’s signature was copied from a different message.',
+        "S4's signature was copied from a different message.",
       ),
       noEvidenceRow(
-        'a vote names S4 as its signer, but has S3’s signature',
+        "a vote names S4 as its signer, but has S3's signature",
         [a.prepare('S4'), { ...b.prepare('S3'), signer: 'S4', replica: 'S4' }],
         'S3 signed this vote, so it is not evidence against S4.',
       ),
       noEvidenceRow(
         'a forged vote arrives before the real one',
         [wrongSignature, a.prepare('S4')],
-        'Ignore a forged vote. Don’t store it as the first vote of the replica that it names.',
+        "Ignore a forged vote. Don't store it as the first vote of the replica that it names.",
       ),
       detectsRow(
         'S4 signs its second prepare in the name of S3',
@@ -496,31 +496,31 @@ test("remembers a replica's first vote when other votes arrive", async () => {
         'a vote for another sequence number arrives between the conflicting votes',
         [a.prepare('S4'), ballots(requestA, { seq: 2 }).prepare('S4'), b.prepare('S4')],
         'S4',
-        'S4’s first vote for number 1 must still be stored.',
+        "S4's first vote for number 1 must still be stored.",
       ),
       detectsRow(
         'a vote for another view arrives between the conflicting votes',
         [a.prepare('S4'), ballots(requestA, { view: 1 }).prepare('S4'), b.prepare('S4')],
         'S4',
-        'S4’s first vote for view 0 must still be stored.',
+        "S4's first vote for view 0 must still be stored.",
       ),
       detectsRow(
         'a vote for another view arrives before the conflicting votes',
         [ballots(requestOf('C3', 1), { view: 1 }).prepare('S4'), a.prepare('S4'), b.prepare('S4')],
         'S4',
-        'S4’s votes for view 0 and view 1 must be stored separately.',
+        "S4's votes for view 0 and view 1 must be stored separately.",
       ),
       detectsRow(
         'a vote of another kind arrives between the conflicting votes',
         [a.prepare('S4'), a.commit('S4'), b.prepare('S4')],
         'S4',
-        'S4’s prepare must still be stored.',
+        "S4's prepare must still be stored.",
       ),
       detectsRow(
-        'other replicas’ votes arrive between the conflicting votes',
+        "other replicas' votes arrive between the conflicting votes",
         [a.prepare('S4'), b.prepare('S3'), b.prepare('S1'), b.prepare('S4')],
         'S4',
-        'S4’s first vote must still be stored.',
+        "S4's first vote must still be stored.",
       ),
       detectsRow(
         'a duplicate of the first vote arrives before the conflicting vote',
@@ -532,7 +532,7 @@ test("remembers a replica's first vote when other votes arrive", async () => {
         'a conflict at sequence number 1, after commits for 1 to 9',
         [...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((seq) => ballots(requestA, { seq }).commit('S4')), b.commit('S4')],
         'S4',
-        'S4’s first vote for number 1 must still be stored.',
+        "S4's first vote for number 1 must still be stored.",
       ),
     ],
   });
@@ -566,7 +566,7 @@ test('accepts valid evidence and rejects invalid evidence', async () => {
         'two conflicting pre-prepares with their fields in different orders',
         pair(reordered(a.prePrepare()), b.prePrepare()),
         true,
-        'S1 signed both messages. The order of their fields doesn’t matter.',
+        "S1 signed both messages. The order of their fields doesn't matter.",
       ),
       verifyRow(
         'two conflicting commits',
@@ -586,7 +586,7 @@ test('accepts valid evidence and rejects invalid evidence', async () => {
           'the same vote twice',
           pair(a.prepare('S4'), reordered(a.prepare('S4'))),
           false,
-          'Both messages have the same digest, so they don’t conflict.',
+          "Both messages have the same digest, so they don't conflict.",
         ),
       ),
       tagged(
@@ -595,7 +595,7 @@ test('accepts valid evidence and rejects invalid evidence', async () => {
           'two prepares with the same digest, one with an embedded pre-prepare',
           pair(a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })),
           false,
-          'Both messages have the same digest, so they don’t conflict.',
+          "Both messages have the same digest, so they don't conflict.",
         ),
       ),
       tagged(
@@ -731,12 +731,12 @@ test('requires 2f + 1 votes for a certificate, not just the most votes', () =>
         name: 'votes from the primary and two backups',
         phase: 'prepared',
         votes: [a.prePrepare(), ...prepares(a, 'S2', 'S3')],
-        because: 'Including the primary’s pre-prepare, the votes reach the quorum of 2f + 1.',
+        because: "Including the primary's pre-prepare, the votes reach the quorum of 2f + 1.",
       }),
       certificateRow(true, {
         name: 'all replicas vote for the digest, and S4 also votes for another',
         votes: [...commits(a, 'S1', 'S2', 'S3', 'S4'), ...commits(b, 'S4')],
-        because: 'The votes of S1, S2 and S3 reach the quorum of 2f + 1, even without S4’s vote.',
+        because: "The votes of S1, S2 and S3 reach the quorum of 2f + 1, even without S4's vote.",
       }),
       certificateRow(false, {
         name: 'two of four replicas vote for the digest, and one votes for another',
@@ -763,7 +763,7 @@ test('requires 2f + 1 votes for a certificate, not just the most votes', () =>
       certificateRow(false, {
         name: 'three votes, split between two digests',
         votes: [...commits(a, 'S1', 'S2'), ...commits(b, 'S4')],
-        because: 'Votes for another digest don’t count for this one.',
+        because: "Votes for another digest don't count for this one.",
       }),
       certificateRow(false, {
         name: 'four of seven replicas vote for the digest, and three vote for another',
@@ -821,7 +821,7 @@ test('still requires 2f + 1 votes after a replica is accused', async () => {
         before: [a, b].map((factory) => deliver(signedBy('S4', { ...factory.prepare('S3') }))),
         votes: commits(a, 'S1', 'S2', 'S3'),
         because:
-          'S4 signed both prepares, so S4 is the equivocator. S3’s vote still counts, so the request has 2f + 1 = 3 votes.',
+          "S4 signed both prepares, so S4 is the equivocator. S3's vote still counts, so the request has 2f + 1 = 3 votes.",
       }),
       certificateRow(false, {
         name: 'seven replicas; S7 has equivocated, and four have committed',

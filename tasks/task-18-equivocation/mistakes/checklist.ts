@@ -64,7 +64,7 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      '`onMessage` doesn’t observe every vote of `ballotsIn(message)`: it reads only the message itself, or stops at a conflict',
+      "`onMessage` doesn't observe every vote of `ballotsIn(message)`: it reads only the message itself, or stops at a conflict",
     affects: ['onMessage', 'report'],
     tests: [reporting, detectsPrimary, everyOrder],
   },
@@ -76,7 +76,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: '`report` reads a field that doesn’t exist until a message or evidence has arrived',
+    title: "`report` reads a field that doesn't exist until a message or evidence has arrived",
     affects: ['report'],
     tests: [reporting, noAccusation],
   },
@@ -100,14 +100,14 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'votes are counted by their `replica` field, which a pre-prepare doesn’t have, instead of by their `signer`',
+    title: "votes are counted by their `replica` field, which a pre-prepare doesn't have, instead of by their `signer`",
     affects: ['isCertified'],
     tests: [certificate, sameQuorum, progress],
   },
   {
     step: 4,
     title:
-      'the accepted pre-prepare is shared only with a commit, which is never sent if the request doesn’t become prepared',
+      "the accepted pre-prepare is shared only with a commit, which is never sent if the request doesn't become prepared",
     affects: ['toEmbed', 'onMessage'],
     tests: [detectsPrimary, everyOrder],
   },
@@ -137,13 +137,13 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: '`verifyEvidence` doesn’t compare all four of `signer`, `type`, `view` and `seq`',
+    title: "`verifyEvidence` doesn't compare all four of `signer`, `type`, `view` and `seq`",
     affects: ['verifyEvidence', 'onMessage'],
     tests: [validEvidence, forgedEvidence],
   },
   {
     step: 5,
-    title: '`verifyEvidence` doesn’t require different digests, so two versions of one vote count as evidence',
+    title: "`verifyEvidence` doesn't require different digests, so two versions of one vote count as evidence",
     affects: ['verifyEvidence', 'onMessage'],
     tests: [validEvidence, forgedEvidence],
   },

@@ -13,7 +13,7 @@ export const mistake: Mistake = {
   id: 'L18-NO-GOSSIP',
   title: 'a replica does not share, or does not read, the signed messages that prove a conflict',
   symptom:
-    'The primary proposes one request to S2 and S3, and another to S4. No replica ever sees both pre-prepares. Or one replica finds the conflict and doesn’t tell the others.',
+    "The primary proposes one request to S2 and S3, and another to S4. No replica ever sees both pre-prepares. Or one replica finds the conflict and doesn't tell the others.",
   why: 'Each replica checks only the messages that it received directly. A careful attacker never sends both conflicting messages to the same replica.',
   fix: 'Check every vote in every message, and send all peers what they need to prove a conflict.',
   hints: [

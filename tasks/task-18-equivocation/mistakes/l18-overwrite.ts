@@ -17,7 +17,7 @@ export const mistake: Mistake = {
   id: 'L18-OVERWRITE',
   title: 'a later vote overwrites the stored first vote',
   symptom: 'A replica votes for A and then for B, but is never accused. When B arrives, A is no longer stored.',
-  why: 'The code keeps only each replica’s latest message, as is usual for heartbeats. An equivocator can then erase its first vote by sending another message.',
+  why: "The code keeps only each replica's latest message, as is usual for heartbeats. An equivocator can then erase its first vote by sending another message.",
   fix: 'Keep the first vote for each signer, kind, view and sequence number, and never replace it. Compare later votes with it.',
   hints: [
     'S4 prepares A for number 1, then something for number 2, then B for number 1. Which of its votes do you still have when B arrives?',

@@ -29,7 +29,7 @@ test('finds an attack on agreement when quorums are too small', () =>
         3,
         1,
         2,
-        'The primary can send S2 and S3 different requests. With the primary’s vote, each request has a quorum.',
+        "The primary can send S2 and S3 different requests. With the primary's vote, each request has a quorum.",
       ),
       sizes(4, 1, 2, 'The primary and any one backup form a quorum.'),
       sizes(

@@ -110,7 +110,7 @@ test('checks that a quorum size is safe, or gives a counterexample', async () =>
     rule: thresholdRules.overlap,
     rows: [
       row(4, 1, 3, 'Two quorums of 3 share at least two replicas, and at most one is Byzantine.'),
-      row(4, 1, 2, 'The quorums {S1, S2} and {S3, S4} don’t overlap.'),
+      row(4, 1, 2, "The quorums {S1, S2} and {S3, S4} don't overlap."),
       row(5, 1, 3, 'Two quorums of 3 may share only one replica, and it may be Byzantine.'),
       row(5, 1, 4, 'Two quorums of 4 share at least three of the five replicas.'),
       row(3, 1, 2, 'Two quorums of 2 may share only one replica, and it may be Byzantine.'),
@@ -168,7 +168,7 @@ test('knows which system models require 3f + 1 replicas', () =>
           true,
           false,
           true,
-          'Without signatures, a replica can’t prove what another replica sent. This is the model of Pease, Shostak & Lamport.',
+          "Without signatures, a replica can't prove what another replica sent. This is the model of Pease, Shostak & Lamport.",
         ),
       ),
       tagged(

@@ -45,7 +45,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'the `faulty` replicas of a `split` don’t include all replicas that its two quorums share',
+    title: "the `faulty` replicas of a `split` don't include all replicas that its two quorums share",
     affects: ['verify'],
     tests: [safety, allQuorums],
   },
@@ -58,7 +58,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'the two quorums of a `split` don’t have exactly Q replicas each, or overlap more than necessary',
+    title: "the two quorums of a `split` don't have exactly Q replicas each, or overlap more than necessary",
     affects: ['verify'],
     tests: [safety, allQuorums],
   },
@@ -102,7 +102,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'the choice between an attack and `null` doesn’t test this `quorum` for both safety and liveness',
+    title: "the choice between an attack and `null` doesn't test this `quorum` for both safety and liveness",
     affects: ['findAttack', 'verify'],
   },
   {

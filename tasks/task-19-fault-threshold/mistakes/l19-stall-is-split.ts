@@ -12,7 +12,7 @@ export const mistake: Mistake = {
   id: 'L19-STALL-IS-SPLIT',
   title: 'the attack confuses breaking agreement with breaking progress',
   symptom:
-    'The attack’s effect does not match its `breaks` field. It claims to break agreement, but no replica executes anything. Or it claims to break progress, but a replica executes a request.',
+    "The attack's effect does not match its `breaks` field. It claims to break agreement, but no replica executes anything. Or it claims to break progress, but a replica executes a request.",
   why: 'Both attacks make the protocol fail, and the two inequalities look alike.',
   fix: 'If quorums are too small, Byzantine replicas can make two quorums decide differently. That breaks agreement. If quorums are too large, silent replicas can block every quorum. That breaks progress. Set `breaks` to match your attack.',
   hints: [

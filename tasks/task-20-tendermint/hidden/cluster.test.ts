@@ -66,9 +66,9 @@ const behaviourDescriptions: Readonly<Record<Behaviour['do'], string>> = {
   'equivocate': 'equivocates',
   'forge-ack': 'forges acknowledgements',
   'double-vote': 'votes for every proposal',
-  'impersonate': 'votes under other validators’ names',
+  'impersonate': "votes under other validators' names",
   'bit-flip': 'flips a bit in every message',
-  'replay': 'replays its own and other validators’ messages',
+  'replay': "replays its own and other validators' messages",
   'puppet': 'is controlled by an attacker',
 };
 
@@ -148,7 +148,7 @@ const timeoutGrows = (
     {
       do: 'expect',
       all: [{ node: 'S7', field: 'step', is: waitingStep }],
-      otherwise: `S7 must still be in step ${waitingStep} of round 21 when S6’s timeout for round 0 has expired. Timeouts must grow, or a slow network prevents every decision`,
+      otherwise: `S7 must still be in step ${waitingStep} of round 21 when S6's timeout for round 0 has expired. Timeouts must grow, or a slow network prevents every decision`,
       rule: tendermintRules.patience,
     },
   ],
@@ -181,7 +181,7 @@ const precommitTimeoutGrows: Scenario = {
       do: 'expect',
       all: [{ node: 'S7', field: 'round', is: 21 }],
       otherwise:
-        'S7 must skip to round 21, and must still be there when S6’s precommit timeout for round 0 has expired',
+        "S7 must skip to round 21, and must still be there when S6's precommit timeout for round 0 has expired",
       rule: tendermintRules.patience,
     },
   ],
@@ -347,7 +347,7 @@ const quorumOlderThanLock = scripted(
   'only S4 is given a prevote quorum in round 1; then S3 proposes the value of round 0 with validRound 0',
   'S3',
   [
-    note('S1’s proposal comes too late to S4'),
+    note("S1's proposal comes too late to S4"),
     ...timeUp(['S4'], 'propose', 0),
     ...hold(['S1', 'S2'], ['S4']),
     settle,
@@ -359,7 +359,7 @@ const quorumOlderThanLock = scripted(
     ...timeUp(['S4'], 'prevote', 0),
     settle,
     ...say('S3', ['S4'], firstValueInRound0.prevote('S3')),
-    note('only S4 knows that three have prevoted S1’s value'),
+    note("only S4 knows that three have prevoted S1's value"),
     ...endRound('S3', 0, ['S1', 'S4']),
     ...hold(['S4'], ['S1', 'S2']),
     ...endRound('S3', 0, ['S2']),
@@ -390,7 +390,7 @@ const nilQuorumWhileLocked = scripted(
   'only S1 is given a precommit quorum in round 0; round 1 has no proposal, and S3 is the proposer of round 2',
   'S2',
   [
-    note('S1’s proposal comes too late to S3'),
+    note("S1's proposal comes too late to S3"),
     ...timeUp(['S3'], 'propose', 0),
     ...hold(['S1', 'S4'], ['S3']),
     ...say('S2', ['S1', 'S4'], firstValueInRound0.prevote('S2')),
@@ -421,7 +421,7 @@ const nilQuorumWhileLocked = scripted(
   {
     situations: [
       inOrder(
-        'S4 voted in round 1, and on S3’s proposal in round 2',
+        "S4 voted in round 1, and on S3's proposal in round 2",
         sends('S4', { type: 'precommit', round: 1 }),
         sends('S3', { type: 'proposal', round: 2 }),
         sends('S4', { type: 'prevote', round: 2 }),
@@ -455,7 +455,7 @@ const earlyUnjustifiedProposal = amongPuppets('S4', {
 
 /** The validator's own prevote takes the total above two thirds, and no further message arrives. */
 const lastToVote = amongPuppets('S2', {
-  name: 'S2 has more than half of the power and is the proposer of round 1, where the others’ prevotes arrive early',
+  name: "S2 has more than half of the power and is the proposer of round 1, where the others' prevotes arrive early",
   powers: [1, 4, 1, 1],
   script: [
     ...deliver('S2', votesOn('A', 1).prevote('S1'), nil(1).prevote('S3'), nil(0).prevote('S1'), nil(0).precommit('S1')),
@@ -579,10 +579,10 @@ const slowDiskScenarios: readonly Scenario[] = [
     ),
   }),
   amongPuppets('S4', {
-    name: 'S4 has a slow disk and is the proposer of round 3, where the others’ prevotes are split',
+    name: "S4 has a slow disk and is the proposer of round 3, where the others' prevotes are split",
     situations: [
       inOrder(
-        'the last prevote arrived before S4’s proposal was written',
+        "the last prevote arrived before S4's proposal was written",
         receivesWhileWriting('S4', votesOn(newValueOf('S4', 3), 3).prevote('S2')),
         sends('S4', { type: 'proposal', round: 3 }),
       ),
@@ -682,13 +682,13 @@ const precommitsAcrossRounds = scripted(
     settle,
     ...say('S2', ['S4'], firstValueInRound1.precommit('S2')),
   ],
-  { situations: [inOrder('S4 precommitted S1’s value in round 1', sends('S4', firstValueInRound1.precommit('S4')))] },
+  { situations: [inOrder("S4 precommitted S1's value in round 1", sends('S4', firstValueInRound1.precommit('S4')))] },
 );
 
 /** Two of three validators are not more than two thirds, so they must not decide. */
 const twoOfThree: Scenario = {
   name: 'three validators, and one of them is down',
-  situations: [inOrder('S1 got S2’s prevote for its value', receives('S1', firstValueInRound0.prevote('S2')))],
+  situations: [inOrder("S1 got S2's prevote for its value", receives('S1', firstValueInRound0.prevote('S2')))],
   servers: 3,
   script: [{ do: 'crash', node: 'S3' }, wait(2000)],
 };
@@ -834,7 +834,7 @@ const restartAfterPrevote = scripted(
   },
 );
 const restartAfterNilPrevote = scripted(
-  'S4’s propose timeout fires; S4 crashes, and then receives a proposal',
+  "S4's propose timeout fires; S4 crashes, and then receives a proposal",
   'S1',
   [...timeUp(['S4'], 'propose', 0), settle, ...crashAndRestart('S4'), ...say('S1', ['S4'], bInRound0.proposal('S1'))],
   {
@@ -900,7 +900,7 @@ const restartAfterPrecommit = scripted(
   },
 );
 const restartInRoundAfterLock = scripted(
-  'S4 is given a prevote quorum and crashes in round 1; that round’s proposer proposes a new value',
+  "S4 is given a prevote quorum and crashes in round 1; that round's proposer proposes a new value",
   'S2',
   onlyS4Locks([...crashAndRestart('S4'), ...say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))]),
   {
@@ -1094,7 +1094,7 @@ const crashBeforePrecommitIsPersisted = scripted(
   'S4 needs only its own precommit for a quorum, has a slow disk, and crashes soon after the last prevote',
   'S2',
   [
-    note('S1’s proposal comes too late to S3'),
+    note("S1's proposal comes too late to S3"),
     ...hold(['S1', 'S4'], ['S3']),
     ...timeUp(['S3'], 'propose', 0),
     ...say('S2', ['S1'], firstValueInRound0.prevote('S2')),
@@ -1225,9 +1225,9 @@ test('keeps its votes and its lock after a restart', async () => {
 /** With S2 silent, progress needs all three others, so S4 must resend its lost prevote after restarting. */
 const lostPrevote: Scenario = {
   ...twoHeights(),
-  name: 'S4’s prevote is lost, and S4 crashes; S2 is silent',
+  name: "S4's prevote is lost, and S4 crashes; S2 is silent",
   situations: [
-    inOrder('S4’s prevote was lost before the crash', { what: 'cut', from: 'S4', message: 'prevote' }, crashes('S4')),
+    inOrder("S4's prevote was lost before the crash", { what: 'cut', from: 'S4', message: 'prevote' }, crashes('S4')),
   ],
   network: {},
   adversaries: { S2: { do: 'silent' } },
@@ -1254,7 +1254,7 @@ const lostPrevote: Scenario = {
     { do: 'restart', node: 'S4' },
     until(
       [{ node: 'S1', field: 'decisions.1', is: newValueOf('S1', 0) }],
-      'S1 must decide its value after S4 restarts. It needs S4’s votes, so S4 must resend those that it signed before the crash',
+      "S1 must decide its value after S4 restarts. It needs S4's votes, so S4 must resend those that it signed before the crash",
       tendermintRules.keeping,
     ),
   ],

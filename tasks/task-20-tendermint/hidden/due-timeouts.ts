@@ -241,7 +241,7 @@ export const timeoutsWithValidRound: readonly Scenario[] = [
     script: skipWithoutProof,
   }),
   timesOut('prevote', {
-    name: 'S4 gets split prevotes in round 2, and the proof for the proposal’s validRound arrives last',
+    name: "S4 gets split prevotes in round 2, and the proof for the proposal's validRound arrives last",
     round: 2,
     script: [...skipWithoutProof, ...prevotes(allFor('B'), 1)],
   }),
@@ -252,7 +252,7 @@ const prevotedInRound2: Script = [...prevotes(split, 2), ...expire('propose', 2)
 
 export const timeoutsAfterRestart: readonly Scenario[] = [
   timesOut('propose', {
-    name: 'S4 votes in round 0, skips to round 2, restarts, and gets that round’s prevotes again',
+    name: "S4 votes in round 0, skips to round 2, restarts, and gets that round's prevotes again",
     round: 2,
     script: [...expire('propose'), ...prevotes(split, 2), ...reboot, ...prevotes(split, 2)],
   }),

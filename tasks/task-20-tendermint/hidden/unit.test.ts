@@ -394,10 +394,10 @@ test('proposes its validValue again, with its validRound', async () => {
     rule: tendermintRules.proposing,
     rows: [
       proposes(3, 'A', 2, {
-        name: 'voting powers 7, 1, 1, 1: S4 starts round 3; it skipped to round 2 on S1’s prevote for A',
+        name: "voting powers 7, 1, 1, 1: S4 starts round 3; it skipped to round 2 on S1's prevote for A",
         state: weighted(7, 1, 1, 1),
         calls: [proposal('A', 2), prevotes('A', 2, 'S1'), precommits(null, 2, 'S1'), timedOut('precommit', 2)],
-        because: 'S1’s prevote is a quorum, so it must also make A the validValue.',
+        because: "S1's prevote is a quorum, so it must also make A the validValue.",
       }),
       tagged(
         'polka-after-precommit',
@@ -427,7 +427,7 @@ const ownProposalRow = prevotesIn(
   self: 'S1',
   calls: [],
   because:
-    'The proposer prevotes too. It doesn’t receive its own proposal, so it must use that proposal when it sends it.',
+    "The proposer prevotes too. It doesn't receive its own proposal, so it must use that proposal when it sends it.",
 });
 
 /**
@@ -482,7 +482,7 @@ test('proposes in its turn, and prevotes once per round', async () => {
       )({
         name: 'a proposal of a new value',
         calls: [proposal('A', 0)],
-        because: 'A validator prevotes for a valid proposal from the round’s proposer.',
+        because: "A validator prevotes for a valid proposal from the round's proposer.",
       }),
       prevotesIn(
         0,
@@ -554,7 +554,7 @@ test('proposes in its turn, and prevotes once per round', async () => {
         {
           name: 'the step after a prevote',
           calls: [proposal('A', 0)],
-          because: 'state.step names the validator’s last vote in this round.',
+          because: "state.step names the validator's last vote in this round.",
         },
       ),
       prevotesIn(
@@ -681,7 +681,7 @@ test('checks the proof for a validRound, and lets only a newer quorum override i
         name: 'A has a prevote quorum in round 0, and is proposed again with validRound 0',
         calls: [lockedOnA, proposal('A', 1, 0)],
         because:
-          'The prevotes of round 0, including the validator’s own, justify this proposal. A lock on A allows a prevote for A.',
+          "The prevotes of round 0, including the validator's own, justify this proposal. A lock on A allows a prevote for A.",
       }),
       prevotesIn(
         2,
@@ -774,7 +774,7 @@ test('checks the proof for a validRound, and lets only a newer quorum override i
           name: 'A has a prevote quorum in round 1, and a proposal of B has validRound 0',
           calls: [prevotes('B', 0, 'S1', 'S2', 'S3'), endRound(0), locks('A', 1), endRound(1), proposal('B', 2, 0)],
           because:
-            'The validator must lock A in round 1, where A may have been decided. The older prevotes for B can’t release that lock.',
+            "The validator must lock A in round 1, where A may have been decided. The older prevotes for B can't release that lock.",
         }),
       ),
       prevotesIn(
@@ -793,7 +793,7 @@ test('checks the proof for a validRound, and lets only a newer quorum override i
           proposal('B', 4, 1),
         ],
         because:
-          'The validator must lock A again in round 2, with lockedRound 2. The older prevotes for B can’t release that lock.',
+          "The validator must lock A again in round 2, with lockedRound 2. The older prevotes for B can't release that lock.",
       }),
     ],
   });
@@ -814,7 +814,7 @@ test('checks the proof for a validRound, and lets only a newer quorum override i
       )({
         name: 'a proposal with validRound 0 in round 2',
         calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), endRound(1), proposal('A', 2, 0)],
-        because: 'The validator has a quorum of prevotes from the proposal’s validRound, so it can prevote now.',
+        because: "The validator has a quorum of prevotes from the proposal's validRound, so it can prevote now.",
       }),
       prevotesIn(
         10,
@@ -828,7 +828,7 @@ test('checks the proof for a validRound, and lets only a newer quorum override i
         1,
         'none',
       )({
-        name: 'the validator has no lock, and no prevotes support a proposal’s validRound',
+        name: "the validator has no lock, and no prevotes support a proposal's validRound",
         calls: [endRound(0), proposal('B', 1, 0)],
         because: 'The prevotes of round 0 may still arrive, so the validator must wait for them or for its timeout.',
       }),
@@ -902,7 +902,7 @@ test('locks and precommits a value after a quorum of prevotes', async () => {
           name: 'a proposal of A, and prevotes for A from two of the three other validators',
           calls: [locks('A', 0)],
           because:
-            'The validator’s own prevote for A counts towards the quorum. Three of four are more than two thirds, so it must precommit A.',
+            "The validator's own prevote for A counts towards the quorum. Three of four are more than two thirds, so it must precommit A.",
         }),
       ),
       {
@@ -974,7 +974,7 @@ test('locks and precommits a value after a quorum of prevotes', async () => {
       )({
         name: 'an invalid proposal, and two other validators prevote nil',
         calls: [proposal('invalid', 0), prevotes(null, 0, 'S1', 'S2')],
-        because: 'The validator’s own prevote for nil completes a quorum, so it must precommit nil.',
+        because: "The validator's own prevote for nil completes a quorum, so it must precommit nil.",
       }),
       precommitsIn(
         0,
@@ -991,7 +991,7 @@ test('locks and precommits a value after a quorum of prevotes', async () => {
         name: 'S1 is the proposer, and two other validators prevote for its value',
         self: 'S1',
         calls: [prevotes(valueOfS1, 0, 'S2', 'S3')],
-        because: 'A proposer doesn’t receive its own proposal and prevote, but both count.',
+        because: "A proposer doesn't receive its own proposal and prevote, but both count.",
       }),
       tagged(
         'votes-across-rounds',
@@ -1059,7 +1059,7 @@ test('requires more than two thirds of the voting power for a quorum', () =>
             servers: validatorIds(n),
             calls: [proposal('A', 0), prevotes('A', 0, ...others.slice(0, twoThirds))],
             because:
-              'The validator’s own prevote counts too. Together, these votes have more than two thirds of the voting power.',
+              "The validator's own prevote counts too. Together, these votes have more than two thirds of the voting power.",
           }),
           decides(null, {
             name: `precommits from ${twoThirds} of ${n} validators`,
@@ -1078,7 +1078,7 @@ test('requires more than two thirds of the voting power for a quorum', () =>
         state: weighted(4, 1, 1, 4),
         calls: [proposal('A', 0), prevotes('A', 0, 'S1')],
         because:
-          'S4’s own prevote counts too. S1 and S4 hold 8 of 10 units of voting power, which is more than two thirds.',
+          "S4's own prevote counts too. S1 and S4 hold 8 of 10 units of voting power, which is more than two thirds.",
       }),
       precommitsIn(
         0,
@@ -1161,7 +1161,7 @@ const persistsDecisionRow = validatorRow(
 
 const persistsBeforeDecidingRow = validatorRow(
   {
-    name: 'the validator’s own precommit completes the quorum',
+    name: "the validator's own precommit completes the quorum",
     calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2'), prevotes('A', 0, 'S1', 'S2')],
     because: 'Persist a vote before deciding with it. Otherwise a crash could erase a vote that the decision needs.',
   },
@@ -1183,7 +1183,7 @@ const decidesDuringWriteRow = validatorRow(
       precommits('A', 0, 'S3'),
     ],
     because:
-      'The prevotes of height 1 don’t count at height 2. Other handlers run during an await, so check the height again afterwards.',
+      "The prevotes of height 1 don't count at height 2. Other handlers run during an await, so check the height again afterwards.",
   },
   (outcomes) => {
     const early = sentBy(outcomes, 'S4', 'precommit', 0).find(({ message }) => message.height === 2);
@@ -1208,7 +1208,7 @@ test('decides a value after a quorum of precommits in one round', async () => {
         decides('A', {
           name: 'three of four validators vote for the value, including this one',
           calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2')],
-          because: 'The validator’s own precommit counts towards the quorum.',
+          because: "The validator's own precommit counts towards the quorum.",
         }),
       ),
       resetsForNextHeight('the state after a decision'),
@@ -1266,7 +1266,7 @@ test('decides a value after a quorum of precommits in one round', async () => {
       decides('B', {
         name: 'two proposals, and precommits for the second',
         calls: [proposal('A', 0), proposal('B', 0), precommits('B', 0, 'S1', 'S2', 'S3')],
-        because: 'Each proposal of the round’s proposer counts, even if the validator prevoted for another one.',
+        because: "Each proposal of the round's proposer counts, even if the validator prevoted for another one.",
       }),
       endsWith(
         { height: 2, step: 'prevote', lockedRound: -1 },
@@ -1275,7 +1275,7 @@ test('decides a value after a quorum of precommits in one round', async () => {
           state: twoHeights,
           calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), proposed(aAtHeight2.proposal('S2'))],
           because:
-            'The validator must decide height 1, and prevote at height 2. The votes of height 1 don’t count there.',
+            "The validator must decide height 1, and prevote at height 2. The votes of height 1 don't count there.",
         },
       ),
       decides('A', {
@@ -1355,7 +1355,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
             precommits('A', 1, 'S2'),
             precommits('A', 2, 'S3'),
           ],
-          because: 'Precommits from different rounds don’t add up, and no single round has the required three.',
+          because: "Precommits from different rounds don't add up, and no single round has the required three.",
         }),
       ),
       tagged(
@@ -1434,7 +1434,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
         name: 'three of four validators vote nil',
         calls: [timedOut('propose', 0), prevotes(null, 0, 'S1', 'S2')],
         because:
-          'The validator’s own prevote for nil counts too. That makes more than two thirds, so it must precommit nil.',
+          "The validator's own prevote for nil counts too. That makes more than two thirds, so it must precommit nil.",
       }),
       tagged(
         'votes-across-rounds',
@@ -1506,7 +1506,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
         )({
           name: 'the prevotes of round 1 arrive in round 0',
           calls: [timeOutVotes(0), proposal('A', 1), prevotes('A', 1, 'S1'), endRound(0), prevotes('A', 1, 'S2')],
-          because: 'The validator’s own vote completes the quorum of three out of four.',
+          because: "The validator's own vote completes the quorum of three out of four.",
         }),
       ),
     ],
@@ -1519,14 +1519,14 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
         state: weighted(7, 1, 1, 1),
         calls: [proposal('A', 2), precommits('A', 2, 'S1')],
         because:
-          'One message can trigger several rules. S1’s precommit is enough to skip to round 2, and is also a quorum that decides A.',
+          "One message can trigger several rules. S1's precommit is enough to skip to round 2, and is also a quorum that decides A.",
       }),
       decides('A', {
         name: 'voting powers 5, 1, 1, 1: the proposal for round 2, and then precommits from S2 and S1',
         state: weighted(5, 1, 1, 1),
         calls: [proposal('A', 2), precommits('A', 2, 'S2', 'S1')],
         because:
-          'One message can trigger several rules. S1’s precommit is enough to skip to round 2, and also completes a quorum that decides A.',
+          "One message can trigger several rules. S1's precommit is enough to skip to round 2, and also completes a quorum that decides A.",
       }),
       precommitsIn(
         2,
@@ -1536,7 +1536,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
         state: weighted(7, 1, 1, 1),
         calls: [proposal('A', 2), prevotes('A', 2, 'S1')],
         because:
-          'One message can trigger several rules. S1’s prevote is a quorum, so the validator must skip to round 2, prevote and precommit.',
+          "One message can trigger several rules. S1's prevote is a quorum, so the validator must skip to round 2, prevote and precommit.",
       }),
       precommitsIn(
         2,
@@ -1546,7 +1546,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
         state: weighted(7, 1, 1, 1),
         calls: [proposal('A', 2), prevotes(null, 2, 'S1')],
         because:
-          'One message can trigger several rules. S1’s prevote is a quorum, so the validator must skip to round 2, prevote and precommit nil.',
+          "One message can trigger several rules. S1's prevote is a quorum, so the validator must skip to round 2, prevote and precommit nil.",
       }),
       prevotesIn(
         2,
@@ -1563,7 +1563,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
       )({
         name: 'two prevotes for nil, and then the propose timeout fires',
         calls: [prevotes(null, 0, 'S1', 'S2'), timedOut('propose', 0)],
-        because: 'A timeout can trigger several rules. The validator’s own prevote for nil completes a quorum.',
+        because: "A timeout can trigger several rules. The validator's own prevote for nil completes a quorum.",
       }),
       decides('A', {
         name: 'voting powers 1, 1, 1, 7: the proposal for round 1 arrives, and round 0 times out',
@@ -1598,7 +1598,7 @@ test('applies each rule regardless of which message arrives last', async () => {
       decides('A', {
         name: 'a proposal, two precommits, and then two prevotes',
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2'), prevotes('A', 0, 'S1', 'S2')],
-        because: 'The validator’s own precommit completes the quorum of three.',
+        because: "The validator's own precommit completes the quorum of three.",
       }),
       precommitsIn(
         0,
@@ -1632,7 +1632,7 @@ test('applies each rule regardless of which message arrives last', async () => {
       )({
         name: 'two prevotes for nil, and then an invalid proposal',
         calls: [prevotes(null, 0, 'S1', 'S2'), proposal('invalid', 0)],
-        because: 'One message can trigger several rules. The validator’s own prevote for nil completes a quorum.',
+        because: "One message can trigger several rules. The validator's own prevote for nil completes a quorum.",
       }),
       precommitsIn(
         0,
@@ -1742,7 +1742,7 @@ test('votes nil or starts the next round on a timeout, and skips to later rounds
       inRound(0, {
         name: 'one validator claims to be in round 5',
         calls: [prevotes(null, 5, 'S1'), precommits(null, 5, 'S1')],
-        because: 'Don’t skip ahead when only one validator is in a later round. That validator may be Byzantine.',
+        because: "Don't skip ahead when only one validator is in a later round. That validator may be Byzantine.",
       }),
       inRound(0, {
         name: 'two of six validators are in round 2',

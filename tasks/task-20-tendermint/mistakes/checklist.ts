@@ -24,7 +24,7 @@ const everyCrash = 'never signs conflicting votes, no matter when it crashes';
 export const checklist: Checklist = [
   {
     step: 1,
-    title: 'the proposer doesn’t prevote on its own proposal, which it never receives as a message',
+    title: "the proposer doesn't prevote on its own proposal, which it never receives as a message",
     tests: [prevotesOnce, persistsFirst, precommits],
   },
   {
@@ -50,7 +50,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'a handler applies only one rule, although the validator’s own vote can complete a quorum for the next rule',
+    title: "a handler applies only one rule, although the validator's own vote can complete a quorum for the next rule",
     tests: [anyOrder, quorumPower, laterRounds],
   },
   {
@@ -61,7 +61,7 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: 'a signer’s power is added once per message, so a duplicated vote counts twice',
+    title: "a signer's power is added once per message, so a duplicated vote counts twice",
     tests: [precommits, decides, quorumPower],
   },
   {
@@ -76,7 +76,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'the record of started timeouts survives a new round or height, so a timeout doesn’t start there',
+    title: "the record of started timeouts survives a new round or height, so a timeout doesn't start there",
     tests: [growingTimeouts, manyHeights, stableNetwork],
   },
   {
@@ -87,7 +87,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'one of the three timeouts doesn’t grow with the round, or stops growing at a limit',
+    title: "one of the three timeouts doesn't grow with the round, or stops growing at a limit",
     tests: [growingTimeouts, stableNetwork],
   },
   {
@@ -135,7 +135,7 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: 'the proposal’s `validRound` is not the round in which its value had the quorum of prevotes',
+    title: "the proposal's `validRound` is not the round in which its value had the quorum of prevotes",
     tests: [proposesAgain, stableNetwork],
   },
   {
@@ -145,7 +145,7 @@ export const checklist: Checklist = [
   },
   {
     step: 5,
-    title: '`validValue` is set only once per height, so a quorum in a later round doesn’t replace it',
+    title: "`validValue` is set only once per height, so a quorum in a later round doesn't replace it",
     tests: [proposesAgain],
   },
   {
@@ -185,7 +185,7 @@ export const checklist: Checklist = [
   {
     step: 7,
     title:
-      'a timeout doesn’t start again after a restart, because `onStart` omits it or a persisted record says that it is running',
+      "a timeout doesn't start again after a restart, because `onStart` omits it or a persisted record says that it is running",
     tests: [restart, resending],
   },
   {
@@ -195,7 +195,7 @@ export const checklist: Checklist = [
   },
   {
     step: 7,
-    title: '`onStart` doesn’t try the rules after it has restored its own messages',
+    title: "`onStart` doesn't try the rules after it has restored its own messages",
     tests: [restart, resending],
   },
 ];

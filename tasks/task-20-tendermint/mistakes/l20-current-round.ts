@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   fix: 'Keep the votes of all rounds at this height, and check the decision rule for each round.',
   hints: [
     'S4 is in round 1, and the third precommit for A in round 0 arrives. Can this height still decide anything else?',
-    'The paper’s line 49 asks for a proposal and 2f + 1 precommits in a round r, and r may be any round (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
+    "The paper's line 49 asks for a proposal and 2f + 1 precommits in a round r, and r may be any round (Buchman, Kwon & Milosevic 2018, Algorithm 1).",
     'Keep every vote of this height. In the decision rule, loop over all rounds for which you have messages, not just state.round.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 49',

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   fix: 'Set the lock first, then persist it in one write with the precommit, then send. After a restart, use the lock that is on disk.',
   hints: [
     'Your validator precommits A and crashes. After the restart, it must remember which votes it has signed. What else must it remember?',
-    'The lock is part of what a precommit promises, so it must be as durable as the vote (CometBFT specification, write-ahead log; Buchman, Kwon & Milosevic 2018, lines 36 to 41 of the paper’s Algorithm 1).',
+    "The lock is part of what a precommit promises, so it must be as durable as the vote (CometBFT specification, write-ahead log; Buchman, Kwon & Milosevic 2018, lines 36 to 41 of the paper's Algorithm 1).",
     'Assign lockedValue, lockedRound, validValue and validRound before the persist that covers the precommit, and leave them alone in onStart. If you rebuild them from a log, make sure that the log has everything you need.',
   ],
   fixes: {

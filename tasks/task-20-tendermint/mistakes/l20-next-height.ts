@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   fix: 'After a decision, set lockedValue and validValue to null, and lockedRound and validRound to -1.',
   hints: [
     'You locked A in round 0 of height 1, and decided it. Height 2 begins. Which of your variables still describe height 1?',
-    'A lock protects a decision at one height only. The paper’s line 53 resets lockedRound, lockedValue, validRound and validValue (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
+    "A lock protects a decision at one height only. The paper's line 53 resets lockedRound, lockedValue, validRound and validValue (Buchman, Kwon & Milosevic 2018, Algorithm 1).",
     'Where you increase the height, set lockedValue and validValue to null, and lockedRound and validRound to -1. Do so before you start round 0 and before you persist.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 53',

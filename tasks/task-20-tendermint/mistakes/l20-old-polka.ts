@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   fix: 'Compare the rounds: prevote a value other than the locked one only if lockedRound ≤ validRound.',
   hints: [
     'B has a prevote quorum in round 0, and you locked A in round 1. Which of the two values may have been decided?',
-    'A locked validator prevotes another value only if that value’s prevote quorum is from the round of the lock, or from a later round (Buchman, Kwon & Milosevic 2018, line 29 of the paper’s Algorithm 1).',
+    "A locked validator prevotes another value only if that value's prevote quorum is from the round of the lock, or from a later round (Buchman, Kwon & Milosevic 2018, line 29 of the paper's Algorithm 1).",
     'In the branch for validRound ≥ 0, check lockedRound <= validRound before you prevote another value. Otherwise prevote nil.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 29',

@@ -13,7 +13,7 @@ export const mistake: Mistake = {
   fix: 'Store votes by round, and count only within one round.',
   hints: [
     'S1 has precommitted A in round 0, S4 in round 1. Could B have been decided in between?',
-    'A decision needs 2f + 1 precommits for one value, all from the same height and round (Buchman, Kwon & Milosevic 2018, line 49 of the paper’s Algorithm 1). The proof that locks protect a decision needs all of them in one round (Lemma 3).',
+    "A decision needs 2f + 1 precommits for one value, all from the same height and round (Buchman, Kwon & Milosevic 2018, line 49 of the paper's Algorithm 1). The proof that locks protect a decision needs all of them in one round (Lemma 3).",
     'Make the round part of the key under which you store votes, and give the quorum function the votes of one round only.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 49',

@@ -18,12 +18,12 @@ export const mistake: Mistake = {
   title: 'the proposer re-proposes a value only if it has locked that value',
   symptom:
     'More than two thirds prevote A, but this validator has already precommitted nil. In the next round it proposes a new value. The validators that locked A prevote nil, so the round is wasted.',
-  why: 'lockedValue and validValue are usually equal, and older versions of the protocol had only the lock. But lockedValue limits this validator’s votes, while validValue is the value that the others can accept.',
+  why: "lockedValue and validValue are usually equal, and older versions of the protocol had only the lock. But lockedValue limits this validator's votes, while validValue is the value that the others can accept.",
   fix: 'Set validValue and validRound whenever more than two thirds have prevoted a proposal of this round, also in step precommit. Propose that value.',
   hints: [
     'You have precommitted nil, and now the last prevote for A arrives. It is too late for you to lock A. Who else may have locked it?',
-    'A prevote quorum for the round’s proposal makes it the valid value, even if the validator has already precommitted. A proposer proposes its valid value (Buchman, Kwon & Milosevic 2018, lines 16, 36, 42 and 43 of the paper’s Algorithm 1).',
-    'Set validValue and validRound whenever a quorum has prevoted this round’s proposal, also in step precommit. Only the lock and the precommit need step prevote. Propose validValue with validRound, not lockedValue.',
+    "A prevote quorum for the round's proposal makes it the valid value, even if the validator has already precommitted. A proposer proposes its valid value (Buchman, Kwon & Milosevic 2018, lines 16, 36, 42 and 43 of the paper's Algorithm 1).",
+    "Set validValue and validRound whenever a quorum has prevoted this round's proposal, also in step precommit. Only the lock and the precommit need step prevote. Propose validValue with validRound, not lockedValue.",
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 16, 36 to 43',
   signals: [

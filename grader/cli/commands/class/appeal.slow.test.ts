@@ -62,7 +62,7 @@ test('each appeal is about its student, and leaves the marks of earlier appeals 
   expect(readOutputFiles(appeal)['upload/gradebook.csv']).toMatch(/Ada,33\s+Participant 2,Ben,20/);
 }, 120_000);
 
-test('an appeal and a shard know the class’s tasks and earlier times', async () => {
+test("an appeal and a shard know the class's tasks and earlier times", async () => {
   const [appeal, part] = [scratchFolder(), scratchFolder()];
   expect(await gradeInto(appeal, '--only', 'Ben', '--settings', results)).toContain('Ben: 20 of 40. Unchanged');
   expect(readScores(appeal)[0]?.['remark']).toBe('task-22: no file was handed in.');

@@ -48,7 +48,7 @@ export async function requireSameAssignment(
   if (signs.length === 0) return;
   throw new UsageError(
     escapeText(
-      `${folderArgument} has the results of another assignment: this run ${signs.join(', and ')}. Nothing was changed. Choose a new folder with --out for each assignment, and don’t copy another’s --settings. To correct the same assignment, keep one of its tasks, and change one thing per run.`,
+      `${folderArgument} has the results of another assignment: this run ${signs.join(', and ')}. Nothing was changed. Choose a new folder with --out for each assignment, and don't copy another's --settings. To correct the same assignment, keep one of its tasks, and change one thing per run.`,
     ),
   );
 }

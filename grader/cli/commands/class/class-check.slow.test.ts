@@ -85,14 +85,14 @@ test('the reference is graded once, and again only after the tests have changed'
     addTest(majority, prelude);
     expect(await gradeClass(folder, out, ...args)).toEqual({
       code: 3,
-      text: expect.stringContaining('don’t upload') as string,
+      text: expect.stringContaining("don't upload") as string,
     });
     expect(readOutputFiles(out)).toEqual(before);
   }
   expect(await gradeClass(folder, out, '--only', 'ada', '--mark', '9', '--reason', 'Read.')).toMatchObject({ code: 0 });
 });
 
-test('a wrong test doesn’t stop a class in which nobody needs it', async () => {
+test("a wrong test doesn't stop a class in which nobody needs it", async () => {
   addTest(6);
   const folder = scratchFolder();
   cpSync(join(book.root, 'solutions/task-03-commitment/commitment.ts'), join(folder, 'ada-commitment.ts'));

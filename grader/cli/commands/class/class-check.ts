@@ -72,7 +72,7 @@ export async function checkClassTests(
     ...(mustStop ? ['No mark was written or changed.'] : []),
     ...(mustStop && hasReports
       ? [
-          `The marks in ${shownPath(session, out)} are from an earlier run. If it had the same fault, don’t upload them.`,
+          `The marks in ${shownPath(session, out)} are from an earlier run. If it had the same fault, don't upload them.`,
         ]
       : []),
     'Correct the test or the reference, and run the same command again. After a timeout, first try a quiet machine. For the details, run:',

@@ -91,7 +91,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     if (await readSettings(out))
       terminal.note(
         escapeText(
-          `Some code of ${sortAndTruncate(mustRun).join(', ')} has no report from this workbook’s tests, so it has to run.`,
+          `Some code of ${sortAndTruncate(mustRun).join(', ')} has no report from this workbook's tests, so it has to run.`,
         ),
       );
     throw host;

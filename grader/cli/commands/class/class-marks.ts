@@ -39,7 +39,7 @@ export function resolveManualMarks(
   if (only === undefined) throw new UsageError('--mark needs one student or submission. Name it with --only.');
   if (context.isAppeal)
     throw new UsageError(
-      'A mark must be stored with the class’s results. Give their folder as --out, without --settings.',
+      "A mark must be stored with the class's results. Give their folder as --out, without --settings.",
     );
   const students = findStudents(only, context);
   const replaced = students.length > 0 ? marksOf(students, stored) : stored.filter(({ name }) => name === only);
@@ -92,11 +92,11 @@ function parseMark(argument: string, { roster, total }: MarkContext): Pick<Manua
   const column = roster && findMarkColumn(roster);
   if (column && ('problem' in column || column.maximum === null))
     throw new UsageError(
-      `--mark needs the gradebook’s maximum. ${'problem' in column ? column.problem : 'Export the roster again.'}`,
+      `--mark needs the gradebook's maximum. ${'problem' in column ? column.problem : 'Export the roster again.'}`,
     );
   const maximum = column?.maximum ?? null;
   const mark = parseNumber(argument);
   if (mark !== null && mark <= (maximum ?? total)) return { mark: roundPoints(mark), maximum };
-  const limit = maximum === null ? `${total}, the points of the tasks` : `${maximum}, the gradebook’s maximum`;
+  const limit = maximum === null ? `${total}, the points of the tasks` : `${maximum}, the gradebook's maximum`;
   throw new UsageError(escapeText(`--mark needs a number from 0 to ${limit}, not \`${argument}\`.`));
 }

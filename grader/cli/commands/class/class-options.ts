@@ -11,7 +11,7 @@ export const outputOptions = {
   format: {
     type: 'string',
     requiresArg: true,
-    describe: 'Additional formats for each submission’s result, such as gradescope,junit (not classroom50)',
+    describe: "Additional formats for each submission's result, such as gradescope,junit (not classroom50)",
   },
 } as const;
 
@@ -29,7 +29,7 @@ export const classOptions = {
     requiresArg: true,
     describe: 'The roster as CSV; a Canvas gradebook or Moodle worksheet is written back with the marks',
   },
-  teams: { type: 'boolean', describe: 'A student’s submission counts for their whole group on the roster' },
+  teams: { type: 'boolean', describe: "A student's submission counts for their whole group on the roster" },
   column: {
     type: 'string',
     requiresArg: true,
@@ -58,7 +58,7 @@ export const classOptions = {
   only: {
     type: 'string',
     requiresArg: true,
-    describe: 'Grade one submission, given by its name in scores.csv or an author’s full name, id, login or email',
+    describe: "Grade one submission, given by its name in scores.csv or an author's full name, id, login or email",
   },
   'take-best': {
     type: 'boolean',
@@ -72,7 +72,7 @@ export const classOptions = {
   mark: {
     type: 'string',
     requiresArg: true,
-    describe: 'With --only: set the mark by hand, on the gradebook’s scale or else in points; none withdraws it',
+    describe: "With --only: set the mark by hand, on the gradebook's scale or else in points; none withdraws it",
   },
   reason: { type: 'string', requiresArg: true, describe: 'The reason for --mark, which the student will see' },
   settings: {

@@ -83,7 +83,7 @@ function grantExtension(deadline: Deadline, argument: string, submissions: reado
   if (Date.parse(due) === Date.parse(deadline.due)) return deadline;
   if (Date.parse(due) < Date.parse(deadline.due))
     throw new UsageError(
-      `With --only, --due grants an extension, but ${due} is before the class’s deadline, ${deadline.due}. Leave out --only to change that.`,
+      `With --only, --due grants an extension, but ${due} is before the class's deadline, ${deadline.due}. Leave out --only to change that.`,
     );
   return { ...deadline, extensions: [...others, { submission: requireOne(submissions, 'extension'), due }] };
 }

@@ -46,7 +46,7 @@ test.runIf(sandbox)(
       said: expect.stringContaining('3 marked, 1 held.') as string,
     });
 
-    expect(stdout).toMatch(/Check @bob, eve: task-\d+ earns 0 because the file can’t be run/);
+    expect(stdout).toMatch(/Check @bob, eve: task-\d+ earns 0 because the file can't be run/);
     // Without a TTY, the output must have no terminal control codes.
     expect(err).not.toMatch(/[\r\u001b]/);
 
@@ -54,7 +54,7 @@ test.runIf(sandbox)(
     expect(scores.slice(1, 5)).toEqual([
       expect.stringMatching(/^"'@bob",0,0,"task-\d+: The file can't be loaded/),
       expect.stringContaining(
-        '"ada",20,20,"","","","","","","","","",20,"task-21: as the workbook’s solution “reference”","marked",',
+        '"ada",20,20,"","","","","","","","","",20,"task-21: as the workbook\'s solution “reference”","marked",',
       ),
       expect.stringMatching(/^"eve",0,0,/),
       expect.stringMatching(/^"'=HYPERLINK\(""x""\)\.zip","","","Held: /),
@@ -130,7 +130,7 @@ test('rejects invalid arguments before grading and leaves unrelated folders unto
 }, 200_000);
 
 test.runIf(sandbox)(
-  'a rerun, an appeal and shards give the same marks, whatever the machine’s zone',
+  "a rerun, an appeal and shards give the same marks, whatever the machine's zone",
   async () => {
     const [folder, out, appeal, merged] = [scratchFolder(), scratchFolder(), scratchFolder(), scratchFolder()];
     const roster = join(scratchFolder(), 'people.csv');

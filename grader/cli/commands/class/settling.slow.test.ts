@@ -65,7 +65,7 @@ test.each([
   ['extension', '--due', ['2026-12-22'], '20 18'],
   ['penalty', '--late-penalty', ['50%'], '10 18'],
   ['chosen file', '--choose', [fileOf('ada')], '18 18'],
-])('merge and --settings neither drop nor revive a student’s %s', async (kind, option, values, points) => {
+])("merge and --settings neither drop nor revive a student's %s", async (kind, option, values, points) => {
   hideSandbox();
   const [out, part] = [copyOf(graded), scratchFolder()];
   const set = (...args: string[]) => pointsAfter(out, [submissions, '--only', 'W3_ada', option, ...args]);
@@ -96,7 +96,7 @@ test.each([
   ['the deadline', ['--due', '2026-12-21'], '20 20'],
   ['the late penalty', ['--late-penalty', '50%'], '10 10'],
   ['the work of W3_cem', [], '18 18 18'],
-])('old parts don’t undo a correction of %s', async (name, args, points) => {
+])("old parts don't undo a correction of %s", async (name, args, points) => {
   hideSandbox();
   const [folder, out, part] = [copyOf(submissions), copyOf(graded), scratchFolder()];
   const gradePart = () => pointsAfter(part, [folder, '--settings', out, '--shard', '1/1']);

@@ -81,7 +81,7 @@ function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly s
     ...killedLines(task.slips, 'unnamed mutant'),
     ...killedLines(task.undiagnosed, 'further named mutant'),
     ...(task.mixes > 0
-      ? [`  The reference was tested with ${plural(task.mixes, 'combination')} of earlier tasks’ designs`]
+      ? [`  The reference was tested with ${plural(task.mixes, 'combination')} of earlier tasks' designs`]
       : []),
     ...mutantTable(task.mutants, paint),
   ];

@@ -90,7 +90,7 @@ function addSingleServerTest() {
   );
 }
 
-test('--brief starts with a mutant’s firstSuite, and goes on if that passes', async () => {
+test("--brief starts with a mutant's firstSuite, and goes on if that passes", async () => {
   addSingleServerTest();
   const mutants = ['0', '1'].map((replace) => ({
     about: `returns ${replace}`,
@@ -164,7 +164,7 @@ test.each([
   expect(code).toBe(0);
 });
 
-test('--mistake grades only the reference and that mistake’s mutants', async () => {
+test("--mistake grades only the reference and that mistake's mutants", async () => {
   writeTemporarily(OUR_MUTANTS, `export const mutants = [{ about: 'the same', ${SURVIVING} }];`);
   const { code, out } = await grade('dev', 'check', '--mistake', 'l41-half');
   expect(out).toMatch(/2 mutants: 2 killed, 2 diagnosed correctly[^]*\n3 variants/);

@@ -59,8 +59,8 @@ function checkIn(node: ts.Node, file: TypedFile): LintWarning | undefined {
   if (kind === 'array' && mayBeIndex(left, right, file)) return undefined;
   const [does, method] =
     kind === 'array'
-      ? ['an array’s indices, not its items', 'includes']
-      : [`properties, not a ${kind}’s contents`, 'has'];
+      ? ["an array's indices, not its items", 'includes']
+      : [`properties, not a ${kind}'s contents`, 'has'];
   return { node, message: `\`in\` searches ${does}. Write \`${textOf(unwrap(right))}.${method}(${textOf(left)})\`.` };
 }
 

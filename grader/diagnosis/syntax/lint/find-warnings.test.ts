@@ -125,7 +125,7 @@ test('names a value imported as a type at its import, and it takes effect where 
   ]);
 });
 
-test('takes a function’s result from the contract', () => {
+test("takes a function's result from the contract", () => {
   expect(warnings.filter(({ line }) => line >= tailLine)).toMatchObject([
     { line: tailLine + 2, functions: ['isUpToDate'] },
   ]);

@@ -20,7 +20,7 @@ export function findValuesImportedAsTypes(
     return {
       node,
       effects,
-      message: `${name} is imported with \`type\`, so it doesn’t exist when the code runs. ${fix}.`,
+      message: `${name} is imported with \`type\`, so it doesn't exist when the code runs. ${fix}.`,
     };
   });
 }

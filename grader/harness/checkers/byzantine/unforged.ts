@@ -13,7 +13,7 @@ type Memory = Readonly<Record<string, NodeId>>;
  */
 export const unforged = defineChecker<ProtocolTypes, Memory>({
   id: 'UNFORGED',
-  name: 'Signatures can’t be forged',
+  name: "Signatures can't be forged",
   source: 'Castro & Liskov 1999, §2',
   // `onStep` reads only the delivered message, never the node's state.
   allowsStateMerging: true,

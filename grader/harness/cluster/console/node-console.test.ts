@@ -83,7 +83,7 @@ describe('prints what Node.js prints', () => {
   });
 });
 
-test('has every printing method of Node.js’s console', () => {
+test("has every printing method of Node.js's console", () => {
   expect(Object.keys(nodeConsole)).toEqual(expect.arrayContaining(Object.keys(Console.prototype)));
 });
 
@@ -107,7 +107,7 @@ test('measures simulated time, separately for each node', () => {
   ]);
 });
 
-test('keeps only the learner’s functions in stack traces', () => {
+test("keeps only the learner's functions in stack traces", () => {
   setLearnerFiles(['node-console.test.ts']);
   function handleVote() {
     captured.trace('term %d', 2);

@@ -403,7 +403,7 @@ test('reports the order of actions in a call that awaits', async () => {
   );
 });
 
-test('omits isAlone when the test is built from the submission’s own results', async () => {
+test("omits isAlone when the test is built from the submission's own results", async () => {
   const bound = bindTo(() => ({ ...commitment, quorumMatch: () => 5 }), file);
   const causeFor = async (usesResults: boolean): Promise<Cause | undefined> => {
     const { failure } = await bound.runTest(async () => {

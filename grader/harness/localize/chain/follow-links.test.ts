@@ -197,7 +197,7 @@ describe('an action', () => {
     ]);
   });
 
-  test('that is missing for one key ends at that key’s iteration', async () => {
+  test("that is missing for one key ends at that key's iteration", async () => {
     const chain = await chainOf(
       source,
       { last: 3 },

@@ -20,7 +20,7 @@ function notesOf({ events }: Pick<TraceBuilder, 'events'>, waiting = 'S1', endMs
 }
 
 test('a stall shows where a client without a result sends its requests', () => {
-  expect(notesOf(attempts('S3', 'S2', 'S2', 'S2'))).toEqual(['C1’s last 3 requests all go to S2']);
+  expect(notesOf(attempts('S3', 'S2', 'S2', 'S2'))).toEqual(["C1's last 3 requests all go to S2"]);
   expect(notesOf(attempts('S2', 'S3', 'S2'), 'C1')).toEqual([expect.stringMatching(/3 requests go to S2, S3\b/)]);
 });
 

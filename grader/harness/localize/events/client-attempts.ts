@@ -105,8 +105,8 @@ function describeAttempts(client: NodeId, attempts: readonly Attempt[], isDown: 
   const server = attempts.at(-1)?.to;
   const repeatCount = attempts.length - 1 - attempts.findLastIndex(({ to }) => to !== server);
   const outage = isDown ? ', which is down' : '';
-  if (repeatCount > 1) return `${client}’s last ${repeatCount} requests all go to ${server}${outage}`;
-  if (attempts.length === 1) return `this is ${client}’s last request, and it goes to ${server}${outage}`;
+  if (repeatCount > 1) return `${client}'s last ${repeatCount} requests all go to ${server}${outage}`;
+  if (attempts.length === 1) return `this is ${client}'s last request, and it goes to ${server}${outage}`;
   const servers = [...new Set(attempts.map(({ to }) => to))].toSorted();
-  return `${client}’s last ${attempts.length} requests go to ${servers.join(', ')}, and this is the last one`;
+  return `${client}'s last ${attempts.length} requests go to ${servers.join(', ')}, and this is the last one`;
 }

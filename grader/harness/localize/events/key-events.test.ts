@@ -125,7 +125,7 @@ describe('a server of unknown design', () => {
     expect(stall?.lines[1]).toMatch(/: isReady false, queue \[\]$/);
   });
 
-  test('has its log drawn after the snapshot’s index', () => {
+  test("has its log drawn after the snapshot's index", () => {
     const { picture } = storyOf(stalled(cluster({ S1: {}, S2: { base: 8 } }).step('S1', status(true)), 'S1'));
     expect(picture?.header).toEqual(['', 'base', 'terms in log', '']);
     expect(picture?.rows.map((row) => row[1])).toEqual(['', '8']);

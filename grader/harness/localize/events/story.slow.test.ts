@@ -46,7 +46,7 @@ async function explain(id: string, code: string, selection: RegExp | number) {
 
 const notesOf = ({ keyEvents = [] }: Failure) => keyEvents.flatMap(({ notes = [] }) => notes);
 
-test('tells how the longer log arose and who led meanwhile, in the cluster view’s sentences', async () => {
+test("tells how the longer log arose and who led meanwhile, in the cluster view's sentences", async () => {
   const code = await withMistake('task-05', 'L5-LONGER-WINS');
   const { text, failure } = await explain('task-05', code, /never elects a server that is missing/);
   expect(text).toMatch(
@@ -69,7 +69,7 @@ test('a wrong read comes with the write of its value', async () => {
   expect(text).toMatch(/put x 1 [^]*write x = 0: write_ok[^]*entry \d+, put x 1 [^]*┝━+read x → 1/);
 });
 
-test('a client’s wrong report of failure comes with the replies that it got', async () => {
+test("a client's wrong report of failure comes with the replies that it got", async () => {
   const code = referenceOf('task-10').replace(
     'if (error?.code !== NOT_LEADER) mayTakeEffect',
     'if (!error) mayTakeEffect',
@@ -88,7 +88,7 @@ test('shows the acknowledgement of an entry that the follower lacks', async () =
   expect(text).toMatch(
     /#\d+ (S\d) .*AppendEntries.*success: true.*\n.*entries: .*\n +\(\1 .*\{term: 2, request: null\}\)/,
   );
-  expect(notesOf(failure)[0]).toMatchInlineSnapshot(`"S2 doesn’t have the entry {term: 2, request: null}"`);
+  expect(notesOf(failure)[0]).toMatchInlineSnapshot(`"S2 doesn't have the entry {term: 2, request: null}"`);
 });
 
 test('shows the earlier call of an example in which the state went wrong', async () => {

@@ -13,7 +13,7 @@ function erasureIn({ events }: TraceBuilder): number {
 
 const afterFirstVote = () => new TraceBuilder({ S1: {}, S2: {} }).step('S1', { votedFor: 'S2' });
 
-test('finds the step that cleared a vote, and not later changes or another server’s', () => {
+test("finds the step that cleared a vote, and not later changes or another server's", () => {
   const trace = afterFirstVote()
     .step('S1', { votedFor: null })
     .step('S1', { commitIndex: 1 })

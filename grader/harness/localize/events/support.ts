@@ -46,7 +46,7 @@ export function supportDespiteSubject(timeline: Timeline, step: TraceEvent, subj
   const place = readSubject(subject, origin.after) === undefined ? ' in its snapshot' : '';
   return {
     event: origin,
-    note: `${origin.node} has ${subject.name}${place}, and ${step.node} doesn’t`,
+    note: `${origin.node} has ${subject.name}${place}, and ${step.node} doesn't`,
     isSuspect: true,
   };
 }
@@ -56,7 +56,7 @@ export function supportWithoutSubject(timeline: Timeline, step: TraceEvent, subj
   const origin = timeline.originOf(step);
   if (!origin || isClient(origin.node) || (step.kind === 'step' && isTakeover(step))) return [];
   if (readSubject(subject, origin.after) !== undefined || subject.mayDiscard?.(origin.after)) return [];
-  return [{ event: origin, note: `${origin.node} doesn’t have ${subject.name}`, isSuspect: true }];
+  return [{ event: origin, note: `${origin.node} doesn't have ${subject.name}`, isSuspect: true }];
 }
 
 /** If one node supported both of two contradictory steps, as in a double vote, returns its two steps. */

@@ -97,7 +97,7 @@ test('shows the result of a sort without its comparisons, which depend on the en
   expect(notes[1]).toBe('list is now [3, 2, 1]');
 });
 
-test('lists a helper below its caller, joins a statement’s lines, and leaves out prints and skipped lines', async () => {
+test("lists a helper below its caller, joins a statement's lines, and leaves out prints and skipped lines", async () => {
   const body = 'if (state.no)\n  console.log(1);\nconst total = double(\n  4, // Four.\n);\nif (total < 0)\n  return;';
   const { lines } = await record(body, {}, 'function double(n) {\n  return 2 * n;\n}');
   expect(lines.map(({ line, depth, text }) => [line, depth, text])).toEqual([

@@ -66,7 +66,7 @@ describe('a wrong value that passes through two functions', () => {
   });
 });
 
-test('an example’s only call is the place, without a line', async () => {
+test("an example's only call is the place, without a line", async () => {
   const source = 'export function f(state, n) {\nreturn n + 1;\n}';
   const placeIf = (isSingleCall: boolean) => placeOfCalls(source, {}, [['f', 1]], wrong.result(), { isSingleCall });
   expect(claimOf(await placeIf(true))).toEqual({ kind: 'call', proof: 'only-call', function: 'f', call: 1 });

@@ -32,7 +32,7 @@ test('lists each line that ran once, in the order of the source, with the iterat
 test.each([
   ['ids.length === 0', 'condition is false'],
   ['ids.length === n', 'ids.length is 1, n is 3'],
-])('below a variable’s definition, the note of %s is “%s”', async (test, note) => {
+])("below a variable's definition, the note of %s is “%s”", async (test, note) => {
   const source = `export function f(state, n) {
     const ids = state.ids.concat(n);
     if (${test}) return;
@@ -75,7 +75,7 @@ test.each([
   expect(lines.filter((line) => line > 2 && line < 7)).toEqual([3, 6]);
 });
 
-test('a later iteration does not show the counter’s first value', async () => {
+test("a later iteration does not show the counter's first value", async () => {
   const source = 'export function f(state) {\nfor (let i = 0; i < 3; i++)\nstate.n = i;\n}';
   const [header] = await listingOf(source, { n: 0 }, 0, wrong.state('n'));
   expect(header?.iteration).toEqual({ nth: 3, of: 3 });
@@ -91,7 +91,7 @@ test('each branch of a chain of else-if has its own line', async () => {
   expect(await linesOf(source, { a: 0 }, 3, wrong.state('a'))).toEqual([[2, 3, 4]]);
 });
 
-test('does not open another export if the function also fails with the reference’s', async () => {
+test("does not open another export if the function also fails with the reference's", async () => {
   const lines = await listingOf(withHelpers, { n: 0 }, 3, wrong.state('n'), { isAlone: true });
   expect(lines.map(({ line }) => line)).toEqual([8, 9]);
 });

@@ -14,11 +14,11 @@ const MESSAGE_LIMIT_FACTOR = 4;
 type Outlasting = Held | 'memory';
 
 const HELD_TEXTS: Readonly<Record<Held, string>> = {
-  write: 'a server’s write to disk is',
-  execution: 'a server’s call of the state machine is',
-  timer: 'a server’s timers are',
+  write: "a server's write to disk is",
+  execution: "a server's call of the state machine is",
+  timer: "a server's timers are",
   incoming: 'the messages to a server are',
-  outgoing: 'a server’s messages are',
+  outgoing: "a server's messages are",
 };
 
 /**

@@ -31,7 +31,7 @@ test('covers the pairs of random tables with random exclusions', () => {
   }
 });
 
-test('a table’s costs order its runs', () => {
+test("a table's costs order its runs", () => {
   const { scenarios } = sizedRuns({ ...table, costOf: ({ servers }) => -servers });
   const counts = scenarios.map(({ servers }) => servers);
   expect(counts).toEqual(counts.toSorted((a, b) => b - a));

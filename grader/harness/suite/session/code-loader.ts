@@ -53,6 +53,6 @@ export class CodeLoader {
   }
 
   #throwIfListingScenarios(): void {
-    if (this.#state.listedScenarios) throw new Error('No code runs while a test’s scenarios are listed.');
+    if (this.#state.listedScenarios) throw new Error("No code runs while a test's scenarios are listed.");
   }
 }

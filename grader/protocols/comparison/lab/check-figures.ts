@@ -50,7 +50,7 @@ function checkFigure(stack: Stack, metric: MetricName, { samples, by, value, spr
           'spread',
           'a mean without its spread',
           `the spread ${expected}`,
-          'A mean alone doesn’t say how much the runs differ.',
+          "A mean alone doesn't say how much the runs differ.",
         );
   if (isClose(spread[0], least) && isClose(spread[1], greatest)) return [];
   return problem(

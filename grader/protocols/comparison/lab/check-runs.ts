@@ -38,7 +38,7 @@ export function checkRuns(
         canonicalText([one.n, one.workload, one.faults]),
       ) as [string, string];
       add(
-        `n, workload and faults of ${stackNames[stack]}’s runs`,
+        `n, workload and faults of ${stackNames[stack]}'s runs`,
         [stack, 'runs', runs.indexOf(other), ...differingField(other, { n, workload, faults })],
         { kind: 'options-not-followed', message: got },
         expected,
@@ -53,7 +53,7 @@ export function checkRuns(
         details: { used: seeds.length - missingSeeds.length },
       };
       add(
-        `seeds of ${stackNames[stack]}’s runs`,
+        `seeds of ${stackNames[stack]}'s runs`,
         [stack, 'runs'],
         got,
         `a run for each seed: ${seeds.join(', ')}`,

@@ -102,7 +102,7 @@ export function checkProxies(
   const parsedTraces = runs.flatMap((run) => completedRuns.get(specKey(run)) ?? []);
   if (parsedTraces.length < runs.length || runs.length === 0) return [];
   const correct = countProxies(parsedTraces.map(({ trace }) => trace));
-  const because = 'Each proxy must match the traces of the stack’s runs.';
+  const because = "Each proxy must match the traces of the stack's runs.";
   return proxyMetrics
     .filter((name) => proxies[name] !== correct[name])
     .map((name) => ({

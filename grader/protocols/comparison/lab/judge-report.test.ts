@@ -87,7 +87,7 @@ describe('report validation', () => {
     const oneSeed = raftWith(({ runs }) => ({ runs: runs.map(() => runs[0] as (typeof runs)[0]) }));
     expect(problemsIn(oneSeed)).toContainEqual({
       aspect: 'runs',
-      name: 'seeds of Raft’s runs',
+      name: "seeds of Raft's runs",
       got: '1 of 4 seeds; no run with seed 2, 3, 4',
     });
   });
@@ -174,7 +174,7 @@ describe('report validation', () => {
       [null, /not an object/],
       [{ stacks: {} }, /raft'\] is not an object/],
       [{ ...correctReport, claims: 'none' }, /claims is not a list/],
-      [{ ...correctReport, claims: [{ ...claims[0], metric: 'speed' }] }, /not one of the report’s metrics: "speed"/],
+      [{ ...correctReport, claims: [{ ...claims[0], metric: 'speed' }] }, /not one of the report's metrics: "speed"/],
       [{ ...correctReport, claims: [{ ...claims[0], text: ' ' }] }, /text must be a non-empty string/],
       [raftWith(() => ({ runs: [] })), /runs is not a non-empty list/],
       [figureWith('change.messages', () => ({ samples: [NaN] })), /samples is not a list of numbers/],

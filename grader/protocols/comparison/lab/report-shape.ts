@@ -64,7 +64,7 @@ function findClaimError(value: unknown, path: string, keys: readonly PathKey[]):
     metricNames.some((name) => name === metric) || proxyMetrics.some((name) => `proxies.${name}` === metric);
   if (!isKnown)
     return plainProblem(
-      `${path}.metric is not one of the report’s metrics: ${canonicalText(metric)}`,
+      `${path}.metric is not one of the report's metrics: ${canonicalText(metric)}`,
       wrong.result(...keys, 'metric'),
     );
   if (!relations.includes(raftIs))

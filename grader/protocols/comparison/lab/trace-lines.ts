@@ -17,9 +17,9 @@ export function traceLinesFor(metric: MetricName, parsed: ParsedTrace): readonly
   const range = rangeOf(metric, parsed);
   return [
     ...(metric === 'steady.roundTripsToCommit' ? [`roundTripMs is ${roundTripMs}`] : []),
-    ...(range.from > 0 ? ['(earlier events don’t count)'] : []),
+    ...(range.from > 0 ? ["(earlier events don't count)"] : []),
     ...linesWithin(range, metric, parsed),
-    ...(range.to < events.length ? ['(later events don’t count)'] : []),
+    ...(range.to < events.length ? ["(later events don't count)"] : []),
   ];
 }
 

@@ -141,7 +141,7 @@ describe('a model of the nodes of tasks 11 and 12', () => {
 
   test('throws for code that awaits', () => {
     for (const prepare of [silentTuples, wholeNumbers])
-      expect(() => explore(nodeModel({ prepare }), everyBallot)).toThrow(/waits can’t be explored/);
+      expect(() => explore(nodeModel({ prepare }), everyBallot)).toThrow(/waits can't be explored/);
   });
 
   test('has no counterexample with a third ballot', () => {

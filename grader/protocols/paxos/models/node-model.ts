@@ -152,7 +152,7 @@ export class NodeModel implements PlainModel<State, Event> {
         sent.push({ from: id, to: delivered.from, message: delivered.message, reply: frozenCopy(reply as Message) });
     };
     const rejectWaiting = (): never => {
-      throw new Error('Code that waits can’t be explored as a model.');
+      throw new Error("Code that waits can't be explored as a model.");
     };
     const context: Context = {
       id,

@@ -45,7 +45,7 @@ describe('verdictRow', () => {
     expect((await gradeVerdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2] })).verdict).toBe('pass');
     expect(
       (await gradeVerdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2, 0, 1] })).failure?.got,
-    ).toMatch(/witness \[2, 0, 1\] doesn’t prove that violation$/);
+    ).toMatch(/witness \[2, 0, 1\] doesn't prove that violation$/);
     expect((await gradeVerdict({ ok: true }, events.slice(0, 4))).verdict).toBe('pass');
   });
 
@@ -59,8 +59,8 @@ describe('verdictRow', () => {
       { ok: false, violated: 'PROMISE-MONO', step: 3, witness: [2] },
       /by event 3, .*; expected PROMISE-MONO at event 4/,
     ],
-    [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [] }, /witness \[\] doesn’t prove that violation/],
-    [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [99] }, /doesn’t prove that violation/],
+    [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [] }, /witness \[\] doesn't prove that violation/],
+    [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [99] }, /doesn't prove that violation/],
     [{ violated: 'EVERYTHING', step: 4, witness: [] }, /which is not a valid verdict/],
     [undefined, /which is not a valid verdict/],
   ])('rejects the wrong verdict %o', async (result, got) => {
@@ -73,7 +73,7 @@ describe('verdictRow', () => {
     ).toMatch(/but this history breaks no rule/);
   });
 
-  test('throws if the row’s expectation contradicts its history', () => {
+  test("throws if the row's expectation contradicts its history", () => {
     expect(() => verdictRow({ name: 'a history', trace: { acceptors, events }, breaks: null, because: '' })).toThrow(
       /should break nothing; it breaks/,
     );
@@ -133,10 +133,10 @@ describe('searchRow', () => {
       },
     });
     expect((await runWithPart(claim('AGREE', 0, 0), makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
-      /doesn’t break AGREE: replaying it produces S\d promises 1/,
+      /doesn't break AGREE: replaying it produces S\d promises 1/,
     );
     expect((await runWithPart(claim('AGREE', 99), makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
-      /can’t be replayed: event 0/,
+      /can't be replayed: event 0/,
     );
     expect((await runWithPart(claim('AGREE', 5), makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
       /exceeds the ballot limit: event 0/,

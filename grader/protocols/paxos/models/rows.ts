@@ -110,7 +110,7 @@ function checkVerdict(
   return isWitness({ acceptors, events }, violated, step, witness)
     ? undefined
     : plainProblem(
-        `${claim}, but its witness [${witness.join(', ')}] doesn’t prove that violation`,
+        `${claim}, but its witness [${witness.join(', ')}] doesn't prove that violation`,
         wrong.result('witness'),
       );
 }
@@ -258,7 +258,7 @@ function checkCounterexample(
     const possible = model.events(state).find((item) => canonicalText(item) === text);
     if (!possible)
       return plainProblem(
-        `its counterexample can’t be replayed: event ${i}, ${text}, is not possible at that point`,
+        `its counterexample can't be replayed: event ${i}, ${text}, is not possible at that point`,
         wrong.result('counterexample', 'events', i),
       );
     if (possible.n > ballots)
@@ -275,7 +275,7 @@ function checkCounterexample(
   if (findHistoryViolations({ acceptors: model.acceptors, events: history }).some(({ rule }) => rule === violated))
     return undefined;
   return plainProblem(
-    `its counterexample doesn’t break ${violated}: replaying it produces ${history.map(eventText).join(', ') || 'nothing'}`,
+    `its counterexample doesn't break ${violated}: replaying it produces ${history.map(eventText).join(', ') || 'nothing'}`,
     wrong.result('counterexample'),
   );
 }

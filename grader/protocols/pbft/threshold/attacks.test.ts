@@ -87,7 +87,7 @@ describe('an attack', () => {
     expect(failure?.schedule).toBeUndefined();
   });
 
-  test('says that a backup’s pre-prepare is ignored', async () => {
+  test("says that a backup's pre-prepare is ignored", async () => {
     const { failure } = await gradeAttack({ ...split, faulty: ['S3'], steps: allPhases('y', ['S2'], 'S3') }, [4, 1, 3]);
     expect(failure?.keyEvents?.flatMap(({ notes = [] }) => notes)).toEqual([
       'S2 ignores it, because S3 is not the primary',

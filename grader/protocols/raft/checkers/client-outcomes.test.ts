@@ -15,7 +15,7 @@ test('rejects a failure that is reported before or after the write is executed',
   expect(sent().apply('S1', 7, entry).answer('C1', write, fail).violation(clientOutcomes)?.got).toBe('fail');
 });
 
-test('allows an unknown outcome, and the reuse of a failed request’s seq', () => {
+test("allows an unknown outcome, and the reuse of a failed request's seq", () => {
   expect(sent().answer('C1', write, { type: 'info' }).apply('S1', 7, entry).violation(clientOutcomes)).toBeUndefined();
   expect(
     sent(sent().answer('C1', write, fail))

@@ -6,7 +6,7 @@ import type { RaftTypes } from '../trace-types.ts';
 /** Checks that commitIndex never decreases, except on restart. */
 export const commitMonotonic = defineChecker<RaftTypes, null>({
   id: 'COMMIT-MONO',
-  name: 'A running server’s commitIndex never decreases',
+  name: "A running server's commitIndex never decreases",
   source: 'Raft Fig. 2 (volatile state)',
   initial: null,
   onStep(noState, { node, before, after }) {

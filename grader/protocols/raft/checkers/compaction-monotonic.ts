@@ -7,7 +7,7 @@ import type { RaftTypes } from '../trace-types.ts';
 /** Checks that no step decreases lastDiscardedIndex. */
 export const compactionMonotonic = defineChecker<RaftTypes, null>({
   id: 'CUT-MONO',
-  name: 'A server’s lastDiscardedIndex never decreases',
+  name: "A server's lastDiscardedIndex never decreases",
   source: 'Raft §7, Fig. 12',
   initial: null,
   onStep(noState, step) {

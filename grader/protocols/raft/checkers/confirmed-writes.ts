@@ -49,7 +49,7 @@ function checkReply(
   const confirmer = memory.reads.get(clientId);
   if (confirmer === undefined || result?.type !== 'error' || result.code !== KEY_DOES_NOT_EXIST) return memory;
   return new Broken({
-    summary: `${node} replies that the key ${valueText(key)} doesn’t exist, although ${confirmer} confirmed its write before the read arrived`,
+    summary: `${node} replies that the key ${valueText(key)} doesn't exist, although ${confirmer} confirmed its write before the read arrived`,
     nodes: [node],
   });
 }

@@ -73,7 +73,7 @@ describe('Leader Completeness (Raft §5.4, Fig. 3)', () => {
     expect(trace.violation(leaderCompleteness)).toBeUndefined();
   });
 
-  test('ignores a follower’s commitIndex', () => {
+  test("ignores a follower's commitIndex", () => {
     const trace = new TraceBuilder(servers)
       .step('S1', { currentTerm: 2, log: logOf(1, 2), commitIndex: 2 })
       .step('S2', leaderState(3, [1]));
@@ -89,7 +89,7 @@ describe('Leader Completeness (Raft §5.4, Fig. 3)', () => {
     expect(trace.violation(leaderCompleteness)).toBeUndefined();
   });
 
-  test('treats entries covered by a leader’s snapshot as present (Raft §7)', () => {
+  test("treats entries covered by a leader's snapshot as present (Raft §7)", () => {
     const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 2, data: null };
     const trace = new TraceBuilder(servers)
       .step('S1', leaderState(2, [1, 2]))

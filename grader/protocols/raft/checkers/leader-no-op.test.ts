@@ -79,7 +79,7 @@ describe('a new leader appends a single no-op (Raft §8)', () => {
     expect(trace.violation(leaderNoOp)).toBeUndefined();
   });
 
-  test('allows followers to receive the leader’s no-op and entries of the initial logs', () => {
+  test("allows followers to receive the leader's no-op and entries of the initial logs", () => {
     const lost = logOf(1, 1, 1);
     const trace = new TraceBuilder({ S1: { log: old }, S2: { log: lost }, S3: {} })
       .step('S1', leaderWith(firstNoop))

@@ -79,7 +79,7 @@ describe('Log Matching (Raft §5.3, Fig. 3)', () => {
     },
   );
 
-  test('ignores the order of an entry’s fields', () => {
+  test("ignores the order of an entry's fields", () => {
     const trace = new TraceBuilder({ S1: {}, S2: {} })
       .step('S1', { log: [{ term: 1, command: { op: 'put', key: 'x', value: 1 } }] })
       .step('S2', { log: [{ command: { value: 1, key: 'x', op: 'put' }, term: 1 }] });

@@ -56,7 +56,7 @@ describe('a committed entry is on the disks of a majority (Raft §5.3)', () => {
     ).toBeDefined();
   });
 
-  test('counts the leader’s copy only on disk, and does not require it', () => {
+  test("counts the leader's copy only on disk, and does not require it", () => {
     const unsynced = new TraceBuilder({
       S1: { log: logOf(1), currentTerm: 2, role: 'leader' },
       S2: { log: logOf(1) },
@@ -73,7 +73,7 @@ describe('a committed entry is on the disks of a majority (Raft §5.3)', () => {
     expect(byOthers.step('S1', { commitIndex: 2 }).violation(commitMajority)).toBeUndefined();
   });
 
-  test('ignores a follower’s commitIndex', () => {
+  test("ignores a follower's commitIndex", () => {
     expect(leading(threeServers).step('S2', { log, commitIndex: 2 }).violation(commitMajority)).toBeUndefined();
   });
 });

@@ -14,7 +14,7 @@ function leading(peerTerms: readonly number[]): TraceBuilder {
 }
 
 describe('matchIndex is known to be replicated (Raft §5.3, Fig. 2)', () => {
-  test('reports a matchIndex beyond the peer’s persisted log', () => {
+  test("reports a matchIndex beyond the peer's persisted log", () => {
     const violation = leading([1])
       .step('S1', { matchIndex: { S2: 2 } })
       .violation(matchSoundness);
@@ -26,7 +26,7 @@ describe('matchIndex is known to be replicated (Raft §5.3, Fig. 2)', () => {
     });
   });
 
-  test('counts entries on the peer’s disk, not in its memory', () => {
+  test("counts entries on the peer's disk, not in its memory", () => {
     const inMemory = leading([1]).step('S2', { log });
     expect(inMemory.step('S1', { matchIndex: { S2: 3 } }).violation(matchSoundness)).toBeDefined();
     const onDisk = leading([1]).stepAndPersist('S2', { log });
@@ -47,7 +47,7 @@ describe('matchIndex is known to be replicated (Raft §5.3, Fig. 2)', () => {
     expect(trace.violation(matchSoundness)).toBeUndefined();
   });
 
-  test('allows a stale leader to keep its matchIndex after the peer’s log is overwritten', () => {
+  test("allows a stale leader to keep its matchIndex after the peer's log is overwritten", () => {
     const trace = new TraceBuilder({
       S1: { log, currentTerm: 2, role: 'leader', matchIndex: { S2: 0, S3: 0 } },
       S2: { log },
@@ -65,14 +65,14 @@ describe('matchIndex is known to be replicated (Raft §5.3, Fig. 2)', () => {
     expect(trace.violation(matchSoundness)).toBeUndefined();
   });
 
-  test('counts entries covered by the peer’s snapshot (Raft §7)', () => {
+  test("counts entries covered by the peer's snapshot (Raft §7)", () => {
     const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null };
     const trace = leading([1]).stepAndPersist('S2', { lastDiscardedIndex: 2, snapshot, log: [] });
     expect(trace.step('S1', { matchIndex: { S2: 2 } }).violation(matchSoundness)).toBeUndefined();
     expect(trace.step('S1', { matchIndex: { S2: 3 } }).violation(matchSoundness)).toBeDefined();
   });
 
-  test('requires acknowledged entries to stay on disk while the peer is in the leader’s term', () => {
+  test("requires acknowledged entries to stay on disk while the peer is in the leader's term", () => {
     const confirmed = (): TraceBuilder => leading([1, 1, 2]).step('S1', { matchIndex: { S2: 3 } });
     expect(
       confirmed()
@@ -104,7 +104,7 @@ describe('matchIndex is known to be replicated (Raft §5.3, Fig. 2)', () => {
     ).toBeUndefined();
   });
 
-  test('does not assume that the peer has the entries in the leader’s snapshot', () => {
+  test("does not assume that the peer has the entries in the leader's snapshot", () => {
     const snapshot = { lastIncludedIndex: 5, lastIncludedTerm: 2, data: null };
     const leader = (): TraceBuilder => leading([1]).step('S1', { log: logOf(2), lastDiscardedIndex: 5, snapshot });
     expect(

@@ -65,7 +65,7 @@ describe('a read index covers all earlier commits (thesis §6.4)', () => {
     expect(trace.answer('S2', read, { ok: true, readIndex: 1 }).violation(readIndex)).toBeUndefined();
   });
 
-  test('drops a server’s pending reads when it crashes', () => {
+  test("drops a server's pending reads when it crashes", () => {
     const trace = afterLeaderChange()
       .step('S2', {}, readEvent)
       .crashAndRestart('S2')

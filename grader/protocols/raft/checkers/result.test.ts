@@ -129,7 +129,7 @@ describe('entries hidden by a snapshot', () => {
     expect(trace.violation(applyResultChecker)).toBeUndefined();
   });
 
-  test('fills the gap from another server’s log', () => {
+  test("fills the gap from another server's log", () => {
     const log = [...logWith(put('x', 1), put('x', 2)), entry];
     const trace = new TraceBuilder({ S1: { log: [entry], lastDiscardedIndex: 2, snapshot }, S2: { log } })
       .step('S1', { commitIndex: 3 })

@@ -40,7 +40,7 @@ export const applyResultChecker = defineChecker<ApplyTypes, CommittedHistory>({
       clientId === undefined || seq === undefined ? applied.index : updated.executed.findIndex(isSameRequest) + 1;
     const reason =
       first < applied.index
-        ? `it is the same request as entry ${first}, so it must repeat that entry’s result, “${outcomeText(executed.outcome)}”`
+        ? `it is the same request as entry ${first}, so it must repeat that entry's result, “${outcomeText(executed.outcome)}”`
         : 'the expected one follows from the entries before it';
     return new Broken({
       summary: `${node} applied entry ${applied.index}, ${canonicalText(executed.command)}, and got the wrong result; ${reason}`,

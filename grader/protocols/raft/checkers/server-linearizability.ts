@@ -15,7 +15,7 @@ interface Memory {
 
 export const LINEARIZABLE_REPLIES = {
   id: 'SERVER-LIN',
-  name: 'The servers’ replies are linearizable',
+  name: "The servers' replies are linearizable",
   source: 'Raft §8; Herlihy & Wing 1990 §2',
 } as const;
 

@@ -76,7 +76,7 @@ describe('lateReplies', () => {
 describe('silences', () => {
   const leaderState = { role: 'leader' } as const;
 
-  test('measures the gaps between a leader’s messages, until it is deposed', () => {
+  test("measures the gaps between a leader's messages, until it is deposed", () => {
     const run = [
       step(0, leaderState),
       sends(0),

@@ -84,7 +84,7 @@ describe('relays (sequential replication)', () => {
 describe('hushes (stalled heartbeats)', () => {
   const round = [step(0, heartbeat), sends(0, 'S2'), sends(0, 'S3'), step(5, replyFrom('S2'))];
 
-  test('measures a leader’s silence until its next message or the end of the run', () => {
+  test("measures a leader's silence until its next message or the end of the run", () => {
     expect(observe(...round, step(120, heartbeat), sends(120, 'S2')).hushes.map(({ ms }) => ms)).toEqual([120]);
     expect(observe(...round, step(130, heartbeat)).hushes.map(({ ms }) => ms)).toEqual([130]);
   });
@@ -179,7 +179,7 @@ test('records a request added to `waiting` in a later step than its append', () 
   ).toEqual([]);
 });
 
-test('records a non-leader that advances commitIndex without a leader’s message', () => {
+test("records a non-leader that advances commitIndex without a leader's message", () => {
   const followerState = { ...leaderState, role: 'follower' } as const;
   expect(observe(step(0, replyFrom('S2'), followerState, { commitIndex: 2 })).ownCommits).toHaveLength(1);
   expect(

@@ -97,7 +97,7 @@ describe('the number of disks that hold a committed entry', () => {
   const commits = (disks: Readonly<Record<string, Partial<RaftState>>>) =>
     observe(begin(disks), step('S1', client, { role: 'leader', currentTerm: 2, log }, { commitIndex: 2 })).commits[0];
 
-  test('includes the leader’s disk', () => {
+  test("includes the leader's disk", () => {
     expect(commits({ S1: { log }, S2: { log }, S3: {} })).toMatchObject({
       index: 2,
       term: 2,
@@ -191,7 +191,7 @@ describe('a sent AppendEntries', () => {
     return observe(begin({ S1: { log, role: 'leader', currentTerm: 2, ...state } }), ...steps, sendEvent).sent[0];
   };
 
-  test('is compared with the leader’s log', () => {
+  test("is compared with the leader's log", () => {
     expect(sent(appendEntries({ entries: log.slice(1) }))?.fitsLog).toBe(true);
     expect(sent(appendEntries({ entries: log.slice(2) }))?.fitsLog).toBe(false);
     expect(sent(appendEntries({ prevLogTerm: 2 }))?.fitsLog).toBe(false);

@@ -107,7 +107,7 @@ describe('QUORUM and AGREE', () => {
     ).toBeUndefined();
   });
 
-  test('counts a validator’s own unsent vote if it could have cast it', () => {
+  test("counts a validator's own unsent vote if it could have cast it", () => {
     const prevoted = prevotes(tendermintTraceBuilder(), a(0), 'S1', 'S2', 'S3');
     expect(
       precommits(prevotes(tendermintTraceBuilder(), a(0), 'S2', 'S3'), a(0), 'S1').violation(quorum),

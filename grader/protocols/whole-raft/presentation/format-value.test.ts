@@ -16,7 +16,7 @@ test.each([
   expect(formatValue(value)).toBe(text);
 });
 
-test('abbreviates a message’s entries, and keeps the fields after them', () => {
+test("abbreviates a message's entries, and keeps the fields after them", () => {
   const entries = Array.from({ length: 70 }, (_, i) => ({ term: 1, request: write(i) }));
   expect(formatMessage({ type: 'Append', term: 3, entries, commit: 0 } as never)).toBe(
     'Append(term: 3, entries: [{term: 1, request: write x = 0 (C1, request 2)}, … 69 more], commit: 0)',

@@ -21,7 +21,7 @@ test.each(['AppendEntries', 'RequestVote', 'prevote', 'proposal', 'prepare', 'co
   },
 );
 
-test('a diagram shows fields with other protocols’ names as they are', () => {
+test("a diagram shows fields with other protocols' names as they are", () => {
   const state = { currentTerm: 1, log: 'none', own: { b: 1, a: 2 }, status: 'up', $status: null, $durable: [] };
   expect(fieldsOf(state, () => 0, String)).toEqual({
     currentTerm: '1',

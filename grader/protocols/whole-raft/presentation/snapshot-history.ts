@@ -138,5 +138,5 @@ function losesEffects(events: readonly Event[], step: Step): boolean {
 }
 
 function describeInstall({ step, from, to }: Install): string {
-  return `${step.node}’s lastApplied skips from ${from} to ${to}`;
+  return `${step.node}'s lastApplied skips from ${from} to ${to}`;
 }

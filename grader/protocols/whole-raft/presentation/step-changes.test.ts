@@ -29,7 +29,7 @@ test.each([
   ['a counter', { elapsed: 3 }, { elapsed: 4 }, 'timer'],
   ['a counter for each server', { idle: { S2: 3 } }, { idle: { S2: 4 } }, 'timer'],
   ['a deadline', { deadline: 600 }, { deadline: 710 }, 'message'],
-  ['the time of a server’s last reply', { heard: { S2: 450 } }, { heard: { S2: 500 } }, 'reply'],
+  ["the time of a server's last reply", { heard: { S2: 450 } }, { heard: { S2: 500 } }, 'reply'],
   ['an outbox', { outbox: [] }, { outbox: [{ to: 'S2', message: { type: 'Ack' } }] }, 'message'],
 ])('leaves a step that changes only %s to the full transcript', (_, before, after, kind) => {
   const { shown, omitted } = describeStep(before, after, kind);

@@ -19,7 +19,7 @@ function transitionsFigure() {
     arrow(candidate, leader),
     label('votes from\na majority', { x: 351, y: 108 }),
     arrow(candidate, follower, { bend: 26 }),
-    label('hears from this term’s leader,\nor sees a higher term', { x: 245, y: 187 }),
+    label("hears from this term's leader,\nor sees a higher term", { x: 245, y: 187 }),
     arrow({ x: 465, y: 149 }, { x: 45, y: 149 }, { bend: 92 }),
     label('sees a higher term', { x: 255, y: 257 }),
   ]);

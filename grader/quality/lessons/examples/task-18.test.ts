@@ -34,7 +34,7 @@ test('a prepare for another request shows only that some replica is faulty', asy
   run.note('Is S1 faulty,\nor S4?', { node: 'S2' });
 
   expect(accusedBy(run.state('S2'))).toEqual([]);
-  await expectFigure('task-18-suspicion', run.figure('S2 can’t tell which replica is faulty'));
+  await expectFigure('task-18-suspicion', run.figure("S2 can't tell which replica is faulty"));
 });
 
 test('an embedded pre-prepare exposes the primary', async () => {

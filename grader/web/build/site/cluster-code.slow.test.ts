@@ -47,7 +47,7 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     site = await serveTestSite(await buildTestSite({ tasks: [COMMITMENT, TASK, SNAPSHOTS] }));
   }, 120_000);
 
-  test('shows a failing run’s lines at the events in which they ran', async () => {
+  test("shows a failing run's lines at the events in which they ran", async () => {
     const { page, problems } = await openSitePage(site, `tasks/${TASK}/`, { viewport });
     await grade(page, LATE_NO_OP);
     await page.locator('.result li', { hasText: WRITE_OPENING.text }).getByText('Show its code').first().click();
@@ -145,7 +145,7 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     expect(problems).toEqual([]);
   });
 
-  test('keeps the ring’s size up to a planned violation, which it tells as the summary does', async () => {
+  test("keeps the ring's size up to a planned violation, which it tells as the summary does", async () => {
     const { page, problems } = await openSitePage(site, `tasks/${COMMITMENT}/`, { viewport });
     const file = new URL(`../../../../solutions/${COMMITMENT}/live-commitment.ts`, import.meta.url);
     await grade(page, readFileSync(file, 'utf8').replace(/term === entry.term \? result : \{.*?\}/, 'result'));
@@ -191,7 +191,7 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     await page.locator('.cluster-loading').waitFor({ state: 'detached' });
   });
 
-  test('opens a live run’s code where it last ran, even if it only continued there', async () => {
+  test("opens a live run's code where it last ran, even if it only continued there", async () => {
     const { page, problems } = await openSitePage(site, `tasks/${TASK}/`, { viewport });
     await write(page, LATE_NO_OP);
     await page.getByRole('tab', { name: 'Cluster' }).click();

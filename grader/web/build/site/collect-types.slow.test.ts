@@ -53,7 +53,7 @@ describe('the editor', () => {
     ['return 1 +;', [';']],
     ['for (const peer in ctx.peers) state.nextIndex[peer] = 1;', ['ctx.peers']],
     ['const reply = { term: 1, voteGranted: true };', ['reply']],
-  ])('checks %s with the learners’ options', (body, expected) => {
+  ])("checks %s with the learners' options", (body, expected) => {
     const [file] = inHandler(body);
     expect(service.errors(file).map(({ from, to }) => file.source.slice(from, to))).toEqual(expected);
   });

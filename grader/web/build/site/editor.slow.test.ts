@@ -131,7 +131,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
-  test('a whole path shows one call at a time, first the excerpt’s', async () => {
+  test("a whole path shows one call at a time, first the excerpt's", async () => {
     const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
     const pathOf = (...rows: readonly (readonly [line: number, lastLine: number, note: string])[]) =>
       pathView({
@@ -184,7 +184,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
-  test('the diagnosis is the CLI’s, and survives code that TypeScript never finishes', async () => {
+  test("the diagnosis is the CLI's, and survives code that TypeScript never finishes", async () => {
     const result = await gradeWithoutDiagnosis(FAULTY);
     const { root: workbook } = emptyWorkbook();
     const path = join(workbook, FILE);

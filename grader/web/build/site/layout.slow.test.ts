@@ -112,7 +112,7 @@ describe.runIf(hasBrowser())('the layout of the site', () => {
     expect(problems).toEqual([]);
   });
 
-  test.each([LAPTOP, PHONE])('a requirement’s list and eight steps fit at $viewport.width px', async (device) => {
+  test.each([LAPTOP, PHONE])("a requirement's list and eight steps fit at $viewport.width px", async (device) => {
     const { page } = await openSitePage(site, `tasks/${TASK}/`, device);
     if (device === PHONE) await page.getByRole('tab', { name: 'Code' }).click();
     const shown = page.locator('#requirement ul').first();

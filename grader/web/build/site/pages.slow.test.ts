@@ -191,7 +191,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await button.and(page.locator(':focus')).waitFor();
   });
 
-  test('a figure’s run loads on request and plays to its violation', async () => {
+  test("a figure's run loads on request and plays to its violation", async () => {
     const { page, problems } = await openSitePage(server, 'tasks/electives/whole-raft/');
     const button = page.getByRole('button', { name: 'Watch it run' });
     await page.route('**/*.run.json', (route) => route.fulfill({ json: [{ name: '', diagram: {} }] }), { times: 1 });

@@ -28,7 +28,7 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     const source = `const atLoad = typeof caches;\n${reference.replace('state.currentTerm += 1;', `$& ${print}`)}`;
     await learner.save(page, task, source);
     await page.getByRole('link', { name: 'Task 5' }).click();
-    expect(await noticeOf(page)).toContain('You haven’t graded this version of election.ts');
+    expect(await noticeOf(page)).toContain("You haven't graded this version of election.ts");
     expect(await page.locator('.play-page').count()).toBe(0);
     await page.getByRole('button', { name: 'Run this code' }).click();
     await choose(page, 'S1 election');
@@ -38,7 +38,7 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     const editor = await openSitePage(site, 'puzzles/', page.context());
     await learner.save(editor.page, task, reference.replace('state.currentTerm += 1;', 'state.currentTerm += ;'));
     await page.getByRole('button', { name: 'Play this run with the new code' }).click();
-    expect(await noticeOf(page)).toMatch(/can’t be compiled.*election\.ts:\d+.*currentTerm \+= ;/s);
+    expect(await noticeOf(page)).toMatch(/can't be compiled.*election\.ts:\d+.*currentTerm \+= ;/s);
     expect(problems).toEqual([]);
   });
 
@@ -95,7 +95,7 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     expect(problems).toEqual([]);
   });
 
-  test('explains an address that can’t be played, and links onwards', async () => {
+  test("explains an address that can't be played, and links onwards", async () => {
     const { page, problems } = await openSitePage(site, 'puzzles/');
     for (const [query, message, onwards] of [
       ['task=task-19-fault-threshold', 'does not run inside a single server', 'Back to the task'],

@@ -38,7 +38,7 @@ test.each([
   ['Break it: ', 'Break it: the puzzle <a'],
   ['Break it.\n', 'Break it.\nThe puzzle <a'],
   ['**In a terminal:** run ', 'run <code>npx grade play'],
-])('fits a puzzle’s command into the sentence after %j', (before, expected) => {
+])("fits a puzzle's command into the sentence after %j", (before, expected) => {
   const { html } = render(`${before}\`npx grade play --puzzle figure-8\`.`);
   expect(html).toContain(expected);
   expect(html).not.toContain('NOTE');

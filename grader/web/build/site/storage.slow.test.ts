@@ -352,7 +352,7 @@ describe.runIf(hasBrowser())('work in the browser', () => {
   test('keeps a damaged record', async () => {
     const damaged = '{"file":"commitment.ts","text":"// cut o';
     const page = await open(`one/${PAGE}`, await profileWith({ 'format': '1', [`source ${TASK}`]: damaged }));
-    expect(await alertText(page)).toContain('can’t be read');
+    expect(await alertText(page)).toContain("can't be read");
     await write(page, '// typed');
     const { files } = await download(await open('one/work/', page.context()));
     expect([files[FILE], files['.grade/damaged/1.txt']]).toEqual(['// typed', damaged]);

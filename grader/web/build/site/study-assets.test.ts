@@ -8,7 +8,7 @@ import { interviewAsset } from './study-assets.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
-test('an answer’s links lead from the interview page to the site’s pages', async () => {
+test("an answer's links lead from the interview page to the site's pages", async () => {
   const folder = scratchFolder('interview-');
   const answer = '[lesson](README.md), [term](../glossary.md#term), [code](hidden/unit.test.ts)';
   writeFileSync(join(folder, 'interview.md'), `## Is \`a < b\`?\n\n${answer}\n`);

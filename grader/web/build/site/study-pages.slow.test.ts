@@ -105,7 +105,7 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
     expect(problems).toEqual([]);
   });
 
-  test('a task’s drill works by keyboard, and repeats a forgotten question', async () => {
+  test("a task's drill works by keyboard, and repeats a forgotten question", async () => {
     const { page, problems } = await openSitePage(site, `interview/?task=${task}`);
     const question = page.locator('.drill h2');
     const asked = [];
@@ -174,7 +174,7 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
     expect(problems).toEqual([]);
   });
 
-  test('an unsolved task’s solution opens after a confirmation, if the edition allows it', async () => {
+  test("an unsolved task's solution opens after a confirmation, if the edition allows it", async () => {
     const { page, problems } = await openSitePage(site, `solutions/?task=${task}`);
     await page.getByRole('button', { name: 'See the solution anyway' }).click();
     expect(await page.locator('#app .notice').textContent()).toContain('Show the whole solution?');
@@ -191,7 +191,7 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
     expect(problems).toEqual([]);
   });
 
-  test('a step’s solution opens after a confirmation, without the later steps', async () => {
+  test("a step's solution opens after a confirmation, without the later steps", async () => {
     const { page, problems } = await openSitePage(site, `solutions/?task=${task}&step=1`);
     await page.getByRole('button', { name: 'See the solution anyway' }).click();
     expect(await page.locator('#app .notice').textContent()).toContain('Show the code of step 1?');

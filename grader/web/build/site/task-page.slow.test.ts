@@ -185,7 +185,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(problems).toEqual([]);
   });
 
-  test('shows a chosen event’s path in the editor, until the next edit', async () => {
+  test("shows a chosen event's path in the editor, until the next edit", async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     await grade(page, edited('  void ctx.persist();\n}', `  if (ctx.id === '${MARKUP}'.trim()) return;\n}`));
     await page.locator('.path-link[title*=onClientCommand]').first().click();

@@ -27,7 +27,7 @@ describe('the mark of line 2', () => {
   });
 });
 
-test('an excerpt’s key line is the marked one, or else the one nearest to the wrong value', () => {
+test("an excerpt's key line is the marked one, or else the one nearest to the wrong value", () => {
   const lines = [2, 0, 1].map((rank, i) => ({ line: i + 1, lastLine: i + 1, depth: 0, text: '', notes: [], rank }));
   const keyLine = (markedLine?: number) => {
     const excerpt = { parts: [pathView({ functions: [], lines }, { markedLine })], wholePath: null };
@@ -36,7 +36,7 @@ test('an excerpt’s key line is the marked one, or else the one nearest to the 
   expect([keyLine(3), keyLine()]).toEqual([3, 2]);
 });
 
-describe('an excerpt’s captions', () => {
+describe("an excerpt's captions", () => {
   const partOf = (number: number, ...rows: readonly (readonly [line: number, during?: number])[]) => {
     const lines = rows.map(([line, during]) => ({
       line,
@@ -80,7 +80,7 @@ describe('a path in which a function is called three times', () => {
     start.update({ effects: [setExcerpt.of(excerpt), setPath.of(path), ...more] }).state.field(shownValues);
   const linesOf = (rows: readonly { line: number }[]) => rows.map(({ line }) => line);
 
-  test('shows one call at a time, first the one with the excerpt’s key line', () => {
+  test("shows one call at a time, first the one with the excerpt's key line", () => {
     const { wholePath } = excerpt;
     expect(valuesWith(wholePath).pathParts.map(linesOf)).toEqual(calls);
     expect(linesOf(shownRows(valuesWith(wholePath)))).toEqual(calls[1]);

@@ -33,7 +33,7 @@ export async function showRunDialog(
   const [first] = runs;
   if (!first) throw new Error(`The ${owner} has no run.`);
   if (firstRow !== undefined) first.playback.moveTo(firstRow);
-  const dialog = html('dialog', { 'class': 'run-dialog', 'aria-label': `The ${owner}’s run` });
+  const dialog = html('dialog', { 'class': 'run-dialog', 'aria-label': `The ${owner}'s run` });
   document.body.append(dialog);
   try {
     await new Promise((resolve, reject) => {
@@ -83,7 +83,7 @@ function RunDialog({ runs, first, owner, description, onClose, onError }: RunDia
       )}
       <div class="run-dialog-view">
         <RecordedRun key={name} playback={playback} label={name || 'Cluster'}>
-          {hasUndelivered && <p>Messages that don’t matter here disappear without arriving.</p>}
+          {hasUndelivered && <p>Messages that don't matter here disappear without arriving.</p>}
         </RecordedRun>
       </div>
     </>

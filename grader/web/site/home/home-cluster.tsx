@@ -10,7 +10,7 @@ export function HomeCluster({ session, onStartOver }: Pick<PlayViewProps, 'sessi
   return (
     <div class={`home-cluster${isSimple ? ' is-simple' : ''}`}>
       <p class="home-explanation" hidden={!isSimple}>
-        The <b>leader</b> copies each client’s write to the <b>followers</b>. Each row is a server’s log. Crash the
+        The <b>leader</b> copies each client's write to the <b>followers</b>. Each row is a server's log. Crash the
         leader: the others elect a new one, and keep every confirmed write.
       </p>
       <PlayView session={session} setup={REFERENCE} onStartOver={onStartOver}>

@@ -34,14 +34,14 @@ startPage(async (page) => {
 
   const reason = task
     ? notice(
-        `“${taskTitle(task)}” can’t be played, because its code does not run inside a single server. Choose a task below.`,
+        `“${taskTitle(task)}” can't be played, because its code does not run inside a single server. Choose a task below.`,
         [backToTask(task)],
       )
     : name !== null && unknownTaskNotice(name);
   app.replaceChildren(
     ...(reason ? [reason] : []),
     html('p', { class: 'lead' }, [
-      'Watch your servers run in the browser, and break the cluster by hand: crash a server, cut a link or drop a message. If you haven’t written a task yet, its reference solution plays. ',
+      "Watch your servers run in the browser, and break the cluster by hand: crash a server, cut a link or drop a message. If you haven't written a task yet, its reference solution plays. ",
       allPuzzles,
     ]),
     taskLinks(

@@ -10,7 +10,7 @@ import { button, link, notice, pageUrl, startPage, type AppPage } from '../study
 const GROUPS = {
   suggested: ['Suggested for you', 'These match a mistake in your code or a wrong quiz answer.'],
   easy: ['Easy', 'A few steps, and only the basics.'],
-  medium: ['Medium', 'More steps, or more of a protocol’s rules.'],
+  medium: ['Medium', "More steps, or more of a protocol's rules."],
   hard: ['Hard', 'Long runs, or advanced protocols.'],
 } as const;
 
@@ -41,7 +41,7 @@ function renderPuzzles(page: AppPage, puzzles: readonly ListedPuzzle[]): readonl
     html(
       'p',
       { class: 'lead' },
-      'Each puzzle is a cluster with a deliberate bug. You control the network, the timers and the crashes, and you win by making the cluster violate a rule. You don’t need to write any code. Par is the length of the shortest known solution.',
+      "Each puzzle is a cluster with a deliberate bug. You control the network, the timers and the crashes, and you win by making the cluster violate a rule. You don't need to write any code. Par is the length of the shortest known solution.",
     ),
     html('p', { class: 'actions puzzle-tally' }, [
       html('strong', {}, `${plural(puzzles.length, 'puzzle')}, ${solvedCount} solved.`),

@@ -56,7 +56,7 @@ function showTasks(page: AppPage): void {
   const solved = solvedTaskIds(page);
   page.app.replaceChildren(
     ...(name === null ? [] : [unknownTaskNotice(name)]),
-    html('p', { class: 'lead' }, 'A task’s solutions unlock when you earn its full points.'),
+    html('p', { class: 'lead' }, "A task's solutions unlock when you earn its full points."),
     taskLinks('solutions', page.tasks, ({ id }) => (solved.has(id) ? '✓ Unlocked' : 'Locked')),
   );
 }

@@ -17,7 +17,7 @@ document
     createStorageNotice(workspace),
     html('p', { class: 'work-summary' }, [
       html('strong', {}, 'Your work lives only in this browser. '),
-      'It is saved as you type, and nothing is sent to a server. It is deleted when you clear the site’s data or close ',
+      "It is saved as you type, and nothing is sent to a server. It is deleted when you clear the site's data or close ",
       'a private window. Browsers may also delete it by themselves: Safari does so after seven days without a visit.',
     ]),
     createPersistenceStatus(),

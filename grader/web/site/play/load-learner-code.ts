@@ -30,7 +30,7 @@ function problemNotice(task: Task, { message, frame }: LoadProblem): HTMLElement
     ...(frame === undefined ? [] : [html('pre', { class: 'frame', tabindex: 0 }, frame)]),
   ];
   return notice(
-    'Your code can’t be compiled, so the cluster can’t start. Fix it in the editor.',
+    "Your code can't be compiled, so the cluster can't start. Fix it in the editor.",
     [backToTask(task)],
     details,
   );
@@ -40,7 +40,7 @@ function problemNotice(task: Task, { message, frame }: LoadProblem): HTMLElement
 function askToRun(app: HTMLElement, task: Task, files: readonly string[]): Promise<void> {
   return new Promise((resolve) => {
     const run = button('Run this code', () => resolve(), 'primary');
-    const message = `You haven’t graded this version of ${files.join(', ')} in this browser. If you imported it from someone else, read it before you run it.`;
+    const message = `You haven't graded this version of ${files.join(', ')} in this browser. If you imported it from someone else, read it before you run it.`;
     app.replaceChildren(notice(message, [run, backToTask(task)]));
     run.focus();
   });

@@ -41,13 +41,13 @@ function TaskClusterView({ cluster }: { readonly cluster: TaskCluster }): JSX.El
           {!cluster.isPlayable && <p>There is no failing run to show.</p>}
           {content.kind === 'waiting' && cluster.isPlayable && (
             <p>
-              Watch your code run in a cluster, and break it by hand. The reference stands in for what you haven’t
+              Watch your code run in a cluster, and break it by hand. The reference stands in for what you haven't
               written.
             </p>
           )}
           {content.kind === 'problem' && (
             <>
-              <p>The cluster can’t start. {content.problem.message}</p>
+              <p>The cluster can't start. {content.problem.message}</p>
               {content.problem.frame !== undefined && (
                 <pre class="frame" tabIndex={0} translate={false}>
                   {content.problem.frame}

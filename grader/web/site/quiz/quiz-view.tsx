@@ -182,7 +182,7 @@ function Summary({
         <a href={pageUrl('interview').href}>Practise the cards</a>
         <a href={pageUrl('puzzles').href}>Play a puzzle</a>
       </p>
-      <p class="aside">To give someone the same questions, send them this page’s address.</p>
+      <p class="aside">To give someone the same questions, send them this page's address.</p>
     </>
   );
 }

@@ -83,11 +83,11 @@ test('the introduction has a place for each scene', () => {
 
 test('the election scene says what the screen shows', async () => {
   const { guide, screen, proceed } = await openScene('election');
-  expect(guide.beat.text).toContain('S1’s will run out first');
+  expect(guide.beat.text).toContain("S1's will run out first");
   expect(screen()).toEqual(['S1 follower term 0 []', 'S2 follower term 0 []', 'S3 follower term 0 []']);
 
   expect(await proceed()).toMatchInlineSnapshot(`
-    "S1’s election timer fires, so it stands for election in term 1.
+    "S1's election timer fires, so it stands for election in term 1.
     S1 finishes writing to its disk and sends RequestVote(term 1, last entry 0 of term 0) to S2, S3."
   `);
   expect(screen()[0]).toBe('S1 candidate term 1 []');
@@ -99,7 +99,7 @@ test('the election scene says what the screen shows', async () => {
   expect((await proceed()).match(/^S\d(?= .*heartbeat.* S1)/gm)).toEqual(['S2', 'S3']);
 
   expect(await proceed()).toMatch(/^S3 .*vote\(term 2\).* S2.* leader/m);
-  expect(guide.beat.text).toContain('S3 timed out, and has won term 2 with S2’s vote');
+  expect(guide.beat.text).toContain("S3 timed out, and has won term 2 with S2's vote");
   expect(screen()).toEqual(['S1 down []', 'S2 follower term 2 []', 'S3 leader term 2 []']);
   expect(guide.beat.next).toBeUndefined();
 });
@@ -151,11 +151,11 @@ test('the partition scene says what the screen shows', async () => {
   expect(screen()).toEqual(['S1 leader term 1 cut off [1* 1]', ...majority('[1*]')]);
 
   events += await proceed();
-  expect(guide.beat.text).toContain('S2, S3, S4 and S5 have committed a different entry 2. S1’s');
+  expect(guide.beat.text).toContain("S2, S3, S4 and S5 have committed a different entry 2. S1's");
   expect(screen()).toEqual(['S1 leader term 1 cut off [1* 1]', ...majority('[1* 2*]')]);
 
   events += await proceed();
-  expect(guide.beat.text).toContain('S1 saw a higher term and stepped down, and S2’s entry 2');
+  expect(guide.beat.text).toContain("S1 saw a higher term and stepped down, and S2's entry 2");
   expect(screen()).toEqual(['S1 follower term 2 [1* 2*]', ...majority('[1* 2*]')]);
   expect(events.match(/^S1 .*client.*\bok\b.*/gm)).toEqual([expect.stringContaining(': not ok')]);
   expect(guide.beat.next).toBeUndefined();

@@ -29,7 +29,7 @@ const election: Scene = {
     ({ servers }) => {
       const first = findServer(servers.toSorted((a, b) => a.timeoutLeftMs - b.timeoutLeftMs));
       return {
-        text: `Three servers have just started, and all are followers. The arc around each one is its election timeout, and ${first.id}’s will run out first.`,
+        text: `Three servers have just started, and all are followers. The arc around each one is its election timeout, and ${first.id}'s will run out first.`,
         next: {
           label: 'Let time pass',
           meanwhile: 'Watch the arcs. Without a leader, no heartbeat restarts them.',
@@ -51,10 +51,10 @@ const election: Scene = {
     (cluster) => {
       const { id, term } = leaderOf(cluster);
       return {
-        text: `One “yes” and its own vote are a majority, so ${id} is the leader of ${term}. It doesn’t wait for the third vote, and sends a heartbeat at once.`,
+        text: `One “yes” and its own vote are a majority, so ${id} is the leader of ${term}. It doesn't wait for the third vote, and sends a heartbeat at once.`,
         next: {
           label: 'Deliver the heartbeat',
-          meanwhile: 'Watch a follower’s arc when a heartbeat arrives.',
+          meanwhile: "Watch a follower's arc when a heartbeat arrives.",
           until: isQuiet,
         },
       };
@@ -62,7 +62,7 @@ const election: Scene = {
     (cluster) => {
       const { id } = leaderOf(cluster);
       return {
-        text: `${id}’s first heartbeat has restarted the followers’ timeouts. As long as heartbeats keep arriving, nobody starts an election.`,
+        text: `${id}'s first heartbeat has restarted the followers' timeouts. As long as heartbeats keep arriving, nobody starts an election.`,
         next: {
           label: `Crash ${id}`,
           meanwhile: `Nobody tells the followers that ${id} is down. They only notice that its heartbeats stop.`,
@@ -75,7 +75,7 @@ const election: Scene = {
       const { id, term } = leaderOf(cluster);
       const voter = findServer(cluster.servers, isFollower);
       return {
-        text: `${id} timed out, and has won ${term} with ${voter.id}’s vote and its own. Two of three servers are a majority, so the cluster tolerates one crash.`,
+        text: `${id} timed out, and has won ${term} with ${voter.id}'s vote and its own. Two of three servers are a majority, so the cluster tolerates one crash.`,
       };
     },
   ],
@@ -98,7 +98,7 @@ const write: Scene = {
     (cluster) => {
       const leader = leaderOf(cluster);
       return {
-        text: `${leader.id} is the leader. A follower’s arc shows how long it will still wait for a heartbeat. The grid has a row for each server’s log, and all three logs are empty.`,
+        text: `${leader.id} is the leader. A follower's arc shows how long it will still wait for a heartbeat. The grid has a row for each server's log, and all three logs are empty.`,
         next: {
           label: `Send ${leader.id} a write`,
           meanwhile: `A client sends a command to ${leader.id}.`,
@@ -119,24 +119,24 @@ const write: Scene = {
       const follower = findServer(cluster.servers, (server) => isFollower(server) && hasStored(server, 1));
       const { id } = leaderOf(cluster);
       return {
-        text: `${follower.id} has written entry 1 to disk, and replies “success”. A majority now stores the entry, but ${id} doesn’t know that yet.`,
+        text: `${follower.id} has written entry 1 to disk, and replies “success”. A majority now stores the entry, but ${id} doesn't know that yet.`,
         next: {
           label: 'Deliver the reply',
-          meanwhile: `Watch entry 1 in ${id}’s row.`,
+          meanwhile: `Watch entry 1 in ${id}'s row.`,
           until: (now) => hasCommitted(leaderOf(now), 1),
         },
       };
     },
     (cluster) => ({
-      text: `${leaderOf(cluster).id} has counted two copies, so it commits entry 1, applies it and replies to the client. Its entry now has a solid colour. The followers don’t know about the commit yet.`,
+      text: `${leaderOf(cluster).id} has counted two copies, so it commits entry 1, applies it and replies to the client. Its entry now has a solid colour. The followers don't know about the commit yet.`,
       next: {
         label: 'Tell the followers',
-        meanwhile: 'The next AppendEntries carries the leader’s commitIndex.',
+        meanwhile: "The next AppendEntries carries the leader's commitIndex.",
         until: ({ servers }) => servers.every((server) => hasCommitted(server, 1)),
       },
     }),
     () => ({
-      text: 'The followers have learned the leader’s commitIndex, and have applied entry 1 too. All three servers hold the same data.',
+      text: "The followers have learned the leader's commitIndex, and have applied entry 1 too. All three servers hold the same data.",
     }),
   ],
 };
@@ -167,10 +167,10 @@ const partition: Scene = {
     (cluster) => {
       const leader = leaderOf(cluster);
       return {
-        text: `${leader.id} can’t reach any other server, but it doesn’t know that. It still acts as the leader, and accepts writes.`,
+        text: `${leader.id} can't reach any other server, but it doesn't know that. It still acts as the leader, and accepts writes.`,
         next: {
           label: `Send ${leader.id} a write`,
-          meanwhile: `${leader.id}’s messages are lost. Watch what the others do without its heartbeats.`,
+          meanwhile: `${leader.id}'s messages are lost. Watch what the others do without its heartbeats.`,
           choice: writeTo(leader, 'x2'),
           until: (now) => now.leaders.length > 1 && isQuiet(now),
         },
@@ -180,7 +180,7 @@ const partition: Scene = {
       const leader = leaderOf(cluster);
       const old = findServer(cluster.leaders, ({ isCutOff }) => isCutOff);
       return {
-        text: `${old.id} has stored entry 2, but can’t commit it without a majority. Meanwhile the other side has elected ${leader.id} in ${leader.term}, so two servers act as leaders.`,
+        text: `${old.id} has stored entry 2, but can't commit it without a majority. Meanwhile the other side has elected ${leader.id} in ${leader.term}, so two servers act as leaders.`,
         next: {
           label: `Send ${leader.id} a write`,
           meanwhile: `${leader.id} can reach a majority. Watch index 2 in the logs.`,
@@ -193,17 +193,17 @@ const partition: Scene = {
       const old = findServer(servers, ({ isCutOff }) => isCutOff);
       const majority = servers.filter((server) => server !== old);
       return {
-        text: `${namesOf(majority)} have committed a different entry 2. ${old.id}’s own entry 2 is still not committed, so there is no split brain.`,
+        text: `${namesOf(majority)} have committed a different entry 2. ${old.id}'s own entry 2 is still not committed, so there is no split brain.`,
         next: {
           label: `Reconnect ${old.id}`,
-          meanwhile: `Watch ${old.id}’s role, and its entry 2.`,
+          meanwhile: `Watch ${old.id}'s role, and its entry 2.`,
           choice: { do: 'heal', node: old.id },
           until: (now) => now.servers.every((server) => hasCommitted(server, 2)),
         },
       };
     },
     (cluster, first) => ({
-      text: `${leaderOf(first).id} saw a higher term and stepped down, and ${leaderOf(cluster).id}’s entry 2 has replaced its own. No client was told that the replaced write had succeeded.`,
+      text: `${leaderOf(first).id} saw a higher term and stepped down, and ${leaderOf(cluster).id}'s entry 2 has replaced its own. No client was told that the replaced write had succeeded.`,
     }),
   ],
 };

@@ -109,7 +109,7 @@ test('a stored starter of a release is not work, until the learner adds to it', 
 });
 
 describe('after the browser was killed', () => {
-  test('takes the database’s newer text, and keeps the older one', async () => {
+  test("takes the database's newer text, and keeps the older one", async () => {
     await type('old');
     await killAfter(() => type('new'));
     expect([await reopenedText(), ...versions]).toEqual(['new', 'recovered: old']);
@@ -135,7 +135,7 @@ describe('after the browser was killed', () => {
     expect(await reopenedText()).toBeUndefined();
   });
 
-  test('typing before the database answers stays in the editor, and the database’s text is kept', async () => {
+  test("typing before the database answers stays in the editor, and the database's text is kept", async () => {
     await type('old');
     await killAfter(() => type('new'));
     const gate = closedGate();
@@ -174,7 +174,7 @@ describe('a write that reached only localStorage wins', () => {
 });
 
 describe('with two tabs', () => {
-  test('a tab that lags behind doesn’t overwrite the later copy', async () => {
+  test("a tab that lags behind doesn't overwrite the later copy", async () => {
     const writer = await type('one');
     const { sources: follower } = open();
     await settle();

@@ -5,17 +5,17 @@ import type { StorageProblem, Workspace } from './workspace-types.ts';
 
 const PROBLEMS: Readonly<Record<StorageProblem, string>> = {
   'full':
-    'This browser’s storage is full. You can go on working and grading, but download your work before you leave this page.',
+    "This browser's storage is full. You can go on working and grading, but download your work before you leave this page.",
   'blocked':
     'This browser blocks storage for this site. You can go on working and grading, but download your work before you leave this page.',
   'newer-format':
     'A newer version of this site stored your earlier work, which is left untouched. Download what you have written on this page, then reload it.',
 };
-const DAMAGED = 'Some of your stored work can’t be read. It is kept, and your download has it in .grade/damaged.';
+const DAMAGED = "Some of your stored work can't be read. It is kept, and your download has it in .grade/damaged.";
 const LOW_SPACE =
-  'This browser’s storage is almost full. Your code is still saved. Download your work, and free some disk space.';
+  "This browser's storage is almost full. Your code is still saved. Download your work, and free some disk space.";
 const NOT_DURABLE =
-  'This browser’s database is full or unavailable. Your code survives a reload, but a crash of the browser can lose your latest edits. Download your work before you stop.';
+  "This browser's database is full or unavailable. Your code survives a reload, but a crash of the browser can lose your latest edits. Download your work before you stop.";
 
 /** Creates the alerts about storage and about conflicts between tabs. It is empty while all is well. Needs `storage.css`. */
 export function createStorageNotice(workspace: Workspace): HTMLElement {
@@ -40,7 +40,7 @@ export function createStorageNotice(workspace: Workspace): HTMLElement {
     if (workspace.hasDamagedRecords()) announce(DAMAGED, [createDownloadButton(workspace)]);
     for (const taskId of workspace.divergedTasks())
       announce(
-        `This browser had two different copies of your code for ${shortId(taskId)}. The task’s editor has one, and the other is kept under Versions. Check which you want.`,
+        `This browser had two different copies of your code for ${shortId(taskId)}. The task's editor has one, and the other is kept under Versions. Check which you want.`,
         [],
       );
     const problem = workspace.problem();

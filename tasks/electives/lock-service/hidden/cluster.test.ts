@@ -61,7 +61,7 @@ test('loses no update when a lock holder pauses', () => {
     seeds: 1,
     scenarios: [
       scripted('C1 writes after C2 has finished', [...pauseHolder, untilPhase('C2', 'idle'), ...resumeHolder]),
-      scripted('C1 writes between C2’s read and write', [...pauseHolder, untilPhase('C2', 'renew'), ...resumeHolder]),
+      scripted("C1 writes between C2's read and write", [...pauseHolder, untilPhase('C2', 'renew'), ...resumeHolder]),
       scripted('the storage server restarts before C1 writes', [
         ...pauseHolder,
         untilPhase('C2', 'renew'),
@@ -104,7 +104,7 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
         startIncrement('C2'),
         untilPhase('C2', 'idle'),
       ]),
-      scripted('all replicas restart from a snapshot that contains a crashed client’s lease', [
+      scripted("all replicas restart from a snapshot that contains a crashed client's lease", [
         startIncrement('C2'),
         untilPhase('C2', 'idle'),
         startIncrement('C1'),

@@ -2,7 +2,7 @@ import { explore, increment, lockRules, test } from '#harness/suite';
 
 test('loses no update in any order of an expiry, a late write and a crash', () =>
   explore({
-    name: 'C1’s write is delayed, and C2 wants the lock; S2 is the storage server; messages arrive at once or are lost',
+    name: "C1's write is delayed, and C2 wants the lock; S2 is the storage server; messages arrive at once or are lost",
     servers: 2,
     clients: 2,
     network: 'immediate',
@@ -28,7 +28,7 @@ test('loses no update in any order of an expiry, a late write and a crash', () =
         { field: 'lockPhase', is: 'release' },
         { field: 'value', is: value },
       ],
-      otherwise: `C2 never writes the value ${value}, which it must be able to do ${value === 1 ? 'after C1’s lease has expired' : 'after C1’s write'}`,
+      otherwise: `C2 never writes the value ${value}, which it must be able to do ${value === 1 ? "after C1's lease has expired" : "after C1's write"}`,
       rule: lockRules.progress,
     })),
     checkers: ['LOCK-RESULTS', 'NO-LOST-UPDATE'],

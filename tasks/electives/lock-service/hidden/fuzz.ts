@@ -46,7 +46,7 @@ export const anyLog = property({
     return history.row(
       'generated',
       'a generated log',
-      'Results depend only on the entries, and each lease lasts its ttlMs on this server’s clock.',
+      "Results depend only on the entries, and each lease lasts its ttlMs on this server's clock.",
     );
   },
 });

@@ -28,7 +28,7 @@ test('grants a lock to one client at a time', () => {
         .release('C2', 1)
         .renew('C2', 1)
         .acquire('C3')
-        .row('not-owner', 'another client uses the holder’s token', because),
+        .row('not-owner', "another client uses the holder's token", because),
       heldByC1()
         .expire(1)
         .acquire('C2')
@@ -81,7 +81,7 @@ test('issues a higher fencing token with every grant', () => {
 
 test('returns the original result for a retried request', () => {
   const because =
-    'A retry of a client’s latest request gets the original result. An older request gets the error "stale". Neither request changes the lock.';
+    'A retry of a client\'s latest request gets the original result. An older request gets the error "stale". Neither request changes the lock.';
   return table({
     rule: lockRules.retries,
     rows: [
@@ -158,7 +158,7 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
   const ttlReason =
     'Each lease has its own ttlMs. When that time has passed, findExpired must report the lease on every call until an entry ends or renews it.';
   const localClockReason =
-    'This server doesn’t know how old the lease is, so it counts the whole ttlMs on its own clock.';
+    "This server doesn't know how old the lease is, so it counts the whole ttlMs on its own clock.";
   await table({
     rule: lockRules.results,
     rows: [
@@ -309,7 +309,7 @@ test('rejects a former holder once a later one has used the value', async () => 
       ),
       storageRow(
         'after-read',
-        'a late write arrives after the new holder’s read',
+        "a late write arrives after the new holder's read",
         [read(1), read(2), write(1, 1), write(2, 1)],
         'A read must also raise the highest token. Otherwise the late write succeeds, and the new holder then overwrites a value that it never read.',
       ),
@@ -328,8 +328,8 @@ test('rejects a former holder once a later one has used the value', async () => 
     rows: [
       overlapRow('the new holder reads during a late write', write(1, 'x'), read(2)),
       overlapRow('the new holder writes during a late write', write(1, 'x'), write(2, 'y')),
-      overlapRow('a late write arrives during the new holder’s read', read(2), write(1, 'x')),
-      overlapRow('a late write arrives during the new holder’s write', write(2, 'y'), write(1, 'x')),
+      overlapRow("a late write arrives during the new holder's read", read(2), write(1, 'x')),
+      overlapRow("a late write arrives during the new holder's write", write(2, 'y'), write(1, 'x')),
     ],
   });
   await sample(anyAccesses, 30);

@@ -43,7 +43,7 @@ export const checklist: Checklist = [
   {
     step: 4,
     title:
-      'a write calls `ctx.persist()` only if its token is higher than the stored one, so the same holder’s next value is not saved',
+      "a write calls `ctx.persist()` only if its token is higher than the stored one, so the same holder's next value is not saved",
     affects: ['onRead', 'onWrite'],
     tests: [lateWrites, formerHolder, randomFaults, anyOrder],
   },

@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'LS-INHERITED',
   title: 'a lease from a snapshot does not get a new local deadline',
   symptom: 'After a change of leader, a lease expires at once, or a dead holder keeps its lock.',
-  why: 'A deadline looks like part of the lease, but it is a reading of one server’s clock.',
+  why: "A deadline looks like part of the lease, but it is a reading of one server's clock.",
   fix: 'Replicate the duration, and keep the deadline locally.',
   hints: [
     'A lease arrives in a snapshot from a server whose clock is an hour behind. When does it end here?',
@@ -13,7 +13,7 @@ export const mistake: Mistake = {
   ],
   fixes: {
     applyEntry:
-      'Store each lease’s ttlMs in state.machine, but no deadline or other clock reading. A snapshot takes the machine to servers whose clocks differ.',
+      "Store each lease's ttlMs in state.machine, but no deadline or other clock reading. A snapshot takes the machine to servers whose clocks differ.",
     findExpired:
       'Keep deadlines in state.own, not in state.machine. If findExpired meets a lease without a deadline, store now plus ttlMs. A lease from a snapshot has none, because this server never applied its entry.',
   },

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'A server starts from a snapshot and becomes leader. What is its next token?',
     'A snapshot must contain everything that later results depend on (Raft §7).',
-    'Take each new token from the entry’s index, or from a counter in state.machine that no new term resets. Don’t use state.own or the clock.',
+    "Take each new token from the entry's index, or from a counter in state.machine that no new term resets. Don't use state.own or the clock.",
   ],
   source: 'Raft §7',
   step: 1,

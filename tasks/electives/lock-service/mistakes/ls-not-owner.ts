@@ -7,7 +7,7 @@ export const mistake: Mistake = {
   why: 'A well-behaved client releases only what it acquired. But it may not know that its lease has expired.',
   fix: 'Compare both the client and the token.',
   hints: [
-    'C1’s lease expires, and the lock is granted again. Then C1’s release arrives. Whose lease does it end?',
+    "C1's lease expires, and the lock is granted again. Then C1's release arrives. Whose lease does it end?",
     'A token identifies one particular grant of a lock (Burrows 2006, §2.4).',
     'For renew and release, return the error "not-holder" unless both client and token match the current lease.',
   ],

@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'LS-NOT-PERSISTED',
   title: 'the storage server replies without having the token or value on disk',
   symptom: 'After a restart it accepts a former holder, or has lost an acknowledged write.',
-  why: 'Reads don’t usually write to disk, and persist saves only what has changed before the call.',
+  why: "Reads don't usually write to disk, and persist saves only what has changed before the call.",
   fix: 'Persist after every change to fences or values.',
   hints: [
     'The server restarts right after your reply. What is on its disk?',
@@ -18,7 +18,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'the storage server’s replies are wrong only after a restart',
+      says: "the storage server's replies are wrong only after a restart",
       seen: ({ rows }) =>
         rows({ tag: 'restart' }).length > 0 &&
         rows({ tag: ['same-token', 'after-write', 'after-read', 'two-locks'] }).length === 0,
@@ -26,7 +26,7 @@ export const mistake: Mistake = {
     {
       kind: 'rule',
       weight: 0,
-      says: 'one holder overwrote another holder’s update',
+      says: "one holder overwrote another holder's update",
       seen: ({ broke }) => broke('NO-LOST-UPDATE'),
     },
   ],

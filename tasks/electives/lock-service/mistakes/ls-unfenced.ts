@@ -3,13 +3,13 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'LS-UNFENCED',
   title: 'the storage server accepts a stale token',
-  symptom: 'A holder that was paused past its lease overwrites the next holder’s work.',
+  symptom: "A holder that was paused past its lease overwrites the next holder's work.",
   why: 'The lock service seems to guarantee that only the current holder contacts the storage server.',
   fix: 'Record the highest token for each lock, and reject a stale one.',
   hints: [
     'You accepted a write with token 10, and now a request with token 9 arrives. What do you know about its sender?',
     'The resource remembers the latest token, and rejects an earlier holder whose token is lower. Chubby calls these tokens sequencers (Burrows 2006, §2.4).',
-    'Before you change anything, compare the request’s token with the highest one recorded for that lock, as numbers. Return the error "fenced" if it is lower. Record the token of each write that you accept, so that there is something to compare with.',
+    'Before you change anything, compare the request\'s token with the highest one recorded for that lock, as numbers. Return the error "fenced" if it is lower. Record the token of each write that you accept, so that there is something to compare with.',
   ],
   fixes: {
     onWrite:
@@ -32,7 +32,7 @@ export const mistake: Mistake = {
     {
       kind: 'rule',
       weight: 0,
-      says: 'one holder overwrote another holder’s update',
+      says: "one holder overwrote another holder's update",
       seen: ({ broke }) => broke('NO-LOST-UPDATE'),
     },
   ],

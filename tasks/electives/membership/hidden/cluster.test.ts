@@ -196,7 +196,7 @@ test('denies votes to a removed server, but votes for a new member', () =>
           inOrder('S4 requested a vote', { node: 'S2', event: { from: 'S4', message: { type: 'RequestVote' } } }),
         ],
       },
-      ledByS1('only the new member S4 can win, and the voters don’t know that it is a member', foundedBy(3, 1), [
+      ledByS1("only the new member S4 can win, and the voters don't know that it is a member", foundedBy(3, 1), [
         connect(ids(1, 4), ids(2, 3)),
         ask('S1', addServer('S4')),
         untilConfiguration(ids(4), ids(1, 2, 3, 4)),
@@ -221,7 +221,7 @@ test('loses no committed entry when two leaders start different changes', async 
         crash('S1'),
         restart('S1'),
         ...elect('S2'),
-        note('S2 reaches only S4, so it can’t commit its no-op on three of four'),
+        note("S2 reaches only S4, so it can't commit its no-op on three of four"),
         connect(ids(1, 3), ids(2, 4)),
         ask('S2', removeServer('S1')),
         wait(200),

@@ -235,8 +235,8 @@ export function voteRow({
     ],
     returns: !isLeaderActive,
     because: isLeaderActive
-      ? 'The cluster has an active leader. Adopting the candidate’s higher term would force that leader to step down.'
-      : 'The leader may have failed, and this server’s configuration may be out of date.',
+      ? "The cluster has an active leader. Adopting the candidate's higher term would force that leader to step down."
+      : "The leader may have failed, and this server's configuration may be out of date.",
   };
 }
 

@@ -75,7 +75,7 @@ test('gives a snapshot the configuration as of its last included entry', async (
         entries: [null, four, null, null, null],
         committed: 5,
       }),
-      snapshotRow('the snapshot’s last entry is a configuration', {
+      snapshotRow("the snapshot's last entry is a configuration", {
         base,
         entries: [null, four, null, null, five],
         committed: 5,
@@ -134,14 +134,14 @@ test('lets a removed server campaign only until the removal is committed', async
     rows: [
       campaignRow('a member of the initial configuration', { base }),
       campaignRow('a server that was never a member', { base: initialConfiguration(ids(2, 3)) }),
-      campaignRow('the server’s addition is not committed', {
+      campaignRow("the server's addition is not committed", {
         base: initialConfiguration(ids(2, 3)),
         entries: [null, three],
         committed: 1,
       }),
-      campaignRow('the server’s removal is not committed', { ...removal, committed: 1 }),
-      campaignRow('the server’s removal is committed', { ...removal, committed: 2 }),
-      campaignRow('the server’s removal is in the snapshot', { base: { index: 2, servers: ids(2, 3) }, discarded: 5 }),
+      campaignRow("the server's removal is not committed", { ...removal, committed: 1 }),
+      campaignRow("the server's removal is committed", { ...removal, committed: 2 }),
+      campaignRow("the server's removal is in the snapshot", { base: { index: 2, servers: ids(2, 3) }, discarded: 5 }),
     ],
   });
   await sample(anyCampaign, 20);
@@ -262,7 +262,7 @@ test('removes a server and replies once the change is committed', async () => {
         .remove('S1')
         .row(
           'the cluster shrinks to its leader',
-          'The leader’s own write commits this removal, without any follower. The leader replies then and not before, and stays as the last member.',
+          "The leader's own write commits this removal, without any follower. The leader replies then and not before, and stays as the last member.",
         ),
     ],
   });
@@ -297,7 +297,7 @@ test('adds a server only after it has caught up', () =>
         .add('S4')
         .keepUp()
         .commit()
-        .row('the log keeps growing', 'A round’s target is fixed when the round begins.'),
+        .row('the log keeps growing', "A round's target is fixed when the round begins."),
       leaderOf()
         .commands(10)
         .add('S4')
@@ -332,7 +332,7 @@ test('adds a server only after it has caught up', () =>
         .staySlow()
         .row(
           'every round is slow',
-          'A server that can’t keep up would delay commits, so the leader gives up within 20 rounds.',
+          "A server that can't keep up would delay commits, so the leader gives up within 20 rounds.",
         ),
       leaderOf()
         .commands(2)
@@ -341,7 +341,7 @@ test('adds a server only after it has caught up', () =>
         .commit()
         .row(
           'a slow round on an idle cluster',
-          'The server already has the next round’s target, so that round is short. The leader must add the server, although neither the log nor matchIndex grows again.',
+          "The server already has the next round's target, so that round is short. The leader must add the server, although neither the log nor matchIndex grows again.",
         ),
       leaderOf()
         .commands(3)
@@ -467,7 +467,7 @@ test('ends a change when deposed, and leads until its own removal is committed',
   const because =
     'The other servers may need this leader until its removal is committed. Then the leader must step down, so that a member can take over.';
   const bothReason =
-    'The commit of the leader’s own removal has two effects: the leader replies ok, and it steps down.';
+    "The commit of the leader's own removal has two effects: the leader replies ok, and it steps down.";
   await table({
     rule: membershipRules.removedServer,
     rows: [
@@ -484,7 +484,7 @@ test('ends a change when deposed, and leads until its own removal is committed',
         .remove('S1')
         .commands(2)
         .commit()
-        .row('the leader’s removal is committed together with later entries', bothReason),
+        .row("the leader's removal is committed together with later entries", bothReason),
     ],
   });
 });

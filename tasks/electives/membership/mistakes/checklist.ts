@@ -21,7 +21,7 @@ export const checklist: Checklist = [
   {
     step: 6,
     title:
-      "the `'not-ready'` check reads the term of the log’s last entry, instead of the entry at `state.commitIndex`",
+      "the `'not-ready'` check reads the term of the log's last entry, instead of the entry at `state.commitIndex`",
     affects: ['onChangeRequest'],
   },
   {
@@ -105,7 +105,7 @@ export const checklist: Checklist = [
   {
     step: 3,
     title:
-      'the reply waits until `state.commitIndex` equals the configuration’s index or the log’s last index, although more entries may follow',
+      "the reply waits until `state.commitIndex` equals the configuration's index or the log's last index, although more entries may follow",
     affects: ['onChangeRequest', 'advanceChange'],
     tests: [removal, leadershipEnd, randomFaults],
   },
@@ -123,7 +123,7 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
-    title: 'the members’ array in `state.configuration` is changed directly, instead of copied for the new entry',
+    title: "the members' array in `state.configuration` is changed directly, instead of copied for the new entry",
     affects: ['onChangeRequest', 'advanceChange', 'replicationTargets'],
     tests: [removal, recovery, catchUp, randomFaults, anyOrder],
   },
@@ -143,7 +143,7 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      'a non-member may still campaign when the configuration’s `index` equals `state.commitIndex`, although it is then committed',
+      "a non-member may still campaign when the configuration's `index` equals `state.commitIndex`, although it is then committed",
     affects: ['mayCampaign'],
     tests: [campaign],
   },
@@ -174,7 +174,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: 'the search skips an entry at one end: the log’s first or last entry, or the entry at `state.lastApplied`',
+    title: "the search skips an entry at one end: the log's first or last entry, or the entry at `state.lastApplied`",
     affects: ['currentConfiguration', 'snapshotConfiguration'],
     tests: [latest, snapshot, recovery],
   },

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Ignore vote requests at the leader, and shortly after hearing from it.',
   hints: [
     'Which servers does a removed server ask for votes? What happens when they see its higher term?',
-    'While a leader is active, a server neither adopts a candidate’s term nor votes (Raft thesis §4.2.3).',
+    "While a leader is active, a server neither adopts a candidate's term nor votes (Raft thesis §4.2.3).",
     'In admitsVote, return false if this server is the leader. Also return false if less than the minimum election timeout has passed since state.heardAtMs.',
   ],
   source: 'Raft thesis §4.2.3',

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'You have appended the entry and replied. What can the next leader still do to it?',
     'A change is complete only once its entry is committed (Raft thesis §4.1).',
-    'Reply with success only when commitIndex has reached the new entry’s index. Don’t check that with state.configuration right after the append: it shows the new entry only after your function returns.',
+    "Reply with success only when commitIndex has reached the new entry's index. Don't check that with state.configuration right after the append: it shows the new entry only after your function returns.",
   ],
   source: 'Raft thesis §4.1',
   step: 3,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'A new leader overwrites your only configuration entry. What do you return?',
     'An uncommitted configuration can be removed from the log; the server must then fall back to the one before it (Raft thesis §4.1).',
-    'In currentConfiguration, search the log every time, and don’t read state.configuration. If the log has no configuration, return state.baseConfiguration.',
+    "In currentConfiguration, search the log every time, and don't read state.configuration. If the log has no configuration, return state.baseConfiguration.",
   ],
   source: 'Raft thesis §4.1',
   step: 1,

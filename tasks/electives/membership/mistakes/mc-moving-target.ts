@@ -2,10 +2,10 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'MC-MOVING-TARGET',
-  title: 'the target of a catch-up round moves whenever the leader’s log grows',
+  title: "the target of a catch-up round moves whenever the leader's log grows",
   symptom: 'While clients keep writing, the new server is always slightly behind, and is never added.',
   why: '“Caught up” sounds like “has the same log”.',
-  fix: 'Set each round’s target index when the round begins, and keep it for the whole round.',
+  fix: "Set each round's target index when the round begins, and keep it for the whole round.",
   hints: [
     'A command arrives during every round trip. When does matchIndex equal your last index?',
     'A round covers the entries that the leader had when it began (Raft thesis §4.2.1).',

@@ -3,7 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'MC-NO-BASE',
   title: 'the configuration stored with the snapshot is ignored',
-  symptom: 'Once a snapshot has replaced the configuration’s entry, the server counts the wrong members.',
+  symptom: "Once a snapshot has replaced the configuration's entry, the server counts the wrong members.",
   why: 'In the earlier tasks, ctx.peers was the cluster.',
   fix: 'Fall back to baseConfiguration when the log has no configuration.',
   hints: [

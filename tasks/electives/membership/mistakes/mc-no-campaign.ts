@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'S1 removes itself from {S1 S2}, and restarts before S2 has the entry. Would S1 vote for S2?',
     'A removed server may be needed as leader until the new configuration is committed (Raft thesis §4.2.2).',
-    'In mayCampaign, return true if this server is a member, and also if the configuration’s index is above commitIndex.',
+    "In mayCampaign, return true if this server is a member, and also if the configuration's index is above commitIndex.",
   ],
   source: 'Raft thesis §4.2.2',
   step: 2,

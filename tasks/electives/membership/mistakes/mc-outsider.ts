@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'MC-OUTSIDER',
   title: 'a server that is not a member counts towards the majority',
   symptom:
-    'The code counts a leader that has removed itself, or a server that is catching up. The resulting “majority” may not overlap the next leader’s majority.',
+    "The code counts a leader that has removed itself, or a server that is catching up. The resulting “majority” may not overlap the next leader's majority.",
   why: 'In a fixed cluster every server counts, and the leader always counts itself.',
   fix: 'Count only the servers that are in the configuration.',
   hints: [

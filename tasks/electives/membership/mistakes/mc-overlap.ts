@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'S4 is catching up, or its entry is not yet committed. What does a second request do in each case?',
     'A new change may begin only when the previous one is committed (Raft thesis §4.1).',
-    'Return the error "busy" while a new server is catching up, and while the configuration’s index is above commitIndex. Do this for both adding and removing a server.',
+    'Return the error "busy" while a new server is catching up, and while the configuration\'s index is above commitIndex. Do this for both adding and removing a server.',
   ],
   source: 'Raft thesis §4.1',
   step: 5,

@@ -100,12 +100,12 @@ test('carries committed requests into the new view', () =>
         untilExecuted('S3', 4),
       ]),
       scripted('the faulty replica supports different requests for one sequence number in views 0 and 1', 'S1', [
-        note('C2’s request prepares at S3 alone'),
+        note("C2's request prepares at S3 alone"),
         { do: 'cut', links: [['S3', 'S4']] },
         ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
         wait(30),
         connect(['S1', 'S2', 'S4']),
-        note('view 1 starts without S3, and commits C1’s request'),
+        note("view 1 starts without S3, and commits C1's request"),
         ...say('S1', ['S2', 'S4'], four.viewChange('S1', 1)),
         ...timeout('S4'),
         wait(40),
@@ -155,7 +155,7 @@ test('does not let one faulty replica force or forge a view change', () => {
           wait(50),
         ]),
         situations: [
-          inOrder('S3 had executed both requests before S2’s messages arrived', {
+          inOrder("S3 had executed both requests before S2's messages arrived", {
             node: 'S3',
             event: { from: 'S2', kind: 'message' },
             before: { lastExecuted: 2 },

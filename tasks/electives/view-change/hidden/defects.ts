@@ -44,7 +44,7 @@ function changeLastPrepare(
 
 /** Apply these defects only to a VIEW-CHANGE that has a certificate. */
 export const viewChangeDefects: readonly Defect<ViewChange>[] = [
-  ['outer-signature', 'the VIEW-CHANGE’s signature is forged', forged],
+  ['outer-signature', "the VIEW-CHANGE's signature is forged", forged],
   [
     'checkpoint',
     'the checkpoint has no proof',
@@ -52,25 +52,25 @@ export const viewChangeDefects: readonly Defect<ViewChange>[] = [
   ],
   [
     'inner-signature',
-    'a certificate’s pre-prepare is forged',
+    "a certificate's pre-prepare is forged",
     changeLastCertificate(({ prePrepare }) => ({ prePrepare: forged(prePrepare) })),
   ],
-  ['inner-signature', 'one of a certificate’s 2f prepares is forged', changeLastPrepare(forged)],
+  ['inner-signature', "one of a certificate's 2f prepares is forged", changeLastPrepare(forged)],
   [
     'pre-prepare',
-    'a backup signed a certificate’s pre-prepare',
+    "a backup signed a certificate's pre-prepare",
     changeLastCertificate(({ prePrepare }, cluster) => ({
       prePrepare: changeAndSign(prePrepare, {}, cluster.primary(prePrepare.view + 1)),
     })),
   ],
   [
     'pre-prepare',
-    'a certificate’s request does not match its digest',
+    "a certificate's request does not match its digest",
     changeLastCertificate(({ prePrepare }) => ({ prePrepare: changeAndSign(prePrepare, { request: otherRequest }) })),
   ],
   [
     'pre-prepare',
-    'a certificate has a null request with another request’s digest',
+    "a certificate has a null request with another request's digest",
     changeLastCertificate(({ prePrepare: { view, seq } }, cluster) => {
       const { prePrepare, prepares } = cluster.certificate(view, seq, otherRequest);
       return { prePrepare: changeAndSign(prePrepare, { request: null }), prepares };
@@ -81,30 +81,30 @@ export const viewChangeDefects: readonly Defect<ViewChange>[] = [
     'a certificate has only 2f − 1 prepares',
     changeLastCertificate(({ prepares }) => ({ prepares: prepares.slice(1) })),
   ],
-  ['count', 'one of a certificate’s 2f prepares is a duplicate', changeLastPrepare((_, first) => first)],
+  ['count', "one of a certificate's 2f prepares is a duplicate", changeLastPrepare((_, first) => first)],
   [
     'count',
-    'one backup signed two of a certificate’s 2f prepares, under different names',
+    "one backup signed two of a certificate's 2f prepares, under different names",
     changeLastPrepare((last, first) => changeAndSign(last, {}, first.signer)),
   ],
   [
     'count',
-    'one of a certificate’s 2f prepares is from its view’s primary',
+    "one of a certificate's 2f prepares is from its view's primary",
     changeLastPrepare((last, _, primary) => changeAndSign(last, { replica: primary }, primary)),
   ],
   [
     'match',
-    'one of a certificate’s 2f prepares has another digest',
+    "one of a certificate's 2f prepares has another digest",
     changeLastPrepare((last) => changeAndSign(last, { digest: digest(otherRequest) })),
   ],
   [
     'match',
-    'one of a certificate’s 2f prepares has another view',
+    "one of a certificate's 2f prepares has another view",
     changeLastPrepare((last) => changeAndSign(last, { view: last.view + 1 })),
   ],
   [
     'match',
-    'one of a certificate’s 2f prepares has another sequence number',
+    "one of a certificate's 2f prepares has another sequence number",
     changeLastPrepare((last) => changeAndSign(last, { seq: last.seq + 1 })),
   ],
   [
@@ -140,7 +140,7 @@ function changeLastPrePrepare(
  * last VIEW-CHANGE must have a certificate.
  */
 export const proofDefects: readonly Defect<NewView>[] = [
-  ['sender', 'the NEW-VIEW’s signature is forged', forged],
+  ['sender', "the NEW-VIEW's signature is forged", forged],
   [
     'sender',
     'a backup signed the NEW-VIEW',
@@ -162,7 +162,7 @@ export const proofDefects: readonly Defect<NewView>[] = [
     'a VIEW-CHANGE is for an earlier view',
     changeViewChanges((all) => replaceLast(all, (last) => changeAndSign(last, { view: last.view - 1, prepared: [] }))),
   ],
-  ['contents', 'a VIEW-CHANGE’s signature is forged', changeViewChanges((all) => replaceLast(all, forged))],
+  ['contents', "a VIEW-CHANGE's signature is forged", changeViewChanges((all) => replaceLast(all, forged))],
   [
     'contents',
     'a VIEW-CHANGE has a certificate without prepares',
@@ -230,7 +230,7 @@ export const proposalDefects: readonly Defect<NewView>[] = [
     'a pre-prepare is for another view of the same primary',
     changeLastPrePrepare((last, { servers }) => changeAndSign(last, { view: last.view + servers.length })),
   ],
-  ['proposal-form', 'a pre-prepare’s signature is forged', changeLastPrePrepare(forged)],
+  ['proposal-form', "a pre-prepare's signature is forged", changeLastPrePrepare(forged)],
   [
     'proposal-form',
     'a backup signed a pre-prepare',

@@ -43,7 +43,7 @@ export function checkOwnViewChange(
   if (!isEqual(actual.checkpoint, checkpoint))
     return {
       kind: 'wrong-checkpoint',
-      message: 'the VIEW-CHANGE’s checkpoint differs from state.checkpoint',
+      message: "the VIEW-CHANGE's checkpoint differs from state.checkpoint",
       wrong: factAbout('checkpoint'),
     };
   const isComplete = prepared.every(({ prePrepare, prepares }) => {
@@ -77,7 +77,7 @@ export function makeViewChangeRow(
     ],
     check: ([outcome]) =>
       checkOwnViewChange(cluster, self, outcome?.result, expected, (...path) => wrong.result(...path)),
-    because: 'The new primary may learn of a committed request only from this replica’s VIEW-CHANGE.',
+    because: "The new primary may learn of a committed request only from this replica's VIEW-CHANGE.",
   };
 }
 

@@ -309,7 +309,7 @@ export class ReplicaHistory {
     if (isEqual(message.prePrepares, prePrepares)) return undefined;
     return {
       kind: 'wrong-proposals',
-      message: `the NEW-VIEW proposes ${formatPlan(message.prePrepares)}; expected ${formatPlan(prePrepares)}, each with view ${view}, its request’s digest and ${this.#self}’s signature`,
+      message: `the NEW-VIEW proposes ${formatPlan(message.prePrepares)}; expected ${formatPlan(prePrepares)}, each with view ${view}, its request's digest and ${this.#self}'s signature`,
       wrong: wrong.action('send', message, 'prePrepares'),
     };
   }

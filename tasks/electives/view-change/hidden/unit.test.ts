@@ -138,7 +138,7 @@ test('accepts a NEW-VIEW only if a correct primary could have sent it', async ()
       ]),
       validityRow(four, newViewWithGap, [
         'proposals',
-        'the NEW-VIEW fills a gap with a client’s request',
+        "the NEW-VIEW fills a gap with a client's request",
         () =>
           four.newView(2, newViewWithGap.viewChanges, [
             { seq: 1, request: C },
@@ -247,7 +247,7 @@ test('starts or enters each view once, with 2f + 1 valid VIEW-CHANGEs', async ()
         .row('primary', 'the new primary collects a quorum', primaryReason),
       replica('S2')
         .viewChanges(1, 'S3', 'S4')
-        .row('primary', 'the primary’s own VIEW-CHANGE completes the quorum', primaryReason),
+        .row('primary', "the primary's own VIEW-CHANGE completes the quorum", primaryReason),
       replica('S2')
         .viewChanges(1, 'S3', 'S4', 'S1')
         .row('one-new-view', 'another VIEW-CHANGE arrives after the quorum', {
@@ -353,7 +353,7 @@ test('starts its timer after 2f + 1 VIEW-CHANGEs and doubles the timeout', async
         .viewChanges(5, 'S2', 'S4')
         .viewChanges(6, 'S2', 'S4')
         .row('timer', 'several views fail in a row', {
-          because: 'The timeout doubles with each view change, so that it eventually exceeds the network’s delays.',
+          because: "The timeout doubles with each view change, so that it eventually exceeds the network's delays.",
           explains: ['no-backoff'],
         }),
       ...leavingRows(replica).map((row) => ({

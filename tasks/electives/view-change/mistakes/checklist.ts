@@ -22,7 +22,7 @@ export const checklist: Checklist = [
   },
   {
     step: 7,
-    title: 'a pre-prepare’s `view`, signer, signature or `digest` is not checked, only its `seq` and `request`',
+    title: "a pre-prepare's `view`, signer, signature or `digest` is not checked, only its `seq` and `request`",
     affects: ['isValidNewView', 'onNewView'],
     tests: [validNewView, randomFaults],
   },
@@ -35,7 +35,7 @@ export const checklist: Checklist = [
   {
     step: 7,
     title:
-      'the expected plan comes from this replica’s own certificates or stored messages, instead of the attached VIEW-CHANGEs',
+      "the expected plan comes from this replica's own certificates or stored messages, instead of the attached VIEW-CHANGEs",
     affects: ['isValidNewView', 'onNewView'],
     tests: [validNewView, entering, committedRequests, randomFaults, anyOrder],
   },
@@ -47,7 +47,7 @@ export const checklist: Checklist = [
   },
   {
     step: 6,
-    title: 'the primary’s quorum includes VIEW-CHANGEs for higher views, instead of only those for exactly its view',
+    title: "the primary's quorum includes VIEW-CHANGEs for higher views, instead of only those for exactly its view",
     affects: ['onTimeout', 'onViewChange'],
     tests: [entering, takeover, randomFaults],
   },
@@ -67,7 +67,7 @@ export const checklist: Checklist = [
   {
     step: 6,
     title:
-      '`isValidNewView` does not check the signature of that view’s primary, or does not check every attached VIEW-CHANGE',
+      "`isValidNewView` does not check the signature of that view's primary, or does not check every attached VIEW-CHANGE",
     affects: ['isValidNewView', 'onNewView'],
     tests: [entering, takeover, validNewView, anyOrder],
   },
@@ -112,7 +112,7 @@ export const checklist: Checklist = [
   {
     step: 4,
     title:
-      'a signer’s stored VIEW-CHANGE is lost: a late or invalid one replaces it, or a change of view deletes one for a higher view',
+      "a signer's stored VIEW-CHANGE is lost: a late or invalid one replaces it, or a change of view deletes one for a higher view",
     affects: ['onTimeout', 'onViewChange', 'onNewView'],
     tests: [leaving, entering, randomFaults],
   },
@@ -145,32 +145,32 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      'a pre-prepare’s `digest` is not compared with `ctx.digest(request)`, or the comparison is skipped for a `null` request',
+      "a pre-prepare's `digest` is not compared with `ctx.digest(request)`, or the comparison is skipped for a `null` request",
     affects: ['isValidViewChange'],
     tests: [validViewChange, randomFaults],
   },
   {
     step: 2,
-    title: 'a prepare counts although its `view`, `seq` or `digest` differs from the pre-prepare’s',
+    title: "a prepare counts although its `view`, `seq` or `digest` differs from the pre-prepare's",
     affects: ['isValidViewChange'],
     tests: [validViewChange],
   },
   {
     step: 2,
     title:
-      'a bound is missing or allows equality: a certificate’s `seq` must be above the checkpoint’s, and its `view` below the message’s',
+      "a bound is missing or allows equality: a certificate's `seq` must be above the checkpoint's, and its `view` below the message's",
     affects: ['isValidViewChange'],
     tests: [validViewChange],
   },
   {
     step: 2,
-    title: 'a check uses this replica’s own view or checkpoint, or the primary of another view than the certificate’s',
+    title: "a check uses this replica's own view or checkpoint, or the primary of another view than the certificate's",
     affects: ['isValidViewChange'],
     tests: [validViewChange, committedRequests, randomFaults],
   },
   {
     step: 2,
-    title: 'the VIEW-CHANGE’s own signature is not verified, or its checkpoint is not checked with `ctx.isStable`',
+    title: "the VIEW-CHANGE's own signature is not verified, or its checkpoint is not checked with `ctx.isStable`",
     affects: ['isValidViewChange'],
     tests: [validViewChange, takeover],
   },

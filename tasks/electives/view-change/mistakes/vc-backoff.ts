@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A view needs one second to execute a request. When does your timeout exceed that?',
     'Each further view change waits twice as long (Castro & Liskov 1999, §4.5.2).',
-    'Double state.timeoutMs whenever you move to a later view, also when you join other replicas. You don’t need to reset it: the node does that.',
+    "Double state.timeoutMs whenever you move to a later view, also when you join other replicas. You don't need to reset it: the node does that.",
   ],
   source: 'Castro & Liskov 1999, §4.5.2',
   step: 5,

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'VC-GAP',
-  title: 'the new view’s plan has no null request for a number without a certificate',
+  title: "the new view's plan has no null request for a number without a certificate",
   symptom: 'The view starts, but nothing after the gap is ever executed.',
   why: 'Iterating over the certificates skips the numbers that have none.',
   fix: 'Iterate over the whole range of sequence numbers.',

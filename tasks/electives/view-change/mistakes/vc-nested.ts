@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A faulty replica signs its VIEW-CHANGE properly. What does that prove about the prepares in it?',
     'A certificate consists of a valid pre-prepare and 2f valid prepares (Castro & Liskov 1999, §4.4).',
-    'Call ctx.verify on each certificate’s pre-prepare, and on every prepare that you count, not only on the VIEW-CHANGE itself.',
+    "Call ctx.verify on each certificate's pre-prepare, and on every prepare that you count, not only on the VIEW-CHANGE itself.",
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 2,

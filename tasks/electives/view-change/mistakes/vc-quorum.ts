@@ -14,7 +14,7 @@ export const mistake: Mistake = {
   ],
   fixes: {
     isValidNewView:
-      'Require valid VIEW-CHANGEs for exactly the NEW-VIEW’s view, from 2f + 1 different replicas. Check each message’s view, and count the signers in a set.',
+      "Require valid VIEW-CHANGEs for exactly the NEW-VIEW's view, from 2f + 1 different replicas. Check each message's view, and count the signers in a set.",
     onNewView: 'In onNewView, enter a view only if isValidNewView accepts the message. ctx.enterView checks nothing.',
   },
   source: 'Castro & Liskov 1999, §4.4, §4.5.1',

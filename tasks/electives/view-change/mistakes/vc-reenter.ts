@@ -6,11 +6,11 @@ export const mistake: Mistake = {
   symptom:
     'The replica prepares two requests for one number, or prepares a request that its VIEW-CHANGE did not report.',
   why: 'The message is valid, and validity looks like the only condition.',
-  fix: 'Also compare the message’s view with your own view and status.',
+  fix: "Also compare the message's view with your own view and status.",
   hints: [
     'What have you promised by entering view 1, and what by sending a VIEW-CHANGE for view 2?',
     'A replica accepts one pre-prepare per view and number, and none from a view that it has left (Castro & Liskov 1999, §4.2, §4.4).',
-    'In onNewView, enter the message’s view only if it is higher than yours, or if it equals yours and your status is "changing". Ignore every other NEW-VIEW.',
+    'In onNewView, enter the message\'s view only if it is higher than yours, or if it equals yours and your status is "changing". Ignore every other NEW-VIEW.',
   ],
   source: 'Castro & Liskov 1999, §4.2, §4.4',
   step: 6,

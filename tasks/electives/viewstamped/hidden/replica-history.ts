@@ -185,8 +185,8 @@ export class ReplicaHistory {
         'StartViewChange-view': 'A StartViewChange names the view that the replica has moved to.',
         'StartView-commitNumber':
           'The primary takes the highest commit number of all DoViewChanges, including its own.',
-        'Recovery-nonce': 'A Recovery message carries the replica’s nonce, so that it can recognize the responses.',
-        'DoViewChange-log': 'A DoViewChange carries the replica’s whole log.',
+        'Recovery-nonce': "A Recovery message carries the replica's nonce, so that it can recognize the responses.",
+        'DoViewChange-log': "A DoViewChange carries the replica's whole log.",
         'DoViewChange-lastNormalView': 'A DoViewChange says in which view the replica last had the status normal.',
         commitNumber: 'The commit number never decreases. It rises only with the log of a new view, or of a recovery.',
         lastNormalView: 'lastNormalView changes only when the replica gets the status normal, and is then its view.',

@@ -115,15 +115,15 @@ test('starts the new view with the most recent log', async () => {
   await table({
     rule: vrRules.newLog,
     rows: [
-      primaryWithLogs([0, 3, 1], [0, 4, 1]).row('same-view', 'the other replica’s log is longer', longerLogReason),
-      primaryWithLogs([0, 4, 1], [0, 3, 1]).row('same-view', 'the primary’s own log is longer', longerLogReason),
+      primaryWithLogs([0, 3, 1], [0, 4, 1]).row('same-view', "the other replica's log is longer", longerLogReason),
+      primaryWithLogs([0, 4, 1], [0, 3, 1]).row('same-view', "the primary's own log is longer", longerLogReason),
       primaryWithLogs([1, 3, 1], [0, 5, 1]).row('different-views', 'a longer log from an older view', newerViewReason),
       primaryWithLogs([0, 5, 1], [1, 3, 1]).row('different-views', 'a shorter log from a newer view', newerViewReason),
       primaryWithLogs([0, 4, 0], [0, 2, 2]).row('commit', 'the shorter log has the higher commit number', {
         because: 'The primary takes the highest commit number of all DoViewChanges.',
         explains: ['commitNumber', 'StartView-commitNumber'],
       }),
-      primaryWithLogs([0, 2, 2], [0, 4, 0]).row('commit', 'the primary’s own commit number is the highest', {
+      primaryWithLogs([0, 2, 2], [0, 4, 0]).row('commit', "the primary's own commit number is the highest", {
         because: 'The primary belongs to the majority, so its own commit number counts too.',
         explains: ['commitNumber', 'StartView-commitNumber'],
       }),
@@ -133,8 +133,8 @@ test('starts the new view with the most recent log', async () => {
         .overtakingDoViewChange(1, 'S3', [0, 3, 1])
         .row(
           'own-log-last',
-          'a DoViewChange overtakes its sender’s StartViewChange',
-          'The primary’s own log and S3’s log make f + 1, whichever it counts first. It must start the view by the time both of S3’s messages have arrived.',
+          "a DoViewChange overtakes its sender's StartViewChange",
+          "The primary's own log and S3's log make f + 1, whichever it counts first. It must start the view by the time both of S3's messages have arrived.",
         ),
       primaryWithLogs([0, 3, 1], [0, 3, 1])
         .append()
@@ -167,7 +167,7 @@ test('starts the new view with the most recent log', async () => {
   await sample(anyPrimary({ step: 2 }), 20);
   await table({ rule: vrRules.viewChange, rows: [overtakenViewChange] });
   const because =
-    'One DoViewChange can both announce a view and complete its f + 1 logs. The primary must start the view by the time both of S3’s messages have arrived.';
+    "One DoViewChange can both announce a view and complete its f + 1 logs. The primary must start the view by the time both of S3's messages have arrived.";
   await table({
     rule: vrRules.newLog,
     rows: [
@@ -249,7 +249,7 @@ const requestReason =
 
 test('responds to a Recovery message only in normal status', async () => {
   const because =
-    'A replica in normal status returns its view and the request’s nonce. The primary adds its whole log.';
+    "A replica in normal status returns its view and the request's nonce. The primary adds its whole log.";
   await table({
     rule: vrRules.recovery,
     rows: [
@@ -261,7 +261,7 @@ test('responds to a Recovery message only in normal status', async () => {
         .row(
           'not-normal',
           'a Recovery arrives during a view change',
-          'During a view change, the replica does not have the new view’s log yet, so it must not respond.',
+          "During a view change, the replica does not have the new view's log yet, so it must not respond.",
         ),
     ],
   });
@@ -273,7 +273,7 @@ test('responds to a Recovery message only in normal status', async () => {
         .recovery('S3')
         .row(
           'abstains',
-          'another replica’s Recovery arrives during recovery',
+          "another replica's Recovery arrives during recovery",
           'A recovering replica has forgotten its view and its log, so it must not respond.',
         ),
     ],
@@ -352,7 +352,7 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
         .response('S1', 0)
         .response('S2', 3)
         .response('S1', 3)
-        .row('primary', 'the primary’s response is from an earlier view in which it was also primary', primaryReason),
+        .row('primary', "the primary's response is from an earlier view in which it was also primary", primaryReason),
       recovering('S1')
         .response('S2', 0)
         .response('S3', 0)
@@ -376,7 +376,7 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
 
 test('discards earlier messages from a replica that has restarted', async () => {
   const because =
-    'The restarted replica has forgotten its message, and may now contradict it. The others’ messages still count.';
+    "The restarted replica has forgotten its message, and may now contradict it. The others' messages still count.";
   const afterOneDoViewChange = (): ReplicaHistory =>
     ofFive('S2').startViewChange(1, 'S3', 'S4', 'S5').doViewChange(1, 'S3', [0, 5, 1]);
   await table({
@@ -404,7 +404,7 @@ test('discards earlier messages from a replica that has restarted', async () => 
         .response('S1', 0)
         .response('S2', 0)
         .response('S4', 0)
-        .row('restarted', 'the restarted replica’s response had the highest view', because),
+        .row('restarted', "the restarted replica's response had the highest view", because),
       ofFive('S4')
         .startViewChange(1, 'S3')
         .peerRestarted('S1')

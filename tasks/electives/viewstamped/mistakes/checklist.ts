@@ -37,7 +37,7 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      'a count, a best log or a highest view that came from the restarted replica’s message is kept after the message is deleted',
+      "a count, a best log or a highest view that came from the restarted replica's message is kept after the message is deleted",
     affects: ['onPeerRestarted', 'onDoViewChange', 'onRecoveryResponse'],
     tests: [peerRestart, randomFaults, anyOrder],
   },
@@ -56,7 +56,7 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: 'the response has the responder’s own `state.nonce`, instead of the nonce of the Recovery',
+    title: "the response has the responder's own `state.nonce`, instead of the nonce of the Recovery",
     affects: ['onRecovery'],
     tests: [responding, restarts],
   },
@@ -69,19 +69,19 @@ export const checklist: Checklist = [
   {
     step: 4,
     title:
-      'the primary’s response is assumed to be among the first f + 1, or counts as missing if its commit number is 0',
+      "the primary's response is assumed to be among the first f + 1, or counts as missing if its commit number is 0",
     affects: ['onRecoveryResponse'],
     tests: [recovery, restarts, randomFaults],
   },
   {
     step: 4,
-    title: 'a response is still handled after the recovery has ended, so an older log replaces the replica’s own',
+    title: "a response is still handled after the recovery has ended, so an older log replaces the replica's own",
     affects: ['onRecoveryResponse'],
     tests: [recovery, restarts, randomFaults],
   },
   {
     step: 3,
-    title: 'a StartView’s commit number replaces the replica’s own, even if it is lower',
+    title: "a StartView's commit number replaces the replica's own, even if it is lower",
     affects: ['onStartView'],
     tests: [startView, randomFaults],
   },
@@ -114,7 +114,7 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      'the commit number comes from the chosen log’s replica, instead of being the highest of all, including the primary’s own',
+      "the commit number comes from the chosen log's replica, instead of being the highest of all, including the primary's own",
     affects: ['onStartViewChange', 'onDoViewChange'],
     tests: [newLog],
   },
@@ -147,7 +147,7 @@ export const checklist: Checklist = [
   {
     step: 1,
     title:
-      'a replica that moves because of another’s message does not broadcast its own StartViewChange, or does not count that message',
+      "a replica that moves because of another's message does not broadcast its own StartViewChange, or does not count that message",
     affects: ['onTimeout', 'onStartViewChange', 'onDoViewChange'],
     tests: [joining, newLog, viewChanges],
   },

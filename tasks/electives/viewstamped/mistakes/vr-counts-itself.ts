@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'What does the recovering replica itself know about the latest view?',
     'A recovering replica waits for f + 1 responses from different replicas (VR Revisited §4.3, step 3).',
-    'Finish the recovery only with responses from at least f + 1 other replicas, even if a primary has responded. Don’t count this replica.',
+    "Finish the recovery only with responses from at least f + 1 other replicas, even if a primary has responded. Don't count this replica.",
   ],
   source: 'VR Revisited §4.3',
   step: 4,

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   why: 'view and lastNormalView are equal until a view change fails.',
   fix: 'Set lastNormalView exactly when you enter a view.',
   hints: [
-    'In which view was this replica’s status last normal? Which line of your code records that, and which line reports it?',
+    "In which view was this replica's status last normal? Which line of your code records that, and which line reports it?",
     'A DoViewChange carries the latest view in which the status was normal (VR Revisited §4.2, step 2).',
     'Set lastNormalView wherever the status becomes normal, and nowhere else. Send it unchanged.',
   ],

@@ -3,7 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'VR-LONGEST',
   title: 'logs are not compared by lastNormalView first',
-  symptom: 'A deposed primary’s uncommitted operations replace those that a later view committed.',
+  symptom: "A deposed primary's uncommitted operations replace those that a later view committed.",
   why: 'Within one view the longest log is the best, and all the messages carry the same new view.',
   fix: 'Compare lastNormalView first, and length only on a tie.',
   hints: [

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Enter each view once, and never a lower one.',
   hints: [
     'A copy of the StartView arrives a second later. What has happened to your log in between?',
-    'Within a view, a backup’s log only grows (VR Revisited §4.1).',
+    "Within a view, a backup's log only grows (VR Revisited §4.1).",
     'Accept a StartView only for a higher view, or for your own view while your status is "view-change". Ignore every other StartView.',
   ],
   source: 'VR Revisited §4.1, §4.2',

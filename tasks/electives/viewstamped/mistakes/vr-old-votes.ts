@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Count only the messages for the view that you are changing to.',
   hints: [
     'View 1 times out with one message collected. How many do you have for view 2?',
-    'Each step counts messages for the replica’s own view number (VR Revisited §4.2).',
+    "Each step counts messages for the replica's own view number (VR Revisited §4.2).",
     'Clear the collected messages on every move, and ignore messages for lower views.',
   ],
   fixes: {

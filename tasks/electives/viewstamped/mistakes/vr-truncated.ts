@@ -4,7 +4,7 @@ export const mistake: Mistake = {
   id: 'VR-TRUNCATED',
   title: 'the log is truncated before a new log has arrived',
   symptom: 'The new primary receives only logs that lack a committed operation, so the operation is lost.',
-  why: 'Operations beyond the commit number look uncommitted. The paper’s state transfer also discards them.',
+  why: "Operations beyond the commit number look uncommitted. The paper's state transfer also discards them.",
   fix: 'Keep and report the whole log until you enter a view.',
   hints: [
     'You acknowledged operation 3, and your commit number is 2. Can operation 3 be committed?',

@@ -85,7 +85,7 @@ const deposedLeader = scripted(
 );
 
 /** Servers that keep their first timeouts fail only if those happen to be equal, so this takes many seeds. */
-const splitVote = scripted('two of three servers need each other’s vote', constantDelays, function* (d) {
+const splitVote = scripted("two of three servers need each other's vote", constantDelays, function* (d) {
   yield* d.inject('pause', ['S3']);
   yield* d.requireLeader(['S1', 'S2']);
 });
@@ -185,7 +185,7 @@ test('needs one vote each from a majority, in the current term', async () => {
     requestsOfTwoTerms,
     twoCandidates('a second candidate asks for a vote in the same term', 'second-request', waitForWin),
     twoCandidates(
-      'a second candidate asks after the winner’s first heartbeat',
+      "a second candidate asks after the winner's first heartbeat",
       'request-after-heartbeat',
       function* (d, winner) {
         d.assume('the first candidate won', yield* d.waitFor(() => d.status(winner).isLeader, 100));

@@ -180,7 +180,7 @@ export const snapshotOfEarlierTerm = scripted(
  * installed it can beat one that has the next entry.
  */
 export const snapshotInLaterTerm = scripted(
-  'a follower takes a snapshot of an earlier term’s entries, leads, and sends it to a server that then runs for leader',
+  "a follower takes a snapshot of an earlier term's entries, leads, and sends it to a server that then runs for leader",
   { ...fastCluster, servers: 5, tags: ['vote-after-snapshot'] },
   function* (d) {
     const [empty, ...group] = d.servers as [NodeId, ...NodeId[]];

@@ -334,7 +334,7 @@ const repliesOfEarlierTerm = scripted(
 );
 
 const duplicatedReplies = scripted(
-  'the leader reaches only two of five servers, and its follower’s replies arrive twice',
+  "the leader reaches only two of five servers, and its follower's replies arrive twice",
   { servers: 5 },
   function* (d) {
     const leader = yield* d.requireCommit(d.servers, 0);
@@ -414,7 +414,7 @@ const overwrittenAcknowledgements = (replies: 'late' | 'prompt'): Scenario =>
  * nextIndex for it then lies beyond the log with which it leads again.
  */
 const outdatedProgress = scripted(
-  'a leader loses entries that a follower has acknowledged, leads again, and must repair that follower’s log',
+  "a leader loses entries that a follower has acknowledged, leads again, and must repair that follower's log",
   { ...fastCluster, servers: 5, tags: ['replies-of-earlier-term'] },
   function* (d) {
     const leader = yield* d.requireCommit(d.servers, 1);

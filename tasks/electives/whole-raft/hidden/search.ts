@@ -12,7 +12,7 @@ export type Feature = (typeof FEATURES)[number];
 const FOCUS_NAMES = {
   vote: 'two groups reach a majority only through the same server',
   disk: 'a majority commits an entry and restarts, and another majority takes over',
-  'lost-election': 'a candidate’s requests are lost, and it rejoins the others with a higher term',
+  'lost-election': "a candidate's requests are lost, and it rejoins the others with a higher term",
   rivals: 'two candidates compete, and the loser tries again after a commit',
 } as const;
 type Focus = keyof typeof FOCUS_NAMES;

@@ -89,7 +89,7 @@ export const readsAtLaggingFollower = readScenario(
 
 /** What the leader said before the write must not serve a read that began after it. */
 export const readsAroundWrite = readScenario(
-  'a follower gets one read before a write and one after it, and then the leader’s delayed messages',
+  "a follower gets one read before a write and one after it, and then the leader's delayed messages",
   'stale-read',
   3,
   function* (d, leader) {

@@ -83,7 +83,7 @@ export const followerAhead = scripted(
 );
 
 export const overtakenSnapshot = scripted(
-  'a late snapshot ends after the follower’s own, but before its last applied entry',
+  "a late snapshot ends after the follower's own, but before its last applied entry",
   finalPhase,
   function* (d) {
     const load = new CheckedLoad(d, 'large');

@@ -37,7 +37,7 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      'when the entry is the snapshot’s last one, its term is read as 0 or `undefined`, in an election or as the previous entry’s term',
+      "when the entry is the snapshot's last one, its term is read as 0 or `undefined`, in an election or as the previous entry's term",
     tests: [snapshots, randomSnapshots, repair, restriction, randomReplication],
   },
   {
@@ -53,7 +53,7 @@ export const checklist: Checklist = [
   {
     step: 5,
     title:
-      'a follower that installs a snapshot always keeps its log or always discards it, without looking for the snapshot’s last entry',
+      "a follower that installs a snapshot always keeps its log or always discards it, without looking for the snapshot's last entry",
     tests: [snapshots, randomSnapshots, repair, randomReplication],
   },
   {
@@ -75,7 +75,7 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
-    title: 'a request with a lower `seq` than the client’s latest is executed, or replaces the stored `seq`',
+    title: "a request with a lower `seq` than the client's latest is executed, or replaces the stored `seq`",
     tests: [retries, randomRetries],
   },
   {
@@ -138,7 +138,7 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      '`matchIndex` is set to the end of the leader’s or the follower’s log, instead of the last entry of the answered request',
+      "`matchIndex` is set to the end of the leader's or the follower's log, instead of the last entry of the answered request",
     tests: [requests, repair, figure8, lateMessages, randomReplication],
   },
   {
@@ -150,7 +150,7 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      'a follower commits beyond the last entry of the leader’s message, where its log may still hold entries of another leader',
+      "a follower commits beyond the last entry of the leader's message, where its log may still hold entries of another leader",
     tests: [repair, figure8, randomReplication],
   },
   {
@@ -168,7 +168,7 @@ export const checklist: Checklist = [
   {
     step: 2,
     title:
-      'a former leader keeps its waiting clients, and gives one of them the result of another leader’s entry at the same index',
+      "a former leader keeps its waiting clients, and gives one of them the result of another leader's entry at the same index",
     tests: [replies, randomReplication, randomRetries],
   },
   {
@@ -190,7 +190,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: 'a leader’s election timer still starts an election, because it is neither cancelled nor ignored',
+    title: "a leader's election timer still starts an election, because it is neither cancelled nor ignored",
     tests: [stableLeader],
   },
   {

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A server crashes just after the leader has counted its copy of an entry. Is that entry on its disk?',
     'The log is updated on stable storage before a server responds (Raft Fig. 2, persistent state).',
-    'Call ctx.persist() after every change to the log, also one that doesn’t lengthen it. Do that before a follower replies, and before the leader counts itself.',
+    "Call ctx.persist() after every change to the log, also one that doesn't lengthen it. Do that before a follower replies, and before the leader counts itself.",
   ],
   source: 'Raft §5.3, Fig. 2',
   step: 3,

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'WR-LATE-TRUNCATION',
-  title: 'a late message shortens a follower’s log',
+  title: "a late message shortens a follower's log",
   symptom: 'A follower deletes entries that it has acknowledged, and the next leader lacks a committed entry.',
   why: 'Replacing everything after the previous index is simple, and right if messages arrive in order.',
   fix: 'Delete entries only from the first conflict on.',
@@ -17,7 +17,7 @@ export const mistake: Mistake = {
     {
       kind: 'trace',
       weight: 3,
-      says: 'a message made a server delete an entry that the message’s sender committed',
+      says: "a message made a server delete an entry that the message's sender committed",
       seen: ({ broke, deletionsOfSendersEntry }) => broke('SMS') && deletionsOfSendersEntry.length > 0,
     },
   ],

@@ -7,8 +7,8 @@ export const mistake: Mistake = {
   why: 'The sessions look like bookkeeping, but they are part of the state machine.',
   fix: 'Save and restore the sessions together with the values.',
   hints: [
-    'A server applies a request, restarts, and doesn’t apply that entry again. How does it recognize the retry?',
-    'The state machine tracks each client’s latest request and its response (Raft §8). So the sessions must survive whatever the values survive.',
+    "A server applies a request, restarts, and doesn't apply that entry again. How does it recognize the retry?",
+    "The state machine tracks each client's latest request and its response (Raft §8). So the sessions must survive whatever the values survive.",
     'Wherever you save the values, save the sessions too. Wherever you restore the values, restore both.',
   ],
   source: 'Raft §7, §8',

@@ -110,7 +110,7 @@ test('imports only the edited files, records and backups of a workbook in a top 
     records: { progress: {}, hints: {}, interview: {}, puzzles: { [one.task]: { split: 4 } }, practice: {} },
   });
   expect(Object.fromEntries(found.skipped.map(({ path, reason }) => [path, reason]))).toEqual({
-    'tasks/task-01-one copy/one.ts': 'not the name or folder of the task’s file',
+    'tasks/task-01-one copy/one.ts': "not the name or folder of the task's file",
     'tasks/task-02-two/two.ts': 'the unedited starter',
     'tasks/task-03-three/same.ts': 'this browser has the same text',
     'tasks/task-08-other/other.ts': 'this site has no such task',
@@ -162,7 +162,7 @@ test.each<[string, Uint8Array | readonly ZipEntry[], string]>([
   ['a text', strToU8('not a zip at all, although it is long enough'), 'truncated, damaged or not a zip'],
   ['a truncated zip', writeDownload(work).subarray(0, -30), 'truncated, damaged or not a zip'],
   ['unrelated files', [{ name: 'photo.png' }], 'no folder “tasks”'],
-  ['another project', [{ name: 'tasks/build/run.sh' }], 'no file of this site’s tasks'],
+  ['another project', [{ name: 'tasks/build/run.sh' }], "no file of this site's tasks"],
   ['two workbooks', [{ name: `a/${ONE}` }, { name: `b/${ONE}` }], 'several workbooks'],
   ['an oversized file', [{ name: ONE, text: varied + varied }], 'larger than 1 MiB'],
   ['a highly compressed file', [{ name: ONE, text: 'x'.repeat(900_000) }], 'compressed too highly'],

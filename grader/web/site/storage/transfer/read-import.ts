@@ -47,7 +47,7 @@ export async function readImport(
   const named = entries.filter(({ path }) => tasksNamedBy(path, tasks).length > 0);
   if (named.length === 0)
     throw new UsageError(
-      'It has no folder “tasks” and no task’s file. Choose a download of this site or a zip of a workbook.',
+      "It has no folder “tasks” and no task's file. Choose a download of this site or a zip of a workbook.",
     );
   return readLooseFiles(named, tasks, sources);
 }
@@ -55,7 +55,7 @@ export async function readImport(
 function toEntry(file: File): Entry {
   const read = async (): Promise<Uint8Array> => {
     const buffer = await file.arrayBuffer().catch(() => null);
-    if (!buffer) throw new UsageError(`${file.name} can’t be read. If it is a folder, pack it as a zip.`);
+    if (!buffer) throw new UsageError(`${file.name} can't be read. If it is a folder, pack it as a zip.`);
     return new Uint8Array(buffer);
   };
   return { path: file.name, size: file.size, packedSize: file.size, modified: new Date(file.lastModified), read };
@@ -83,12 +83,12 @@ async function readWorkbook(entries: readonly Entry[], tasks: readonly BookTask[
     // A download has only edited files. Those of a removed task are kept for the next download.
     if (known ? known.manifest.file === file : indexEntry && task !== '') candidates.push({ entry, task, file });
     else if (path.startsWith('tasks/') && tasksNamedBy(path, tasks).length > 0 && !/\/(?:hidden|mistakes)\//.test(path))
-      skipped.push({ path, reason: 'not the name or folder of the task’s file' });
+      skipped.push({ path, reason: "not the name or folder of the task's file" });
     else if (!known && task.startsWith('task-')) skipped.push({ path, reason: 'this site has no such task' });
   }
   const gradeEntries = selectGradeEntries(entries, skipped);
   if (candidates.length + gradeEntries.length + skipped.length === 0)
-    throw new UsageError('It has no file of this site’s tasks. Choose a download of this site or a zip of a workbook.');
+    throw new UsageError("It has no file of this site's tasks. Choose a download of this site or a zip of a workbook.");
   checkSizes([...candidates.map(({ entry }) => entry), ...gradeEntries]);
   const index = indexEntry && gradeEntries.includes(indexEntry) ? await readText(indexEntry) : '';
   if (isNewerDownload(index))
@@ -108,7 +108,7 @@ async function readLooseFiles(
     const [task] = named;
     if (task && named.length === 1) return [{ entry, task: task.id, file: task.manifest.file }];
     const reason = task
-      ? `${formatList(named.map(({ id }) => id))} use this name. Paste its text into the task’s editor`
+      ? `${formatList(named.map(({ id }) => id))} use this name. Paste its text into the task's editor`
       : 'no task has a file of this name';
     skipped.push({ path: entry.path, reason });
     return [];

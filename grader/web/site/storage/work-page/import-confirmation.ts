@@ -13,7 +13,7 @@ export function confirmReplacements(replacements: readonly Replacement[]): Promi
     html(
       'p',
       {},
-      'The import differs from the code in this browser, and may be older. Nothing has changed yet. If you replace your code, it is kept under Versions on the task’s page.',
+      "The import differs from the code in this browser, and may be older. Nothing has changed yet. If you replace your code, it is kept under Versions on the task's page.",
     ),
     html(
       'div',

@@ -1,8 +1,8 @@
 import { html } from '../../../viewer/elements.ts';
 import { isPersistent, requestPersistence } from '../persistence.ts';
 
-const GRANTED = 'This browser has agreed to keep the site’s data when space runs low.';
-const DECLINED = 'This browser did not agree to keep the site’s data. Download your work regularly.';
+const GRANTED = "This browser has agreed to keep the site's data when space runs low.";
+const DECLINED = "This browser did not agree to keep the site's data. Download your work regularly.";
 
 /** Says whether the browser keeps the site's data when space runs low, and offers to ask it. */
 export function createPersistenceStatus(): HTMLElement {
