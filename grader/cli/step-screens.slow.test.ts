@@ -59,8 +59,8 @@ test('a finished step is good news until the next is begun, and a trap is a ques
   expect(trap).toMatch(/What must a server remember.*#\d+, \w+ on S\d/);
   expect(trap).not.toMatch(/✗|> \d+ \|/);
   expect(await gradeSource(step2.replace('ctx.apply(', 'console.log(1); $&'))).toContain(notice);
+  expect(await output('hint', '7')).not.toContain(answer);
   expect(await output('hint', '7')).toContain(answer);
-  await output('hint', '7');
   const [, command = ''] = /npx grade (solution .*) $/.exec(await output('hint', '7')) ?? [];
   expect(await output(...command.split(' '))).toMatch(/\+ .*session/i);
   expect(await gradeSource(step2, '--details')).toContain(answer);
@@ -87,8 +87,8 @@ test('a name of #harness that is not imported is reported as that', async () => 
   expect(screen).toContain("resetElectionTimer is not imported. Add `import { resetElectionTimer } from '#harness';`");
   expect(screen).not.toContain('Cannot find name');
   expect((await grade('hint', '7')).out.split('\n\n')[1]?.replace(/line \d+/, 'line N')).toMatchInlineSnapshot(`
-    "  Look at line N. Where does each name on that line come from, and does your
-      file import it?"
+    "  Correct line N first. The helpers of \`#harness\` are not global. Import each
+      one that your file uses."
   `);
 });
 

@@ -84,6 +84,12 @@ test("lists three: first what the signals suggest, and then the failure's own st
   expect(titlesFor(failing(), catalogue, { unconfirmedMistakes })).toEqual(['suggested', 'own', 'earlier']);
 });
 
+test('prefers an item that uses the words of the failure', () => {
+  const catalogue = catalogueOf([{ title: 'a vote that must count' }, { title: 'the timeout stops growing' }]);
+  const [first] = titlesFor(failing({ summary: 'Timeouts must grow, but that one is fixed.' }), catalogue);
+  expect(first).toBe('the timeout stops growing');
+});
+
 test('a catalogued mistake is ruled out if the file passes a row that its mutants fail', () => {
   const failingRows = (...names: string[]) => failing({ rows: names.map((name) => ({ name, mismatch: {} })) });
   const outcomesFailing = (...names: string[]) => [mutantOutcomeOf({ tests: [failingRows(...names)] }, 2)];

@@ -6,6 +6,8 @@ import type { ChecklistItem } from './checklist.ts';
 import type { Catalogue, LoadedMistake } from './load-mistakes.ts';
 
 const MISTAKES_MAX = 3;
+const SHARED_WORD_WEIGHT = 0.4;
+const COMMON_WORD = /^(?:that|this|with|from|when|have|must|should|does|doesn|than|only|every|each|even|were|their)$/;
 
 /**
  * Returns the titles of the common mistakes that could cause the counterexample, for a file in which none is confirmed.
@@ -36,9 +38,21 @@ export function mistakesToCheck(
   return [...new Set(titles)].slice(0, MISTAKES_MAX);
 }
 
-function relevanceOf({ affects, step }: ChecklistItem, { step: shownStep, failure }: FailedTestResult): number {
+/** Only orders the items. It prefers the failure's step and function, and titles that use the words of its description. */
+function relevanceOf({ title, affects, step }: ChecklistItem, { step: shownStep, failure }: FailedTestResult): number {
   const name = failure.place?.function;
-  return Number(step === shownStep) + Number(name !== undefined && (affects?.includes(name) ?? true));
+  const described = stemsOf([failure.during, failure.violation ?? failure.summary].join(' '));
+  const sharedCount = [...stemsOf(title)].filter((stem) => described.has(stem)).length;
+  return (
+    Number(step === shownStep) +
+    Number(name !== undefined && (affects?.includes(name) ?? true)) +
+    sharedCount * SHARED_WORD_WEIGHT
+  );
+}
+
+function stemsOf(text: string): ReadonlySet<string> {
+  const words = text.toLowerCase().match(/[a-z]{4,}/g) ?? [];
+  return new Set(words.filter((word) => !COMMON_WORD.test(word)).map((word) => word.replace(/(?:ing|ed|s)$/, '')));
 }
 
 function fitsRows({ outcomes }: LoadedMistake, result: TaskResult, test: FailedTestResult): boolean {

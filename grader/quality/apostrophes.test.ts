@@ -11,7 +11,8 @@ test('texts use the straight apostrophe, except in the released names of tests',
   const releasedNames = names.filter((name) => name.includes('’'));
   const files = glob.sync(['README.md', 'grader/**/*.{ts,tsx,md}', 'tasks/**/*.{ts,md,json}', 'templates/**/*.hbs'], {
     cwd: root,
-    ignore: ['grader/**/*.test.ts', '**/node_modules'],
+    // A seed gives the quiz sheet that it gave in earlier releases, character for character.
+    ignore: ['grader/**/*.test.ts', '**/node_modules', 'grader/study/quiz', 'grader/quality/code-changes'],
   });
   const lines = files.flatMap((file) =>
     readFileSync(join(root, file), 'utf8')

@@ -47,6 +47,7 @@ const steps = [
 const manifest = JSON.parse(readFileSync(join(book.root, `tasks/${TASK}/task.json`), 'utf8')) as { tests: object[] };
 const tests = manifest.tests.map((one) => ({ ...one, step: 2 }));
 book.write(`tasks/${TASK}/task.json`, JSON.stringify({ ...manifest, steps, tests }));
+book.write(`tasks/${TASK}/mistakes/ours.ts`, `export const checklist = [{ title: 'a vote counts twice' }];`);
 
 const base = { suite: 'unit', source: 'Raft §5', points: 1, runs: 1, events: 1 };
 const passing: TestResult = { ...base, name: 'votes', step: 1, verdict: 'pass' };
@@ -71,9 +72,9 @@ beforeEach(() => {
 
 test('the last hint is the whole walkthrough, and the next request repeats it', async () => {
   await saveResult({ tests: [passing, failing] });
-  expect((await hint()) + (await hint())).not.toContain('walkthrough');
+  expect(await hint()).toMatch(/1 of 2, things to check[^]*- A vote counts twice\.\n\n {2}The next hint/);
   const last = await hint();
-  expect(last).toMatch(/3 of 3[^]*step 2[^]*Store the vote[^]*votes\.length[^]*tasks\/ctx\.md#disk/);
+  expect(last).toMatch(/2 of 2[^]*step 2[^]*Store the vote[^]*votes\.length[^]*tasks\/ctx\.md#disk/);
   expect(last).not.toMatch(/Vote once|arrive twice|npx grade hint/);
   const walkthrough = await hint();
   expect(walkthrough).toMatchInlineSnapshot(`
@@ -137,7 +138,7 @@ test.each([
   ['an unwritten step', unwritten],
 ])('--all ends with the walkthrough for %s, and keeps the level', async (_, second) => {
   await saveResult({ tests: [passing, second] });
-  expect(await hint('--all')).toMatch(/(\n {2}3\. |“Step 2: Count”)[^]*step 2\n\n {2}1\. Store the vote/);
+  expect(await hint('--all')).toMatch(/(1\. Things to check|“Step 2: Count”)[^]*step 2\n\n {2}1\. Store the vote/);
   expect(await hint()).not.toContain('Store the vote');
 });
 
@@ -147,10 +148,10 @@ test.each([
 ])('mentions no walkthrough if %s', async (_, lesson, gradedSteps) => {
   book.write(`tasks/${TASK}/README.md`, lesson);
   await saveResult({ steps: gradedSteps, tests: [passing, failing] });
-  const hints = [await hint('--all'), await hint(), await hint(), await hint(), await hint()];
-  const [, , , third, repeated] = hints.map((text) => text.split('\n\n'));
-  expect(repeated?.[0]).not.toMatch(/\d of 3/);
-  expect(repeated?.[1]).toBe(third?.[1] ?? expect.fail());
+  const hints = [await hint('--all'), await hint(), await hint()];
+  const [, last, repeated] = hints.map((text) => text.split('\n\n'));
+  expect(repeated?.[0]).not.toMatch(/\d of \d/);
+  expect(repeated?.[1]).toBe(last?.[1] ?? expect.fail());
   await saveResult({ steps: gradedSteps, tests: [passing, unwritten] });
   const advice = await hint();
   expect(advice).toContain(`tasks/${TASK}/README.md`);

@@ -120,15 +120,13 @@ test('gives three hints for the most likely mistake, then repeats the last with 
   expect(await hint('2')).toMatch(/3 of 3.*fix\n\n {2}Fix X-ONE\./);
   const last = await hint('2');
   expect(last).toMatchInlineSnapshot(`
-    "task-02 A fixture: the last hint again, and the fix in short
+    "task-02 A fixture: the last hint again
 
       Fix X-ONE.
 
-      In short: Undo it.
+      If it isn't that, it may be that X-TWO was made.
 
-      If it isn't that, it may be: X-TWO was made (X-TWO).
-
-      Fix it, then grade again: npx grade task-02
+      That was the last hint. Fix it, then grade again: npx grade task-02
     "
   `);
   expect(await hint('2')).toBe(last);
@@ -147,23 +145,24 @@ test('--all shows every hint without advancing the hint level', async () => {
   expect(await hint('2', '--all')).toMatchInlineSnapshot(`
     "task-02 A fixture: all hints
 
-      Most likely: X-ONE was made (X-ONE)
+      1. A question
 
-      What points to it: row 3 is wrong; it is written so (line 7).
+      What about X-ONE?
 
-      1. What about X-ONE?
+      2. The rule
 
-      2. The rule of X-ONE.
-      Check each line that ran:
-      npx grade task-02 --details
+      The rule of X-ONE.
 
-      3. Fix X-ONE.
+      3. The fix
+
+      Fix X-ONE.
+
+      What points to this mistake (X-ONE): row 3 is wrong; it is written so (line
+      7).
 
       A typical symptom: It breaks.
 
       A common reason: It is easy to do.
-
-      The fix: Undo it.
 
       Source: Raft §5.4.2
     "
@@ -171,7 +170,7 @@ test('--all shows every hint without advancing the hint level', async () => {
   expect(await hint('2')).toContain('hint 2 of 3');
 });
 
-test("shows the failure's details when no known mistake matches", async () => {
+test('lists the common mistakes as things to check when none is confirmed', async () => {
   const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
   await saveFailingRun({
     failure: { summary: 'S3 lacks \u001b[2Jentry 2.', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 },
@@ -179,20 +178,17 @@ test("shows the failure's details when no known mistake matches", async () => {
   expect(await hint('2', '--all')).toMatchInlineSnapshot(`
     "task-02 A fixture: all hints
 
-      No catalogued mistake matches the failure in “b”.
+      1. Things to check
 
-      1. S3 lacks \\u{1b}[2Jentry 2. In which event does your code first go against
-      that?
+      The grader can't tell whether your code has one of these common mistakes, so
+      check for them:
 
-      2. Check each line that ran:
-      npx grade task-02 --details
-
-      3. Work through this case on paper, following the lesson:
-      tasks/task-02-bad/README.md
+      - X-ONE was made.
+      - X-TWO was made.
     "
   `);
   await saveFailingRun({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
-  expect(await hint('2', '--all')).toMatch(/1\. .*“b” \(Raft §5\)/);
+  expect(await hint('2', '--all')).toContain('- X-ONE was made.');
 });
 
 test('gives no hint for unwritten code or an interrupted run', async () => {
@@ -222,15 +218,12 @@ test('gives no hint for unwritten code or an interrupted run', async () => {
   `);
 });
 
-test('gives three hints about the faulty function when no known mistake matches', async () => {
+test('says what a correct solution does in the faulty call', async () => {
   const cause = {
     function: 'part',
-    line: 4,
-    node: 'S2',
-    event: 'a vote',
-    did: 'term becomes 2',
-    should: 'term stays 1',
-  };
+    eventNumber: 3,
+    contrasts: [{ about: 'state', fields: ['term'], did: 'term becomes 2', should: 'term stays 1' }],
+  } as const;
   const call = { kind: 'call', proof: 'trial', function: 'part', node: 'S2', number: 3 } as const;
   await saveFailingRun({
     cause,
@@ -241,22 +234,13 @@ test('gives three hints about the faulty function when no known mistake matches'
       cause,
     },
   });
-  const [question, place, last] = [await hint('2'), await hint('2'), await hint('2')];
-  expect(question).toMatch(/voted already[^]*\bpart\b[^]*\?/);
-  expect(place).toMatch(/part in event #3[^]*yours: term becomes 2[^]*reference's: term stays 1/);
-  expect(last).toMatchInlineSnapshot(`
-    "task-02 A fixture: hint 3 of 3, what to do next
-
-      Work through this case on paper, following the lesson:
-      tasks/task-02-bad/README.md
-
-      That was the last hint. Fix it, then grade again: npx grade task-02
-    "
-  `);
-  expect(question + last).not.toMatch(/term (becomes|stays)/);
-  // The second hint for a known mistake also names the faulty function.
+  const comparison = /In event #3, with a correct part, term stays 1\. With yours, term becomes 2\./;
+  const [first, last] = [await hint('2'), await hint('2')];
+  expect(first).toMatch(comparison);
+  expect(last).toMatch(/2 of 2, things to check[^]*That was the last hint/);
+  expect(first + last).not.toMatch(/voted already|One vote a term/);
   await saveFailingRun({ cause, failure: { summary: 'wrong', cause, place: call } }, 'X-TWO');
-  expect(await hint('2', '--all')).toMatch(/2\. .*part in event #3[^]*The rule of X-TWO\./);
+  expect(await hint('2', '--all')).toMatch(new RegExp(`2\\. The rule\\s+${comparison.source}\\s+The rule of X-TWO`));
 });
 
 test('handles a removed mistake, corrupt state files and a file edited since grading', async () => {

@@ -70,8 +70,8 @@ test.for(allDrafts.map((draft) => [draft.name, draft] as const))('%s', async ([,
     rmSync(join(book.root, '.grade/cache'), { recursive: true, force: true });
   }
   book.write(relative(book.root, submission), source);
-  const outputs = [];
-  for (const args of [[id], ['hint', id], ['hint', id], ['hint', id]]) outputs.push(await grade(...args));
+  const outputs = [await grade(id), await grade('hint', id)];
+  while (outputs.at(-1)?.out.includes('The next hint:')) outputs.push(await grade('hint', id));
   book.write(relative(book.root, submission), starter);
 
   const [screen = '', ...hints] = outputs.map(({ out, err }) => out + err);

@@ -15,14 +15,17 @@ const keptVote = { kind: 'state', path: ['votedFor'] } as const;
 
 test.for<[Failure['wrong'], string]>([
   [keptVote, 'In event #6, with a correct onVote, votedFor becomes null. With yours, votedFor stays S1.'],
-  [{ kind: 'disk', path: ['term'] }, 'In event #6, a correct onVote writes its vote. Yours writes nothing.'],
+  [
+    { kind: 'disk', path: ['term'] },
+    'In event #6, with a correct onVote, S2 writes its vote. With yours, it writes nothing.',
+  ],
   [{ kind: 'result', path: [] }, 'In event #6, a correct onVote returns false. Yours returns true.'],
 ])('chooses the difference that is about %j', ([wrong, text]) => {
   expect(compare({ ...(wrong && { wrong }) })).toBe(text);
 });
 
 test("an example's wrong value is compared only if it arose before the call that was checked", () => {
-  const example = [1, 2, 3].map((call) => ({ call, text: 'onVote()' })) as unknown as NonNullable<Failure['example']>;
+  const example = [{ call: 1 }, { call: 2, lastCall: 3 }] as unknown as NonNullable<Failure['example']>;
   const inCall = (callNumber: number) =>
     compare({
       wrong: keptVote,

@@ -32,9 +32,12 @@ export function describeComparison(failure: Failure): string | undefined {
   const { about, did, should } = contrast;
   const time = timeOf(place.node === undefined ? cause.callNumber : cause.eventNumber);
   const opening = capitalize(time);
-  return about === 'state'
-    ? `${opening}, with a correct ${cause.function}, ${should}. With yours, ${did}.`
-    : `${opening}, a correct ${cause.function} ${should}. Yours ${did}.`;
+  const withCorrect = `${opening}, with a correct ${cause.function},`;
+  if (about === 'state') return `${withCorrect} ${should}. With yours, ${did}.`;
+  // The function may only have returned a value, on which the node then acts.
+  if (about === 'effect' && place.node !== undefined)
+    return `${withCorrect} ${place.node} ${should}. With yours, it ${did}.`;
+  return `${opening}, a correct ${cause.function} ${should}. Yours ${did}.`;
 }
 
 function isPlain(text: string, about: Contrast['about']): boolean {

@@ -126,7 +126,7 @@ function introduceMistakes(count: number): string {
 
 /** A name from code, or a variable such as `f`, keeps its case. */
 function asSentence(title: string): string {
-  return endSentence(title.replace(/^(?:a(?= )|[a-z](?=[a-z’-]+[ ,]))/, (first) => first.toUpperCase()));
+  return endSentence(title.replace(/^(?:a(?= )|[a-z](?=[a-z'’-]+[ ,]))/, (first) => first.toUpperCase()));
 }
 
 /** Lists the mistakes that also fit the counterexample, and then those that only other tests show. */

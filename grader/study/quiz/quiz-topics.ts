@@ -26,7 +26,7 @@ export const TOPICS: Readonly<
   paxos: { title: 'What can Paxos choose?', words: ['acceptors'] },
   changes: { title: 'What does a change break?', words: ['changes', 'change', 'safety', 'liveness'] },
   quorums: { title: 'Quorums, sites and latency', words: ['quorums', 'quorum'] },
-  certificates: { title: "What do PBFT's messages prove?", words: ['certificates', 'certificate'] },
+  certificates: { title: 'What do PBFT’s messages prove?', words: ['certificates', 'certificate'] },
   locks: { title: 'How does Tendermint lock?', words: ['locks', 'lock'] },
 };
 

@@ -12,7 +12,7 @@ export const multiPaxos: Catalogue<MultiPaxosScript> = {
       name: 'omit-executed-slots',
       task: 'task-14-multi-paxos',
       description:
-        "A promise reports accepted values only for the slots that the acceptor hasn't executed yet, and says nothing about the others.",
+        'A promise reports accepted values only for the slots that the acceptor hasn’t executed yet, and says nothing about the others.',
       breaks: 'safety',
       explanation:
         'The new leader may be behind the acceptor. It takes a slot without a report to be free, and gets a second command chosen there.',
@@ -32,7 +32,7 @@ export const multiPaxos: Catalogue<MultiPaxosScript> = {
         'A new leader proposes again only in the slots for which a promise reports a value. New commands go after the highest such slot.',
       breaks: 'liveness',
       explanation:
-        "Proposing nothing in a slot can't choose a wrong value. But a gap below a reported slot is never filled, so no later command can be executed. This is why a new leader proposes no-ops.",
+        'Proposing nothing in a slot can’t choose a wrong value. But a gap below a reported slot is never filled, so no later command can be executed. This is why a new leader proposes no-ops.',
       card: 'why-no-ops-couldn-t-new-commands-fill-the-holes',
       edits: [
         {

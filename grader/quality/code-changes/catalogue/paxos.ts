@@ -15,7 +15,7 @@ export const paxos: Catalogue<PaxosScript> = {
         'An acceptor writes to disk only when it accepts a proposal. It answers a prepare request after recording the promise in memory.',
       breaks: 'safety',
       explanation:
-        "An acceptor that restarts forgets its promise, and can accept a lower ballot. The higher ballot's proposer has already been told that there is no such value, so it gets a different one chosen.",
+        'An acceptor that restarts forgets its promise, and can accept a lower ballot. The higher ballot’s proposer has already been told that there is no such value, so it gets a different one chosen.',
       card: 'what-has-to-be-on-an-acceptor-s-disk-before-its-promise-leaves-and-what-goes-wrong-otherwise',
       puzzle: 'broken-promise',
       async play(script) {
@@ -59,10 +59,10 @@ export const paxos: Catalogue<PaxosScript> = {
       name: 'promise-only-on-prepare',
       task: 'task-12-paxos-accept',
       description:
-        "Only prepare requests raise an acceptor's promised ballot. Accept requests still go to all acceptors, and any that is not below the promise replaces the stored proposal.",
+        'Only prepare requests raise an acceptor’s promised ballot. Accept requests still go to all acceptors, and any that is not below the promise replaces the stored proposal.',
       breaks: 'safety',
       explanation:
-        "An acceptor that missed a ballot's prepare request can accept that ballot, and afterwards a lower one. This erases its record of a chosen value, so a later proposer may not hear of it.",
+        'An acceptor that missed a ballot’s prepare request can accept that ballot, and afterwards a lower one. This erases its record of a chosen value, so a later proposer may not hear of it.',
       card: 'an-acceptor-gets-an-accept-request-for-a-ballot-whose-prepare-it-never-saw-what-does-it-do',
       edits: [{ find: 'state.promised = n;', replace: '' }],
       setup: { clients: 3 },
@@ -98,7 +98,7 @@ export const paxos: Catalogue<PaxosScript> = {
         'Once an acceptor has accepted a value, it ignores accept requests for any other value, even under a higher ballot.',
       breaks: 'liveness',
       explanation:
-        "Ignoring a request is the same as losing it, so this is safe. But acceptors can accept different values before any is chosen. If they can't change their votes, it can happen that no value ever reaches a majority.",
+        'Ignoring a request is the same as losing it, so this is safe. But acceptors can accept different values before any is chosen. If they can’t change their votes, it can happen that no value ever reaches a majority.',
       card: 'two-of-three-acceptors-hold-the-value-v-is-v-chosen',
       edits: [
         {
@@ -144,7 +144,7 @@ export const paxos: Catalogue<PaxosScript> = {
       name: 'ignore-low-prepare',
       task: 'task-11-paxos-prepare',
       description:
-        "An acceptor never answers a prepare request below its promised ballot, so the proposer isn't told which ballot it has to beat.",
+        'An acceptor never answers a prepare request below its promised ballot, so the proposer isn’t told which ballot it has to beat.',
       breaks: 'nothing',
       explanation:
         'Silence is the same as a lost rejection, so this is safe. The remaining proposer times out and raises its ballot until it is above every promise. Rejections only speed that up.',

@@ -12,7 +12,7 @@ export const pbft: Catalogue<PbftScript> = {
       name: 'majority-certificates',
       task: 'task-17-pbft',
       description:
-        "The prepare phase and the commit phase each need matching signed votes from a majority of the replicas. The pre-prepare counts as the primary's prepare.",
+        'The prepare phase and the commit phase each need matching signed votes from a majority of the replicas. The pre-prepare counts as the primary’s prepare.',
       breaks: 'safety',
       explanation:
         'Two majorities may share just one replica. If that one is Byzantine, it can vote for two requests with the same sequence number. Quorums of 2f + 1 among 3f + 1 replicas always share a correct one.',
@@ -34,7 +34,7 @@ export const pbft: Catalogue<PbftScript> = {
         'A replica executes a prepared request only when it has matching commits from 2f + 1 other replicas, in addition to its own.',
       breaks: 'liveness',
       explanation:
-        "A larger quorum is still safe. But if f of the 3f + 1 replicas stay silent, each correct replica hears from only 2f others. A view change doesn't help, because the next view has the same replicas.",
+        'A larger quorum is still safe. But if f of the 3f + 1 replicas stay silent, each correct replica hears from only 2f others. A view change doesn’t help, because the next view has the same replicas.',
       card: 'why-3f-1-replicas-and-quorums-of-2f-1',
       edits: [{ find: '< state.config.quorum', replace: '<= state.config.quorum' }],
       async play(script) {

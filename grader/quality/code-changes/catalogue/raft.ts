@@ -15,7 +15,7 @@ export const raft: Catalogue<RaftScript> = {
         'A leader commits an entry as soon as a majority of the servers has it on disk, whichever term the entry is from.',
       breaks: 'safety',
       explanation:
-        "An entry from an earlier term can be on a majority while another server's log ends in a higher term. That server can still win an election and overwrite the entry. This is Figure 8 of the Raft paper.",
+        'An entry from an earlier term can be on a majority while another server’s log ends in a higher term. That server can still win an election and overwrite the entry. This is Figure 8 of the Raft paper.',
       card: 'why-may-a-leader-not-commit-an-entry-of-an-earlier-term-once-it-is-on-a-majority',
       puzzle: 'figure-8',
       async play(script) {
@@ -54,7 +54,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'compare-last-terms',
       task: 'task-05-election-restriction',
       description:
-        "A voter treats a candidate's log as up-to-date whenever the term of its last entry is at least that of the voter's last entry.",
+        'A voter treats a candidate’s log as up-to-date whenever the term of its last entry is at least that of the voter’s last entry.',
       breaks: 'safety',
       explanation:
         'Two logs can end in the same term although only the longer one has a committed entry. Without comparing lengths, a voter that has the entry helps to elect a leader that lacks it.',
@@ -74,7 +74,7 @@ export const raft: Catalogue<RaftScript> = {
         'Before a server answers a vote request, it writes its current term to disk. It records the vote itself in memory, without a further write.',
       breaks: 'safety',
       explanation:
-        "A voter that restarts forgets its vote, and can vote for another candidate in the same term. Two leaders then create different entries with the same index and term. Followers can't tell these apart, so both can be committed.",
+        'A voter that restarts forgets its vote, and can vote for another candidate in the same term. Two leaders then create different entries with the same index and term. Followers can’t tell these apart, so both can be committed.',
       card: 'what-must-be-on-disk-before-a-server-answers-a-requestvote-and-why',
       puzzle: 'two-leaders',
       async play(script) {
@@ -110,7 +110,7 @@ export const raft: Catalogue<RaftScript> = {
         'A follower acknowledges new entries once they are in its memory. The leader still writes each entry to its own disk before it commits the entry.',
       breaks: 'safety',
       explanation:
-        "A committed entry may then be on the leader's disk alone. If the follower restarts, a majority lacks the entry and can elect a leader without it.",
+        'A committed entry may then be on the leader’s disk alone. If the follower restarts, a majority lacks the entry and can elect a leader without it.',
       card: 'what-has-to-be-on-disk-before-a-follower-answers-and-what-goes-wrong-otherwise',
       puzzle: 'never-written',
       async play(script) {
@@ -172,10 +172,10 @@ export const raft: Catalogue<RaftScript> = {
       name: 'strictly-newer-log',
       task: 'task-05-election-restriction',
       description:
-        "If a candidate's log ends in the same term as the voter's, or both are empty, the voter grants its vote only if the candidate's log is longer.",
+        'If a candidate’s log ends in the same term as the voter’s, or both are empty, the voter grants its vote only if the candidate’s log is longer.',
       breaks: 'liveness',
       explanation:
-        "Refusing more votes can't elect a wrong leader. But servers with identical logs now refuse each other, and without a leader their logs never change.",
+        'Refusing more votes can’t elect a wrong leader. But servers with identical logs now refuse each other, and without a leader their logs never change.',
       card: 'how-does-raft-make-sure-that-a-new-leader-has-all-committed-entries',
       edits: [{ find: 'candidate.lastLogIndex >= voter', replace: 'candidate.lastLogIndex > voter' }],
       async play(script) {
@@ -188,7 +188,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'compare-term-and-length',
       task: 'task-05-election-restriction',
       description:
-        "A voter treats a candidate's log as up-to-date only if it is at least as long as its own and ends in a term that is at least as high.",
+        'A voter treats a candidate’s log as up-to-date only if it is at least as long as its own and ends in a term that is at least as high.',
       breaks: 'liveness',
       explanation:
         'Every vote that this rule grants, Raft grants too, so it is safe. But if one log is longer and the other ends in a higher term, each server refuses the other. With the third server down, nobody can win.',
@@ -215,7 +215,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'retry-in-same-term',
       task: 'task-05-election-restriction',
       description:
-        "When a candidate's randomized timeout expires, it requests votes again in the same term. Only a follower that times out starts a new term.",
+        'When a candidate’s randomized timeout expires, it requests votes again in the same term. Only a follower that times out starts a new term.',
       breaks: 'liveness',
       explanation:
         'Each server still votes once per term, so this is safe. But after a split vote, all votes of that term are spent. If every running server is a candidate, nobody starts the new term that would free them.',
@@ -229,7 +229,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'reject-conflicts',
       task: 'task-02-log-matching',
       description:
-        "If an entry in AppendEntries conflicts with one in the follower's log, the follower keeps its own entry and rejects the message.",
+        'If an entry in AppendEntries conflicts with one in the follower’s log, the follower keeps its own entry and rejects the message.',
       breaks: 'liveness',
       explanation:
         'A rejection never counts towards a commit, so this is safe. But a follower with an uncommitted entry from an old leader can never catch up. If the majority needs that follower, nothing commits, while heartbeats keep the leader in office.',
@@ -255,7 +255,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'send-with-heartbeats',
       task: 'task-01-log-replication',
       description:
-        "A leader appends a client's command to its log without sending it to anyone. Its periodic AppendEntries carry whatever each follower still lacks.",
+        'A leader appends a client’s command to its log without sending it to anyone. Its periodic AppendEntries carry whatever each follower still lacks.',
       breaks: 'nothing',
       explanation:
         'To the followers, this looks as if the first message had been lost, which Raft tolerates. Each commit takes up to one heartbeat interval longer, and entries travel in larger batches.',
@@ -268,7 +268,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'resend-from-match',
       task: 'task-01-log-replication',
       description:
-        "When a follower fails the consistency check, the leader resends everything after that follower's matchIndex. Just after an election, that is the whole log, committed entries included.",
+        'When a follower fails the consistency check, the leader resends everything after that follower’s matchIndex. Just after an election, that is the whole log, committed entries included.',
       breaks: 'nothing',
       explanation:
         'nextIndex is only a guess, and the logs always agree up to matchIndex, so the retry succeeds. The follower skips the entries that it already has. This costs bandwidth, but saves round trips.',
@@ -279,7 +279,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'limit-batch',
       task: 'task-01-log-replication',
       description:
-        "AppendEntries carries at most two entries. It still carries the leader's commitIndex, which can be far beyond those entries.",
+        'AppendEntries carries at most two entries. It still carries the leader’s commitIndex, which can be far beyond those entries.',
       breaks: 'nothing',
       explanation:
         'A follower commits only up to the last entry that the message has verified, and the leader counts only the entries that it sent. A follower that is behind just needs more messages.',
@@ -295,7 +295,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'advance-next-index',
       task: 'task-01-log-replication',
       description:
-        "When a leader sends a new entry, it moves the follower's nextIndex past it without waiting for the reply. A failed consistency check resets nextIndex to matchIndex + 1.",
+        'When a leader sends a new entry, it moves the follower’s nextIndex past it without waiting for the reply. A failed consistency check resets nextIndex to matchIndex + 1.',
       breaks: 'nothing',
       explanation:
         'This is pipelining. Commits depend on matchIndex, which still moves only on a successful reply. If a message is lost, the next one fails the consistency check, and the leader resends the missing entries.',
@@ -316,7 +316,7 @@ export const raft: Catalogue<RaftScript> = {
       name: 'refuse-while-led',
       task: 'task-05-election-restriction',
       description:
-        "A follower that has heard from its leader within the minimum election timeout refuses every vote request, and doesn't adopt the request's higher term.",
+        'A follower that has heard from its leader within the minimum election timeout refuses every vote request, and doesn’t adopt the request’s higher term.',
       breaks: 'nothing',
       explanation:
         'Such a refusal is no worse than a lost request, so it is safe. If the leader fails, its heartbeats stop, and the followers vote again after one timeout. The Raft thesis uses this rule against disruptive servers.',

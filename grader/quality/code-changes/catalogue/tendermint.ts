@@ -47,7 +47,7 @@ export const tendermint: Catalogue<TendermintScript> = {
         'A validator doubles its timeouts with each round, instead of adding a constant. They return to their initial length at each new height.',
       breaks: 'nothing',
       explanation:
-        "Safety never depends on timeouts. Liveness needs only that they eventually exceed the network's delay, which doubling achieves too. A late round with a faulty proposer just takes longer.",
+        'Safety never depends on timeouts. Liveness needs only that they eventually exceed the network’s delay, which doubling achieves too. A late round with a faulty proposer just takes longer.',
       card: 'why-do-time-outs-grow',
       edits: [
         { find: 'const TIMEOUT_INCREMENT_MS = 60;', replace: '' },

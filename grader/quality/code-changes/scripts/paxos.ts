@@ -42,7 +42,7 @@ export class PaxosScript extends Script<ProposerState> {
         ? `, which ${voters.length > 1 ? 'accept' : 'accepts'} it`
         : `, but only ${clause(voters, 'accepts', 'accept')} it`;
     this.sentences.push(
-      `${proposer}'s ${delay}accept request for ${valueOf(request)} reaches ${formatList(acceptors)}${reaction}${outcome}.`,
+      `${proposer}’s ${delay}accept request for ${valueOf(request)} reaches ${formatList(acceptors)}${reaction}${outcome}.`,
     );
   }
 

@@ -11,7 +11,7 @@ export class PbftScript extends Script<PbftState> {
     for (const to of backups)
       for (const message of [messages.prePrepare(), messages.commit('S1')]) await this.run.inject('S1', to, message);
     this.sentences.push(
-      `The Byzantine primary S1 sends ${formatList(backups)} a pre-prepare and a commit for ${client}'s request, with sequence number 1.`,
+      `The Byzantine primary S1 sends ${formatList(backups)} a pre-prepare and a commit for ${client}’s request, with sequence number 1.`,
     );
     await this.#exchangeVotes(backups);
   }
@@ -19,7 +19,7 @@ export class PbftScript extends Script<PbftState> {
   async request(): Promise<void> {
     await this.run.ask('C1', invoke(put('x', 1)));
     await this.run.deliver({ type: 'request' });
-    this.sentences.push(`The primary S1 gives a client's request the sequence number ${this.run.state('S1').seq}.`);
+    this.sentences.push(`The primary S1 gives a client’s request the sequence number ${this.run.state('S1').seq}.`);
     await this.#exchangeVotes(this.runningServers);
   }
 

@@ -51,7 +51,7 @@ export class RaftScript extends Script<RaftState> {
 
   async heartbeat(leader: NodeId, follower: NodeId): Promise<void> {
     await this.run.fire(leader, 'heartbeat');
-    await this.#replicate(leader, follower, `${leader}'s next AppendEntries reaches ${follower}`);
+    await this.#replicate(leader, follower, `${leader}’s next AppendEntries reaches ${follower}`);
   }
 
   async duplicate(request: Envelope | undefined): Promise<void> {

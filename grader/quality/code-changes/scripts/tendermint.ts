@@ -29,7 +29,7 @@ export class TendermintScript extends Script<ValidatorState> {
 
     await this.#playStep(round, 'prevote', ({ from }) => from === prevoteFrom);
     const locked = undecided.filter((node) => run.state(node).lockedRound === round);
-    const latePrevote = prevoteFrom ? `The others time out before ${prevoteFrom}'s prevote reaches them, so only ` : '';
+    const latePrevote = prevoteFrom ? `The others time out before ${prevoteFrom}’s prevote reaches them, so only ` : '';
     sentences.push(
       `${latePrevote}${clause(locked, 'sees a prevote quorum and locks', 'see a prevote quorum and lock')} ${block}.`,
     );
@@ -37,7 +37,7 @@ export class TendermintScript extends Script<ValidatorState> {
     await this.#playStep(round, 'precommit', ({ from }) => from === precommitFrom);
     const decided = undecided.filter((node) => this.#hasDecided(node));
     const latePrecommit = precommitFrom
-      ? `The others time out before ${precommitFrom}'s precommit reaches them, so only `
+      ? `The others time out before ${precommitFrom}’s precommit reaches them, so only `
       : '';
     if (decided.length > 0) sentences.push(`${latePrecommit}${clause(decided, 'decides', 'decide')} ${block}.`);
     const unlocked = locked.filter((node) => !this.#hasDecided(node) && run.state(node).lockedRound < 0);

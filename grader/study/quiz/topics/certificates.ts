@@ -39,11 +39,11 @@ const MISTAKES = {
     'Your answer counts a vote from another view. A correct replica may vote for different requests in different views.',
   anyDigest: 'Your answer counts a vote with another digest. That is a vote for a different request.',
   primaryPrepare:
-    "Your answer counts the primary's prepare. Its pre-prepare is already its vote, so it would vote twice.",
+    'Your answer counts the primary’s prepare. Its pre-prepare is already its vote, so it would vote twice.',
   extraPrepare:
-    "Your answer fits 2f + 1 prepares. The pre-prepare is the primary's vote, so 2f backups complete the quorum.",
+    'Your answer fits 2f + 1 prepares. The pre-prepare is the primary’s vote, so 2f backups complete the quorum.',
   commitsAlone: 'Your answer fits the commits alone. A replica must also have prepared the request itself.',
-  noPrimaryCommit: "Your answer leaves out the primary's commit. Unlike its prepare, its commit counts.",
+  noPrimaryCommit: 'Your answer leaves out the primary’s commit. Unlike its prepare, its commit counts.',
 };
 type Mistake = keyof typeof MISTAKES;
 

@@ -94,7 +94,7 @@ test.for(Object.entries(oracles))('the key of "%s" is what the reference does', 
   for (const question of asked) expect(question.key, JSON.stringify(question.figures)).toEqual(oracle(question));
 });
 
-test("correct validators with more than two thirds of the power cast the table's votes", () => {
+test('correct validators with more than two thirds of the power cast the table’s votes', () => {
   for (const question of questions) {
     for (const id of ['S1', 'S2', 'S3']) {
       const { state, ctx, precommits } = replay(question, id);

@@ -23,7 +23,7 @@ const NEW_VALUE = 'D';
 const NO_LOCK = 'none';
 
 const SETTING =
-  "The correct validator S5 has just entered round 3. The table of rounds has the proposals and prevotes that it holds, with each validator's voting power in brackets. A prevote with * arrived after S5's precommit, but still in its round.";
+  'The correct validator S5 has just entered round 3. The table of rounds has the proposals and prevotes that it holds, with each validator’s voting power in brackets. A prevote with * arrived after S5’s precommit, but still in its round.';
 const ASSUMPTIONS =
   'Tendermint follows the 2018 paper, as in task 20. This height is undecided, and all values are valid. The proposals of rounds 0 to 2 had validRound -1. They and the unmarked prevotes arrived before any timeout of their round.';
 
@@ -94,7 +94,7 @@ export function prevoteQuestion(random: Random): QuizQuestion {
     ...shared,
     figures: [...shared.figures, { kind: 'table', columns: ['proposal', 'value', 'validRound'], rows }],
     prompt:
-      "Round 3's proposer may be Byzantine. One of these five proposals reaches S5 in time, and nothing else does. For which would S5 prevote the value?",
+      'Round 3’s proposer may be Byzantine. One of these five proposals reaches S5 in time, and nothing else does. For which would S5 prevote the value?',
     form: { kind: 'several', options: proposals.map(({ option }) => option) },
     witnesses: [
       explainQuorum(rounds),

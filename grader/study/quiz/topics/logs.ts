@@ -43,7 +43,7 @@ export function logsQuestion(random: Random): QuizQuestion {
   }));
   return {
     setting: [
-      "A, B and C are separate clusters of three servers. Each number is the term of a log entry. No server has seen a term above the highest in its cluster's logs.",
+      'A, B and C are separate clusters of three servers. Each number is the term of a log entry. No server has seen a term above the highest in its cluster’s logs.',
       'Messages may have been lost, and servers may have crashed, but no disk was lost. A term may end without any entry.',
     ],
     figures: clusters.map(({ name, logs }) => ({ kind: 'logs', title: `Cluster ${name}`, logs })),

@@ -46,7 +46,7 @@ export function newViewQuestion(random: Random): QuizQuestion {
   return {
     setting: [
       'PBFT runs on four replicas, of which at most one is Byzantine. S3 is the primary of view 2, and builds its NEW-VIEW from exactly these three valid VIEW-CHANGE messages.',
-      'Each column has a sender\'s stable checkpoint, and all the prepared certificates that it reports, as (view, request). "null" is the request that does nothing.',
+      'Each column has a sender’s stable checkpoint, and all the prepared certificates that it reports, as (view, request). "null" is the request that does nothing.',
     ],
     figures: [
       {

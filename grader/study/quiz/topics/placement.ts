@@ -106,7 +106,7 @@ export function latencyQuestion(random: Random): QuizQuestion {
       },
       {
         answer: [String(timeFor(Math.min(quorum + 1, copiesAfter(Infinity))))],
-        text: "Your answer waits for one more reply. The leader's own copy counts towards the majority.",
+        text: 'Your answer waits for one more reply. The leader’s own copy counts towards the majority.',
       },
     ],
     study: { lesson: 'production', card: 'commit-latency-across-regions' },
