@@ -90,6 +90,12 @@ test('prefers an item that uses the words of the failure', () => {
   expect(first).toBe('the timeout stops growing');
 });
 
+test('the wrong field counts for more than a word that all items share', () => {
+  const titles = ['a lower term gets a reply', 'the reply has an old term', 'votedFor survives a term'];
+  const failure = { summary: 'The reply comes in a higher term.', wrong: { kind: 'state', path: ['votedFor'] } };
+  expect(titlesFor(failing(failure), catalogueOf(titles.map((title) => ({ title }))))[0]).toBe(titles[2]);
+});
+
 test('a catalogued mistake is ruled out if the file passes a row that its mutants fail', () => {
   const failingRows = (...names: string[]) => failing({ rows: names.map((name) => ({ name, mismatch: {} })) });
   const outcomesFailing = (...names: string[]) => [mutantOutcomeOf({ tests: [failingRows(...names)] }, 2)];

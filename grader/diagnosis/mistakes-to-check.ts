@@ -2,11 +2,11 @@ import type { FailedTestResult } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
 import { failsRowsOfMutant } from '../results/mutant-outcome.ts';
 import { isFaultyPlace } from '../results/place.ts';
+import { sum } from '../support/sum.ts';
 import type { ChecklistItem } from './checklist.ts';
 import type { Catalogue, LoadedMistake } from './load-mistakes.ts';
 
 const MISTAKES_MAX = 3;
-const SHARED_WORD_WEIGHT = 0.4;
 const COMMON_WORD = /^(?:that|this|with|from|when|have|must|should|does|doesn|than|only|every|each|even|were|their)$/;
 
 /**
@@ -29,25 +29,31 @@ export function mistakesToCheck(
   const isInStep = (one: ChecklistItem): boolean => one.step === undefined || one.step === step;
   const items = checklist
     .filter(isPossible)
-    .filter((item) => item.tests?.some((key) => key === test.name || key === test.title) ?? isInStep(item))
-    .toSorted((a, b) => relevanceOf(b, test) - relevanceOf(a, test));
+    .filter((item) => item.tests?.some((key) => key === test.name || key === test.title) ?? isInStep(item));
   const catalogued = mistakes.filter(
     (mistake) => mistake.task !== null && isPossible(mistake) && isInStep(mistake) && fitsRows(mistake, result, test),
   );
-  const titles = [...(result.unconfirmedMistakes ?? []), ...items, ...catalogued].map(({ title }) => title);
+  const titles = [...(result.unconfirmedMistakes ?? []), ...byRelevance(items, test), ...catalogued].map(
+    ({ title }) => title,
+  );
   return [...new Set(titles)].slice(0, MISTAKES_MAX);
 }
 
-/** Only orders the items. It prefers the failure's step and function, and titles that use the words of its description. */
-function relevanceOf({ title, affects, step }: ChecklistItem, { step: shownStep, failure }: FailedTestResult): number {
-  const name = failure.place?.function;
-  const described = stemsOf([failure.during, failure.violation ?? failure.summary].join(' '));
-  const sharedCount = [...stemsOf(title)].filter((stem) => described.has(stem)).length;
-  return (
-    Number(step === shownStep) +
-    Number(name !== undefined && (affects?.includes(name) ?? true)) +
-    sharedCount * SHARED_WORD_WEIGHT
+/** Prefers the failure's step and function, and titles that share words with it. A word that many share says little. */
+function byRelevance(items: readonly ChecklistItem[], test: FailedTestResult): readonly ChecklistItem[] {
+  const { during, violation, summary, place, wrong } = test.failure;
+  const path = wrong && 'path' in wrong ? wrong.path : [];
+  const described = stemsOf([during, violation, summary, ...path].join(' '));
+  const stems = items.map(({ title }) => stemsOf(title));
+  const weightOf = (stem: string): number =>
+    described.has(stem) ? 1 / stems.filter((all) => all.has(stem)).length : 0;
+  const scores = items.map(
+    ({ step, affects }, i) =>
+      Number(step === test.step) +
+      Number(place?.function !== undefined && (affects?.includes(place.function) ?? true)) +
+      sum([...(stems[i] ?? [])].map(weightOf)),
   );
+  return items.toSorted((a, b) => (scores[items.indexOf(b)] ?? 0) - (scores[items.indexOf(a)] ?? 0));
 }
 
 function stemsOf(text: string): ReadonlySet<string> {

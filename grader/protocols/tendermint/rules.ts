@@ -38,7 +38,7 @@ export const tendermintRules = {
   },
   locking: {
     id: 'LOCKING',
-    name: 'A validator locks and precommits a value that has a prevote quorum in the current round',
+    name: 'A validator precommits a value, or nil, when it has a quorum of prevotes for that in the current round',
     source: `${paper}, Algorithm 1, lines 36 to 46`,
   },
   power: {

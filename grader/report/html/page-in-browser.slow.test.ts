@@ -117,7 +117,7 @@ test.runIf(hasBrowser())('the search finds folded results, and gives no hint awa
   expect(await page.locator('#found').innerText()).toContain('Found in a hint.');
   expect(await page.locator('#found').innerText()).not.toContain('could still win');
   await page.locator('#found button').first().click();
-  expect(await page.locator(':focus').innerText()).toContain('Hint 1 of 3');
+  expect(await page.locator(':focus').innerText()).toContain('Hint 1 of 2');
   expect(await page.locator('.hint[open]').count()).toBe(0);
   expect(problems).toEqual([]);
 });

@@ -97,7 +97,7 @@ test('lists each task once', () => {
 });
 
 test("a failure has its hints once, and folds its run and its tests unless it is a class's feedback", async () => {
-  expect(singleTaskPage.match(/Hint 1 of 3|npx grade hint/g)).toEqual(['Hint 1 of 3']);
+  expect(singleTaskPage.match(/Hint 1 of 2|npx grade hint/g)).toEqual(['Hint 1 of 2']);
   expect(singleTaskPage.match(/<details class="fold [^>]*>/g)).toEqual([
     '<details class="fold watched">',
     '<details class="fold all-tests">',
@@ -173,9 +173,9 @@ test('nests each hint inside the previous one and each answer inside its questio
     }
     return open.filter((summary) => summary !== '');
   };
-  const hints = ['Hint 1 of 3: a question', 'Hint 2 of 3: the rule', 'Hint 3 of 3: the fix'];
+  const hints = ['Hint 1 of 2: a question', 'Hint 2 of 2: the fix'];
   expect(enclosingSummaries('Who could still win?')).toEqual(hints.slice(0, 1));
-  expect(enclosingSummaries('Ask for the term.').map((title) => title.replace('the place and ', ''))).toEqual(hints);
+  expect(enclosingSummaries('Ask for the term.')).toEqual(hints);
   expect(enclosingSummaries('Three, for any two majorities').at(-1)).toBe(
     'How many of <code>5</code> &lt;servers&gt; are a majority? <span class="note">core</span>',
   );

@@ -51,6 +51,7 @@ export function codeView(
     pathView(listing, {
       ...context,
       digits,
+      calls,
       claim: listing.firstLine === undefined ? 'none' : claim,
       previous: listings[i - 1]?.functions[0],
     }),

@@ -38,13 +38,15 @@ test("an example's wrong value is compared only if it arose before the call that
   expect(inCall(3)).toBeUndefined();
 });
 
-test.for(['log becomes [{term: 2}]', 'log becomes [1 2 … 9]', `log becomes [${'1 '.repeat(30)}]`])(
-  'omits the raw value in “%s”',
-  (did) => {
-    const raw = { about: 'state', fields: ['log'], did, should: 'log stays []' } as const;
-    expect(compare({ cause: { ...cause, contrasts: [raw] } })).toBeUndefined();
-  },
-);
+test.for([
+  'log becomes [{term: 2}]',
+  'log becomes [1 2 … 9]',
+  'own[data].a.seq is 2',
+  `log becomes [${'1 '.repeat(30)}]`,
+])('omits the raw value in “%s”', (did) => {
+  const raw = { about: 'state', fields: ['log'], did, should: 'log stays []' } as const;
+  expect(compare({ cause: { ...cause, contrasts: [raw] } })).toBeUndefined();
+});
 
 test('compares nothing unless a trial has proven the call, or if the code threw', () => {
   expect(compare({ place: { ...place, kind: 'function' } })).toBeUndefined();

@@ -7,8 +7,8 @@ import { describeTime } from './path-view.ts';
 import { readableText } from './readable-text.ts';
 
 const LENGTH_MAX: Readonly<Record<Contrast['about'], number>> = { state: 50, result: 50, effect: 90 };
-/** An object's fields or an abbreviated value, which a learner would have to decode. */
-const RAW_VALUE = /…|\{\w+: /;
+/** An object's fields, a path through several or an abbreviated value, which a learner would have to decode. */
+const RAW_VALUE = /…|\{\w+: |\]\.\w+\./;
 
 /**
  * Compares the call that a trial has replaced with the reference's. Returns undefined if the screen has the difference

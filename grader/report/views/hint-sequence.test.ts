@@ -90,6 +90,15 @@ test('a confirmed mistake has a question, the rule and one fix', () => {
   expect(JSON.stringify(sequence)).not.toContain('In short');
 });
 
+test("the rule is left to `--all` if an example's screen has already explained it", () => {
+  const example = { rule, rows: [{ name: 'a tie' }] };
+  const sequence = sequenceFor(example, named);
+  expect(titlesOf(sequence)).toEqual(['a question', 'the fix']);
+  expect(sequence.background).toContain('The rule: The rule.');
+  expect(sequenceFor({ ...compared, ...example }, named).hints[1]?.paragraphs).toEqual([comparison]);
+  expect(titlesOf(sequenceFor(example, { ...named, isPlannedFailure: true }))).toContain('the rule');
+});
+
 test('a planned mistake is named after its question', () => {
   const [question, explanation] = sequenceFor({}, { ...named, isPlannedFailure: true }).hints;
   expect(question?.paragraphs).toEqual(['Why?']);

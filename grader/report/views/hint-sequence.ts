@@ -30,6 +30,7 @@ export interface HintSources {
 type HintedAdvice = Extract<Advice, { kind: 'mistake' | 'counterexample' }>;
 type UnnumberedHints = Omit<HintSequence, 'id'>;
 
+const CORRECT_SOLUTION = 'what a correct solution does';
 const ENDLESS_LOOP_RULE =
   'Every path through a loop must bring it closer to its end. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx.';
 
@@ -65,18 +66,27 @@ function hintsForMistake(
   { diagnosis, others }: Extract<Advice, { kind: 'mistake' }>,
   result: TaskResult,
 ): UnnumberedHints {
-  const failure = counterexampleOf(result)?.failure;
+  const test = counterexampleOf(result);
+  const failure = test?.failure;
   const name = failure?.place?.function;
   const ownFix = name !== undefined && Object.hasOwn(fixes, name) ? fixes[name] : undefined;
   const comparison = failure && describeComparison(failure);
-  const explanation = [isAnswerWithheld(result) && `Most likely: ${title}.`, comparison, rule];
+  const isWithheld = isAnswerWithheld(result);
+  // An example's screen has the mistake's name, the rule, and the reason for the expected value.
+  const isExplained = !isWithheld && test?.failure.rows !== undefined && citationOf(test) !== undefined;
+  const explanation = [isWithheld && `Most likely: ${title}.`, comparison, !isExplained && rule].filter(
+    (text) => typeof text === 'string',
+  );
   return {
     hints: [
       { title: 'a question', paragraphs: [question] },
-      { title: 'the rule', paragraphs: explanation.filter((text) => typeof text === 'string') },
+      ...(explanation.length > 0
+        ? [{ title: isExplained ? CORRECT_SOLUTION : 'the rule', paragraphs: explanation }]
+        : []),
       { title: 'the fix', paragraphs: [ownFix ?? fix, ...describeOtherMistakes(others, result)] },
     ],
     background: [
+      ...(isExplained ? [`The rule: ${rule}`] : []),
       `What points to this mistake (${id}): ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
       `A typical symptom: ${symptom}`,
       `A common reason: ${why}`,
@@ -94,7 +104,7 @@ function hintsWithoutMistake(
   const items = mistakesToCheck(result, test, catalogue).map(asSentence);
   const separate = describeOtherMistakes(others, result);
   const hints: Hint[] = [];
-  if (correct.length > 0) hints.push({ title: 'what a correct solution does', paragraphs: correct });
+  if (correct.length > 0) hints.push({ title: CORRECT_SOLUTION, paragraphs: correct });
   if (items.length + separate.length > 0) {
     const introduction = items.length === 0 ? [] : [introduceMistakes(items.length)];
     hints.push({ title: 'things to check', paragraphs: [...separate, ...introduction], items });

@@ -121,3 +121,13 @@ test('folding never hides the marked line', () => {
 test('a single line is not folded', () => {
   expect(foldListings(listings(), 8)).toEqual(listings());
 });
+
+test('a listing counts the calls of its function if the example has no numbers', () => {
+  const calls = ['apply', 'expire', 'apply'].map((name, i) => ({ functions: [name], lines: [], number: i + 1 }));
+  const titlesAmong = (known: readonly CallPath[]) =>
+    calls.map((call) => pathView(call, { claim: 'fault', calls: known }).title);
+  expect(titlesAmong(calls)).toEqual(
+    ['the 1st call of apply', 'expire', 'the 2nd call of apply'].map((text) => `It goes wrong in ${text}`),
+  );
+  expect(titlesAmong(calls.toReversed())[2]).toBe('It goes wrong in apply');
+});

@@ -57,6 +57,8 @@ export interface PathContext {
   readonly digits?: number;
   /** Whether the example numbers its calls. Events always have numbers. */
   readonly hasNumberedCalls?: boolean;
+  /** The example's calls, by which one without a number is identified. */
+  readonly calls?: readonly CallPath[];
   /** Replaces digests and long values with the names that the story uses. */
   readonly rename?: (text: string) => string;
   /** Returns the anchor of a call's or event's whole path, if the page has it. */
@@ -181,19 +183,27 @@ function titleOfWholePath(path: CallPath, timeOf: TimeOf): string {
     : `What ${subjectOf(path)} did${place}`;
 }
 
-function titleOfListing(path: CallPath, { claim, previous }: PathContext, timeOf: TimeOf): string {
+function titleOfListing(path: CallPath, { claim, previous, calls = [] }: PathContext, timeOf: TimeOf): string {
   const { calledBy, continues, stops, node } = path;
   const subject = subjectOf(path);
   if (calledBy !== undefined) return `In ${subject}${calledBy === previous ? '' : `, called by ${calledBy}`}`;
   const begun = timeOf(continues?.number);
   // An example's reader knows a function's call by its number, whatever has begun since.
   const occasion = begun !== '' && node === undefined ? `in ${begun}` : occasionOf(path, timeOf);
-  const where = `${subject}${onNode(path)}${begun !== '' && node !== undefined ? `, begun in ${begun}` : ''}`;
+  const nth = occasion === '' ? positionAmong(calls, path) : undefined;
+  const where = `${nth ? `the ${ordinal(nth)} call of ` : ''}${subject}${onNode(path)}${begun !== '' && node !== undefined ? `, begun in ${begun}` : ''}`;
   const lead = stops ? 'Your code stops' : CLAIM_LEADS[claim ?? 'none'];
   if (lead !== '') return `${lead} ${occasion && `${occasion}, `}in ${where}`;
   if (occasion === '') return `In ${where}`;
   if (!occasion.startsWith('in ')) return `In ${where}, ${occasion}`;
   return `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)}, ${where}`;
+}
+
+/** Counts an example's calls of the same function. Returns undefined for the only one, or if the first are not recorded. */
+function positionAmong(calls: readonly CallPath[], { functions: [name], number }: CallPath): number | undefined {
+  const numbers = calls.filter(({ functions, write }) => !write && functions[0] === name).map((call) => call.number);
+  const distinct = [...new Set(numbers)];
+  return calls[0]?.number === 1 && distinct.length > 1 ? distinct.indexOf(number) + 1 || undefined : undefined;
 }
 
 function subjectOf({ functions }: CallPath): string {

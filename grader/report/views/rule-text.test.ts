@@ -14,6 +14,11 @@ test('a rule without a statement is cited by its name', () => {
   expect(citeRule(rule)).toBe('Election Safety (Raft §5.2)');
 });
 
+test('a source has no nested parentheses, except around a letter', () => {
+  const source = 'Paxos §2.2 (phase 2 (a)); Fig. 8 (c)';
+  expect(citeRule({ ...rule, source })).toBe('Election Safety (Paxos §2.2, phase 2 (a); Fig. 8 (c))');
+});
+
 test('every shipped rule has a sentence, and not only a term or a topic', () => {
   const isSentence = (text: string): boolean => text.split(' ').length >= 4 && !/^(How|What) |\.$/.test(text);
   expect(allRules().filter(({ name, statement = name }) => !isSentence(statement))).toEqual([]);

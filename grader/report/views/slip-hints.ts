@@ -32,7 +32,6 @@ export function hintsForSlip(result: TaskResult): readonly Hint[] | undefined {
   const [, question, explanation, fix] = SLIP_TEXTS[slip.kind].describe(slip);
   return [
     { title: 'a question', paragraphs: [question] },
-    { title: 'what happens', paragraphs: [explanation] },
-    { title: 'the fix', paragraphs: [fix] },
+    { title: 'the fix', paragraphs: [explanation, fix] },
   ];
 }

@@ -204,3 +204,14 @@ test.each([
     listedLines(failure).find(({ text }) => text.includes('ctx.rpc')) ?? expect.fail('The RPC is not listed.');
   expect(rpc.notes.join().endsWith('throws')).toBe(isBlamed);
 });
+
+test("blames no correct call whose replacement only hides it from the submission's sessions", async () => {
+  const reference = readFileSync(join(root, 'solutions/task-14-multi-paxos/multi-paxos.ts'), 'utf8');
+  const code = reference
+    .replace(/const key = `client .*/, "const key = clientId ?? '';")
+    .replace('seq <= session.seq', 'seq === session.seq');
+  const { failure } = await gradeCode('task-14-multi-paxos', code);
+  expect(failure?.during).toMatch(/older request/);
+  expect(failure?.place).toMatchObject({ function: 'learn' });
+  expect(failure?.place?.number).not.toBe(2);
+});

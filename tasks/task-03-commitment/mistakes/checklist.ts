@@ -25,6 +25,11 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
+    title: "only the followers' indices are tried as the result, although the leader's own index can be the answer",
+    affects: ['quorumMatch'],
+  },
+  {
+    step: 1,
     title: 'a server counts only for an index that equals its `matchIndex`, although it also has all earlier entries',
     affects: ['quorumMatch'],
   },

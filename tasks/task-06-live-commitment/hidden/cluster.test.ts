@@ -705,7 +705,7 @@ const writesAsFollower: Row = {
   ],
   leaves: { commitIndex: 1 },
   because:
-    "S2, S3 and S4 confirmed entry 3 of term 2. Those confirmations don't count for entry 3 of term 5. Only the current leader, S5, can commit the new entry.",
+    "S1's matchIndex still says that S2, S3 and S4 have entry 3, but that was the entry that S5 has replaced. Only the current leader, S5, can commit the new entry.",
 };
 
 const writesAsFollowerBeforeStep4: Row = {

@@ -198,8 +198,7 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title:
-      "`entriesFrom` doesn't check for a discarded index, so `slice` gets a negative position and counts from the end",
+    title: "`entriesFrom` doesn't check for a discarded index, and returns some entries for it instead of none",
     affects: ['log.entriesFrom'],
     tests: [indexing],
   },

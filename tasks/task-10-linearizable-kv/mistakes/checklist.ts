@@ -162,7 +162,8 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
-    title: 'a cas compares with `===` or as JSON text, instead of with `isEqual`',
+    title:
+      'a cas compares objects with `===`, or as JSON text that depends on the order of fields, instead of with `isEqual`',
     affects: ['specify'],
     tests: [register],
   },

@@ -15,11 +15,11 @@ export const mistake: Mistake = {
     'first.',
   fix: 'Check the ballot, not the value: acceptedN is null exactly when nothing was accepted.',
   hints: [
-    "The acceptors have agreed that an account's balance is 0. Does your code see that as an accepted value?",
+    'Any value can be accepted, even 0 or null. Which field of a promise tells you whether the acceptor has accepted anything?',
     'The proposer may use its own value only if no promise reports an accepted proposal (Paxos Made Simple ' +
       '§2.2, phase 2 (a)). A promise reports one whenever acceptedN is not null, regardless of the value.',
-    "Compare acceptedN with null, never acceptedV, and don't use || or ?? on a value. state.chosen is an " +
-      'object for the same reason: {v: null} differs from null.',
+    "To tell whether a value was accepted, compare acceptedN with null, never acceptedV. Don't use || or ?? on a " +
+      'value. Wherever you test state.chosen, compare the object itself with null, and not its v.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
   step: 1,

@@ -19,8 +19,8 @@ export const mistake: Mistake = {
   why: 'Promises belong to phase 1, and usually the promise is already there when the accept request comes. But this acceptor may have been left out of phase 1.',
   fix: 'When an acceptor accepts a ballot, set promised to that ballot too, and write both.',
   hints: [
-    'An acceptor with no promise accepts ballot 2. Then an accept request for ballot 1 arrives. What does the ' +
-      'acceptor do, and what does it report to the next proposer?',
+    'An acceptor accepts ballot 2 without ever having seen its prepare. Then an accept request for ballot 1 arrives. ' +
+      'What does your acceptor do, and what does it report to the next proposer?',
     'An acceptor rejects any ballot below the highest one that it has promised or accepted. So accepting a ballot ' +
       "also counts as promising it (Paxos Made Simple §2.2, P1a; Lamport's TLA+ module Paxos).",
     'In onAccept, set state.promised to n, together with acceptedN and acceptedV, before the persist.',

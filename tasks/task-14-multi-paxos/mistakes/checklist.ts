@@ -121,7 +121,7 @@ export const checklist: Checklist = [
   {
     step: 4,
     title:
-      "`nextSlot` doesn't start right after the last reported or executed slot, for example because slots are sorted as strings",
+      "`nextSlot` doesn't start right after the last reported or executed slot: perhaps executed slots are overlooked, or slots are sorted as strings",
     affects: ['onPromise', 'propose'],
     tests: [takingOver, heartbeat, gaps, openSlots, steppingDown],
   },

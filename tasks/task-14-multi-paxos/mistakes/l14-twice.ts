@@ -23,8 +23,8 @@ export const mistake: Mistake = {
     'For each client, store the seq and the result of its last executed request. If the same seq comes again, ' +
     "report the stored result without executing the command. Don't execute a lower seq either.",
   hints: [
-    'The leader crashes before replying, and the client retries at the next leader. That leader has already ' +
-      'found the command in slot 4. Which slots may hold the command now?',
+    "A delayed retry can be chosen in a later slot, even after the client's next request. How can learn tell that " +
+      'it has executed such a command before?',
     'If a request is chosen in several slots, replicas execute it only in the first. They detect the duplicates when they execute (Paxos Made Moderately Complex §2).',
     "Before you execute a command, look up its clientId in state.sessions. If seq is not above the stored seq, give the state machine a no-op and report the stored result. Don't rely on a check at the leader: only the executed log is the same on all replicas.",
   ],

@@ -62,6 +62,12 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
+    title: "the client's signature on the request inside a pre-prepare is not checked with `ctx.verify`",
+    affects: ['onPrePrepare'],
+    tests: [prePrepareChecks],
+  },
+  {
+    step: 2,
     title:
       'a pre-prepare is accepted without both checks of its signature: `ctx.verify`, and that the `signer` is the primary',
     affects: ['onPrePrepare'],

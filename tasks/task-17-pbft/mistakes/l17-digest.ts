@@ -16,8 +16,8 @@ export const mistake: Mistake = {
   why: 'Each sequence number normally has one request, so the code stores votes by view and sequence number only. But the replicas are voting on which request gets that number.',
   fix: 'Store votes by view, number and digest, or compare the digest when you count.',
   hints: [
-    'In a cluster of seven, prepares for sequence number 1 arrive for A, B and A. How many of them are votes for A?',
-    'A prepare matches a pre-prepare if it has the same view, sequence number and digest (Castro & Liskov 1999, §4.2).',
+    'In a cluster of seven, votes for sequence number 1 arrive for A, B and A. How many of them does your code count for A?',
+    'A vote matches a pre-prepare if it has the same view, sequence number and digest (Castro & Liskov 1999, §4.2).',
     'Count only the votes for the digest of the accepted pre-prepare. So store each vote with its digest, or make the digest part of its key.',
   ],
   fixes: {

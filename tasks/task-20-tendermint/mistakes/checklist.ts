@@ -61,6 +61,11 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
+    title: 'prevotes for different values count as a quorum for one value or for nil, whose `id` is `null`',
+    tests: [precommits, roundChanges],
+  },
+  {
+    step: 2,
     title: "a signer's power is added once per message, so a duplicated vote counts twice",
     tests: [precommits, decides, quorumPower],
   },

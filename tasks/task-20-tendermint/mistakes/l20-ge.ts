@@ -21,7 +21,7 @@ export const mistake: Mistake = {
   fix: 'Sum the voting power of the distinct voters, and require 3 · power > 2 · total. Use integers and a strict comparison.',
   hints: [
     'Six validators of equal power: how many prevotes make a quorum? And what if one validator has 4 of 7 units of power?',
-    'With n > 3f in units of voting power, a quorum is more than two thirds, or 2f + 1 of 3f + 1. Any two quorums share more than f, and so a correct validator (Buchman, Kwon & Milosevic 2018, §2.1).',
+    'A quorum has more than two thirds of the voting power, so any two quorums share more than a third. The faulty validators have less than that, so a correct one is in both (Buchman, Kwon & Milosevic 2018, §2.1).',
     'Write one function for quorums: sum ctx.power over the different voters, and return 3 * sum > 2 * ctx.totalPower. Use it for prevotes and precommits alike.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, §2.1',

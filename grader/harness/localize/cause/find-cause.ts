@@ -1,5 +1,7 @@
 import { formatTrigger } from '../../transcript/describe-event.ts';
 import type { CodeHost } from '../../cluster/code-host.ts';
+import { isRecord } from '../../kernel/plain.ts';
+import type { StateCopy } from '../../trace/events.ts';
 import { firstDifference, matchesReference } from './compare-steps.ts';
 import { compareTimers } from './compare-timers.ts';
 import { findFaultyEvent } from '../faulty-event.ts';
@@ -303,6 +305,23 @@ function misreadsData(failed: RerunOutcome, trial: RerunOutcome): boolean {
   return firstDifference(failed.steps, trial.steps)?.should?.includes('NaN') ?? false;
 }
 
+/**
+ * Whether the reference has stored a row's call under keys that the submission never uses. The submission's later calls
+ * then don't learn of that call, and may pass by chance.
+ */
+function hidesData(failed: RerunOutcome, trial: RerunOutcome, { rowCall }: TrialCall): boolean {
+  const known = new Set(failed.steps.flatMap(({ before, after }) => [...nestedKeysOf(before), ...nestedKeysOf(after)]));
+  return trial.steps.some(
+    ({ callNumber, after }) => callNumber === rowCall && nestedKeysOf(after).some((key) => !known.has(key)),
+  );
+}
+
+function nestedKeysOf(state: StateCopy): readonly string[] {
+  return Object.entries(state).flatMap(([field, value]) =>
+    isRecord(value) ? Object.keys(value).map((key) => `${field}.${key}`) : [],
+  );
+}
+
 /** Whether the run is a liveness failure that is too long to rerun for each suspect call within the budget. */
 function isLongStall({ run }: RerunOutcome): boolean {
   return run?.broken?.isInvariant === false && run.handled * CALLS_MAX > WORK_MAX;
@@ -349,6 +368,7 @@ async function findLastFixingCall(
     const mayLackData = grouped.includes(call.function) && (difference?.otherDoesLess ?? true);
     if (mayLackData && !matchesReference(patched.steps, outcome.steps, reference.steps)) continue;
     if (misreadsData(outcome, patched)) continue;
+    if (!outcome.run && difference?.callNumber !== call.rowCall && hidesData(outcome, patched, call)) continue;
     const watched = await trials.run({ watched: call, ...(fromSubmission && { own: fromSubmission }) });
     const replaced = patchedCalls.find((other) => isSameCall(other, call));
     const differsInCall = difference?.node === call.during?.node && difference?.stepNumber === call.during?.stepNumber;

@@ -7,7 +7,7 @@ export const mistake: Mistake = {
   why: 'The lock and the token are unchanged, so it looks like the same lease.',
   fix: 'Start a new deadline, with the new ttlMs, for each successful acquire and renew.',
   hints: [
-    'C1 renews 10 ms before its deadline. When should the leader propose an expiry?',
+    'A renewal has a ttlMs of its own, and arrives just before the deadline. Which start and which duration does your code use from then on?',
     'A renewal moves the end of the lease (Burrows 2006, §2.8).',
     "Store the renewal's ttlMs, and tie each deadline to the index of the lease's entry.",
   ],
