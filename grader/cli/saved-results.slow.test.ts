@@ -30,7 +30,7 @@ const markdown = () => output('report', '5', '--format', 'markdown', '--out', '-
 const json = async () => (await grade('report', '5', '--format', 'json', '--out', '-')).out;
 
 test('a result of an earlier version says so, points at no place, and is exported whole', async () => {
-  const PLACE = /in isUpToDate in event|\blines? \d|\.ts:\d|\d+ \\?\| /i;
+  const PLACE = /in event #\d+, with a correct isUpToDate|\blines? \d|\.ts:\d|\d+ \\?\| /i;
   const explanations = async () => [
     await output('hint', '5', '--all'),
     (await markdown()).split('### task-05')[1]?.replace(/\| \| test[^]*?\*\*/, '') ?? '',

@@ -91,9 +91,9 @@ test.each(cases)(
     const replay = await grade('replay', task, '--html', 'replay.html', ...flags);
     expect(replay.out).toMatch(new RegExp(`event ${event}\\b.*${marker}`));
     expect(replay.out).toMatch(new RegExp(`\\n${marker} +#${event} `));
-    // The report may put the rule's name before the summary.
+    // The report may add to the summary.
     const replayed = diagramsIn('replay.html').find(
-      ({ ending }) => ending && diagram?.ending?.summary.endsWith(ending.summary),
+      ({ ending }) => ending && diagram?.ending?.summary.includes(ending.summary),
     );
     expect(replayed && markedIn(replayed)).toBe(event);
   },

@@ -58,7 +58,8 @@ test('finds, explains and replays a failure, and retries it until it is fixed', 
   expect(found.out).toMatch(/Example: index 991\n[^]*goes wrong in quorumMatch \(.*commitment\.ts:\d+\)/);
   const [, replay = '', seed] = /npx grade (replay .* --seed (\d+))/.exec(found.out) ?? [];
   expect((await grade(...replay.split(' '))).out).toContain('index 991');
-  expect((await grade('hint', '3', '--fuzz')).out).toContain('npx grade hint task-03 --fuzz');
+  book.write(`${folder}/mistakes/ours.ts`, `export const checklist = [{ title: 'a high index is lost' }];`);
+  expect((await grade('hint', '3', '--fuzz')).out).toMatch(/A high index is lost[^]*npx grade fuzz task-03/);
   expect((await grade('fuzz', '3', '--seeds', '1', '--jobs', '1')).out).toContain(`seed ${seed} fails again`);
   expect(['progress.json', 'last'].filter((name) => existsSync(join(book.root, '.grade', name)))).toEqual([]);
 

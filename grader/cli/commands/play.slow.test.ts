@@ -63,7 +63,7 @@ describe.runIf(hasBrowser())('the play page', () => {
       /^onRequestVote, at S2: votedFor becomes S3\. The reference: votedFor stays S1\./,
     );
     await choose(tab, 'S2 disk write');
-    expect(await tab.locator('.cluster-caption').textContent()).toMatch(/S2 .*vote.*One vote/is);
+    expect(await tab.locator('.cluster-caption').textContent()).toMatch(/S2 .*vote.*at most one candidate/is);
     await tab.locator('.cluster-place', { hasText: /onRequestVote.* S2/ }).waitFor();
 
     const replay = await replayInTerminal(tab);
@@ -187,7 +187,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     expect(await tab.locator('main').textContent()).not.toContain('Broken');
     expect(await tab.locator('.cluster-ending').count()).toBe(0);
     await tab.keyboard.press('ArrowRight');
-    expect(await tab.locator('.cluster-caption').textContent()).toContain('One vote');
+    expect(await tab.locator('.cluster-caption').textContent()).toContain('at most one candidate');
     // The scenario has more servers than the default, so the saved run must record them.
     const hash = await readTraceHash(tab);
     await replayInTerminal(tab);
@@ -222,7 +222,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     const { page: tab, problems } = await openPaused();
     await choose(tab, 'S1 election', 'S1 disk write', 'S3 election', 'S3 disk write');
     await choose(tab, 'S2 RequestVote', 'S2 disk write', 'S2 RequestVote', 'S2 disk write');
-    expect(await tab.locator('.cluster-caption').textContent()).toContain('One vote');
+    expect(await tab.locator('.cluster-caption').textContent()).toContain('at most one candidate');
     expect(problems).toEqual([]);
   });
 

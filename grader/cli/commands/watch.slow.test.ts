@@ -24,6 +24,14 @@ const book = fixtureWorkbook([
   { id: 'task-02-two', testNames: ['part'], suite: testThatCalls('part'), submission: right },
 ]);
 const { grade, start, finish } = gradeIn(book);
+book.write(
+  'tasks/task-01-one/mistakes/x-boom.ts',
+  `export const mistake = {
+    id: 'X-BOOM', title: 'it throws', symptom: 's', why: 'w', fix: 'f', source: 'Raft §5',
+    hints: ['Why?', 'The rule.', 'The fix.'],
+    signals: [{ kind: 'test', weight: 3, says: 'it fails', seen: ({ failed }) => failed('part') }],
+  };`,
+);
 const file = join(book.root, 'tasks/task-01-one/part.ts');
 const save = (text: string): void => writeFileSync(file, text);
 const wrong = right.replace('{}', `{ throw new Error('boom'); }`);

@@ -109,12 +109,22 @@ function hintsWithoutMistake(
     const introduction = items.length === 0 ? [] : [introduceMistakes(items.length)];
     hints.push({ title: 'things to check', paragraphs: [...separate, ...introduction], items });
   }
-  if (walkthroughStep !== undefined)
-    hints.push({ title: `the walkthrough of step ${walkthroughStep}`, paragraphs: [], hasWalkthrough: true });
+  if (walkthroughStep !== undefined) hints.push(walkthroughHint(result, walkthroughStep));
   if (hints.length > 0) return hints;
   const lesson = `${test.step ? `step ${test.step} of ` : ''}${pointersFor(result.task, test.suite).lesson}`;
   const text = `The grader knows no more about this failure than it has shown. The requirements are in ${lesson}`;
   return [{ title: 'what to read', paragraphs: [text] }];
+}
+
+/** A step may ask for a simple version that a later one replaces, and the learner may have got that far. */
+function walkthroughHint({ steps = [], tests }: TaskResult, step: number): Hint {
+  const functions = steps[step - 1]?.functions ?? [];
+  const isRevised = tests.some(
+    ({ verdict, step: later = 0 }) =>
+      verdict === 'pass' && later > step && steps[later - 1]?.functions.some((name) => functions.includes(name)),
+  );
+  const warning = `This describes the code as of step ${step}. If you have done later steps, keep what they changed.`;
+  return { title: `the walkthrough of step ${step}`, paragraphs: isRevised ? [warning] : [], hasWalkthrough: true };
 }
 
 function describeCorrectSolution(result: TaskResult, test: FailedTestResult): readonly string[] {

@@ -38,7 +38,7 @@ export const mistake: Mistake = {
   why: "Throwing is the usual way to report a failure. But this command stays in every server's log, and every server must be able to continue after it.",
   fix: 'Return the failure as a result, count the entry as applied, and report it like any other.',
   hints: [
-    'The command in entry 5 fails. What should lastApplied be afterwards, and what should the client receive?',
+    'A command fails, such as a cas with the wrong value. What should its client receive, and can your store still run the next entry?',
     'All servers execute the same commands in the same order, and must get the same results (Raft §2). A failure is one of those results.',
     "If a cas fails or the operation is unknown, applyCommand should count the entry as applied and return ok: false with an error message. Treat that result like any other: don't throw, stop, skip it or try again.",
   ],

@@ -31,6 +31,12 @@ export const checklist: Checklist = [
   },
   {
     step: 1,
+    title: 'if no client waits for the entry, `findIndex` gives -1, and `splice(-1, 1)` then removes the last waiter',
+    affects: ['onApplied'],
+    tests: [results, leaderChanges],
+  },
+  {
+    step: 1,
     title: 'the reply is not `applied.result` itself: it is wrapped, rebuilt, or sent only if the command succeeded',
     affects: ['onApplied'],
   },

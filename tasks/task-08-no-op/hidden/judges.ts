@@ -29,7 +29,7 @@ export function appendsOneEntry(term: Term, log: Log): Check {
     if (added.length > 1)
       return {
         kind: 'several-entries',
-        message: `${added.length} entries were added: ${formatTerms(added)}`,
+        message: `${added.length} entries were added, with the terms ${formatTerms(added)}; expected only one`,
         wrong: wrong.state('log', log.length + 1),
       };
     return added[0]?.term === term

@@ -52,6 +52,12 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
+    title: "the search for this term's no-op skips committed entries, so a vote after its commit appends another",
+    affects: ['onElected'],
+    tests: [appends, onePerTerm, olderEntries, leaderCrash, lateVotes, faults, lostMessages, messageOrders],
+  },
+  {
+    step: 2,
     title: 'the check reads the term at the wrong index, such as `commitIndex` or the one before the last entry',
     affects: ['onElected'],
     tests: [onePerTerm, olderEntries, leaderCrash, lateVotes, lostMessages, messageOrders],

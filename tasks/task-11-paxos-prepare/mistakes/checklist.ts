@@ -114,6 +114,13 @@ export const checklist: Checklist = [
   },
   {
     step: 3,
+    title:
+      'ballots are compared with `<` or `>` instead of `compareBallots`, so their rounds are not compared as numbers',
+    affects: ['onPrepare', 'compareBallots'],
+    tests: [promising, reporting],
+  },
+  {
+    step: 3,
     title: 'the ballot is compared with `promised` even when `promised` is `null`',
     affects: ['onPrepare', 'compareBallots'],
     tests: [promising, reporting],

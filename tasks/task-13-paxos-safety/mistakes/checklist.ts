@@ -80,7 +80,7 @@ export const checklist: Checklist = [
   {
     step: 3,
     title:
-      'the value must match the highest report of all promises, although it is enough that some majority allows it',
+      'a proposal is judged by just one set of promises, such as all of them, although it is valid if any majority allows it',
     affects: ['checkTrace'],
     tests: [proposals, unusual, recorded, correctProtocol, realNodes],
   },

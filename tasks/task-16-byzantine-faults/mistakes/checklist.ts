@@ -161,7 +161,7 @@ export const checklist: Checklist = [
   },
   {
     step: 7,
-    title: 'a bound is off by one: exactly half of the servers count as a majority, or n = 3f counts as enough',
+    title: 'a bound is off by one: half of the servers is taken for a majority, or n = 3f counts as enough',
     affects: ['withstands'],
   },
   {

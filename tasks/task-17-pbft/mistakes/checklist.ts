@@ -62,7 +62,8 @@ export const checklist: Checklist = [
   },
   {
     step: 2,
-    title: "the client's signature on the request inside a pre-prepare is not checked with `ctx.verify`",
+    title:
+      "the request inside a pre-prepare lacks one check of the client's signature: `ctx.verify`, or that its `signer` is its `client`",
     affects: ['onPrePrepare'],
     tests: [prePrepareChecks],
   },

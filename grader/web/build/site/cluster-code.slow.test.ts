@@ -93,8 +93,9 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     await expectUnmarkedInView();
 
     await click(page, 'Hint');
-    await click(page, 'Next hint');
-    expect(await page.locator('.hints > div').nth(1).innerText()).toContain(`event #${event}.`);
+    expect(await page.locator('.hints > div').innerText()).toContain(`event #${event},`);
+    await click(page, 'Next hint: things to check');
+    expect(await page.locator('.hints li code').count()).toBeGreaterThan(0);
     await click(page, 'Next hint: the walkthrough');
     const walkthrough = await page
       .locator('#step-7-walkthrough ~ *')

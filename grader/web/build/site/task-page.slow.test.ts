@@ -97,8 +97,8 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await page.evaluate(translatedCode)).toEqual([]);
 
     await click(page, 'Hint');
-    await click(page, 'Next hint: the place');
-    expect(await text(page, '.hints')).toMatch(/Hint 1 of 3: a question[^]*Hint 2 of 3: the place/);
+    await click(page, 'Next hint: the rule');
+    expect(await text(page, '.hints')).toMatch(/Hint 1 of 3: a question[^]*Hint 2 of 3: the rule/);
     await expectAccessible(page);
     await page.getByRole('tab', { name: 'Printed' }).click();
     expect(await text(page, '#panel-printed')).toMatch(/appended \d/);
@@ -306,12 +306,12 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     }
 
     const paxos = readFileSync(new URL(`../../../../solutions/${PAXOS}/paxos-accept.ts`, import.meta.url), 'utf8');
-    await grade(page, paxos.replace('void ctx.persist();', ''));
+    await grade(page, paxos.replace('state.acceptedV = v;', 'state.acceptedV = null;'));
     await expectHeadlineInView(page);
     await click(page, 'Hint');
-    await click(page, 'Next hint: the place');
+    await page.getByRole('heading', { name: 'things to check' }).waitFor();
     expect(await link.count()).toBe(0);
-    await click(page, 'Next hint');
+    await click(page, 'Next hint: the walkthrough');
     await page.getByRole('link', { name: 'See the solution' }).waitFor();
     const walkthrough = await page.locator('#step-3-walkthrough + *').textContent();
     expect(await page.locator('.result').textContent()).toContain(walkthrough);

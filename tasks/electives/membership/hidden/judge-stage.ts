@@ -184,11 +184,17 @@ function checkReplies({ replies, request }: Stage, outcomes: readonly Outcome[])
 }
 
 function checkRole({ stepsDown = false, calls }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
-  const role = outcomes[calls.findLastIndex(({ call }) => call === 'advanceChange')]?.state.role;
+  const index = calls.findLastIndex(({ call }) => call === 'advanceChange');
+  const role = outcomes[index]?.state.role;
   const expected = stepsDown ? 'follower' : 'leader';
   return role === undefined || role === expected
     ? undefined
-    : { kind: 'role', message: `S1 is ${role}; expected ${expected}`, details: { role }, wrong: wrong.state('role') };
+    : {
+        kind: 'role',
+        message: `S1 is ${role}; expected ${expected}`,
+        details: { role },
+        wrong: { ...wrong.state('role'), call: index + 1 },
+      };
 }
 
 function checkTargets({ targets }: Stage, outcomes: readonly Outcome[]): Problem | undefined {

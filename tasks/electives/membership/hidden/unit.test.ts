@@ -91,7 +91,7 @@ test('gives a snapshot the configuration as of its last included entry', async (
         committed: 6,
         applied: 5,
       }),
-      snapshotRow('no change since the last snapshot', {
+      snapshotRow('no change was applied since the last snapshot', {
         ...afterSnapshot,
         entries: [null, null, null, null, null, five],
         committed: 11,

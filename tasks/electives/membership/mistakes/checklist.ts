@@ -181,6 +181,13 @@ export const checklist: Checklist = [
   {
     step: 1,
     title:
+      'a log index is used as a position in `state.log`, without subtracting `lastDiscardedIndex` after a snapshot',
+    affects: ['currentConfiguration', 'snapshotConfiguration'],
+    tests: [latest, snapshot, recovery],
+  },
+  {
+    step: 1,
+    title:
       '`snapshotConfiguration` returns `state.baseConfiguration` although the applied entries hold a later configuration',
     affects: ['snapshotConfiguration'],
     tests: [snapshot, recovery],
