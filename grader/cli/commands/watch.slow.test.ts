@@ -121,9 +121,9 @@ test('fits the report and hints to the window, and shows the rest with m', async
   await waitForText('Key m shows');
   expectFit(4);
   expect(screen()).toMatch(/✗ .*boom/);
-  expect(screen()).not.toContain('Test: part');
+  expect(screen()).not.toContain('Most likely');
   press('m');
-  await waitForText('Test: part');
+  await waitForText('Most likely');
   expectFit(4);
   resize({ columns: 80, rows: 12 });
   press('h');
