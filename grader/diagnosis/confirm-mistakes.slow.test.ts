@@ -35,7 +35,7 @@ test('tells a mistake from another bug that fails the same test, unless the reco
   );
   const other = await feedbackOn(book, ...sendsTooLittle);
   expect(other).not.toContain('Most likely');
-  expect(other).toContain(`so check for them: - ${TITLE}`);
+  expect(other).toMatch(new RegExp(`so check for them:.* - ${TITLE}`));
   book.write(mutantOutcomesFile(TASK), '{ "L1-WRONG-PREV": [null] }');
   expect(await feedbackOn(book, ...sendsTooLittle)).toContain(`Most likely: ${TITLE}`);
 });

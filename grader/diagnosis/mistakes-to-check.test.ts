@@ -69,7 +69,7 @@ test('a function that is proven faulty rules out the mistakes of the others', ()
   expect(titlesFor(failing(), catalogue)).toEqual(['timeout', 'vote']);
 });
 
-test("lists three: first what the signals suggest, and then the failure's own step", () => {
+test("lists three, each once, and prefers the failure's own step", () => {
   const catalogue = catalogueOf(
     [
       { title: 'earlier', step: 1, tests: ['first'] },
@@ -81,7 +81,7 @@ test("lists three: first what the signals suggest, and then the failure's own st
     ],
   );
   const unconfirmedMistakes = [{ mistake: 'X', title: 'suggested', signs: [] }];
-  expect(titlesFor(failing(), catalogue, { unconfirmedMistakes })).toEqual(['suggested', 'own', 'earlier']);
+  expect(titlesFor(failing(), catalogue, { unconfirmedMistakes })).toEqual(['own', 'suggested', 'earlier']);
 });
 
 test('prefers an item that uses the words of the failure', () => {

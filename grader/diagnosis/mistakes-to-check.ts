@@ -11,7 +11,7 @@ const COMMON_WORD = /^(?:that|this|with|from|when|have|must|should|does|doesn|th
 
 /**
  * Returns the titles of the common mistakes that could cause the counterexample, for a file in which none is confirmed.
- * Those that signals suggest come first, then the checklist's, and then the step's other catalogued mistakes.
+ * The checklist's and those that signals suggest come first, and then the step's other catalogued mistakes.
  */
 export function mistakesToCheck(
   result: TaskResult,
@@ -33,9 +33,11 @@ export function mistakesToCheck(
   const catalogued = mistakes.filter(
     (mistake) => mistake.task !== null && isPossible(mistake) && isInStep(mistake) && fitsRows(mistake, result, test),
   );
-  const titles = [...(result.unconfirmedMistakes ?? []), ...byRelevance(items, test), ...catalogued].map(
-    ({ title }) => title,
-  );
+  const suggested = (result.unconfirmedMistakes ?? []).map(({ title }) => ({
+    title,
+    ...(test.step && { step: test.step }),
+  }));
+  const titles = [...byRelevance([...items, ...suggested], test), ...catalogued].map(({ title }) => title);
   return [...new Set(titles)].slice(0, MISTAKES_MAX);
 }
 

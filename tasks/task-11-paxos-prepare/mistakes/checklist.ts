@@ -83,6 +83,12 @@ export const checklist: Checklist = [
   },
   {
     step: 4,
+    title: 'phase 2 starts again when another promise, or a duplicate, arrives after the majority',
+    affects: ['onPromise'],
+    tests: [counting],
+  },
+  {
+    step: 4,
     title: 'the promises of the previous ballot are still in `state.promises` when a new ballot starts',
     affects: ['startPrepare', 'onPromise'],
     tests: [counting, retrying, anyFault, anyOrder],
