@@ -91,10 +91,9 @@ test.each(cases)(
     const replay = await grade('replay', task, '--html', 'replay.html', ...flags);
     expect(replay.out).toMatch(new RegExp(`event ${event}\\b.*${marker}`));
     expect(replay.out).toMatch(new RegExp(`\\n${marker} +#${event} `));
-    // The report may add to the summary.
-    const replayed = diagramsIn('replay.html').find(
-      ({ ending }) => ending && diagram?.ending?.summary.includes(ending.summary),
-    );
+    // Only the report adds this sentence to a violated requirement.
+    const summary = diagram?.ending?.summary.replace(/ This run doesn't meet that requirement\.$/, '');
+    const replayed = diagramsIn('replay.html').find(({ ending }) => ending && summary?.endsWith(ending.summary));
     expect(replayed && markedIn(replayed)).toBe(event);
   },
 );
