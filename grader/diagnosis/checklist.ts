@@ -18,7 +18,7 @@ export interface ChecklistItem {
   readonly tests?: readonly string[];
 }
 
-/** What a file in a task's `mistakes/` folder exports as `checklist`. Earlier items are listed first. */
+/** What a file in a task's `mistakes/` folder exports as `checklist`. Equally relevant items keep their order. */
 export type Checklist = readonly ChecklistItem[];
 
 const text = v.pipe(v.string(), v.regex(/\S/));

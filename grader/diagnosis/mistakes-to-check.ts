@@ -11,7 +11,7 @@ const COMMON_WORD = /^(?:that|this|with|from|when|have|must|should|does|doesn|th
 
 /**
  * Returns the titles of the common mistakes that could cause the counterexample, for a file in which none is confirmed.
- * The checklist's and those that signals suggest come first, and then the step's other catalogued mistakes.
+ * Checklist items and unconfirmed mistakes come first, by relevance. The step's other catalogued mistakes follow.
  */
 export function mistakesToCheck(
   result: TaskResult,
@@ -37,25 +37,33 @@ export function mistakesToCheck(
     title,
     ...(test.step && { step: test.step }),
   }));
-  const titles = [...byRelevance([...items, ...suggested], test), ...catalogued].map(({ title }) => title);
+  const titles = [...sortByRelevance([...items, ...suggested], test), ...catalogued].map(({ title }) => title);
   return [...new Set(titles)].slice(0, MISTAKES_MAX);
 }
 
-/** Prefers the failure's step and function, and titles that share words with it. A word that many share says little. */
-function byRelevance(items: readonly ChecklistItem[], test: FailedTestResult): readonly ChecklistItem[] {
+/**
+ * Sorts first the items of the failure's step and function, and those whose titles share words with the failure.
+ * A word's weight is divided among the items that have it.
+ */
+function sortByRelevance(items: readonly ChecklistItem[], test: FailedTestResult): readonly ChecklistItem[] {
   const { during, violation, summary, place, wrong } = test.failure;
   const path = wrong && 'path' in wrong ? wrong.path : [];
-  const described = stemsOf([during, violation, summary, ...path].join(' '));
-  const stems = items.map(({ title }) => stemsOf(title));
-  const weightOf = (stem: string): number =>
-    described.has(stem) ? 1 / stems.filter((all) => all.has(stem)).length : 0;
-  const scores = items.map(
-    ({ step, affects }, i) =>
-      Number(step === test.step) +
-      Number(place?.function !== undefined && (affects?.includes(place.function) ?? true)) +
-      sum([...(stems[i] ?? [])].map(weightOf)),
-  );
-  return items.toSorted((a, b) => (scores[items.indexOf(b)] ?? 0) - (scores[items.indexOf(a)] ?? 0));
+  const failureStems = stemsOf([during, violation, summary, ...path].join(' '));
+  const matches = items.map((item) => ({
+    item,
+    sharedStems: [...stemsOf(item.title)].filter((stem) => failureStems.has(stem)),
+  }));
+  const weightOf = (stem: string): number => 1 / matches.filter(({ sharedStems }) => sharedStems.includes(stem)).length;
+  return matches
+    .map(({ item, sharedStems }) => ({
+      item,
+      score:
+        Number(item.step === test.step) +
+        Number(place?.function !== undefined && (item.affects?.includes(place.function) ?? true)) +
+        sum(sharedStems.map(weightOf)),
+    }))
+    .toSorted((a, b) => b.score - a.score)
+    .map(({ item }) => item);
 }
 
 function stemsOf(text: string): ReadonlySet<string> {

@@ -7,7 +7,7 @@ import { describeTime } from './path-view.ts';
 import { readableText } from './readable-text.ts';
 
 const LENGTH_MAX: Readonly<Record<Contrast['about'], number>> = { state: 50, result: 50, effect: 90 };
-/** An object's fields, a path through several or an abbreviated value, which a learner would have to decode. */
+/** An object literal, a nested field path or an abbreviated value, which a learner would have to decode. */
 const RAW_VALUE = /…|\{\w+: |\]\.\w+\./;
 
 /**

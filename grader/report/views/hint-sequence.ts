@@ -116,7 +116,7 @@ function hintsWithoutMistake(
   return [{ title: 'what to read', paragraphs: [text] }];
 }
 
-/** A step may ask for a simple version that a later one replaces, and the learner may have got that far. */
+/** Adds a warning if a test passes in a later step that changes the same function, which the walkthrough could undo. */
 function walkthroughHint({ steps = [], tests }: TaskResult, step: number): Hint {
   const functions = steps[step - 1]?.functions ?? [];
   const isRevised = tests.some(

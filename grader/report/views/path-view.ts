@@ -57,7 +57,7 @@ export interface PathContext {
   readonly digits?: number;
   /** Whether the example numbers its calls. Events always have numbers. */
   readonly hasNumberedCalls?: boolean;
-  /** The example's calls, by which one without a number is identified. */
+  /** All calls of the example. If it doesn't number them, a title counts among these: "the 2nd call of apply". */
   readonly calls?: readonly CallPath[];
   /** Replaces digests and long values with the names that the story uses. */
   readonly rename?: (text: string) => string;
@@ -191,7 +191,8 @@ function titleOfListing(path: CallPath, { claim, previous, calls = [] }: PathCon
   // An example's reader knows a function's call by its number, whatever has begun since.
   const occasion = begun !== '' && node === undefined ? `in ${begun}` : occasionOf(path, timeOf);
   const nth = occasion === '' ? positionAmong(calls, path) : undefined;
-  const where = `${nth ? `the ${ordinal(nth)} call of ` : ''}${subject}${onNode(path)}${begun !== '' && node !== undefined ? `, begun in ${begun}` : ''}`;
+  const call = nth === undefined ? subject : `the ${ordinal(nth)} call of ${subject}`;
+  const where = `${call}${onNode(path)}${begun !== '' && node !== undefined ? `, begun in ${begun}` : ''}`;
   const lead = stops ? 'Your code stops' : CLAIM_LEADS[claim ?? 'none'];
   if (lead !== '') return `${lead} ${occasion && `${occasion}, `}in ${where}`;
   if (occasion === '') return `In ${where}`;
@@ -199,11 +200,16 @@ function titleOfListing(path: CallPath, { claim, previous, calls = [] }: PathCon
   return `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)}, ${where}`;
 }
 
-/** Counts an example's calls of the same function. Returns undefined for the only one, or if the first are not recorded. */
+/**
+ * Returns the call's position, from 1, among the example's calls of the same function. Returns undefined if it is the
+ * only such call, or if the example's first calls are not recorded.
+ */
 function positionAmong(calls: readonly CallPath[], { functions: [name], number }: CallPath): number | undefined {
-  const numbers = calls.filter(({ functions, write }) => !write && functions[0] === name).map((call) => call.number);
-  const distinct = [...new Set(numbers)];
-  return calls[0]?.number === 1 && distinct.length > 1 ? distinct.indexOf(number) + 1 || undefined : undefined;
+  if (calls[0]?.number !== 1) return undefined;
+  const ofFunction = calls.filter(({ functions, write }) => !write && functions[0] === name);
+  const numbers = [...new Set(ofFunction.map((call) => call.number))];
+  const index = numbers.indexOf(number);
+  return numbers.length > 1 && index >= 0 ? index + 1 : undefined;
 }
 
 function subjectOf({ functions }: CallPath): string {
