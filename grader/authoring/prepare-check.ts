@@ -138,7 +138,7 @@ async function starterProblems(root: string, task: Task): Promise<readonly strin
   const text = await readFile(task.submission, 'utf8').catch(() => '');
   if ((await isStarterOf(root, task, text)) || (await loadStarter(root, task)) === null) return [];
   const file = relative(root, task.submission).replaceAll('\\', '/');
-  return [`${file} is not the generated starter. Run \`grade dev starters ${task.id}\` to overwrite it.`];
+  return [`${file} is not the generated starter. Run \`npx grade dev starters ${task.id}\` to overwrite it.`];
 }
 
 /** Reads the mutants of all tasks, because a shared mistake may have its mutants in a task that isn't being checked. */

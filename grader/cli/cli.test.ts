@@ -164,10 +164,10 @@ test.each([
   [['report', '--everything'], 'Run `npx grade report --help`'],
   [['dev', 'check', '--jobs'], 'Run `npx grade dev check --help`'],
   [['dev', 'chek'], 'Did you mean check?'],
-  [['--html', 'task-01-good'], 'Put the tasks before the option: grade task-03 --html'],
+  [['--html', 'task-01-good'], 'Put the tasks before the option: npx grade task-03 --html'],
   [['1', '--markdown', 'tasks/task-01-good/part.ts'], 'ends in .md'],
   [['1', '--html', '--html'], 'only once'],
-  [['--html'], 'grade all --html'],
+  [['--html'], 'npx grade all --html'],
   [['1', '--htm'], 'Did you mean `--html`?'],
   [['1', '--format', 'gradscope'], 'Did you mean `gradescope`?'],
   [['1', '--format', 'junit', '--out', 'tasks/task-01-good/part.ts'], 'ends in .xml'],
@@ -175,6 +175,9 @@ test.each([
   [['1', '--out', 'a.xml'], '--format junit'],
   [['dev'], 'Name a command'],
   [['hnt', '1'], 'Did you mean `hint`?'],
+  [['1', '--watch'], 'Did you mean the command `npx grade watch`?'],
+  [['1', '--all'], 'Run `npx grade --help` to list the options.'],
+  [['reset', '--yes'], 'With --yes, name the task to reset'],
 ] as const)('%j gives a usage error without a stack trace', async (args, message) => {
   const { code, out, err } = await grade(...args);
   expect(code).toBe(2);
@@ -186,15 +189,24 @@ test.each([
 test('prints the help and the version', async () => {
   const help = await grade('--help');
   expect(help).toMatchObject({ code: 0, err: '' });
-  expect(help.out).toMatch(/^Start here:\n(?: {2}grade .*\n){4}\nLearning:[^]*Examples:/);
-  const listed = help.out.split('Positionals:')[0]?.match(/(?<=^ {2}grade )\w+/gm);
+  expect(help.out).toMatch(/^Start here:\n(?: {2}npx grade .*\n){4}\nLearning:[^]*Examples:/);
+  const listed = help.out.split('Positionals:')[0]?.match(/(?<=^ {2}npx grade )\w+/gm);
   expect(listed?.toSorted()).toEqual(commandWords.toSorted());
   expect((await grade('--version')).out).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
 
-test('gives a long example a line of its own, so that it can be copied', async () => {
-  const { out } = await grade('replay', '--help');
-  expect(out).toContain('\n  grade replay task-03 --seed 7341 --test "a later leader"\n');
+test('wraps the help, but none of its commands', async () => {
+  const { out } = await grade('class', '--help');
+  expect(out).toContain('\n  npx grade class submissions --out results --only ada --mark 15 --reason "Oral exam"\n');
+  const wide = (await grade('node', '--help')).out.split('\n').filter((line) => line.length > 100);
+  expect(wide).toEqual([expect.stringMatching(/^ {2}\.\/maelstrom test .* node task-10$/)]);
+});
+
+test('grades the task after a word such as `test`, and then that task by default', async () => {
+  expect((await grade('run', 'test', '2')).out).toMatch(/^task-02 /);
+  expect(JSON.parse((await grade('check', '--json')).out)).toMatchObject({ tasks: [{ task: 'task-02-bad' }] });
+  expect((await grade('solution')).err).toContain('No solution is available for task-02-bad');
+  expect((await grade('status')).out).toBe((await grade()).out);
 });
 
 test('Ctrl-C prints and saves the partial results', async () => {

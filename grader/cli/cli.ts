@@ -5,6 +5,7 @@ import { jsonError } from '../report/json.ts';
 import { withSpareChild } from '../runner/parent/spawn-child.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { UsageError } from '../support/usage-error.ts';
+import { expandAliases } from './aliases.ts';
 import { showMap } from './commands/map.ts';
 import { requireMatchingWorkbook } from './actions/own-workbook.ts';
 import { createSession, type Environment, type Session } from './session.ts';
@@ -32,10 +33,12 @@ export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode
 export async function runCommand(environment: Environment, argv: readonly string[]): Promise<ExitCode> {
   const { root, terminal } = environment;
   try {
-    requireMatchingWorkbook(environment, argv);
+    const session = createSession(environment);
+    const expanded = await expandAliases(argv, session.loadTasks);
+    requireMatchingWorkbook(environment, expanded);
     const starterProblem = await installStarters(root);
     if (starterProblem !== null) terminal.note(starterProblem);
-    return await dispatch(createSession(environment), argv);
+    return await dispatch(session, expanded);
   } catch (error) {
     const isUsage = error instanceof UsageError;
     const code = isUsage ? exitCodes.usage : exitCodes.graderError;

@@ -3,11 +3,9 @@ import yargs, { type Argv } from 'yargs';
 import type { ExitCode } from '../results/exit-code.ts';
 import { exitCodes } from '../results/exit-code.ts';
 import { availableCommands, isCommand, type CommandWord } from '../workbook/command-words.ts';
-import { nearest } from '../harness/kernel/nearest.ts';
 import { formats } from '../report/formats/formats.ts';
 import { hasArchive } from '../workbook/archive.ts';
 import { UsageError } from '../support/usage-error.ts';
-import { adaptHelpExamples } from './actions/edition-examples.ts';
 import { addClass } from './commands/class/class.ts';
 import { addCluster } from './commands/cluster.ts';
 import { addCompare } from './commands/compare.ts';
@@ -29,7 +27,9 @@ import { addQuiz } from './commands/quiz.ts';
 import { addReplay } from './commands/replay.ts';
 import { addReport } from './commands/report.ts';
 import { addReset } from './commands/reset.ts';
-import { withGroupedCommands } from './grouped-help.ts';
+import { withGroupedCommands } from './help/grouped-commands.ts';
+import { collectHelpFooter } from './help/help-footer.ts';
+import { suggestName } from './suggest-name.ts';
 import type { AddCommand, Session } from './session.ts';
 import { addSite } from './commands/site.ts';
 import { addSolution } from './commands/solution.ts';
@@ -81,7 +81,7 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
   };
   const helpWidth = Math.min(100, session.terminal.width);
   const parser: Argv = yargs()
-    .scriptName('grade')
+    .scriptName('npx grade')
     .locale('en')
     .exitProcess(false)
     .wrap(helpWidth)
@@ -94,7 +94,8 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
       if (error && error.name !== 'YError') throw error;
       throw new UsageError(explainParseError(message ?? 'Could not parse the command line.', optionsOf(parser), argv));
     });
-  if (argv.some((one) => ['--help', '-h', 'help'].includes(one))) await adaptHelpExamples(session, parser, helpWidth);
+  const asksForHelp = argv.some((one) => ['--help', '-h', 'help'].includes(one));
+  const footer = asksForHelp ? await collectHelpFooter(session, parser) : null;
   addGrade(parser, session, finish);
   for (const name of available) commands[name](parser, session, finish);
   if (argv[0] === COMPLETE_FLAG) {
@@ -102,7 +103,8 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
     return code;
   }
   await parser.parseAsync([...argv], {}, (_error, _args, output) => {
-    if (output !== '') session.terminal.print([withGroupedCommands(output, available, session.terminal.width)]);
+    if (output !== '')
+      session.terminal.print([withGroupedCommands(output, available, helpWidth), ...(footer?.lines(helpWidth) ?? [])]);
   });
   return code;
 }
@@ -152,8 +154,9 @@ function optionsOf(parser: Argv): readonly string[] {
 }
 
 function formatSuggestion(word: string, knownOptions: readonly string[], argv: readonly string[]): string {
+  if (isCommand(word)) return `Did you mean the command \`npx grade ${word}\`?`;
   const isFormat = argv[0] === 'report' && formats.some(({ name }) => name === word);
-  const suggestion = isFormat ? `format ${word}` : nearest(word, knownOptions);
+  const suggestion = isFormat ? `format ${word}` : suggestName(word, knownOptions);
   return suggestion === null ? `Run ${helpCommand(argv)} to list the options.` : `Did you mean \`--${suggestion}\`?`;
 }
 

@@ -30,6 +30,7 @@ export const tasksArgument = {
   type: 'string',
   array: true,
   default: [] as string[],
+  defaultDescription: 'none',
   describe: 'Task numbers, names or folders, or `all`',
 } as const;
 
@@ -57,8 +58,8 @@ export const formatOptions = {
 
 /** Shorthands for two formats. Each takes an optional path, by default `.grade/report.html` or `.grade/report.md`. */
 export const pageOptions = {
-  html: { type: 'string', describe: 'Also write the report to this .html file (default: .grade/report.html)' },
-  markdown: { type: 'string', describe: 'Also write the report to this .md file (default: .grade/report.md)' },
+  html: { type: 'string', describe: 'Short for --format html --out <file> (default: .grade/report.html)' },
+  markdown: { type: 'string', describe: 'Short for --format markdown --out <file> (default: .grade/report.md)' },
 } as const;
 
 export interface RunArguments {

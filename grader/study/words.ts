@@ -24,13 +24,16 @@ export function keyOf(text: string): string {
  * Returns the candidate that `word` is probably a typo of, or null. Short words get little or no tolerance, because most
  * of them are a few edits apart: `WAL` is not a typo of `nil`.
  */
-export function correctTypo(word: string, candidates: readonly string[]): string | null {
+export function correctTypo(
+  word: string,
+  candidates: readonly string[],
+  editsMax = Math.min(2, Math.floor(word.length / LETTERS_PER_TYPO)),
+): string | null {
   const typed = word.toLowerCase();
   // People rarely mistype the first letter, and changing it often gives an unrelated word: `clock`, `block`.
   // Digits must match too, because they distinguish terms: `figure 2`, `figure 8`.
   const fixedPartOf = (text: string): string => `${text[0]?.toLowerCase()}${text.replaceAll(/\D/g, '')}`;
   const plausible = candidates.filter((candidate) => fixedPartOf(candidate) === fixedPartOf(typed));
-  const editsMax = Math.min(2, Math.floor(typed.length / LETTERS_PER_TYPO));
   for (let edits = 1; edits <= editsMax; edits += 1) {
     const found = plausible.find((candidate) => isWithinEdits(typed, candidate.toLowerCase(), edits));
     if (found !== undefined) return found;

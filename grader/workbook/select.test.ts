@@ -43,24 +43,21 @@ test('returns tasks in workbook order without duplicates', () => {
   expect(select(['10', 'commitment', 'all']).ids).toEqual(ids);
 });
 
-test('suggests the nearest name for a typo', () => {
-  expect(select(['comitment', '3']).unknown).toEqual(['There is no task `comitment`. Did you mean `commitment`?']);
-  expect(select(['.']).unknown[0]).toContain('no task `.`');
-  expect(select(['30']).ids).toEqual([]);
-  expect(select(['task-03-comitment']).unknown).toEqual([
-    'There is no task `task-03-comitment`. Did you mean `task-03-commitment`?',
-  ]);
+test('returns the arguments that match no task', () => {
+  expect(select(['comitment', '3', '.', '30'])).toEqual({
+    ids: ['task-03-commitment'],
+    unknown: ['comitment', '.', '30'],
+  });
 });
 
-test("points to the original when run inside a copy of a task's folder", () => {
+test("in a task's folder, a word is a path only if that file exists", () => {
   const root = scratchFolder();
-  const copy = join(root, 'tasks/task-03-commitment copy');
-  mkdirSync(copy, { recursive: true });
-  expect(selectTasks(['.'], ids, { root, cwd: copy }).unknown).toEqual([
-    expect.stringMatching(
-      /is a copy of a task, not the task itself.*tasks\/task-03-commitment: run `npx grade task-03`/,
-    ),
-  ]);
+  const cwd = join(root, 'tasks/task-03-commitment');
+  mkdirSync(join(cwd, 'hidden'), { recursive: true });
+  expect(selectTasks(['hidden', 'hnit'], ids, { root, cwd })).toEqual({
+    ids: ['task-03-commitment'],
+    unknown: ['hnit'],
+  });
 });
 
 test('selects an elective by name or path, but not with `all`', () => {

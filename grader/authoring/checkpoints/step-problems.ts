@@ -75,7 +75,7 @@ export function ownStepProblems(name: string, { variant, result, reported }: Gra
   if (!planted || !reported || isEarly || !(isInCheckpoint || design === 'reference')) return [];
   if (reported.unconfirmedMistakes?.some(({ mistake }) => mistake === planted.mistake))
     return [
-      `${name} doesn't fail as ${mutantOutcomesFile(result.task)} says, so a learner's report doesn't name it. If you have changed a test or a mutant, run \`grade dev outcomes ${shortId(result.task)} --mutants\`.`,
+      `${name} doesn't fail as ${mutantOutcomesFile(result.task)} says, so a learner's report doesn't name it. If you have changed a test or a mutant, run \`npx grade dev outcomes ${shortId(result.task)} --mutants\`.`,
     ];
   const [first] = reported.diagnoses ?? [];
   return first?.mistake === planted.mistake && screenOf(reported).includes('Most likely: ')

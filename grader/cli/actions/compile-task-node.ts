@@ -17,12 +17,12 @@ export interface TaskNode extends PreparedNode {
 /** Compiles the task's node to run as a real process. If the code does not load, prints the error and returns null. */
 export async function compileTaskNode(
   session: Session,
-  selector: string,
-  usesReference = false,
+  command: 'node' | 'cluster',
+  args: { readonly task?: string | undefined; readonly reference?: boolean | undefined },
 ): Promise<TaskNode | null> {
   const { root, toolkit, terminal } = session;
-  const ownTask = await resolveTask(session, selector, 'grade node task-10');
-  const task = usesReference ? withReference(root, ownTask) : ownTask;
+  const ownTask = await resolveTask(session, args.task, `npx grade ${command} task-10`);
+  const task = args.reference ? withReference(root, ownTask) : ownTask;
   if (!hasKeyValueNode(task))
     throw new UsageError(
       `${shortId(task.id)} has no node that serves client requests. ${await suggestTasksWithNode(session)}`,

@@ -53,7 +53,7 @@ function resolveDocument({ root, cwd }: Session, name: unknown, destination: unk
     return { format, file: join(isInstalledPackage(root) ? cwd : root, '.grade', `report${format.extension}`), option };
   // Require the extension: the value may really be a task name, or a learner's file that must not be overwritten.
   if (extname(destination).toLowerCase() !== format.extension) {
-    const advice = option === '--out' ? '' : ` Put the tasks before the option: grade task-03 ${option}.`;
+    const advice = option === '--out' ? '' : ` Put the tasks before the option: npx grade task-03 ${option}`;
     throw new UsageError(
       `${option} needs a file name that ends in ${format.extension}, not \`${destination}\`.${advice}`,
     );

@@ -12,7 +12,7 @@ import { publicSuitesOf } from '../../workbook/manifest.ts';
 import { withCache, type Grade } from '../cache/with-cache.ts';
 import { confirmFailures } from './check-tests.ts';
 import { reportFooter } from './report-footer.ts';
-import { resolveTasks } from './resolve-tasks.ts';
+import { resolveTasksToGrade } from './resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from './documents.ts';
 import { saveResult } from './save-result.ts';
 import { resolveIsolation } from './isolation.ts';
@@ -88,7 +88,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
 /** Returns the named tasks, each with the file to grade. */
 async function resolveFiles(session: Session, args: GradeArguments): Promise<readonly Task[]> {
   const { submission, reference, isolated } = args;
-  const tasks = await resolveTasks(session, args.tasks);
+  const tasks = await resolveTasksToGrade(session, args.tasks);
   if (submission === undefined) return reference ? tasks.map((task) => withReference(session.root, task)) : tasks;
   if (typeof submission !== 'string' || submission === '')
     throw new UsageError('Give --submission once, with a folder.');

@@ -8,6 +8,8 @@ import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { describeMissingRun } from './describe-missing-run.ts';
+import { describeUnknownTask } from './describe-unknown-task.ts';
+import { isGradingAlias } from '../aliases.ts';
 import type { Session } from '../session.ts';
 import { suchAs } from './edition-examples.ts';
 
@@ -18,8 +20,9 @@ export async function resolveTasks(session: Session, selectors: readonly string[
   const ids = [...tasks, ...broken].map(({ id }) => id).sort();
   const { ids: chosen, unknown } = selectTasks(selectors, ids, { root, cwd });
   if (unknown.length > 0) {
-    const absent = describeAbsentTasks(session, selectors, ids, withdrawn);
-    const message = (absent.length > 0 ? absent : unknown).join('\n');
+    const absent = describeAbsentTasks(session, unknown, withdrawn);
+    const problems = absent.length > 0 ? absent : unknown.map((word) => describeUnknownTask(session, word, tasks));
+    const message = problems.join('\n');
     if (!selectors.some((word) => /^mistakes?$/i.test(word))) throw new UsageError(message);
     // Imported lazily, so that gradings don't load the search.
     const { withClosestAnswers } = await import('./look-up.ts');
@@ -34,19 +37,26 @@ export async function resolveTasks(session: Session, selectors: readonly string[
 /** Explains the arguments that name a task which this hand-out leaves out. Its archive has every task's reference. */
 function describeAbsentTasks(
   { root, cwd }: Session,
-  selectors: readonly string[],
-  ids: readonly string[],
+  unmatched: readonly string[],
   withdrawn: readonly Task[],
 ): readonly string[] {
   if (!hasArchive(root)) return [];
   const absent = [...new Set([...withdrawn.map(({ id }) => id), ...referencesIn(root).keys()])];
-  const unmatched = selectors.filter((word) => selectTasks([word], ids, { root, cwd }).ids.length === 0);
   return selectTasks(unmatched, absent, { root, cwd }).ids.map((id) => {
     const reason = withdrawn.some((task) => task.id === id)
       ? `was withdrawn from this edition, so it can't be graded. Your files in ${taskFolder(id)} are unchanged.`
       : 'is not in this edition.';
     return `${shortId(id)} ${reason} Run \`npx grade\` to list the tasks.`;
   });
+}
+
+/** Like `resolveTasks`, but allows words such as `test` before the tasks. These alone select the task graded last. */
+export async function resolveTasksToGrade(session: Session, words: readonly string[]): Promise<readonly Task[]> {
+  const discovery = await session.loadTasks();
+  const start = words.findIndex((word) => !isGradingAlias(word, discovery));
+  return start === -1
+    ? [await resolveTask(session, undefined, 'npx grade task-01')]
+    : resolveTasks(session, words.slice(start));
 }
 
 /** Resolves the option `--tasks`, such as `3,4,membership`. Without it, selects every task and every elective. */
@@ -74,8 +84,9 @@ export async function resolveTasksOrEverything(
 export async function resolveTask(session: Session, selector: string | undefined, example: string): Promise<Task> {
   const [task, ...more] =
     selector === undefined ? await findLastGraded(session) : await resolveTasks(session, [selector]);
-  if (!task || more.length > 0) throw new UsageError(`Name one task${await suchAs(session, example)}.`);
-  return task;
+  if (task && more.length === 0) return task;
+  const reason = task ? '' : 'No task has been graded yet. ';
+  throw new UsageError(`${reason}Name one task${await suchAs(session, example)}.`);
 }
 
 /** Like `resolveTask`, for a command that examines the failure of a grading or, with `--fuzz`, of a generated case. */

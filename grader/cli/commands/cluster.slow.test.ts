@@ -82,7 +82,7 @@ test('reports a --bin program that exits unexpectedly', async () => {
 });
 
 test.each([
-  [['cluster'], /Name a task.*or a program/],
+  [['cluster'], /No task has been graded yet. Name one task, such as `npx grade cluster task-10`/],
   [['cluster', '10', '--bin', 'x'], /Name a task.*or a program/],
   [['cluster', '10', '--data', 'x'], /--data needs --interactive/],
   [['cluster', '10', '--interactive', '--time', '20'], /--time is for the automatic test/],

@@ -12,10 +12,9 @@ import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { platform } from '../../support/platform.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { interruptible } from '../terminal/interruptible.ts';
-import { SEED_MAX, requireInteger } from '../options.ts';
+import { SEED_MAX, requireInteger, taskArgument } from '../options.ts';
 import { compileTaskNode, describeOwnCode, requireWrittenServer, type TaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand, Session } from '../session.ts';
-import { suchAs } from '../actions/edition-examples.ts';
 import type { InferredOptionTypes } from 'yargs';
 import { defaultClusterLimits } from '../../maelstrom/cluster/process-cluster.ts';
 import { DEFAULT_SERVER_COUNT, openStoreFolder } from '../../maelstrom/interactive/store-folder.ts';
@@ -96,7 +95,7 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
     'Run your store as real processes: use it at a prompt, or test it under faults',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Task number, name or folder' })
+        .positional('task', taskArgument)
         .options(clusterOptions)
         .epilogue(
           'With --interactive, the exit code is 1 after a wrong result, a crash or a stall. It is 2 if a piped ' +
@@ -111,12 +110,10 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
           ['$0 cluster --bin "python3 kv.py"', "Test any program that implements Maelstrom's lin-kv workload"],
         ]),
     async (args) => {
-      if ((args.task === undefined) === (args.bin === undefined))
-        throw new UsageError(
-          `Name a task${await suchAs(session, 'grade cluster task-10')}, or a program, as in \`grade cluster --bin ./my-kv\`.`,
-        );
+      if (args.task !== undefined && args.bin !== undefined)
+        throw new UsageError('Name a task or a program, not both. With --bin, no task is used.');
       validateOptions(args);
-      const node = args.task === undefined ? undefined : await compileTaskNode(session, args.task, args.reference);
+      const node = args.bin === undefined ? await compileTaskNode(session, 'cluster', args) : undefined;
       if (node === null) return finish(exitCodes.notLoaded);
       try {
         const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);

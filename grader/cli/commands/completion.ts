@@ -27,9 +27,9 @@ export const addCompletion: AddCommand = (yargs, session, finish) =>
     'Print a shell script that defines `grade` and enables tab completion',
     (command) =>
       command.positional('shell', { type: 'string', describe: 'bash, zsh or fish (default: $SHELL)' }).example([
-        ['source <(npx $0 completion)', 'Enable it in the current bash or zsh session'],
-        ['npx $0 completion >> ~/.bashrc', 'Enable it permanently (~/.zshrc for zsh)'],
-        ['npx $0 completion fish | source', 'Enable it in fish'],
+        ['source <($0 completion)', 'Enable it in the current bash or zsh session'],
+        ['$0 completion >> ~/.bashrc', 'Enable it permanently (~/.zshrc for zsh)'],
+        ['$0 completion fish | source', 'Enable it in fish'],
       ]),
     (args) => {
       const shell = args.shell ?? shellOf(process.env);
@@ -71,7 +71,7 @@ export async function completionsOf(
   const candidates = current.startsWith('-')
     ? optionsIn(help)
     : command === 'dev' && second === undefined
-      ? [...help.matchAll(/^ {2}grade dev (\w+)/gm)].map(([, name = '']) => name)
+      ? [...help.matchAll(/^ {2}npx grade dev (\w+)/gm)].map(([, name = '']) => name)
       : ((command && argumentWords[command]) ?? [
           ...(first === '' ? words : []),
           ...(commandsWithoutTasks.has(first) ? [] : await taskCompletions(session, current)),

@@ -63,7 +63,7 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const port = requireInteger('--port', args.port, 0, PORT_MAX);
-      const task = await resolveFailedTask(session, args, 'grade debug task-03');
+      const task = await resolveFailedTask(session, args, 'npx grade debug task-03');
       if (args.schedule !== undefined)
         return finish(await debugSavedRun(session, task, { ...args, schedule: args.schedule }, port));
       const target = await resolveTarget(session, task, args);

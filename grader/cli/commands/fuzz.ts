@@ -37,7 +37,7 @@ export const addFuzz: AddCommand = (yargs, session, finish) =>
         workers: jobs === undefined ? availableParallelism() : requireInteger('--jobs', jobs, 1, JOBS_MAX),
         retriesFailures: seed === undefined,
       };
-      const task = withFuzzing(session, await resolveTask(session, selector, 'grade fuzz task-03'));
+      const task = withFuzzing(session, await resolveTask(session, selector, 'npx grade fuzz task-03'));
       finish(await fuzzTask(session, task, settings));
     },
   );

@@ -57,7 +57,7 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
         throw new UsageError('Name the tasks to grade, as in: npx grade task-03 --isolated --submission upload');
       if (resolveDocuments(session, args).length > 0) {
         throw new UsageError(
-          'No tasks were given for the report. Name some, as in grade all --html, or run npx grade report for the last results.',
+          'No tasks were given for the report. Name some, as in `npx grade all --html`, or run `npx grade report` for the last results.',
         );
       }
       finish(await showMap(session));

@@ -28,7 +28,8 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         .option('solutions', {
           type: 'boolean',
           default: false,
-          describe: 'Let learners see the solutions of a task when they have solved it',
+          describe:
+            'Let learners see the solutions of a task when they have solved it; unlike a site, a hand-out has none by default',
         })
         .option('walkthroughs', walkthroughsOption)
         .option('package', {

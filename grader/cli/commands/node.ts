@@ -2,23 +2,21 @@ import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { nodeFolder, runTaskNode } from '../../maelstrom/run-node.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { SEED_MAX, requireInteger } from '../options.ts';
+import { SEED_MAX, requireInteger, taskArgument } from '../options.ts';
 import { compileTaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand } from '../session.ts';
 import { describeReplacedSolutions } from '../../report/views/view.ts';
 
 const help =
-  'The node uses Maelstrom\'s protocol: one JSON message per line, with logs on standard error. With Maelstrom unpacked beside the workbook, and Java installed:\n\n  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10\n\ngrade cluster runs a similar test without Maelstrom or Java. To try the node manually, type:\n\n  {"src":"c1","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}\n  {"src":"c1","dest":"n1","body":{"type":"write","msg_id":2,"key":0,"value":7}}';
+  'Maelstrom is Jepsen\'s tool for testing servers under faults. The node uses its protocol: one JSON message per line, with logs on standard error. With Maelstrom unpacked beside the workbook, and Java installed:\n\n  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10\n\n`npx grade cluster` runs a similar test without Maelstrom or Java. To try the node manually, type:\n\n  {"src":"c1","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}\n  {"src":"c1","dest":"n1","body":{"type":"write","msg_id":2,"key":0,"value":7}}';
 
 export const addNode: AddCommand = (yargs, session, finish) =>
   yargs.command(
-    'node <task>',
+    'node [task]',
     "Run a task's node as a Maelstrom process on standard input and output",
     (command) =>
       command
-        // Don't wrap the help, so that its commands can be copied.
-        .wrap(null)
-        .positional('task', { type: 'string', demandOption: true, describe: 'Task number, name or folder' })
+        .positional('task', taskArgument)
         .option('dir', {
           type: 'string',
           requiresArg: true,
@@ -36,7 +34,7 @@ export const addNode: AddCommand = (yargs, session, finish) =>
         .epilogue(help),
     async (args) => {
       const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);
-      const prepared = await compileTaskNode(session, args.task);
+      const prepared = await compileTaskNode(session, 'node', args);
       if (!prepared) return finish(exitCodes.notLoaded);
       for (const notice of describeReplacedSolutions(prepared)) session.terminal.note(notice);
       if (process.stdin.isTTY)

@@ -12,15 +12,14 @@ import { resolveFailedTask, resolveTask } from '../actions/resolve-tasks.ts';
 import { reproduceFailedRun } from '../actions/failed-run.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
 import { openPage } from '../actions/open-page.ts';
-import { fuzzOption } from '../options.ts';
+import { fuzzOption, taskArgument } from '../options.ts';
 import { pickUnsolvedPuzzle, listPuzzles, puzzleForLearner, requirePuzzle } from './puzzle.ts';
 import { requirePlayable, resolveStage } from '../actions/playable.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
-import { suchAs } from '../actions/edition-examples.ts';
 
-const EXAMPLE = 'grade play task-05';
+const EXAMPLE = 'npx grade play task-05';
 
 export const addPlay: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -28,7 +27,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
     'Watch your cluster run in the browser, and break it by hand',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Task number, name or folder' })
+        .positional('task', taskArgument)
         .option('failure', {
           type: 'boolean',
           conflicts: 'puzzle',
@@ -69,17 +68,19 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
           ['$0 play task-05 --puzzle', 'Play a puzzle about elections'],
         ]),
     async (args) => {
-      const task = args.task === undefined ? undefined : await resolveFailedTask(session, args, EXAMPLE);
-      if (task) await requirePlayable(session, task);
-      if (args.list) {
-        await listPuzzles(session, task);
+      const resolvePlayable = async (): Promise<Task> => {
+        const task = await resolveFailedTask(session, args, EXAMPLE);
+        await requirePlayable(session, task);
+        return task;
+      };
+      if (args.list || args.puzzle !== undefined) {
+        // Without a task, the puzzles of all tasks count.
+        const named = args.task === undefined ? undefined : await resolvePlayable();
+        if (!args.list) return finish(await playPuzzle(session, args.puzzle ?? '', named));
+        await listPuzzles(session, named);
         return finish(exitCodes.passed);
       }
-      if (args.puzzle !== undefined) return finish(await playPuzzle(session, args.puzzle, task));
-      if (!task)
-        throw new UsageError(
-          `Name a task${await suchAs(session, EXAMPLE)}, or play a puzzle: \`grade play --puzzle\`.`,
-        );
+      const task = await resolvePlayable();
       if (args.failure === true || args.fuzz === true) return finish(await playFailure(session, task));
       // The cluster setup from `--servers` and `--byzantine`.
       const stage = await resolveStage(session, task, args);

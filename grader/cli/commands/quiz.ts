@@ -37,7 +37,7 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
           seed: {
             type: 'number',
             requiresArg: true,
-            describe: 'Repeat the quiz with this seed (below 10000000000: older questions)',
+            describe: 'Repeat the quiz that printed this seed',
           },
           json: { type: 'boolean', default: false, describe: 'Print the questions and their keys as JSON' },
           format: { type: 'string', requiresArg: true, describe: 'markdown: write a sheet and a separate key' },
@@ -49,8 +49,8 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
         })
         .epilogue(
           'Topics add up. But if you name only `changes` or `quorums`, a protocol or task narrows them, as in ' +
-            '`changes raft`. `paxos` includes Multi-Paxos, and `bft` means PBFT and Tendermint. No protocol ' +
-            'includes `reads`.\n\n' +
+            '`changes raft`. `paxos` includes Multi-Paxos, and `bft` means PBFT and Tendermint. The ' +
+            'topic `reads` is about what a client may read, so it belongs to no protocol: name it to get it.\n\n' +
             'With --seed, --json or --format, or before you have points, the default is all topics. ' +
             'To repeat a quiz, give the same seed and topics. An edition with other tasks has other `changes`.',
         )

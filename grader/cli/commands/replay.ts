@@ -110,7 +110,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
           ],
         ]),
     async (args) => {
-      const task = await resolveFailedTask(session, args, 'grade replay task-03');
+      const task = await resolveFailedTask(session, args, 'npx grade replay task-03');
       finish(
         args.schedule === undefined
           ? await replayTests(session, task, args)

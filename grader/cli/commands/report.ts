@@ -22,11 +22,11 @@ export const addReport: AddCommand = (yargs, session, finish) =>
       command
         .positional('tasks', {
           ...tasksArgument,
-          describe: 'Task numbers, names or folders (default: all graded tasks; only HTML adds electives)',
+          defaultDescription: 'all graded tasks',
+          describe: 'Task numbers, names or folders; without any, only HTML includes the electives',
         })
         .options(formatOptions)
-        .option('html', { ...pageOptions.html, describe: 'Write this .html file (default: .grade/report.html)' })
-        .option('markdown', { ...pageOptions.markdown, describe: 'Write this .md file (default: .grade/report.md)' })
+        .options(pageOptions)
         .option('open', { type: 'boolean', default: false, describe: 'Open the page in the browser' })
         .example([
           ['$0 report --open', 'Open a page with your progress, last results and study material'],

@@ -57,7 +57,7 @@ test('skips a symlink and still resets the other tasks', async () => {
 });
 
 test.each([
-  [['reset'], 'Name a task to reset'],
+  [['reset'], 'No task has been graded yet. Name one task, such as `npx grade reset'],
   [['reset', 'thre'], 'no task `thre`'],
   [['reset', 'one', '--yess'], 'Did you mean `--yes`?'],
 ] as const)('%j is a usage error', async (args, message) => {

@@ -6,7 +6,7 @@ import { plural } from '../../support/plural.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { askYesNo, type Confirmation } from '../terminal/ask.ts';
-import { resolveTasks } from '../actions/resolve-tasks.ts';
+import { resolveTask, resolveTasks } from '../actions/resolve-tasks.ts';
 import { tasksArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
@@ -14,13 +14,15 @@ import { solutionFolder } from '../../workbook/task-folders.ts';
 import { suchAs } from '../actions/edition-examples.ts';
 import { shellQuote } from '../../support/shell-quote.ts';
 
+const EXAMPLE = 'npx grade reset task-03';
+
 export const addReset: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'reset [tasks..]',
     "Restore a task's starter, after backing up your file to .grade/backup",
     (command) =>
       command
-        .positional('tasks', tasksArgument)
+        .positional('tasks', { ...tasksArgument, defaultDescription: 'the last task graded' })
         .option('yes', { type: 'boolean', default: false, describe: 'Skip the confirmation' })
         .example([
           ['$0 reset task-03', 'Start this task again'],
@@ -28,8 +30,12 @@ export const addReset: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const selectors = args.tasks.map(String);
-      if (selectors.length === 0)
-        throw new UsageError(`Name a task to reset${await suchAs(session, 'npx grade reset task-03')}.`);
+      if (selectors.length === 0) {
+        // Only the confirmation says which file the default is.
+        if (args.yes)
+          throw new UsageError(`With --yes, name the task to reset${await suchAs(session, `${EXAMPLE} --yes`)}.`);
+        selectors.push((await resolveTask(session, undefined, EXAMPLE)).id);
+      }
       finish(await resetTasks(session, selectors, args.yes));
     },
   );

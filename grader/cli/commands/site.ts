@@ -42,7 +42,8 @@ export const addSite: AddCommand = (yargs, session, finish) =>
         .option('public-only', { type: 'boolean', describe: 'Include only the public tests' })
         .option('solutions', {
           type: 'boolean',
-          describe: 'Show the solutions of a solved task (the default); --no-solutions leaves them out',
+          describe:
+            'Show the solutions of a solved task (the default, unlike in a hand-out); --no-solutions leaves them out',
         })
         .option('walkthroughs', walkthroughsOption)
         .option('from', {

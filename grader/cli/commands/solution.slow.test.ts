@@ -78,7 +78,7 @@ test("shows the solution even if the learner's file is missing", async () => {
 });
 
 test.each([
-  [['solution'], 'Not enough non-option arguments'],
+  [['solution'], 'No task has been graded yet. Name one task, such as `npx grade solution task-03`.'],
   [['solution', '3', '--design', 'ascending-scn'], 'Did you mean “ascending-scan”?'],
   [['solution', '3', '--desgn', 'x'], 'Did you mean `--design`?'],
   [['solution', '12'], 'There is no task `12`'],

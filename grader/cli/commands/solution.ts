@@ -14,6 +14,7 @@ import { hasArchive } from '../../workbook/archive.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
+import { taskArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -21,11 +22,11 @@ import { stepSolution } from '../actions/step-solution.ts';
 
 export const addSolution: AddCommand = (yargs, session, finish) =>
   yargs.command(
-    'solution <task>',
+    'solution [task]',
     'Show the reference for a solved task, and a diff against your file',
     (command) =>
       command
-        .positional('task', { type: 'string', demandOption: true, describe: 'Task number, name or folder' })
+        .positional('task', taskArgument)
         .option('design', {
           type: 'string',
           requiresArg: true,
@@ -49,7 +50,7 @@ export const addSolution: AddCommand = (yargs, session, finish) =>
           ['$0 solution task-03 --step 2', 'Show one step, if you are stuck'],
         ]),
     async ({ step, ...args }) => {
-      const task = await resolveTask(session, args.task, 'grade solution task-03');
+      const task = await resolveTask(session, args.task, 'npx grade solution task-03');
       finish(await (step === undefined ? showSolution(session, task, args) : showStep(session, task, step, args)));
     },
   );

@@ -12,16 +12,22 @@ import type { AddCommand, Session } from '../session.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
 import { suchAs } from '../actions/edition-examples.ts';
 
+const SUMMARY = 'Grade a task again whenever you save it';
+
 export const addWatch: AddCommand = (yargs, session, finish) =>
   yargs.command(
-    'watch [tasks..]',
-    'Grade a task again whenever you save it',
+    // A shell's wildcard may expand to several files of one task.
+    'watch [task] [files..]',
+    SUMMARY,
     (command) =>
       command
-        .positional('tasks', {
-          ...tasksArgument,
-          describe: 'Number, name or folder of one task (default: your current elective, or the next task)',
+        .usage(`$0 watch [task]\n\n${SUMMARY}`)
+        .positional('task', {
+          type: 'string',
+          describe: 'Task number, name or folder (default: the task that you are working on, or the next one)',
         })
+        .positional('files', tasksArgument)
+        .hide('files')
         .options({
           seeds: runOptions.seeds,
           seed: runOptions.seed,
@@ -39,7 +45,7 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const options = suiteOptions(args);
-      const task = await selectTaskToWatch(session, args.tasks.map(String));
+      const task = await selectTaskToWatch(session, args.task === undefined ? [] : [args.task, ...args.files]);
       const host = await resolveIsolation(session, args);
       if (task) return finish(await watchTasks(session, task, { options, poll: args.poll, ...(host && { host }) }));
       await printCompletion(session);

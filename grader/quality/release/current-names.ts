@@ -62,7 +62,7 @@ export function commandFlags(words: readonly string[], helpOf: (args: readonly s
     const own = flagsInHelp(help).filter((flag) => !['help', 'color', 'version'].includes(flag));
     if (own.length > 0) flags[`grade ${command}`] = own;
     const section = /^Commands:\n(?:.+\n)+/m.exec(help)?.[0] ?? '';
-    for (const subcommand of section.match(/(?<=^ {2}grade )\w+ \w[\w-]*/gm) ?? []) commands.add(subcommand);
+    for (const subcommand of section.match(/(?<=^ {2}npx grade )\w+ \w[\w-]*/gm) ?? []) commands.add(subcommand);
   }
   return flags;
 }

@@ -55,7 +55,7 @@ test('finds the options of commands and subcommands, but not those that a descri
   const help: Record<string, string> = {
     '': 'Options:\n  -h, --help  Show help\n',
     'dev':
-      'Commands:\n  grade dev check [tasks..]  Check\n\nOptions:\n  -h, --help\n\nExamples:\n  grade dev example\n  --wrapped\n',
+      'Commands:\n  npx grade dev check [tasks..]  Check\n\nOptions:\n  -h, --help\n\nExamples:\n  npx grade dev example\n  --wrapped\n',
     'dev check': 'Options:\n      --host, --holder  Like\n                --other\n',
   };
   expect(commandFlags(['dev'], (args) => help[args.join(' ')] ?? '  --wrong')).toEqual({

@@ -38,7 +38,8 @@ export const classOptions = {
   due: {
     type: 'string',
     requiresArg: true,
-    describe: 'The deadline, such as 2026-12-20, "2026-12-20 18:00 Europe/Berlin" or 2026-12-20T18:00-05:00',
+    describe:
+      'The deadline, such as 2026-12-20, "2026-12-20 18:00 Europe/Berlin" or 2026-12-20T18:00-05:00. Late work is left out, unless you give --late-penalty',
   },
   zone: {
     type: 'string',

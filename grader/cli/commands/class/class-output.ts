@@ -140,7 +140,7 @@ export async function reportClassResults(
     ]),
     ...(shard
       ? wrapAll([
-          `This is part ${shard.index}/${shard.of}, so upload nothing from ${out}. When all parts are graded, combine them with \`grade class merge <parts> --out <folder>\`.`,
+          `This is part ${shard.index}/${shard.of}, so upload nothing from ${out}. When all parts are graded, combine them with \`npx grade class merge <parts> --out <folder>\`.`,
         ])
       : [`Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`]),
   ]);

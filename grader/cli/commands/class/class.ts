@@ -17,10 +17,18 @@ export const addClass: AddCommand = (yargs, session, finish) =>
             describe: 'Folder of submissions (not modified)',
           })
           .options(classOptions)
+          .group(['out', 'tasks', 'format', 'take-best'], 'The assignment:')
+          .group(['people', 'teams', 'column'], 'The roster:')
+          .group(['due', 'zone', 'late-penalty', 'grace'], 'The deadline:')
+          .group(['only', 'choose', 'mark', 'reason', 'settings'], 'One submission, and appeals:')
+          .group(['shard', 'seeds', 'seed', 'unsafe'], 'Running the tests:')
           .example([
             ['$0 class submissions --out results', 'Grade all submissions; run it again to resume'],
             ['$0 class submissions --out results --tasks 3,4', 'Grade two tasks'],
             ['$0 class submissions --out results --people class.csv --due 2026-12-20', 'Apply a roster and a deadline'],
+            ['$0 class submissions --out results --late-penalty 10%', 'Grade late work too, for 10% less per day'],
+            ['$0 class submissions --out results --only ada --due 2026-12-23', 'Give one student an extension'],
+            ['$0 class submissions --out results --only ada --mark 15 --reason "Oral exam"', 'Set one mark by hand'],
             ['$0 class submissions --out results --take-best', 'Settle conflicts between versions of a file'],
             [
               '$0 class submissions --out appeal --only ada --settings results',

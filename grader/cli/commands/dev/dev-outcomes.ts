@@ -81,7 +81,7 @@ async function recordOutcomes(
   );
   if (broken || run.graderError !== undefined)
     throw new UsageError(
-      `The ${subject} can't be graded, so nothing was written. Run \`grade dev check${broken ? ` ${broken.task}` : ''}\`.`,
+      `The ${subject} can't be graded, so nothing was written. Run \`npx grade dev check${broken ? ` ${broken.task}` : ''}\`.`,
     );
   for (const { id } of tasks) {
     const own = graded.filter(({ result }) => result.task === id);

@@ -19,5 +19,5 @@ const commands: readonly AddCommand[] = [
 export const addDev: AddCommand = (yargs, session, finish) =>
   yargs.command('dev', 'Tools for workbook authors', (dev) => {
     for (const add of commands) add(dev, session, finish);
-    return dev.demandCommand(1, 'Name a command, such as `grade dev check`.').strictCommands().recommendCommands();
+    return dev.demandCommand(1, 'Name a command, such as `npx grade dev check`.').strictCommands().recommendCommands();
   });

@@ -1,7 +1,7 @@
-import { wrapAfter } from '../report/terminal/wrap.ts';
-import { isCommand, type CommandWord } from '../workbook/command-words.ts';
+import { wrapAfter } from '../../report/terminal/wrap.ts';
+import { isCommand, type CommandWord } from '../../workbook/command-words.ts';
 
-const USAGE_WIDTH = 20;
+const USAGE_WIDTH = 24;
 
 const groups = {
   'Start here': {
@@ -19,24 +19,26 @@ const groups = {
     solution: 'Compare your code with the reference',
     reset: "Back up your file, and restore the task's starter",
     cluster: 'Use or test your store as real processes',
-    node: 'Run one server for Maelstrom',
   },
   'Interviews': {
     interview: 'Practise questions with spaced repetition',
     quiz: 'Answer generated questions',
-    concepts: 'Look up a term',
+    concepts: 'Look up a term, or ask a question',
     compare: 'Compare protocols and guarantees',
   },
   'Teaching': {
     handout: 'Build the edition for learners',
     site: 'Build the workbook as a website',
     class: "Grade a class's submissions",
-    dev: 'Write and check tasks',
   },
   'Setup': {
     init: 'Create a workbook',
     import: 'Bring in your work from the site or an older copy',
     completion: 'Set up tab completion',
+  },
+  'Advanced': {
+    dev: 'Write your own tasks and tests, and check them',
+    node: "Run one server under Jepsen's test tool Maelstrom",
   },
 } satisfies Record<string, Partial<Record<CommandWord | '<task>', string>>>;
 
@@ -45,9 +47,9 @@ export function withGroupedCommands(output: string, available: readonly CommandW
   const sections = Object.entries(groups).flatMap(([heading, summaries]) => {
     const lines = Object.entries(summaries)
       .filter(([word]) => !isCommand(word) || available.includes(word))
-      .flatMap(([word, summary]) => wrapAfter(`  grade ${word}`.padEnd(USAGE_WIDTH), summary, width));
+      .flatMap(([word, summary]) => wrapAfter(`  npx grade ${word}`.padEnd(USAGE_WIDTH), summary, width));
     return lines.length === 0 ? [] : [`${heading}:`, ...lines, ''];
   });
-  const lines = [...sections, 'Each command has its own --help.', '', 'grade [tasks..]', '', ''];
-  return output.replace(/^grade \[tasks\.\.\]\n[^]*?\n(?=Positionals:)/, lines.join('\n'));
+  const lines = [...sections, 'Each command has its own --help.', '', 'npx grade [tasks..]', '', ''];
+  return output.replace(/^npx grade \[tasks\.\.\]\n[^]*?\n(?=Positionals:)/, lines.join('\n'));
 }

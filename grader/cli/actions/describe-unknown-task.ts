@@ -1,0 +1,55 @@
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import type { Task } from '../../results/model.ts';
+import { wordsOf } from '../../study/words.ts';
+import { escapeText } from '../../support/escape.ts';
+import { hasArchive } from '../../workbook/archive.ts';
+import { availableCommands, isCommand } from '../../workbook/command-words.ts';
+import { taskFolder, taskIdOf } from '../../workbook/task-folders.ts';
+import { isCopyOf, shortId, slugOf } from '../../workbook/task-id.ts';
+import { aliases } from '../aliases.ts';
+import type { Environment } from '../session.ts';
+import { suggestName } from '../suggest-name.ts';
+
+type Folders = Pick<Environment, 'root' | 'cwd'>;
+
+/** A shorter word would fit most titles. */
+const TOPIC_LENGTH_MIN = 3;
+
+/** Explains an argument that selects no task, and what to type instead. */
+export function describeUnknownTask(folders: Folders, word: string, tasks: readonly Task[]): string {
+  const copy = describeCopy(folders, word, tasks);
+  if (copy !== null) return copy;
+  if (isCommand(word)) return `\`${word}\` is a command, so it must come first, as in \`npx grade ${word}\`.`;
+  const problem = `There is no task \`${word}\`.`;
+  const fitting = tasks.filter((task) => isAbout(task, word));
+  if (fitting.length > 0)
+    return [`${problem} Did you mean ${fitting.length > 1 ? 'one of these' : 'this one'}?`, ...taskLines(fitting)].join(
+      '\n',
+    );
+  const names = tasks.flatMap(({ id }) => [shortId(id), slugOf(id), id]);
+  const suggestion = suggestName(word, [...names, 'all', ...availableCommands(hasArchive(folders.root)), ...aliases]);
+  if (suggestion !== null && suggestion !== word) return `${problem} Did you mean \`${suggestion}\`?`;
+  return `${problem} Run \`npx grade\` to list the tasks, or \`npx grade --help\` for the commands.`;
+}
+
+function describeCopy({ root, cwd }: Folders, path: string, tasks: readonly Task[]): string | null {
+  const folder = taskIdOf(relative(root, resolve(cwd, path))) ?? '';
+  const beside = (id: string): string => `${dirname(taskFolder(id))}/${folder}`;
+  const id = tasks.find((task) => isCopyOf(task.id, folder) && existsSync(resolve(root, beside(task.id))))?.id;
+  if (id === undefined) return null;
+  return `${beside(id)} is a copy of a task, not the task itself. The graded file is in ${taskFolder(id)}: run \`npx grade ${shortId(id)}\`.`;
+}
+
+/** Whether each word of the argument begins a word of the task's name, title or track. */
+function isAbout({ id, manifest: { title, track = '' } }: Task, argument: string): boolean {
+  const [typed, known] = [wordsOf(argument), wordsOf(`${slugOf(id)} ${title} ${track}`)];
+  return (
+    typed.join('').length >= TOPIC_LENGTH_MIN && typed.every((part) => known.some((word) => word.startsWith(part)))
+  );
+}
+
+function taskLines(tasks: readonly Task[]): readonly string[] {
+  const width = Math.max(...tasks.map(({ id }) => shortId(id).length));
+  return tasks.map(({ id, manifest }) => `  ${shortId(id).padEnd(width)}  ${escapeText(manifest.title)}`);
+}
