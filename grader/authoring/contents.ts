@@ -6,6 +6,7 @@ import { unknownFields } from '../api/validation/schema.ts';
 import type { ManifestTest, Task } from '../results/model.ts';
 import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';
 import { pathIn } from '../support/path-in.ts';
+import { unlistedSuiteProblems } from '../workbook/unlisted-suites.ts';
 
 const POINTS_PER_TASK = 20;
 
@@ -31,23 +32,12 @@ export async function contentProblems(root: string, task: Task): Promise<readonl
     .map((name) => `${folder}/${name} is missing.`);
   return [
     ...missing,
-    ...(await unlistedSuites(task, folder)),
+    ...(await unlistedSuiteProblems(task)),
     ...testListProblems(task, folder),
     ...pointProblems(task, folder),
     ...plainProblems(task, folder),
     ...(await linkProblems(root, task)),
   ];
-}
-
-/** Reports suite files that would never run because the manifest lists none of their tests. */
-async function unlistedSuites({ folder, manifest }: Task, displayPath: string): Promise<readonly string[]> {
-  const suites = (await glob('*.test.ts', { cwd: join(folder, 'hidden') })).map((file) =>
-    file.replace(/\.test\.ts$/, ''),
-  );
-  const unlisted = suites.filter((suite) => !manifest.tests.some((test) => test.suite === suite));
-  return unlisted.map(
-    (suite) => `${displayPath}/hidden/${suite}.test.ts is never run: list its tests in ${suite}.json beside it.`,
-  );
 }
 
 function testListProblems({ manifest }: Task, folder: string): readonly string[] {

@@ -20,6 +20,7 @@ import { suiteOptions, type RunArguments } from '../options.ts';
 import { runAndDiagnose } from './run-and-diagnose.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
+import { warnOfUnlistedSuites } from './warn-of-unlisted-suites.ts';
 import { withReference } from './with-reference.ts';
 import { exitCodeForDocuments, withGradePlaceholders, writeDocuments } from './write-documents.ts';
 import { withPlaceInLesson } from './place-in-lesson.ts';
@@ -45,6 +46,10 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
   const isOwnWork = !args.reference && args.submission === undefined;
   return withGradePlaceholders(session, documents, async () => {
     const tasks = await resolveFiles(session, args);
+    await warnOfUnlistedSuites(
+      session,
+      tasks.map(({ id }) => id),
+    );
     // The command that starts a separate process for the learner's code; undefined without `--isolated`.
     const host = await resolveIsolation(session, args);
     if (tasks[0] && tasks.length === 1 && isOwnWork)

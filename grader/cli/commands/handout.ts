@@ -4,6 +4,7 @@ import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
 import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
+import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
 import { plural } from '../../support/plural.ts';
 import type { AddCommand } from '../session.ts';
@@ -53,6 +54,10 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
       const result = await write(root, tasks, resolve(cwd, folder), { publicOnly, solutions, walkthroughs });
       if ('problem' in result) throw new UsageError(result.problem);
       await warnOfLeftovers(session, tasks);
+      await warnOfUnlistedSuites(
+        session,
+        tasks.map(({ id }) => id),
+      );
       const { files, points, allPoints } = result;
       const tests =
         points === allPoints ? 'all tests in an archive' : `the public tests, worth ${points} of ${allPoints} points`;

@@ -7,6 +7,7 @@ import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
 import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
+import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
 import { createSession, type AddCommand, type Session } from '../session.ts';
 import { shutdownSignals } from '../terminal/interruptible.ts';
@@ -76,7 +77,13 @@ export const addSite: AddCommand = (yargs, session, finish) =>
       const say = (text: string): void => terminal.print(wrap(text, terminal.width));
       const source = await chooseSource(session, options);
       if (publicSource) await requireNothingWithheld(session, source);
-      if (options.from === undefined) await warnOfLeftovers(session, source.tasks);
+      if (options.from === undefined) {
+        await warnOfLeftovers(session, source.tasks);
+        await warnOfUnlistedSuites(
+          session,
+          source.tasks.map(({ id }) => id),
+        );
+      }
       // Listening first reports a busy port before anything is written.
       const server = serve
         ? await (

@@ -27,6 +27,7 @@ import type { ClassArguments } from './class-options.ts';
 import { parseFormats, printNotices, tryLoadMistakes, reportAppeal, reportClassResults } from './class-output.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { describeFault } from '../../actions/check-tests.ts';
+import { warnOfUnlistedSuites } from '../../actions/warn-of-unlisted-suites.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
@@ -40,6 +41,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   const formats = parseFormats(args.format);
   const { tasks } = await session.loadTasks();
   const { out, settings, entrants, isCopy, isAppeal } = await makePlan(session, args, tasks);
+  await warnOfUnlistedSuites(session, settings.tasks);
   const host = await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }).catch((error: unknown) => {
     if (error instanceof UsageError) return error;
     throw error;
