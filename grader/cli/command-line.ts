@@ -154,10 +154,11 @@ function optionsOf(parser: Argv): readonly string[] {
 }
 
 function formatSuggestion(word: string, knownOptions: readonly string[], argv: readonly string[]): string {
-  if (isCommand(word)) return `Did you mean the command \`npx grade ${word}\`?`;
   const isFormat = argv[0] === 'report' && formats.some(({ name }) => name === word);
   const suggestion = isFormat ? `format ${word}` : suggestName(word, knownOptions);
-  return suggestion === null ? `Run ${helpCommand(argv)} to list the options.` : `Did you mean \`--${suggestion}\`?`;
+  if (suggestion !== null) return `Did you mean \`--${suggestion}\`?`;
+  if (isCommand(word)) return `Did you mean the command \`npx grade ${word}\`?`;
+  return `Run ${helpCommand(argv)} to list the options.`;
 }
 
 /** Quotes the command that prints the help for the command in `argv`. */

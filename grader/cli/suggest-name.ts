@@ -1,6 +1,6 @@
 import { correctTypo } from '../study/words.ts';
 
-const WORD_LENGTH_MIN = 3;
+const WORD_LENGTH_MIN = 2;
 const TWO_TYPOS_LENGTH_MIN = 7;
 
 /** Returns the name that a word misspells, or the only one that it abbreviates. Null if no name is that close. */

@@ -7,7 +7,6 @@ import { withPuzzle } from '../../play/with-puzzle.ts';
 import { writeFileWithParents } from '../../support/replace-file.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask, resolveTask } from '../actions/resolve-tasks.ts';
 import { reproduceFailedRun } from '../actions/failed-run.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
