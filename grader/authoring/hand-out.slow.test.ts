@@ -200,11 +200,11 @@ test('shows the solutions of a task only after it is solved', async () => {
   }
   writeFileSync(join(out, file), reference);
   const solved = await grade('task-03', '--seeds', '1');
-  expect(solved.out).toMatch(/Other correct solutions +npx grade solution task-03\n +ascending-scan, /);
+  expect(solved.out).toMatch(/Compare with 5 correct solutions +npx grade solution task-03\n/);
   const shown = await grade('solution', 'task-03', '--design', 'ascending-scan');
   expect(shown.out).toContain('// Another correct design: ');
   expect(shown.out).not.toContain('solutions/');
-  expect((await grade('solution', 'task-03')).out).toContain('is identical.');
+  expect((await grade('solution', 'task-03', '--diff')).out).toContain('is identical.');
 });
 
 test("hands out chosen tasks, and withdraws the others without touching the learner's work", async () => {

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readScores } from '../class/testing/fake-class.ts';
@@ -18,6 +18,29 @@ test('an instructor checks the references', async () => {
   const { code, out } = await grade('all', '--reference');
   expect(out).toMatch(/^task-03 Commitment \(reference\) +2 of 2 tests, 3 of 3 points\n/);
   expect(code).toBe(0);
+});
+
+test('a test file whose tests are not listed gets a warning', async () => {
+  const file = 'tasks/task-03-commitment/hidden/mine.test.ts';
+  book.write(file, '');
+  const { code, err } = await grade('3', '--reference');
+  rmSync(join(book.root, file));
+  expect(code).toBe(0);
+  expect(err).toContain(`Warning: ${file} is never run: list its tests in mine.json beside it.\n`);
+});
+
+test("a solved task recalls the lesson's rules, and a type error that the tests missed", async () => {
+  const misspelt = reference.replace(
+    /(?<=function quorumMatch\().*\{\n/,
+    '$&  if (view.voters.lenght > 9) return 0;\n',
+  );
+  book.write('tasks/task-03-commitment/commitment.ts', misspelt);
+  // The second result comes from the cache.
+  for (const { code, out } of [await grade('3'), await grade('3')]) {
+    expect(code).toBe(0);
+    expect(out).toMatch(/commitment\.ts:\d+: Property 'lenght'[^]*This costs no points[^]*✓ Solved\./);
+    expect(out).toMatch(/\n {2}What to remember\n {2}- [^]*majority/);
+  }
 });
 
 test.runIf(sandbox)('an instructor grades a class', async () => {

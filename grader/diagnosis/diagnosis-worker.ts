@@ -4,7 +4,7 @@ import type { TestLine } from '../harness/suite/outcome.ts';
 import type { RunResult, Task } from '../results/model.ts';
 import { needsTypeCheck, type TestOutcome } from './needs-diagnosis.ts';
 
-/** A message to the thread: either type-check a file that failed a test, or diagnose a result. */
+/** A message to the thread: type-check a file that failed a test, diagnose a result, or add solved files' type errors. */
 export type DiagnosisRequest = {
   readonly root: string;
   /** The grading's serial number, and the ids of its tasks. */
@@ -12,7 +12,7 @@ export type DiagnosisRequest = {
   readonly tasks: readonly string[];
 } & DiagnosisWork;
 
-type DiagnosisWork = { readonly failing: string } | { readonly result: RunResult };
+type DiagnosisWork = { readonly failing: string } | { readonly result: RunResult } | { readonly solved: RunResult };
 
 /** The thread's reply to a request to diagnose a run. */
 export type DiagnosisResponse = { readonly diagnosed: RunResult } | { readonly problem: string };
@@ -29,6 +29,8 @@ export interface DiagnosisWorker {
   readonly isWarm: () => boolean;
   /** Resolves to null if no failure has started the thread, or if it has crashed. Calls must not overlap. */
   readonly diagnose: (result: RunResult) => Promise<DiagnosisResponse | null>;
+  /** Like `diagnose`, but adds the type errors of the solved tasks, and starts the thread if necessary. */
+  readonly checkSolved: (result: RunResult) => Promise<DiagnosisResponse | null>;
   readonly close: () => Promise<unknown>;
 }
 
@@ -48,6 +50,18 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
     thread.postMessage({ root, ...current, ...work } satisfies DiagnosisRequest);
     return thread;
   };
+  const request = (work: DiagnosisWork): Promise<DiagnosisResponse | null> => {
+    const worker = send(work);
+    return new Promise((resolve) => {
+      const finish = (response: DiagnosisResponse | null): void => {
+        worker.removeAllListeners('message').off('exit', onExit).unref();
+        isWarm = response !== null;
+        resolve(response);
+      };
+      const onExit = (): void => finish(null);
+      worker.on('exit', onExit).on('message', finish).ref();
+    });
+  };
   return {
     isWarm: () => isWarm,
     listener: (tasks) => {
@@ -66,19 +80,10 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
       };
     },
     diagnose: async (result) => {
-      for (const request of deferred.splice(0)) send(request);
-      if (!thread) return null;
-      const worker = send({ result });
-      return new Promise((resolve) => {
-        const finish = (response: DiagnosisResponse | null): void => {
-          worker.removeAllListeners('message').off('exit', onExit).unref();
-          isWarm = response !== null;
-          resolve(response);
-        };
-        const onExit = (): void => finish(null);
-        worker.on('exit', onExit).on('message', finish).ref();
-      });
+      for (const work of deferred.splice(0)) send(work);
+      return thread ? request({ result }) : null;
     },
+    checkSolved: (solved) => request({ solved }),
     close: async () => thread?.terminate(),
   };
 }

@@ -1,16 +1,19 @@
 import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parentPort } from 'node:worker_threads';
-import type { FoundTypeError, RunResult } from '../results/model.ts';
+import { isSolved } from '../results/is-conclusive.ts';
+import type { FoundTypeError, RunResult, TaskResult } from '../results/model.ts';
 import { checkoutUrl } from '../support/checkout-url.ts';
 import { loadWithCodeCache } from '../support/code-cache.ts';
 import { diagnose } from './diagnose.ts';
 import type { DiagnosisRequest, DiagnosisResponse } from './diagnosis-worker.ts';
 import { loadMistakes } from './load-mistakes.ts';
+import { rankTypeErrors } from './rank-type-errors.ts';
 
 /*
  * Entry point of the diagnosis worker thread. It type-checks each failing file while the tests are still running, and
- * diagnoses their results.
+ * diagnoses their results. Solved files are type-checked after their tests.
  */
 
 /** What has been computed for one grading. Files may change between gradings. */
@@ -39,13 +42,28 @@ parentPort?.on('message', (request: DiagnosisRequest) => {
 
 async function handle(request: DiagnosisRequest): Promise<void> {
   const { root, grading, tasks } = request;
+  if ('solved' in request) return parentPort?.postMessage({ diagnosed: await checkSolved(root, request.solved) });
   if (state?.id !== grading) state = { id: grading, mistakes: loadMistakes(root, tasks), typeErrors: new Map() };
   // Avoid an unhandled rejection. The error is reported when the diagnosis is requested.
   state.mistakes.catch(() => undefined);
   if ('result' in request) return parentPort?.postMessage(await diagnoseRun(root, request.result, state));
+  state.typeErrors.set(request.failing, await checkTypes(request.failing));
+}
+
+async function checkTypes(path: string): Promise<readonly FoundTypeError[]> {
   const { findTypeErrors } = await import('./syntax/type-errors.ts');
-  state.typeErrors.set(request.failing, findTypeErrors(request.failing));
+  const errors = findTypeErrors(path);
   await Promise.all(bytecodeWriters.map((write) => write()));
+  return errors;
+}
+
+async function checkSolved(root: string, run: RunResult): Promise<RunResult> {
+  const tasks: TaskResult[] = [];
+  for (const task of run.tasks) {
+    const errors = isSolved(task) ? await checkTypes(resolve(root, task.file)) : [];
+    tasks.push(errors.length > 0 ? { ...task, typeSlips: rankTypeErrors(errors, task) } : task);
+  }
+  return { ...run, tasks };
 }
 
 async function diagnoseRun(

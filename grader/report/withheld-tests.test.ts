@@ -67,7 +67,10 @@ describe('a result of only the public tests', () => {
     const statuses = taskStatuses([published, nothingWithheld], progressOf(published));
     const footers = [published, nothingWithheld].map((task) => {
       const view = solvedView(root, resultOf(task), [], [task]);
-      return [solvedLines(view, { statuses, next: null, goal: '' }, false, options)[0], solvedNextView(view).sentence];
+      return [
+        solvedLines(view, { statuses, rules: '', next: null, goal: '' }, false, options)[0],
+        solvedNextView(view).sentence,
+      ];
     });
     expect(footers).toEqual([
       ['  ✓ 1 of 2 tasks passed the public tests.', 'Before you go on:'],

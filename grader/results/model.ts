@@ -228,7 +228,7 @@ export interface TaskResult {
   readonly ignored?: readonly string[];
   readonly steps?: readonly TaskStep[];
   readonly tests: readonly TestResult[];
-  /** Type errors in a failing or partly written file, most relevant first. Absent if there are none or the file was not checked. */
+  /** Type errors in the learner's own file, most relevant first. Absent if there are none or the file was not checked. */
   readonly typeSlips?: readonly TypeDiagnostic[];
   /** The function that caused the failures, if rerunning the tests identified one. */
   readonly cause?: Cause;

@@ -15,6 +15,9 @@ export interface Fold {
 /** The summary of the fold that tells how to write a step's code. */
 export const WALKTHROUGH = 'Walkthrough';
 
+/** The summary of a lesson's last fold, which lists what it taught. */
+export const RULES_FOLD = 'The rules';
+
 const OPENING = /^<details\b[^>]*>\s*<summary>(.*?)<\/summary>/s;
 
 /** Finds a lesson's folds. Their tags must stand on lines of their own, as GitHub requires for Markdown inside them. */
@@ -71,4 +74,10 @@ export function walkthroughOf(lesson: string, step: number): string | undefined 
   // Loading the parser takes time.
   if (!lesson.includes(WALKTHROUGH)) return undefined;
   return foldsOf(lesson).find((one) => isWalkthrough(one) && one.step === step)?.body;
+}
+
+/** Returns the Markdown of the rules that end a lesson, or an empty text if it has none. */
+export function rulesOf(lesson: string): string {
+  if (!lesson.includes(RULES_FOLD)) return '';
+  return foldsOf(lesson).findLast(({ summary }) => summary === RULES_FOLD)?.body ?? '';
 }

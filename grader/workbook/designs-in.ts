@@ -24,6 +24,20 @@ export function designText(root: string, file: string): string | null {
   return archive ? (archive.designs?.[archiveKey(root, file)] ?? null) : readFileSync(file, 'utf8');
 }
 
+/** A shorter first sentence, such as "PreVote (thesis §9.6).", rarely explains a design. */
+const SUMMARY_LENGTH_MIN = 60;
+
+/** Returns what sets a design apart: the first one or two sentences of its opening comment. Empty if it has none. */
+export function designSummary(text: string): string {
+  const [comment = ''] = /^(?:\/\/.+\r?\n)+/.exec(text) ?? [];
+  const description = comment
+    .replaceAll(/\s*(?:^|\n)\/\/\s*/g, ' ')
+    .replace(/^\s*(?:Another correct design: )?/, '')
+    .replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
+  const [first = '', second = ''] = description.split(/(?<=\.)(?<!\b(?:al|e\.g|i\.e)\.) /);
+  return (first.length < SUMMARY_LENGTH_MIN ? `${first} ${second}` : first).trim();
+}
+
 /** Returns the files of the correct solutions in which bugs from public reports were rebuilt. */
 export function realBugDesignsIn(root: string, task: string): readonly string[] {
   return globWorkbook(root, `${solutionFolder(task)}/real-bugs/*.ts`).map((file) => join(root, file));

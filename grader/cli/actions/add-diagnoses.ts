@@ -1,4 +1,5 @@
 import type { DiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
+import { isSolved } from '../../results/is-conclusive.ts';
 import type { RunResult, Task } from '../../results/model.ts';
 import type { Session } from '../session.ts';
 
@@ -35,4 +36,14 @@ export async function addDiagnoses(
     terminal.note(error instanceof Error ? error.message : String(error));
     return result;
   }
+}
+
+/** Adds the type errors of the learner's solved files, which the tests may have missed. If the check fails, adds none. */
+export async function addTypeErrorsOfSolved(
+  result: RunResult,
+  worker: DiagnosisWorker | undefined,
+): Promise<RunResult> {
+  if (result.interrupted || !result.tasks.some(isSolved)) return result;
+  const reply = await worker?.checkSolved(result);
+  return reply && 'diagnosed' in reply ? reply.diagnosed : result;
 }

@@ -4,7 +4,8 @@ import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult } from '../../results/model.ts';
 import { progressAfterRun } from '../../progress/scores.ts';
 import { readProgress } from '../../progress/progress.ts';
-import { readTaskGoal } from '../../study/read-lesson.ts';
+import { rulesOf } from '../../study/folds.ts';
+import { readLesson, readTaskGoal } from '../../study/read-lesson.ts';
 import { readQuestions } from '../../study/questions.ts';
 import { proseLines } from '../../report/terminal/prose-lines.ts';
 import { solvedLines } from '../../report/terminal/solved-lines.ts';
@@ -39,7 +40,7 @@ export async function reportFooter(
   const goal = next ? readTaskGoal(next.task) : '';
   const lines = solvedLines(
     solvedView(root, result, await readQuestions([task]), tasks),
-    { statuses, next, goal },
+    { statuses, rules: rulesOf(readLesson(task)), next, goal },
     hasKeys,
     options,
   );

@@ -5,7 +5,7 @@ import { run, type RunRequest } from '../../runner/run-once.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { createRunStatus } from '../terminal/run-status.ts';
-import { addDiagnoses } from './add-diagnoses.ts';
+import { addDiagnoses, addTypeErrorsOfSolved } from './add-diagnoses.ts';
 import { createEarlyFailure } from './early-failure.ts';
 
 /**
@@ -41,7 +41,8 @@ export async function runAndDiagnose(
       }),
     );
     await early?.finish(result);
-    return await addDiagnoses(session, result, worker, tasks);
+    const diagnosed = await addDiagnoses(session, result, worker, tasks);
+    return hashes ? await addTypeErrorsOfSolved(diagnosed, worker) : diagnosed;
   } finally {
     terminal.status(null);
   }

@@ -36,7 +36,7 @@ test('completes a task by folder name or number', async () => {
 });
 
 test("completes a command's options, subcommands and formats", async () => {
-  expect(await complete('solution', '3', '--d')).toEqual(['--design']);
+  expect(await complete('solution', '3', '--d')).toEqual(['--design', '--diff']);
   expect(await complete('debug', '3', '--')).toEqual(expect.arrayContaining(['--seed', '--test', '--port']));
   expect(await complete('debug', '3', '--des')).toEqual([]);
   expect(await complete('handout', 'out', '--no-')).toEqual(['--no-walkthroughs', '--no-color']);

@@ -32,18 +32,37 @@ test('hides the solution below full points unless --reveal is given', async () =
   expect(JSON.parse((await grade('solution', '3', '--json')).out)).toMatchObject({ exitCode: 1 });
 });
 
-test('prints the reference and a diff once the task is solved', async () => {
+test("prints each function of the reference once, below the learner's unless that is the same", async () => {
   saveBestScore(20);
   const { code, out, err } = await grade('solution', '3');
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  const [whole = '', compared = ''] = out.split('Differences from your file');
-  for (const line of reference.trimEnd().split('\n')) expect(whole).toContain(`\n${`  ${line}`.trimEnd()}`);
+  const [, same = '', different = '', ...others] = out.split(/^── .*\n/m);
+  expect(others).toEqual([]);
+  expect(same).toMatch(/^Yours, at line \d+, has the same code:\n {2}export function quorumMatch/);
+  expect(different).toMatch(/^Yours, at line \d+:\n[^]* != currentTerm[^]*\nIn the reference:\n[^]* !== currentTerm/);
+  expect(out.match(/export function quorumMatch/g)).toHaveLength(1);
+  expect(out).not.toMatch(/^ *import /m);
+  expect(out).toContain(
+    '\nOther correct solutions:\n  npx grade solution task-03 --design ascending-scan\n      Both functions scan the log upwards instead of sorting.\n',
+  );
+});
+
+test('--json lists the other designs with their names, files and commands', async () => {
+  const { others } = JSON.parse((await grade('solution', '3', '--json')).out) as { others: unknown[] };
+  expect(others[0]).toEqual({
+    name: 'ascending-scan',
+    file: `solutions/${task}/accepted/ascending-scan.ts`,
+    command: 'npx grade solution task-03 --design ascending-scan',
+  });
+});
+
+test('--diff prints the lines that differ', async () => {
+  const { out: compared } = await grade('solution', '3', '--diff');
   expect(compared).toContain('1 line of yours (-) against 1 of the reference (+):');
   expect(compared).toMatch(/\n {2}line (\d+) of yours, line \1 of the reference\n/);
   expect(compared).toMatch(
     /\n {2}- .*termAt\(quorumIndex\) != currentTerm.*\n {2}\+ .*termAt\(quorumIndex\) !== currentTerm/,
   );
-  expect(compared).toMatch(/\nOther correct solutions:\n {2}npx grade solution task-03 --design ascending-scan\n/);
   expect(readFileSync(join(book.root, file), 'utf8')).toBe(learnerCode);
 });
 
@@ -52,16 +71,16 @@ test('--design shows another design, with paths relative to the working director
   expect(out).toContain(
     'task-03 Commitment: ascending-scan\n../../solutions/task-03-commitment/accepted/ascending-scan.ts\n',
   );
-  expect(out).toMatch(/\n {2}npx grade solution task-03 /);
+  expect(out).toContain("\n  npx grade solution task-03\n      The lesson's design.\n");
 });
 
 test('the diff escapes control characters and ignores line endings', async () => {
   book.write(file, `// \u001b[2J\n${reference.replaceAll('\n', '\r\n')}`);
-  const { out } = await grade('solution', '3');
+  const { out } = await grade('solution', '3', '--diff');
   expect(out).toContain('1 line of yours (-) against 0 of the reference (+):');
   expect(out).toContain('  - // \\u{1b}[2J');
   book.write(file, reference);
-  expect((await grade('solution', '3')).out).toContain('is identical.');
+  expect((await grade('solution', '3', '--diff')).out).toContain('is identical.');
 });
 
 test("shows the solution even if the learner's file is missing", async () => {

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { decodeText } from '../../support/decode-text.ts';
-import { designsIn, designText, REFERENCE } from '../../workbook/designs-in.ts';
+import { designsIn, designSummary, designText, REFERENCE } from '../../workbook/designs-in.ts';
 import { hunksOf, lineDiff } from '../../support/line-diff.ts';
 import type { Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
@@ -8,7 +8,12 @@ import { readProgress } from '../../progress/progress.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonError } from '../../report/json.ts';
 import { plural } from '../../support/plural.ts';
-import { solutionLines, stepSolutionLines, type Solution } from '../../report/terminal/solution-lines.ts';
+import {
+  solutionDiffLines,
+  solutionLines,
+  stepSolutionLines,
+  type Solution,
+} from '../../report/terminal/solution-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { hasArchive } from '../../workbook/archive.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -23,7 +28,7 @@ import { stepSolution } from '../actions/step-solution.ts';
 export const addSolution: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'solution [task]',
-    'Show the reference for a solved task, and a diff against your file',
+    'Show the reference for a solved task, function by function with your code',
     (command) =>
       command
         .positional('task', taskArgument)
@@ -42,9 +47,11 @@ export const addSolution: AddCommand = (yargs, session, finish) =>
           default: false,
           describe: 'Show the solution even if the task is not solved',
         })
+        .option('diff', { type: 'boolean', describe: 'Show a diff of the whole files instead' })
         .option('json', { type: 'boolean', describe: 'Print the solution as JSON' })
         .example([
-          ['$0 solution task-03', 'Show the reference and the diff'],
+          ['$0 solution task-03', "Compare your functions with the reference's"],
+          ['$0 solution task-03 --diff', 'Show every line that differs, also imports and comments'],
           ['$0 solution task-03 --design ascending-scan', 'Show an alternative solution'],
           ['$0 solution task-03 --reveal', 'Show the reference before you have full points'],
           ['$0 solution task-03 --step 2', 'Show one step, if you are stuck'],
@@ -58,18 +65,18 @@ export const addSolution: AddCommand = (yargs, session, finish) =>
 interface SolutionArguments {
   readonly design?: string | undefined;
   readonly reveal: boolean;
+  readonly diff?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
 
 /**
- * Prints one of the task's correct solutions (designs), by default the reference, with a diff against the learner's
+ * Prints one of the task's correct solutions (designs), by default the reference, compared with the learner's
  * file. `reveal` has no effect in the learners' edition, which `hasArchive` detects.
  */
 export async function showSolution(
   session: Session,
   task: Task,
-  { design = REFERENCE, reveal, json }: SolutionArguments,
-  formatLines = solutionLines,
+  { design = REFERENCE, reveal, diff, json }: SolutionArguments,
 ): Promise<ExitCode> {
   const { root, terminal } = session;
   const designs = designsIn(root, task.id);
@@ -81,9 +88,19 @@ export async function showSolution(
   if (file === undefined) throw new UsageError(noSuchDesign(task, design, [...designs.keys()]));
   const refusal = await whyHidden(root, task, reveal);
   if (refusal !== null) return refuse(session, refusal, json);
-  const solution = await compare(session, task, { design, file, designs });
+  const learnerCode = await readFile(task.submission).then(
+    (bytes) => decodeText(bytes),
+    () => null,
+  );
+  const solution = compare(session, task, { design, file, designs }, learnerCode);
+  const options = reportOptions(root, terminal);
   if (json) terminal.printRaw(jsonOf(solution));
-  else terminal.print(formatLines(solution, reportOptions(root, terminal)));
+  else if (diff) terminal.print(solutionDiffLines(solution, options));
+  else {
+    // Imported on demand, because it loads the compiler.
+    const { compareFunctions } = await import('../../study/compare-functions.ts');
+    terminal.print(solutionLines(solution, compareFunctions(solution.text, learnerCode ?? ''), options));
+  }
   return exitCodes.passed;
 }
 
@@ -129,18 +146,15 @@ interface DesignSelection {
   readonly designs: ReadonlyMap<string, string>;
 }
 
-async function compare(
+function compare(
   session: Session,
   { id, manifest, submission }: Task,
   { design, file, designs }: DesignSelection,
-): Promise<Solution> {
+  learnerCode: string | null,
+): Solution {
   const text = designText(session.root, file) ?? '';
   // In the learners' edition, solutions are in an archive and have no path to show.
   const visiblePath = (path: string): string | null => (hasArchive(session.root) ? null : shownPath(session, path));
-  const learnerCode = await readFile(submission).then(
-    (bytes) => decodeText(bytes),
-    () => null,
-  );
   const name = shortId(id);
   return {
     task: name,
@@ -155,6 +169,7 @@ async function compare(
         name: other,
         file: visiblePath(path),
         command: `npx grade solution ${name}${other === REFERENCE ? '' : ` --design ${other}`}`,
+        summary: other === REFERENCE ? "The lesson's design." : designSummary(designText(session.root, path) ?? ''),
       })),
   };
 }
@@ -170,6 +185,7 @@ function noSuchDesign({ id }: Task, requested: string, names: readonly string[])
 
 /** Formats the solution as JSON. `own` holds the learner's file and the diff against it. */
 function jsonOf({ own, ...solution }: Solution): string {
+  const others = solution.others.map(({ name, file, command }) => ({ name, file, command }));
   const compared = own && { file: own.file, differences: hunksOf(own.diff) };
-  return `${JSON.stringify({ format: 'the-consensus/solution', version: 1, exitCode: exitCodes.passed, ...solution, own: compared }, null, 2)}\n`;
+  return `${JSON.stringify({ format: 'the-consensus/solution', version: 1, exitCode: exitCodes.passed, ...solution, others, own: compared }, null, 2)}\n`;
 }

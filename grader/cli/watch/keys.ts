@@ -6,7 +6,6 @@ import { coreFirst } from '../../study/next-question.ts';
 import { readQuestions } from '../../study/questions.ts';
 import type { Task } from '../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { solutionSourceLines } from '../../report/terminal/solution-lines.ts';
 import { debugLines, overviewLines } from '../../report/terminal/watch-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { withheldPointsOf } from '../../results/withheld-points.ts';
@@ -198,7 +197,7 @@ async function chooseAndShowSolution(
   const names = [...(designsIn(root, task.id)?.keys() ?? [])];
   const lines: string[] = [];
   const renderSolution = (design: string | undefined): Promise<ExitCode> =>
-    showSolution(captureOutput(session, lines), task, { design, reveal: false }, solutionSourceLines);
+    showSolution(captureOutput(session, lines), task, { design, reveal: false });
   if ((await renderSolution(undefined)) !== exitCodes.passed) {
     await screen.respond(message(lines));
     return null;

@@ -23,7 +23,7 @@ import { wrap } from '../../report/terminal/wrap.ts';
 import { runView } from '../../report/views/view.ts';
 import { openRunner } from '../../runner/node-runner.ts';
 import { reportFooter } from '../actions/report-footer.ts';
-import { addDiagnoses } from '../actions/add-diagnoses.ts';
+import { addDiagnoses, addTypeErrorsOfSolved } from '../actions/add-diagnoses.ts';
 import { hasArchive } from '../../workbook/archive.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 import { readWalkthrough } from '../actions/read-walkthrough.ts';
@@ -146,7 +146,8 @@ export async function openWatchSession(
           clearTimeout(preloadTimer);
           await live.early?.finish(result);
           if (result.interrupted) return null;
-          return withPlaceInLesson(session, await addDiagnoses(session, result, diagnosisWorker), hashes);
+          const diagnosed = await addDiagnoses(session, result, diagnosisWorker);
+          return withPlaceInLesson(session, await addTypeErrorsOfSolved(diagnosed, diagnosisWorker), hashes);
         },
         (event) => {
           if (event.kind === 'resized') live.onResize?.();

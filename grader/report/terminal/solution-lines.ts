@@ -1,11 +1,14 @@
 import { hunksOf, type DiffLine, type Hunk } from '../../support/line-diff.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
+import type { FunctionComparison } from '../../study/compare-functions.ts';
+import { functionPairLines } from './function-pair-lines.ts';
 import { hunkLines } from './hunk-lines.ts';
 import type { ReportOptions } from './paint.ts';
-import { wrap } from './wrap.ts';
+import { readingWidth, wrap, wrapAfter } from './wrap.ts';
 
 const INDENT = '  ';
+const NO_FILE = 'You have no file to compare it with.';
 
 export interface Solution {
   /** The task's short id, such as `task-03`. */
@@ -20,8 +23,14 @@ export interface Solution {
   readonly text: string;
   /** The learner's file and the diff from it to this solution; null if there is no such file. */
   readonly own: { readonly file: string; readonly diff: readonly DiffLine[] } | null;
-  /** The alternative correct solutions and the commands that show them. */
-  readonly others: readonly { readonly name: string; readonly file: string | null; readonly command: string }[];
+  readonly others: readonly OtherSolution[];
+}
+
+interface OtherSolution extends Pick<Solution, 'name' | 'file'> {
+  /** The command that shows it. */
+  readonly command: string;
+  /** What sets it apart; empty if its file doesn't say. */
+  readonly summary: string;
 }
 
 /** What one step changes in the reference. */
@@ -45,35 +54,31 @@ export function stepSolutionLines(
   ];
 }
 
-/** Formats a solution's source, its diff against the learner's file, and the list of alternative solutions. */
-export function solutionLines(solution: Solution, options: ReportOptions): readonly string[] {
+/** Formats a solution function by function with the learner's, and then lists the other solutions. */
+export function solutionLines(
+  solution: Solution,
+  comparison: FunctionComparison,
+  options: ReportOptions,
+): readonly string[] {
   return [
-    ...solutionSourceLines(solution, options),
-    '',
-    ...comparisonLines(solution, options),
+    ...headingLines(solution, options),
+    ...(solution.own === null ? [NO_FILE] : []),
+    ...functionPairLines(comparison, solution.name, options),
     ...alternativesLines(solution, options.width),
   ];
 }
 
-/** Formats only the solution's heading and source. */
-export function solutionSourceLines(
-  { task, title, name, file, text }: Solution,
-  { paint }: ReportOptions,
-): readonly string[] {
-  return [
-    paint.strong(`${task} ${title}: ${name}`),
-    ...(file === null ? [] : [paint.dim(file)]),
-    '',
-    ...codeLines(text).map((line) => INDENT + escapeText(line)),
-  ];
+/** Formats the diff from the learner's whole file to a solution. */
+export function solutionDiffLines(solution: Solution, options: ReportOptions): readonly string[] {
+  return [...headingLines(solution, options), '', ...diffLines(solution, options)];
 }
 
-function codeLines(text: string): readonly string[] {
-  return text.trimEnd().split(/\r?\n/);
+function headingLines({ task, title, name, file }: Solution, { paint }: ReportOptions): readonly string[] {
+  return [paint.strong(`${task} ${title}: ${name}`), ...(file === null ? [] : [paint.dim(file)])];
 }
 
-function comparisonLines({ own, name }: Solution, { paint, width }: ReportOptions): readonly string[] {
-  if (own === null) return wrap(`You have no file to compare it with.`, width);
+function diffLines({ own, name }: Solution, { paint, width }: ReportOptions): readonly string[] {
+  if (own === null) return [NO_FILE];
   const hunks = hunksOf(own.diff);
   if (hunks.length === 0) return [`Your file, ${own.file}, is identical.`];
   const count = (side: DiffLine['of']): number => own.diff.filter(({ of }) => of === side).length;
@@ -92,10 +97,9 @@ function comparisonLines({ own, name }: Solution, { paint, width }: ReportOption
 
 function alternativesLines({ others }: Solution, width: number): readonly string[] {
   if (others.length === 0) return [];
-  const column = Math.max(...others.map(({ command }) => command.length)) + 2;
-  const lines = others.map(
-    ({ command, file }) =>
-      `${INDENT}${file === null || INDENT.length + column + file.length > width ? command : command.padEnd(column) + file}`,
-  );
+  const lines = others.flatMap(({ command, summary }) => [
+    INDENT + command,
+    ...(summary === '' ? [] : wrapAfter(INDENT.repeat(3), escapeText(summary), readingWidth(width))),
+  ]);
   return ['', 'Other correct solutions:', ...lines];
 }

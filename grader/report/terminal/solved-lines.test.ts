@@ -12,30 +12,33 @@ const statuses = taskStatuses([fakeTask('task-01-a'), fakeTask('task-02-b', { ti
 });
 const next = statuses[1] ?? null;
 const solved: SolvedView = {
-  designs: 'one-way, another-way',
+  otherDesignCount: 2,
   solution: 'npx grade solution task-01',
-  questions: ['Why *five* servers?', 'Why not four?'],
+  question: 'Why *five* servers?',
   interview: 'npx grade interview task-01',
 };
 
-test('shows other designs, interview questions and the next task, each with its command or key', () => {
+const rules = '- A leader never deletes an entry.\n- A follower saves its `log` before it replies.';
+
+test('shows the rules, and then the solutions, interview questions and the next task, each with its command or key', () => {
   const goal = `**Goal.** A message\narrives. ${'You write the answer to it. '.repeat(9)}`;
-  expect(solvedLines(solved, { statuses, next, goal }, false, options).join('\n')).toMatchInlineSnapshot(`
+  expect(solvedLines(solved, { statuses, rules, next, goal }, false, options).join('\n')).toMatchInlineSnapshot(`
     "  ✓ Solved. 1 of 2 tasks done.
 
-      Other correct solutions                             npx grade solution task-01
-        one-way, another-way
+      What to remember
+      - A leader never deletes an entry.
+      - A follower saves its \`log\` before it replies.
 
+      Compare with 3 correct solutions                    npx grade solution task-01
       Interview questions                                npx grade interview task-01
         Why five servers?
-        Why not four?
 
       Next: task-02 Log matching                             npx grade watch task-02
         Goal. A message arrives. You write the answer to it. You write the answer to
         it. You write the answer to it. You write the answer to it. You write the
         answer to it. You write the answer to it. You write the answer to it. You w…"
   `);
-  const keys = solvedLines(solved, { statuses, next, goal }, true, options).flatMap(
+  const keys = solvedLines(solved, { statuses, rules, next, goal }, true, options).flatMap(
     (line) => / {2}(key .)$/.exec(line)?.[1] ?? [],
   );
   expect(keys).toEqual(['key s', 'key i', 'key n']);
@@ -43,14 +46,19 @@ test('shows other designs, interview questions and the next task, each with its 
 
 test('omits empty sections and reports when all tasks are solved', () => {
   expect(
-    solvedLines({ ...solved, designs: '', questions: [] }, { statuses, next: null, goal: '' }, false, options),
+    solvedLines(
+      { ...solved, otherDesignCount: null, question: null },
+      { statuses, rules: '', next: null, goal: '' },
+      false,
+      options,
+    ),
   ).toEqual(['  ✓ Solved. 1 of 2 tasks done.', '', '  All tasks are solved.']);
 });
 
 test('fits a small terminal in height and width', () => {
   const lines = solvedLines(
-    { ...solved, designs: 'a-long-name, '.repeat(9), questions: ['word '.repeat(25), 'word '.repeat(25)] },
-    { statuses, next, goal: 'word '.repeat(99) },
+    { ...solved, question: 'word '.repeat(25) },
+    { statuses, rules: `- ${'word '.repeat(25)}\n`.repeat(4), next, goal: 'word '.repeat(99) },
     false,
     options,
   );

@@ -6,7 +6,8 @@ import { formatTasksDone, completionText } from '../views/progress-text.ts';
 import { changedLines } from './changed-lines.ts';
 import { electiveLines } from './elective-lines.ts';
 import type { ReportOptions } from './paint.ts';
-import type { SolvedView } from '../views/solved-view.ts';
+import { proseLines } from './prose-lines.ts';
+import { comparisonOffer, type SolvedView } from '../views/solved-view.ts';
 import { firstLines, readingWidth, widthOf, wrap } from './wrap.ts';
 
 const GOAL_LINES = 3;
@@ -14,6 +15,8 @@ const GOAL_LINES = 3;
 export interface ProgressAfterSolving {
   /** The learner's progress on every task. */
   readonly statuses: readonly TaskStatus[];
+  /** The solved lesson's rules, as Markdown. */
+  readonly rules: string;
   /** Null when all tasks are solved. */
   readonly next: TaskStatus | null;
   /** The opening of the next task's statement, as Markdown. */
@@ -21,12 +24,12 @@ export interface ProgressAfterSolving {
 }
 
 /**
- * Formats the footer of a solved task: alternative correct solutions (`designs`), interview questions and the next
- * task. With `hasKeys`, shows watch-mode keys instead of commands.
+ * Formats the footer of a solved task: the lesson's rules, what else to do with the task, and the next task.
+ * With `hasKeys`, shows watch-mode keys instead of commands.
  */
 export function solvedLines(
-  { designs, solution, questions, interview, fuzz, store, hasWithheldTests }: SolvedView,
-  { statuses, next, goal }: ProgressAfterSolving,
+  { otherDesignCount, solution, question, interview, fuzz, store, hasWithheldTests }: SolvedView,
+  { statuses, rules, next, goal }: ProgressAfterSolving,
   hasKeys: boolean,
   options: ReportOptions,
 ): readonly string[] {
@@ -35,8 +38,16 @@ export function solvedLines(
   const section = (title: string, key: string | null, command: string, lines: readonly string[]): readonly string[] => {
     const action = hasKeys && key !== null ? `key ${key}` : command;
     const gap = Math.max(2, availableWidth + 2 - widthOf(title) - widthOf(action));
-    return ['', `  ${paint.strong(title)}${' '.repeat(gap)}${action}`, ...lines.map((line) => `    ${line}`)];
+    return [`  ${paint.strong(title)}${' '.repeat(gap)}${action}`, ...lines.map((line) => `    ${line}`)];
   };
+  const offers = [
+    ...(store === undefined ? [] : section('Use your store', null, store, [])),
+    ...(otherDesignCount === null ? [] : section(comparisonOffer(otherDesignCount), 's', solution, [])),
+    ...(fuzz === undefined ? [] : section('Search for remaining bugs', null, fuzz, [])),
+    ...(question === null
+      ? []
+      : section('Interview questions', 'i', interview, wrap(inlineText(question), availableWidth))),
+  ];
   const changed = changedTasks(statuses);
   const electives = optionalStatuses(statuses);
   const counts = [
@@ -47,17 +58,9 @@ export function solvedLines(
     ...wrap(`✓ ${hasWithheldTests ? '' : 'Solved. '}${counts.join(', ')}.`, width - 2).map(
       (line) => `  ${paint.good(line)}`,
     ),
-    ...(store === undefined ? [] : section('Use your store', null, store, [])),
-    ...(fuzz === undefined ? [] : section('Search for remaining bugs', null, fuzz, [])),
-    ...(designs === '' ? [] : section('Other correct solutions', 's', solution, wrap(designs, availableWidth))),
-    ...(questions.length === 0
-      ? []
-      : section(
-          'Interview questions',
-          'i',
-          interview,
-          questions.flatMap((question) => wrap(inlineText(question), availableWidth)),
-        )),
+    ...(rules === '' ? [] : ['', `  ${paint.strong('What to remember')}`, ...proseLines(rules, options)]),
+    ...(offers.length === 0 ? [] : ['', ...offers]),
+    '',
     ...(next
       ? section(
           `Next: ${shortId(next.task.id)} ${escapeText(next.task.manifest.title)}`,
@@ -65,7 +68,7 @@ export function solvedLines(
           `npx grade watch ${shortId(next.task.id)}`,
           goal === '' ? [] : firstLines(inlineText(goal.replaceAll('\n', ' ')), availableWidth, GOAL_LINES),
         )
-      : ['', ...wrap(completionText(statuses), width - 2).map((line) => `  ${paint.good(line)}`)]),
+      : wrap(completionText(statuses), width - 2).map((line) => `  ${paint.good(line)}`)),
     ...electiveLines(statuses, options, '  '),
     ...changedLines(changed, options, '  '),
   ];

@@ -25,6 +25,8 @@ const DETAIL_INDENT = '      ';
  */
 const SCHEDULE_LINES_MAX = 50;
 
+const UNNOTICED_TYPE_ERROR = 'This costs no points, but it may be a bug that the tests miss.';
+
 /** Formats the detailed report of one task. */
 export function taskLines(result: TaskResult, options: ReportOptions): readonly string[] {
   return taskViewLines(taskView(result, options.root), options);
@@ -39,6 +41,7 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
     ...(notRun ? ['  · not run'] : []),
     ...standIns.flatMap((text) => wrapAfter('  · ', text, options.width)),
     ...typeErrors.flatMap((text) => typeErrorLines(text, options)),
+    ...(task.isComplete && typeErrors.length > 0 ? wrapAfter('    ', UNNOTICED_TYPE_ERROR, options.width) : []),
     ...resultLines(results, options),
     ...withheldLines(task, options),
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),

@@ -1,24 +1,20 @@
 import type { Task, TaskResult } from '../../results/model.ts';
 import { inlineText } from '../../support/inline-text.ts';
-import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
+import { designsIn } from '../../workbook/designs-in.ts';
 import type { Question } from '../../study/questions.ts';
 import { hasFuzzTargets } from '../../workbook/fuzz-targets.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { NextView } from './next-view.ts';
 import { hasKeyValueNode } from '../../workbook/key-value-node.ts';
 
-const QUESTIONS_SHOWN = 2;
-
 /** Follow-up material for a solved task. */
 export interface SolvedView {
-  /**
-   * Comma-separated names of alternative solutions; empty if this edition has none. `solution` is the command that
-   * shows them.
-   */
-  readonly designs: string;
+  /** The number of correct solutions besides the reference; null if this edition has no solutions. */
+  readonly otherDesignCount: number | null;
+  /** The command that shows them. */
   readonly solution: string;
-  /** Sample interview questions, as Markdown. `interview` is the command that starts the drill. */
-  readonly questions: readonly string[];
+  /** The task's first interview question as Markdown, if it has one. `interview` is the command that asks them all. */
+  readonly question: string | null;
   readonly interview: string;
   /** The command that fuzzes the task, if it has targets. */
   readonly fuzz?: string;
@@ -34,19 +30,20 @@ export function solvedView(
   questions: readonly Question[],
   tasks: readonly Task[],
 ): SolvedView {
-  const designs = [...(designsIn(root, task)?.keys() ?? [])].filter((name) => name !== REFERENCE);
+  const designs = designsIn(root, task);
   return {
-    designs: designs.join(', '),
+    otherDesignCount: designs && designs.size - 1,
     solution: `npx grade solution ${shortId(task)}`,
-    questions: questions
-      .filter((one) => one.lesson.id === task)
-      .slice(0, QUESTIONS_SHOWN)
-      .map(({ question }) => question),
+    question: questions.find((one) => one.lesson.id === task)?.question ?? null,
     interview: `npx grade interview ${shortId(task)}`,
     ...(hasFuzzTargets(root, task) && { fuzz: `npx grade fuzz ${shortId(task)}` }),
     ...(tasks.some((one) => one.id === task && hasKeyValueNode(one)) && { store: storeCommand(task) }),
     ...(withheldPoints !== undefined && { hasWithheldTests: true }),
   };
+}
+
+export function comparisonOffer(otherDesignCount: number): string {
+  return `Compare with ${otherDesignCount === 0 ? 'the reference' : `${otherDesignCount + 1} correct solutions`}`;
 }
 
 export function storeCommand(task: string): string {
@@ -58,9 +55,9 @@ export function storeCommand(task: string): string {
  * overview shows it.
  */
 export function solvedNextView({
-  designs,
+  otherDesignCount,
   solution,
-  questions,
+  question,
   interview,
   fuzz,
   store,
@@ -71,10 +68,10 @@ export function solvedNextView({
     commands: [
       ...(store === undefined ? [] : [{ command: store, does: 'Use your store, and kill its servers.' }]),
       ...(fuzz === undefined ? [] : [{ command: fuzz, does: 'Search for bugs that the tests missed.' }]),
-      ...(designs === '' ? [] : [{ command: solution, does: `Other correct solutions: ${designs}.` }]),
-      ...(questions.length === 0
+      ...(otherDesignCount === null ? [] : [{ command: solution, does: `${comparisonOffer(otherDesignCount)}.` }]),
+      ...(question === null
         ? []
-        : [{ command: interview, does: `Interview questions: ${questions.map(inlineText).join(' ')}` }]),
+        : [{ command: interview, does: `Interview questions, such as: ${inlineText(question)}` }]),
     ],
   };
 }

@@ -1,12 +1,11 @@
 import { memberAnchor } from '../../support/anchors.ts';
-import { WALKTHROUGH } from '../folds.ts';
+import { RULES_FOLD, WALKTHROUGH } from '../folds.ts';
 import { entryNames, parseGlossary } from '../glossary.ts';
 import { everydayQuestionsOf } from './everyday-questions.ts';
 import { outlineOf, type OutlineSection } from './outline.ts';
 import type { BookEntry } from './search-entry.ts';
 
 const GLOSSARY = 'tasks/glossary.md';
-const RULES_FOLD = 'The rules';
 /** Paragraphs that every lesson or glossary entry repeats. */
 const BOILERPLATE = /^(?:In a terminal|Estimated time|Also|Rules|Tasks):/;
 const OVERVIEW_PAGE = /^tasks\/(?:README|glossary|production\/|comparisons\/)/;

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import type { FunctionComparison } from '../../study/compare-functions.ts';
+import { functionPairLines } from './function-pair-lines.ts';
+import { plain } from './paint.ts';
+
+const comparison: FunctionComparison = {
+  introduction: [],
+  definitions: [],
+  pairs: [
+    {
+      name: 'f',
+      lines: ['function f() {', `  // ${'long '.repeat(22)}line`, '  // ends here.', '  return 1;', '}'],
+      own: { name: 'f', line: 3, lines: ["const f = () => '\u001b[2J';"], isSame: false },
+    },
+  ],
+  ownHelpers: [{ name: 'g', line: 9 }],
+};
+const format = (width: number) => functionPairLines(comparison, 'the reference', { width, paint: plain });
+
+test("prints the solution below the learner's escaped code, and rewraps its comments", () => {
+  expect(format(60).join('\n')).toMatchInlineSnapshot(`
+    "
+    ── f ───────────────────────────────────────────────────────
+    Yours, at line 3:
+      const f = () => '\\u{1b}[2J';
+
+    In the reference:
+      function f() {
+        // long long long long long long long long long long
+        // long long long long long long long long long long
+        // long long line ends here.
+        return 1;
+      }
+
+    Only in your file: g (line 9)."
+  `);
+});
+
+test('prints both side by side in a wide terminal', () => {
+  const rows = format(160).map((line) => line.split(/ +│ */));
+  expect(rows.slice(2, 4)).toEqual([
+    ['Yours, at line 3:', 'In the reference:'],
+    ["  const f = () => '\\u{1b}[2J';", 'function f() {'],
+  ]);
+});
