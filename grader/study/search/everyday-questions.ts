@@ -39,7 +39,10 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'at-least-once': ['What if the leader crashes after committing but before replying, or the reply is lost?'],
   'backup-and-restore': ['Does replication protect against deleting data by accident?'],
   'ballot': ["What corresponds to Raft's term in Paxos?"],
+  'bft-in-production': ['Which real systems use BFT?'],
+  'build-your-own-raft': ['Is it worth writing consensus from scratch, or should I take a library off the shelf?'],
   'can-a-follower-serve-reads': ['Is it safe to read from a replica, or from any node?'],
+  'can-an-acceptor-accept-a-second-value': ['Can an acceptor change its mind?'],
   'can-two-servers-lead-at-the-same-time-in-raft': [
     'Can two nodes both think that they are in charge?',
     'What does the old leader do when it comes back?',
@@ -122,6 +125,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'installsnapshot-rpc': [
     'What if a follower is so far behind that the leader has already deleted the entries that it needs?',
   ],
+  'is-leader-election-circular': ['Is electing a leader a chicken-and-egg problem?'],
   'leader': ['Why have a leader at all?', 'Is it a single point of failure?'],
   'leader-append-only': ['Does a leader ever delete or overwrite entries in its own log?'],
   'leader-change': ['How long is the cluster unavailable after it loses its leader?'],
@@ -183,6 +187,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'sharding': ["How do I scale beyond one group, when the data doesn't fit on one machine?"],
   'show-how-one-lying-server-of-three-breaks-raft': ['Can Raft cope with a hacked or lying server?'],
   'simulation': ['How do I reproduce a rare bug in a distributed system?'],
+  'stable-checkpoint': ['How does PBFT clean up, or garbage collect, its old messages?'],
   'stale-message': ['What if messages arrive late, or out of order?'],
   'taking-a-snapshot-takes-seconds-how-do-you-keep-serving-meanwhile': [
     'How do I write a large snapshot of a big state without blocking or pausing requests?',
@@ -195,10 +200,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'the-machine-can-t-keep-up-for-a-long-time-what-are-your-options': [
     'What if applying is slower than committing, and the queue grows?',
   ],
-  'two-of-three-acceptors-hold-the-value-v-is-v-chosen': [
-    'Can an acceptor change its mind, and accept a second value?',
-    'Is accepted the same as chosen?',
-  ],
+  'two-of-three-acceptors-hold-the-value-v-is-v-chosen': ['Is accepted the same as chosen?'],
   'two-proposers-keep-refusing-each-other-is-anything-broken-and-what-do-you-do': [
     'Can Paxos loop forever and never finish, when proposers fight?',
   ],
@@ -211,7 +213,6 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'What happens, step by step, when a client writes a key?',
     'How is a request copied to the followers, from start to finish?',
   ],
-  'watermark': ['How does PBFT clean up, or garbage collect, its old messages?'],
   'what-does-an-acceptor-promise-and-what-else-is-in-its-answer': [
     'What is the first phase of Paxos for?',
     'Why does Paxos need two phases?',
