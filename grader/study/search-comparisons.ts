@@ -18,9 +18,11 @@ export function searchComparisons(
   // The cells are not searched, because they mention much that the table doesn't compare.
   const subjects = comparisons.map((comparison) => ({ comparison, title: subjectsOf(comparison) }));
   const introduced = subjects.map((entry) => ({ ...entry, text: entry.comparison.before }));
-  const direct = createSearch(subjects)(query).filter(({ hasAllWords }) => hasAllWords);
+  const direct = createSearch(subjects)(query).hits.filter(({ hasAllWords }) => hasAllWords);
   const hits =
-    direct.length > 0 ? direct : createSearch(introduced, glossary)(query).filter(({ coverage }) => coverage === 1);
+    direct.length > 0
+      ? direct
+      : createSearch(introduced, glossary)(query).hits.filter(({ coverage }) => coverage === 1);
   if (hits.length > 0) return comparisons.filter((one) => hits.some(({ entry }) => entry.comparison === one));
   const names = comparisons.flatMap((comparison) => [comparison.name, ...wordsOf(subjectsOf(comparison))]);
   const suggestion = correctTypo(topic, names);

@@ -54,7 +54,7 @@ function findNamed(query: string, concepts: readonly Concept[]): readonly Concep
 }
 
 function withAllWords(query: string, names: readonly string[]): readonly string[] {
-  const hits = createSearch(names.map((title) => ({ title })))(query);
+  const { hits } = createSearch(names.map((title) => ({ title })))(query);
   return hits.filter(({ hasAllWords }) => hasAllWords).map(({ entry }) => entry.title);
 }
 

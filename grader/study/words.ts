@@ -42,7 +42,7 @@ export function correctTypo(
 }
 
 /** An edit inserts, deletes or replaces a letter, or swaps two neighbours. */
-function isWithinEdits(a: string, b: string, edits: number): boolean {
+export function isWithinEdits(a: string, b: string, edits: number): boolean {
   if (a === b) return true;
   if (edits === 0) return false;
   let i = 0;

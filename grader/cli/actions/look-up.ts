@@ -12,17 +12,17 @@ import { reportOptions } from '../terminal/terminal.ts';
 
 interface LookUp {
   readonly query: string;
-  /** The command's message if its own search found nothing. The look-up then fails unless it has a close answer. */
+  /** The command's message if its own search found nothing. It is shown if the look-up has no answer either. */
   readonly notFound: string | undefined;
   /** Whether to print the best answer's whole text. */
   readonly reveals: boolean;
 }
 
-/** Prints the best answers of any kind to a query in free words. Returns the cards among them. */
+/** Prints the best answers of any kind to a query in free words. Returns the cards among them. Throws if there is no answer. */
 export async function lookUp(session: Session, { query, notFound, reveals }: LookUp): Promise<readonly Question[]> {
   const { root, terminal, loadTasks } = session;
   const found = await findAnswers(session, query);
-  if (notFound !== undefined && !found.isClose) throw new UsageError(afterAnswers(session, found, notFound));
+  if (found.close.length === 0) throw new UsageError(afterAnswers(session, found, notFound));
   const questions = await readAllQuestions(root, (await loadTasks()).tasks);
   const cardOf = ({ file, anchor }: BookEntry): Question | undefined =>
     questions.find((one) => one.slug === anchor && cardEntry(one).file === file);
@@ -30,10 +30,10 @@ export async function lookUp(session: Session, { query, notFound, reveals }: Loo
     entry.kind === 'term'
       ? (await readGlossary(root)).find(({ term }) => term === entry.title)?.text
       : cardOf(entry)?.answer;
-  const [best] = found.answers;
+  const [best] = found.close;
   const text = reveals && best ? await textOf(best.entry) : undefined;
   terminal.print(bestAnswersLines(found, reportOptions(root, terminal), text));
-  return found.answers.flatMap(({ entry }) => cardOf(entry) ?? []);
+  return found.close.flatMap(({ entry }) => cardOf(entry) ?? []);
 }
 
 /** Returns an error message, after the closest matches if there are any. */
@@ -43,12 +43,12 @@ export async function withClosestAnswers(session: Session, query: string, messag
 
 async function findAnswers({ root, loadTasks }: Session, query: string): Promise<BestAnswers> {
   // As a word, a number would match unrelated text.
-  if (!/\p{L}/u.test(query)) return bestAnswers([]);
+  if (!/\p{L}/u.test(query)) return bestAnswers({ hits: [], unknownWords: [] });
   const search = await readSearch(root, (await loadTasks()).tasks);
   return bestAnswers(search(query));
 }
 
-function afterAnswers({ root, terminal }: Session, found: BestAnswers, message: string): string {
+function afterAnswers({ root, terminal }: Session, found: BestAnswers, message: string | undefined): string {
   const lines = bestAnswersLines(found, { ...reportOptions(root, terminal), paint: plain });
-  return [...lines, ...(lines.length > 0 ? [''] : []), message].join('\n');
+  return [lines.join('\n'), message].filter(Boolean).join('\n\n');
 }

@@ -65,3 +65,19 @@ test('a question that matches only in part fails, after the matches', async () =
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toMatch(/^These match only in part:\n\n1\. seed[^]*\nThere is no concept/);
 });
+
+test('lists partial matches apart from the answers', async () => {
+  const { out } = await grade('concepts', 'why are timeouts random');
+  expect(out).toMatch(/^The best matches.*\n\n1\. random timeout.*\n.*\n.*\n\nThese match only in part:\n\n2\. /);
+});
+
+test.each([
+  ['why are timeouts random in winter', 'mentions “winter”.'],
+  ['what is a tomato salad', 'mentions “tomato” or “salad”.'],
+  ['what is a seed timer', 'not about the whole question'],
+])('“%s” fails, and says why there is no answer', async (question, reason) => {
+  const { code, out, err } = await grade('concepts', question);
+  expect({ code, out }).toEqual({ code: 2, out: '' });
+  expect(err).toContain(reason);
+  expect(err).not.toContain('The best matches');
+});

@@ -5,9 +5,10 @@ import { excerptOf } from '../../study/search/excerpt.ts';
 import type { BookEntry } from '../../study/search/search-entry.ts';
 import { wordsOf } from '../../study/words.ts';
 import { escapeText } from '../../support/escape.ts';
+import { noAnswerText } from '../views/no-answer-text.ts';
 import type { ReportOptions } from './paint.ts';
 import { proseLines } from './prose-lines.ts';
-import { firstLines, readingWidth, wrapAfter } from './wrap.ts';
+import { firstLines, readingWidth, wrap, wrapAfter } from './wrap.ts';
 
 const EXCERPT_LINES_MAX = 2;
 /** For a section that is the best answer, since no command prints it. */
@@ -15,19 +16,26 @@ const PASSAGE_LINES_MAX = 8;
 const INDENT = '   ';
 const KIND_NAMES = { card: 'interview card', term: 'glossary', comparison: 'comparison', section: 'lesson' };
 
-/** Lists the answers, each with the command or file that shows it. `bestText` is the first one's whole text, in Markdown. */
-export function bestAnswersLines(
-  { answers, section, isClose }: BestAnswers,
-  options: ReportOptions,
-  bestText?: string,
-): readonly string[] {
+/**
+ * Lists the answers and then the partial matches, each with the command or file that shows it. Ends by saying so if
+ * there is no answer. `bestText` is the first answer's whole text, in Markdown.
+ */
+export function bestAnswersLines(found: BestAnswers, options: ReportOptions, bestText?: string): readonly string[] {
+  const { answers, section, close: best } = found;
+  const hits = section ? [...answers, section] : answers;
+  const partial = hits.filter((hit) => !best.includes(hit));
+  const numbered = [...best, ...partial].filter((hit) => hit !== section);
+  const blockOf = (hit: SearchHit<BookEntry>): readonly string[] => {
+    const marker = hit === section ? 'See also: ' : `${numbered.indexOf(hit) + 1}. `;
+    return hitLines(hit, marker, options, hit === best[0] ? { text: bestText } : undefined);
+  };
+  const noAnswer = noAnswerText(answers[0], found.unknownWords);
   const blocks = [
-    ...answers.map((hit, i) => hitLines(hit, `${i + 1}. `, options, i === 0 ? { text: bestText } : undefined)),
-    ...(section ? [hitLines(section, 'See also: ', options)] : []),
+    ...(best.length > 0 ? [['The best matches in the workbook:'], ...best.map(blockOf)] : []),
+    ...(partial.length > 0 ? [['These match only in part:'], ...partial.map(blockOf)] : []),
+    ...(noAnswer === null ? [] : [wrap(noAnswer, readingWidth(options.width))]),
   ];
-  if (blocks.length === 0) return [];
-  const heading = isClose ? 'The best matches in the workbook:' : 'These match only in part:';
-  return [heading, ...blocks.flatMap((lines) => ['', ...lines])];
+  return blocks.flatMap((lines, i) => (i === 0 ? lines : ['', ...lines]));
 }
 
 function hitLines(

@@ -1,24 +1,36 @@
-import type { SearchHit } from './create-search.ts';
+import type { SearchHit, SearchResult } from './create-search.ts';
 import type { BookEntry } from './search-entry.ts';
 
 export const ANSWERS_MAX = 3;
-const COVERAGE_MIN = 0.5;
+/** A hit is among the best only with this share of the first one's score. */
+export const TOP_SCORE_SHARE_MIN = 0.65;
 
 export interface BestAnswers {
-  /** Best first. Cards, comparisons and glossary entries are preferred to parts of lessons, except to an overview that ranks first. */
+  /** Best first. Cards, comparisons and glossary entries are preferred to parts of lessons, unless the part ranks first and is an overview or the only answer. */
   readonly answers: readonly SearchHit<BookEntry>[];
   /** The best part of a lesson, if it ranks as high as an answer. */
   readonly section: SearchHit<BookEntry> | undefined;
-  /** Whether one of them matches most of the query. If not, the workbook may have no answer. */
-  readonly isClose: boolean;
+  /** Those of them that answer the query, beginning with the first. The others match only in part. */
+  readonly close: readonly SearchHit<BookEntry>[];
+  /** The words of the query's subject that no page has. */
+  readonly unknownWords: readonly string[];
 }
 
-export function bestAnswers(hits: readonly SearchHit<BookEntry>[]): BestAnswers {
+export function bestAnswers({ hits, unknownWords }: SearchResult<BookEntry>): BestAnswers {
   // A step of a lesson is written for its task, but a member of `ctx` is documented nowhere else.
   const standsAlone = ({ level, names }: BookEntry): boolean => level === 'overview' || names !== undefined;
-  const preferred = hits.filter(({ entry }, i) => entry.kind !== 'section' || (i === 0 && standsAlone(entry)));
+  const hasOtherAnswer = hits.find(({ entry }) => entry.kind !== 'section')?.isAnswer === true;
+  const preferred = hits.filter(
+    ({ entry, isAnswer }, i) =>
+      entry.kind !== 'section' || (i === 0 && (standsAlone(entry) || (isAnswer && !hasOtherAnswer))),
+  );
   const answers = (preferred.length > 0 ? preferred : hits).slice(0, ANSWERS_MAX);
   const section = hits.slice(0, ANSWERS_MAX).find((hit) => !answers.includes(hit));
-  const isClose = [...answers, section].some((hit) => hit !== undefined && hit.coverage >= COVERAGE_MIN);
-  return { answers, section, isClose };
+  const [first] = answers;
+  const close = first?.isAnswer
+    ? [...answers, ...(section ? [section] : [])].filter(
+        ({ isAnswer, score }) => isAnswer && score >= TOP_SCORE_SHARE_MIN * first.score,
+      )
+    : [];
+  return { answers, section, close, unknownWords };
 }

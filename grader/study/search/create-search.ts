@@ -1,6 +1,7 @@
 import { sum } from '../../support/sum.ts';
 import { keyOf, wordsOf } from '../words.ts';
 import { parseQuery, type Keyword, type Expansion } from './parse-query.ts';
+import { coverageOf, createAnswerTest, type SubjectWord } from './is-answer.ts';
 import { asksForDefinition } from './is-question.ts';
 import { hasPhrase, partsOf, type EntryParts } from './passages.ts';
 import { PhraseIndex } from './phrase-index.ts';
@@ -13,14 +14,23 @@ export interface SearchHit<Entry> {
   readonly score: number;
   /** The entry's terms that matched. */
   readonly terms: readonly string[];
-  /** The share of the query that the entry matches, from 0 to 1. Rare words count more, and misspelt ones never match. */
+  /** The share of the query's subject that the entry matches, from 0 to 1. Rare words count more, and misspelt ones never match. */
   readonly coverage: number;
+  /** Whether the entry is about the query's subject. Other hits match only in part. */
+  readonly isAnswer: boolean;
   /** Whether the entry has a form or completion of every keyword, without the help of synonyms. */
   readonly hasAllWords: boolean;
 }
 
-/** Takes a name, some words or a whole question. Returns the entries that match any keyword, best first. */
-export type Search<Entry> = (query: string) => readonly SearchHit<Entry>[];
+export interface SearchResult<Entry> {
+  /** The entries that match any keyword, best first. */
+  readonly hits: readonly SearchHit<Entry>[];
+  /** The words of the query's subject that no entry has. If there are any, no hit is an answer. */
+  readonly unknownWords: readonly string[];
+}
+
+/** Takes a name, some words or a whole question. */
+export type Search<Entry> = (query: string) => SearchResult<Entry>;
 
 const EXPANSION_WEIGHTS: Readonly<Record<Expansion['kind'], number>> = {
   word: 1,
@@ -35,6 +45,7 @@ const PASSAGE_BONUS = 1;
 const HEADING_BONUS = 1.5;
 /** For a definition, if the query asks for something else. Definitions are short and full of the book's names. */
 const DEFINITION_WEIGHT = 0.85;
+const RARE_WORD_ENTRIES_MAX = 12;
 /** The start of a title names its entry only if it has this many words. */
 const TITLE_START_WORDS_MIN = 5;
 const LEVEL_WEIGHTS = { overview: 1.1, detail: 0.7 };
@@ -44,6 +55,7 @@ interface Match extends Expansion {
 }
 
 interface KeywordMatches {
+  readonly keyword: Keyword;
   readonly importance: number;
   readonly byEntry: ReadonlyMap<SearchEntry, readonly Match[]>;
 }
@@ -60,18 +72,52 @@ export function createSearch<Entry extends SearchEntry>(
     const matches = keywords.map((keyword) => matchKeyword(keyword, index));
     const wantsDefinition = asksForDefinition(query);
     const nameRankOf = createNameRanking(query, wantsDefinition ? keywords : undefined);
-    return entries
+    const subject = subjectAmong(matches);
+    const unknownWords = subject.flatMap(({ keyword }) => (keyword.isUnknown ? keyword.word : []));
+    const answersQuery = createAnswerTest(query);
+    const hits = entries
       .filter((entry) => matches.some(({ byEntry }) => byEntry.has(entry)))
       .map((entry) => {
-        const hit = hitOf(entry, parts.get(entry) ?? partsOf(entry), matches, index);
-        return { hit: { ...hit, score: hit.score * kindWeightOf(entry, wantsDefinition) }, rank: nameRankOf(entry) };
+        const entryParts = parts.get(entry) ?? partsOf(entry);
+        const hit = hitOf(entry, entryParts, matches, index);
+        const words = subjectWordsIn(entry, entryParts, subject);
+        const isAnswer = unknownWords.length === 0 && answersQuery(words);
+        const score = hit.score * kindWeightOf(entry, wantsDefinition);
+        return { hit: { ...hit, score, coverage: coverageOf(words), isAnswer }, rank: nameRankOf(entry) };
       })
       .sort((a, b) => a.rank - b.rank || b.hit.score - a.hit.score)
       .map(({ hit }) => hit);
+    return { hits, unknownWords: [...new Set(unknownWords)] };
   };
 }
 
-function matchKeyword({ term, weight: keywordWeight, expansions }: Keyword, index: PhraseIndex): KeywordMatches {
+/** Leaves out the vague words, unless the query has no others. */
+function subjectAmong(matches: readonly KeywordMatches[]): readonly KeywordMatches[] {
+  const specific = matches.filter(({ keyword }) => !isVague(keyword.term));
+  return specific.length > 0 ? specific : matches;
+}
+
+function subjectWordsIn(
+  entry: SearchEntry,
+  { topics }: EntryParts,
+  subject: readonly KeywordMatches[],
+): readonly SubjectWord[] {
+  return subject.map(({ keyword, importance, byEntry }) => {
+    const matches = byEntry.get(entry) ?? [];
+    const isTopic = matches.some(({ phrase }) => topics.some((topic) => hasPhrase(topic, phrase)));
+    return {
+      term: keyword.term,
+      importance,
+      isRare: byEntry.size <= RARE_WORD_ENTRIES_MAX,
+      isMatched: matches.length > 0,
+      isMisspelt: matches.some(({ kind }) => kind === 'correction'),
+      isTopic,
+    };
+  });
+}
+
+function matchKeyword(keyword: Keyword, index: PhraseIndex): KeywordMatches {
+  const { term, weight: keywordWeight, expansions } = keyword;
   const rarity = index.rarityOfTerm(term);
   const singleWords = expansions.filter(({ span }) => span === 1);
   const sharedRarity = index.rarityOf(
@@ -87,7 +133,7 @@ function matchKeyword({ term, weight: keywordWeight, expansions }: Keyword, inde
     for (const [entry, strength] of found)
       byEntry.set(entry, [...(byEntry.get(entry) ?? []), { score: weight * strength, ...expansion }]);
   }
-  return { importance: keywordWeight * ((rarity + sharedRarity) / 2) * weightOf([term]), byEntry };
+  return { keyword, importance: keywordWeight * ((rarity + sharedRarity) / 2) * weightOf([term]), byEntry };
 }
 
 function weightOf(phrase: readonly string[]): number {
@@ -103,7 +149,7 @@ function hitOf<Entry extends SearchEntry>(
   { headings, passages }: EntryParts,
   allMatches: readonly KeywordMatches[],
   index: PhraseIndex,
-): SearchHit<Entry> {
+): Omit<SearchHit<Entry>, 'coverage' | 'isAnswer'> {
   const keywords = allMatches.map(({ importance, byEntry }) => ({ importance, matches: byEntry.get(entry) ?? [] }));
   const terms = keywords.flatMap(({ matches }) => matches.flatMap(({ phrase }) => phrase));
   const shareOfQuery = (valueOf: (match: Match) => number): number =>
@@ -123,7 +169,6 @@ function hitOf<Entry extends SearchEntry>(
     entry,
     score: wordScore * (1 + PASSAGE_BONUS * passageFit) * (1 + HEADING_BONUS * headingFit),
     terms,
-    coverage: shareOfQuery(({ kind }) => Number(kind !== 'correction')),
     hasAllWords: keywords.every(({ matches }) => matches.some(({ kind }) => kind === 'word' || kind === 'completion')),
   };
 }

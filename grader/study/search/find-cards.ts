@@ -1,15 +1,11 @@
 import type { Question } from '../questions.ts';
 import { keyOf, wordsOf } from '../words.ts';
-import { ANSWERS_MAX } from './best-answers.ts';
+import { ANSWERS_MAX, TOP_SCORE_SHARE_MIN } from './best-answers.ts';
 import { cardEntry } from './card-entry.ts';
 import { createSearch } from './create-search.ts';
 import { isQuestion } from './is-question.ts';
 import type { GlossaryNames } from './search-entry.ts';
 
-/** For the best cards of a topic. */
-const TOP_SCORE_SHARE_MIN = 0.65;
-/** For a card that lacks some of the words. */
-const COVERAGE_MIN = 0.65;
 /** A topic with more cards, such as `raft`, is a subject to study and has no best answer. */
 const NARROW_TOPIC_CARDS_MAX = 20;
 /** More words describe a question, unless they are a lesson's topic. */
@@ -33,14 +29,14 @@ export function findCards<Q extends Question>(
   const key = keyOf(query);
   const named = cards.filter(({ slug, question }) => [slug, question].map(keyOf).includes(key));
   if (named.length > 0) return { questions: named, best: named };
-  const hits = createSearch(
+  const { hits } = createSearch(
     cards.map((card) => ({ card, ...cardEntry(card) })),
     glossary,
   )(query);
   const complete = cards.filter((card) => hits.some(({ entry, hasAllWords }) => hasAllWords && entry.card === card));
   const isTopic = cards.some(({ lesson }) => lesson.topics.map(keyOf).includes(key));
   if (isTopic && complete.length > NARROW_TOPIC_CARDS_MAX) return { questions: complete, best: [] };
-  const close = hits.filter(({ hasAllWords, coverage }) => hasAllWords || coverage >= COVERAGE_MIN);
+  const close = hits.filter(({ hasAllWords, isAnswer }) => hasAllWords || isAnswer);
   const isKeywords = isTopic || (!isQuestion(query) && wordsOf(query).length <= TOPIC_WORDS_MAX);
   const isGuess = close.length > 0 && !(isKeywords && complete.length > 0);
   const candidates = isGuess

@@ -17,7 +17,7 @@ test('finds a folded answer without quoting it, and never finds a walkthrough', 
       fold('The rules', 'Plums.'),
     ),
   );
-  const shown = (query: string) => search(query).map((hit) => [hit.entry.title, hit.entry.anchor, excerptOf(hit)]);
+  const shown = (query: string) => search(query).hits.map((hit) => [hit.entry.title, hit.entry.anchor, excerptOf(hit)]);
   expect(shown('apple')).toEqual([['Step 1', 'step-1', 'Open text.']]);
   expect(shown('plum')).toEqual([['The rules of Fruit', 'summary', '']]);
   expect(shown('pear')).toEqual([]);

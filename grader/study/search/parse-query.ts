@@ -1,4 +1,4 @@
-import { correctTypo } from '../words.ts';
+import { correctTypo, isWithinEdits } from '../words.ts';
 import type { PhraseIndex } from './phrase-index.ts';
 import type { Synonym } from './synonyms.ts';
 import { isProduct, isStopWord, isVague, searchWordsOf, stemOf } from './terms.ts';
@@ -6,7 +6,8 @@ import { isProduct, isStopWord, isVague, searchWordsOf, stemOf } from './terms.t
 /** In a longer query, a word that exists is taken to be finished. */
 const UNFINISHED_QUERY_WORDS_MAX = 2;
 /** Without these, “how does Paxos work” and “what is the point of terms” ask for a definition. */
-const QUESTION_FRAME = /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain) \w+|(?<=\bhow .*) works?\W*$/gi;
+const QUESTION_FRAME =
+  /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain|layman\S*) \w+|\blike i\W?a?m \w+|(?<=\bhow .*) works?\W*$/gi;
 /** Asks for an explanation of any subject. As keywords, these rare words would outweigh the subject. */
 const REQUEST = /\b(?:\w+ (?:me|us)|walk) ?through\b|\bdescribe\b|\bgive (?:me|us)\b/gi;
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine'.split(' ');
@@ -20,7 +21,11 @@ const AMOUNT = /^(?:many|three|four|five|seven|\d?f\+1)$/;
 
 /** A word of the query that carries meaning. */
 export interface Keyword {
+  /** As typed, in lower case. */
+  readonly word: string;
   readonly term: string;
+  /** Whether no entry has a form, synonym or completion of it, or a word that is one typo away. */
+  readonly isUnknown: boolean;
   /** Scales all its matches. */
   readonly weight: number;
   readonly expansions: readonly Expansion[];
@@ -48,7 +53,7 @@ export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly
     const term = stemOf(word);
     const weight = term === setting ? SETTING_WEIGHT : 1;
     const amounts = amountsAt(position, words, index, synonyms).filter(isKnown);
-    if (amounts.length > 0) return { term, weight, expansions: amounts };
+    if (amounts.length > 0) return { word, term, isUnknown: false, weight, expansions: amounts };
     const expansions = [
       expansionOf('word', word),
       ...compoundsAt(position, words),
@@ -58,11 +63,15 @@ export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly
       expansions.push(
         ...index.words.filter((one) => one.startsWith(word)).map((one) => expansionOf('completion', one)),
       );
-    const correction = expansions.length === 0 ? correctTypo(word, index.words) : null;
+    if (expansions.length > 0) return { word, term, isUnknown: false, weight, expansions };
+    const correction = isVague(term) ? null : correctTypo(word, index.words);
     return {
+      word,
       term,
+      // Two edits often give another word, as from `compress` to `compares`.
+      isUnknown: correction === null || !isWithinEdits(word, correction, 1),
       weight,
-      expansions: correction === null ? expansions : [expansionOf('correction', correction)],
+      expansions: correction === null ? [] : [expansionOf('correction', correction)],
     };
   });
 }

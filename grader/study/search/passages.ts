@@ -7,17 +7,21 @@ const SENTENCES_PER_PASSAGE = 2;
 export interface EntryParts {
   /** The title, and each question that the entry answers. */
   readonly headings: readonly (readonly string[])[];
+  /** What the entry is about: its headings, names and place. */
+  readonly topics: readonly (readonly string[])[];
   /** Each run of neighbouring sentences, after the title. */
   readonly passages: readonly (readonly string[])[];
 }
 
-export function partsOf({ title, askedAs = '', text = '', answer = '' }: SearchEntry): EntryParts {
+export function partsOf(entry: SearchEntry): EntryParts {
+  const { title, names = [], place = '', askedAs = '', text = '', answer = '' } = entry;
   const titleTerms = termsOf(title);
   const questions = sentencesOf(askedAs).map(termsOf);
   const sentences = sentencesOf(`${text} ${answer}`).map(termsOf);
   const runs = sentences.map((_, i) => sentences.slice(i, i + SENTENCES_PER_PASSAGE).flat());
   return {
     headings: [titleTerms, ...questions],
+    topics: [titleTerms, ...questions, ...[...names, place].map(termsOf)],
     passages: [...runs, ...questions].map((terms) => [...titleTerms, ...terms]),
   };
 }

@@ -87,6 +87,42 @@ test.each([
   ['the leader can’t reach its followers', 'the leader cannot reach its followers'],
   ['why five servers and not four', 'why 5 servers and not 4'],
 ])('“%s” and “%s” get the same answers', (query, variant) => {
-  const scoresOf = (text: string) => search(text).map(({ entry, score }) => [entry.title, score]);
+  const scoresOf = (text: string) => search(text).hits.map(({ entry, score }) => [entry.title, score]);
   expect(scoresOf(variant)).toEqual(scoresOf(query));
+});
+
+test.each([
+  ['is byzantine fault tolerance used by real companies', /in production/],
+  ['does anyone actually use BFT in production', /in production/],
+  ['what is a stable checkpoint in pbft', /^stable checkpoint$/],
+  ['when does a checkpoint become stable', /^stable checkpoint$/],
+  ["you need a leader for consensus and consensus for a leader, isn't that circular", /circular/],
+  ['should I write my own raft or take etcd', /your own Raft/],
+  ['may an acceptor that has accepted one value accept a different one', /second, different value/],
+  ['two candidates ask for votes at the same time, who wins', /^What is a split vote/],
+  ['who wins if two candidates ask for votes simultaneously', /^What is a split vote/],
+  ['my colleague reckons kafka uses raft nowadays', /Kafka/],
+  ["what's the trick behind joint consensus", /joint consensus/],
+  ["explain flp like I'm five", /FLP/],
+  ['why would two paxos proposers starve each other', /preempting/],
+  ['what must an aceptor persist', /acceptor persist/],
+  ['what is a raft snapshot', /snapshot/],
+])('“%s” gets an answer that counts as one', (query, titles) => {
+  expect(bestAnswers(search(query)).close[0]?.entry.title).toMatch(titles);
+});
+
+test.each([
+  ['does pbft protect against sybil attacks', ['sybil']],
+  ['how does the leader do mvcc garbage collection', ['mvcc']],
+  ['does the raft leader use a bloom filter', ['bloom', 'filter']],
+  ['how do I compress log entries', ['compress']],
+  ['what is a sloppy quorum', ['sloppy']],
+  ['what is snapshot isolation', []],
+  ['what is two phase locking', []],
+  ['what is write skew', []],
+  ['does raft support secondary indexes', []],
+  ['how do I invalidate a cache when the leader changes', []],
+  ['how do I rate limit clients at the leader', []],
+])('“%s” has no answer, and the unknown words %j', (query, unknownWords) => {
+  expect(bestAnswers(search(query))).toMatchObject({ close: [], unknownWords });
 });

@@ -30,7 +30,7 @@ test.each([
 ])('“%s” has its answer among the first three', (query, title) => {
   expect(
     search(query)
-      .slice(0, 3)
+      .hits.slice(0, 3)
       .map(({ entry }) => entry.title),
   ).toContainEqual(expect.stringMatching(title));
 });
@@ -64,7 +64,7 @@ test("a question selects three cards, and a card's id or question only that card
 
 test('every everyday question belongs to an entry', () => {
   const orphans = Object.entries(EVERYDAY_QUESTIONS).filter(
-    ([anchor, [question = '']]) => !search(question).some(({ entry }) => entry.anchor === anchor),
+    ([anchor, [question = '']]) => !search(question).hits.some(({ entry }) => entry.anchor === anchor),
   );
   expect(orphans).toEqual([]);
 });

@@ -6,6 +6,7 @@ const EVERYDAY_SYNONYMS = `
   server, node, machine, replica, computer, host, box, instance, member, peer
   lack, miss
   reduce, lower, fewer
+  grow, increase
   leader, master, primary, boss, coordinator, in charge
   follower, secondary, slave, standby
   client, user, customer, caller, app, application
@@ -84,7 +85,7 @@ const EVERYDAY_SYNONYMS = `
   mistake, bug, pitfall, error, gotcha, get wrong
   common, top, typical, frequent, usual, classic
   summary, rules, recap, cheat sheet, overview, summarize, revise, nutshell
-  hard, difficult, complicated, complex
+  hard, difficult, complicated, complex, confusing
   easy, easier, simple, simpler, understandability
   fix, repair, resolve, solve
   blockchain, bitcoin, ethereum, cryptocurrency
@@ -109,7 +110,28 @@ const PARAPHRASES = `
   write to disk, store on disk, keep on disk, be on disk, survive a restart, survive a crash: persist
   in sync: synchronized
   four, six, eight: odd
-  not reach, not talk to, not hear from: partition`;
+  not reach, not talk to, not hear from, cutoff, unplug: partition
+  boot, revive, resurrect, reappear: restart
+  unresponsive, blackout: crash
+  asleep, hiccup, blip, glitch: pause
+  oust, overthrow, dethrone, demote: deposed
+  appoint, nominate: elect
+  rogue, sabotage, deceive: byzantine
+  spoof, tamper: forge
+  sluggish, laggy, straggler, slowdown, degrade: slow
+  boost, accelerate: speed
+  starve, stalemate: livelock
+  bloat, balloon: grow
+  prune, cleanup, ditch, scrap, abandon, decommission, retire, evict: remove
+  clobber: overwrite
+  propagate, disseminate: replicate
+  resubmit, reissue, retransmit: retry
+  supermajority: quorum
+  unanimous, unanimity: all
+  resilient, robust, immune: tolerate
+  mitigate, safeguard: prevent
+  redirect: forward
+  partway, midst: middle`;
 
 export interface Synonym {
   /** The stems of the words that a query may have, with its stop words. */

@@ -1,6 +1,7 @@
 import { stemmer } from 'stemmer';
 import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { wordsOf } from '../words.ts';
+import { VAGUE_WORDS } from './vague-words.ts';
 
 /** Words that shape a question, but say nothing about its subject. */
 const STOP_WORDS = new Set(
@@ -14,17 +15,11 @@ const STOP_WORDS = new Set(
     why will with would you your`),
 );
 
-/** Words that fit a question on any subject. The book seldom uses them, which would make them look important. */
-const VAGUE_WORDS = `
-  able after again algorithm all allow already also always another approach around away back bad basically before best
-  better both bother call care case come consider deal depend describe each end enough every exactly example find fine
-  give good handle help idea important instead itself keep kind know let like look lot main matter never no now off ok
-  okay only other out over part people point possible problem purpose put reason rely require right say see solve still
-  stuff suppose sure system take talk think through too try understand up use useful without work wrong yet
-  basic during exist necessary one same time whole`;
-
 /** Systems that people run, and name in questions that apply to any of them. */
 const PRODUCTS = 'etcd ZooKeeper Consul Kubernetes CockroachDB TiKV';
+
+/** Questions name them as a setting, and many entries take them for granted. */
+const PROTOCOLS = 'consensus Raft Paxos PBFT Tendermint';
 
 /** The forms that the stemmer doesn't connect, after their base form. */
 const IRREGULAR_FORMS = `
@@ -34,7 +29,8 @@ const IRREGULAR_FORMS = `
   lie lies lied lying liar liars, long longer longest, lose lost loss, old older oldest, add added adding,
   overwrite overwritten overwrote, prove proof proven, recover recovery, safe safer safest safety, see saw seen, send sent,
   slow slower slowest slowly, take took taken, write wrote written, determinism deterministic, expire expiry,
-  cheap cheaper cheapest, quick quicker quickest, short shorter shortest, small smaller smallest, hear heard, win won`;
+  cheap cheaper cheapest, quick quicker quickest, short shorter shortest, small smaller smallest, hear heard, win won,
+  random randomly, few fewest, elect reelect reelected reelection, candidate candidacy`;
 
 /** As a word of its own, `down` would mean a crash. */
 const STEP_DOWN = /\bstep(?:s|ped|ping)?[\s-]+down\b/gi;
@@ -52,6 +48,7 @@ const baseForms = new Map(
 
 const stems = new Map<string, string>();
 const vagueTerms = new Set(termsOf(VAGUE_WORDS));
+const protocolTerms = new Set(termsOf(PROTOCOLS));
 const productTerms = new Set(termsOf(PRODUCTS));
 
 /** Returns what all forms of a lowercase word have in common, in British and American spelling. */
@@ -61,6 +58,10 @@ export function stemOf(word: string): string {
 
 export function isProduct(term: string): boolean {
   return productTerms.has(term);
+}
+
+export function isProtocol(term: string): boolean {
+  return protocolTerms.has(term);
 }
 
 export function isVague(term: string): boolean {

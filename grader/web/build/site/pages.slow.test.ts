@@ -187,6 +187,8 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await button.click();
     await page.getByRole('combobox').fill('xyzzyq');
     await page.getByText('Nothing mentions “xyzzyq”').waitFor();
+    await page.getByRole('combobox').fill('does the leader need a xyzzyq');
+    await page.getByText('no page of the workbook mentions “xyzzyq”. These match only in part.').waitFor();
     await page.keyboard.press('Escape');
     await button.and(page.locator(':focus')).waitFor();
   });

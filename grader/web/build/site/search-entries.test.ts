@@ -30,14 +30,14 @@ test.each([
   ['download', 'work/#content'],
   ['(*', undefined],
 ])('“%s” leads to %s', (query, link) => {
-  expect(search(query)[0]?.entry.link).toBe(link);
+  expect(search(query).hits[0]?.entry.link).toBe(link);
 });
 
 test('every term and member is the first result for its own name', () => {
   const names = entries.flatMap((entry) => entry.names?.[0] ?? []);
   expect(names.length).toBeGreaterThan(100);
   const letters = (name = '') => name.toLowerCase().replaceAll(/\W/g, '');
-  expect(names.filter((name) => letters(search(name)[0]?.entry.names?.[0]) !== letters(name))).toEqual([]);
+  expect(names.filter((name) => letters(search(name).hits[0]?.entry.names?.[0]) !== letters(name))).toEqual([]);
 });
 
 test('has only the selected tasks, and quotes none of their folds', () => {

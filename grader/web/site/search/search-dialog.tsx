@@ -1,9 +1,10 @@
 import { render, type JSX } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { createSearch, type Search, type SearchHit } from '../../../study/search/create-search.ts';
+import { createSearch, type Search, type SearchHit, type SearchResult } from '../../../study/search/create-search.ts';
 import { excerptOf } from '../../../study/search/excerpt.ts';
 import type { GlossaryNames } from '../../../study/search/search-entry.ts';
 import { termsOf } from '../../../study/search/terms.ts';
+import { noAnswerText } from '../../../report/views/no-answer-text.ts';
 import { plural } from '../../../support/plural.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson, siteUrl } from '../assets.ts';
@@ -52,11 +53,11 @@ interface SearchDialogProps {
 
 function SearchDialog({ search, onClose }: SearchDialogProps): JSX.Element {
   const [{ query, selected }, setState] = useState({ query: '', selected: 0 });
-  const hits = useMemo(() => search?.(query) ?? [], [search, query]);
-  const shown = hits.slice(0, HITS_MAX);
+  const result = useMemo(() => search?.(query), [search, query]);
+  const shown = result?.hits.slice(0, HITS_MAX) ?? [];
   useLayoutEffect(() => {
     document.getElementById(hitId(selected))?.scrollIntoView({ block: 'nearest' });
-  }, [hits, selected]);
+  }, [result, selected]);
   const move = (by: number): void =>
     setState({ query, selected: Math.max(0, Math.min(selected + by, shown.length - 1)) });
   const keys: Readonly<Record<string, () => void>> = {
@@ -92,7 +93,7 @@ function SearchDialog({ search, onClose }: SearchDialogProps): JSX.Element {
         </button>
       </div>
       <p class="aside" role="status">
-        {search ? describeHits(query, hits) : 'Loading…'}
+        {result ? describeResult(query, result) : 'Loading…'}
       </p>
       <div id="search-hits" role="listbox" aria-label="Results" hidden={shown.length === 0}>
         {shown.map((hit, i) => (
@@ -120,10 +121,12 @@ function Excerpt(hit: SearchHit<SiteEntry>): JSX.Element {
   return <p>{parts.map((part, i) => (isMatch(part) ? <mark key={i}>{part}</mark> : part))}</p>;
 }
 
-function describeHits(query: string, hits: readonly SearchHit<SiteEntry>[]): string {
+function describeResult(query: string, { hits, unknownWords }: SearchResult<SiteEntry>): string {
   if (query === '') return 'Search the lessons, the cards and the references. Results never quote a folded answer.';
   if (hits.length === 0) return `Nothing mentions “${query}”. Try other words.`;
   const count = `${hits.length > HITS_MAX ? `The first ${HITS_MAX} of ` : ''}${plural(hits.length, 'result')}`;
+  const noAnswer = noAnswerText(hits[0], unknownWords);
+  if (noAnswer !== null) return `${noAnswer} These match only in part.`;
   return hits[0]?.coverage === 0 ? `${count} with a similar spelling` : count;
 }
 
