@@ -1,9 +1,11 @@
 import { plain } from '../../report/terminal/paint.ts';
 import { bestAnswersLines } from '../../report/terminal/search-lines.ts';
+import { noAnswerText } from '../../report/views/no-answer-text.ts';
 import { readGlossary } from '../../study/glossary.ts';
 import { readAllQuestions, type Question } from '../../study/questions.ts';
 import { bestAnswers, type BestAnswers } from '../../study/search/best-answers.ts';
 import { cardEntry } from '../../study/search/card-entry.ts';
+import { isQuestion } from '../../study/search/is-question.ts';
 import { readSearch } from '../../study/search/read-search.ts';
 import type { BookEntry } from '../../study/search/search-entry.ts';
 import { UsageError } from '../../support/usage-error.ts';
@@ -22,7 +24,11 @@ interface LookUp {
 export async function lookUp(session: Session, { query, notFound, reveals }: LookUp): Promise<readonly Question[]> {
   const { root, terminal, loadTasks } = session;
   const found = await findAnswers(session, query);
-  if (found.close.length === 0) throw new UsageError(afterAnswers(session, found, notFound));
+  if (found.close.length === 0) {
+    // The command's message takes the query for a name.
+    const isExplained = isQuestion(query) && noAnswerText(found.answers[0], found.unknownWords) !== null;
+    throw new UsageError(afterAnswers(session, found, isExplained ? undefined : notFound));
+  }
   const questions = await readAllQuestions(root, (await loadTasks()).tasks);
   const cardOf = ({ file, anchor }: BookEntry): Question | undefined =>
     questions.find((one) => one.slug === anchor && cardEntry(one).file === file);

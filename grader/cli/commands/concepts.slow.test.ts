@@ -63,7 +63,7 @@ test('a question gets three answers, and a name that reads like one gets its ent
 test('a question that matches only in part fails, after the matches', async () => {
   const { code, out, err } = await grade('concepts', 'how do I plant tomato seeds in winter');
   expect({ code, out }).toEqual({ code: 2, out: '' });
-  expect(err).toMatch(/^These match only in part:\n\n1\. seed[^]*\nThere is no concept/);
+  expect(err).toMatch(/^These match only in part:\n\n1\. seed[^]*\nNo answer was found: .*“tomato”[^.]*\.\n$/);
 });
 
 test('lists partial matches apart from the answers', async () => {
@@ -74,7 +74,7 @@ test('lists partial matches apart from the answers', async () => {
 test.each([
   ['why are timeouts random in winter', 'mentions “winter”.'],
   ['what is a tomato salad', 'mentions “tomato” or “salad”.'],
-  ['what is a seed timer', 'not about the whole question'],
+  ['what is a seed timer', 'No entry matches the whole question'],
 ])('“%s” fails, and says why there is no answer', async (question, reason) => {
   const { code, out, err } = await grade('concepts', question);
   expect({ code, out }).toEqual({ code: 2, out: '' });

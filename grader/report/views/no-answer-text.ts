@@ -7,5 +7,5 @@ export function noAnswerText(first: SearchHit<unknown> | undefined, unknownWords
     return `No answer was found: no page of the workbook mentions ${words}.`;
   }
   if (first === undefined || first.isAnswer || first.coverage === 0) return null;
-  return 'No answer was found: the closest entry is not about the whole question.';
+  return 'No entry matches the whole question, so the workbook may have no answer.';
 }

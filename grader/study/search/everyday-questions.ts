@@ -194,7 +194,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   ],
   'the-leader-has-everything-that-is-committed-why-may-it-not-answer-a-read-from-memory': [
     "Why can't the leader answer reads locally, by itself, without asking the others?",
-    'Can it return stale data?',
+    'Is it safe for the leader to serve reads alone? Can it return stale data?',
   ],
   'the-log': ['Why replicate a log of commands, instead of copying the data?', 'Why does their order matter?'],
   'the-machine-can-t-keep-up-for-a-long-time-what-are-your-options': [
@@ -319,6 +319,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'How does a server decide whom to vote for, and whose log is newer?',
   ],
   'why-may-a-leader-not-commit-an-entry-of-an-earlier-term-once-it-is-on-a-majority': [
+    'Why must old entries wait for an entry of the current term?',
     'What is Figure 8?',
     'Can an old entry that most servers store still be overwritten?',
   ],
