@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { firstStepOf } from '../../results/lesson-steps.ts';
@@ -11,6 +11,9 @@ import { releasedTasks } from './released-tasks.ts';
 const WITHOUT_TRAP = ['task-13', 'task-15', 'task-16', 'task-19', 'whole-raft'];
 const TERMINAL_LINE = '**In a terminal:**';
 
+/** Matches a test's explanation, in a string or a comment, that concerns an `await` of the submission. */
+const AWAIT_REASON = /\b(?:an|any|every) await\b|\bcode (?:that )?a?waits\b/;
+
 const lessons = releasedTasks.map((task) => ({
   ...task,
   lesson: readFileSync(join(task.folder, 'README.md'), 'utf8'),
@@ -18,7 +21,28 @@ const lessons = releasedTasks.map((task) => ({
 
 const textsOf = ({ text, token, children }: Block): string[] => [text || token.content, ...children.flatMap(textsOf)];
 
-describe.each(lessons)('the lesson of $id', ({ id, manifest, lesson }) => {
+/** Returns each step's list under "Your code must". */
+const requirementsOf = (lesson: string): string[] =>
+  Array.from(lesson.matchAll(/^\*\*Your code must:\*\*\n\n([^]*?)\n\n/gm), ([, list = '']) =>
+    list.replaceAll(/\s+/g, ' '),
+  );
+
+test.each([
+  ['task-01', 3, /`await`.*still leads the same term/],
+  ['task-02', 3, /`await`.*previous entry/],
+  ['task-07', 3, /below its client's highest.*session unchanged/],
+  ['task-12', 4, /`keyOf\(/],
+])('%s states a rule of the tests of step %i in that step', (task, step, rule) => {
+  const { lesson = '' } = lessons.find(({ id }) => shortId(id) === task) ?? {};
+  expect(requirementsOf(lesson)[step - 1]).toMatch(rule);
+});
+
+test("whole-raft's first walkthrough clears the vote with a higher term", () => {
+  const { lesson = '' } = lessons.find(({ id }) => id === 'whole-raft') ?? {};
+  expect(foldsOf(lesson).find(isWalkthrough)?.body).toMatch(/higher term[^]*clears\s+`votedFor`/);
+});
+
+describe.each(lessons)('the lesson of $id', ({ id, folder, manifest, lesson }) => {
   const { steps = [], tests } = manifest;
   const folds = foldsOf(lesson);
 
@@ -27,6 +51,16 @@ describe.each(lessons)('the lesson of $id', ({ id, manifest, lesson }) => {
     const stepTexts = sections.filter((section) => section.startsWith('Step '));
     expect(stepTexts.filter((text) => !text.includes('\n\n**Your code must:**\n\n- '))).toEqual([]);
     expect(folds.filter(isWalkthrough).map(({ step }) => step)).toEqual(steps.map((_, i) => i + 1));
+  });
+
+  test('requires a new check after an await in a step, and not under Details', () => {
+    const hidden = join(folder, 'hidden');
+    const isTested = readdirSync(hidden)
+      .filter((file) => file.endsWith('.ts'))
+      .some((file) => AWAIT_REASON.test(readFileSync(join(hidden, file), 'utf8')));
+    if (isTested) expect(requirementsOf(lesson).join('')).toMatch(/`await`|as soon as a command finishes/);
+    const details = /^## Details$[^]*?^## /m.exec(lesson)?.[0] ?? '';
+    expect(details.replaceAll(/\s+/g, ' ')).not.toMatch(/\bcheck\b[^.]*\b(?:again|afterwards|still)\b/i);
   });
 
   test('ends with a short list of its rules', () => {
