@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { PITFALL_REMARKS } from '../harness/localize/path/pitfalls.ts';
 import type { Place } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
@@ -88,6 +89,13 @@ test('prefers an item that uses the words of the failure', () => {
   const catalogue = catalogueOf([{ title: 'a vote that must count' }, { title: 'the timeout stops growing' }]);
   const [first] = titlesFor(failing({ summary: 'Timeouts must grow, but that one is fixed.' }), catalogue);
   expect(first).toBe('the timeout stops growing');
+});
+
+test("prefers an item that a remark in the failure's listing describes", () => {
+  const titles = ['a vote is counted twice', 'a ballot is used as a key, so all objects get the same one'];
+  const lines = [{ line: 4, lastLine: 4, depth: 0, text: 'String(n)', remark: PITFALL_REMARKS['object-as-text'] }];
+  const failure = { summary: 'A vote is lost.', path: { excerpt: [{ functions: ['onVote'], lines }] } };
+  expect(titlesFor(failing(failure), catalogueOf(titles.map((title) => ({ title }))))[0]).toBe(titles[1]);
 });
 
 test('the wrong field counts for more than a word that all items share', () => {

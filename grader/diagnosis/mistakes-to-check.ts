@@ -42,13 +42,14 @@ export function mistakesToCheck(
 }
 
 /**
- * Sorts first the items of the failure's step and function, and those whose titles share words with the failure.
- * A word's weight is divided among the items that have it.
+ * Sorts first the items of the failure's step and function, and those whose titles share words with the failure or with
+ * the remarks in its listing. A word's weight is divided among the items that have it.
  */
 function sortByRelevance(items: readonly ChecklistItem[], test: FailedTestResult): readonly ChecklistItem[] {
   const { during, violation, summary, place, wrong } = test.failure;
   const path = wrong && 'path' in wrong ? wrong.path : [];
-  const failureStems = stemsOf([during, violation, summary, ...path].join(' '));
+  const remarks = (test.failure.path?.excerpt ?? []).flatMap(({ lines }) => lines.map(({ remark }) => remark));
+  const failureStems = stemsOf([during, violation, summary, ...path, ...remarks].join(' '));
   const matches = items.map((item) => ({
     item,
     sharedStems: [...stemsOf(item.title)].filter((stem) => failureStems.has(stem)),

@@ -28,11 +28,11 @@ export const mistake: Mistake = {
       'together?',
     'A value is chosen only when a majority of the acceptors has accepted it under the same ballot (Paxos Made ' +
       'Simple §2.2, §2.3).',
-    "A value is chosen only by a majority of acceptances under one ballot. Record each acceptance with its acceptor and its ballot, and count only those of the same ballot, using ctx.compare. Don't use a ballot as a record key: every object becomes “[object Object]”.",
+    'A value is chosen only by a majority of acceptances under one ballot. Record each acceptance with its acceptor and its ballot, and count only those of the same ballot, using ctx.compare. To use a ballot as a record key, convert it with keyOf(n): otherwise every object becomes “[object Object]”.',
   ],
   fixes: {
     onAccepted:
-      "Record each acceptance with its acceptor and its ballot. Count only acceptances of the same ballot, using ctx.compare. Don't use a ballot as a record key: every object becomes “[object Object]”.",
+      'Record each acceptance with its acceptor and its ballot. Count only acceptances of the same ballot, using ctx.compare. To use a ballot as a record key, convert it with keyOf(n): otherwise every object becomes “[object Object]”.',
     startAccept:
       'Leave it to onAccepted to announce a value. Promises that report the same value may report it under different ballots. If you use ctx.rpc, pass each vote to onAccepted with the ballot from its reply, because state.ballot may have changed.',
   },
