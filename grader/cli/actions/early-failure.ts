@@ -4,6 +4,7 @@ import { readProgress } from '../../progress/progress.ts';
 import { isPlannedUndecided } from '../../progress/step-arrival.ts';
 import type { ByTask } from '../../progress/task-records.ts';
 import { screenBlocks } from '../../report/terminal/screen-lines.ts';
+import { watchPointers } from '../../report/views/pointers.ts';
 import { taskView } from '../../report/views/view.ts';
 import type { RunResult, TaskResult } from '../../results/model.ts';
 import type { Session } from '../session.ts';
@@ -56,7 +57,7 @@ async function explain(session: Session, run: RunResult, { worker, hashes, show 
     reply && 'diagnosed' in reply ? reply.diagnosed : { ...run, tasks: [await diagnoseWithoutCompiler(root, failed)] };
   const [result = failed] = (hashes ? await withPlaceInLesson(session, diagnosed, hashes) : diagnosed).tasks;
   if (hashes && isPlannedUndecided(result, (await readProgress(root))[result.task])) return;
-  show(() => screenBlocks(taskView(result, root), reportOptions(root, terminal), true));
+  show(() => screenBlocks(taskView(result, root, watchPointers), reportOptions(root, terminal), true));
 }
 
 async function diagnoseWithoutCompiler(root: string, result: TaskResult): Promise<TaskResult> {

@@ -5,6 +5,7 @@ import { discover } from '../../workbook/discover.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook, fixtureWorkbook, type FixtureWorkbook } from '../../testing/workbook.ts';
+import { ESCAPE } from '../terminal/terminal.ts';
 import { createFakeTerminal, type FakeTerminal } from '../testing/fake-terminal.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
@@ -140,6 +141,32 @@ test('fits the report and hints to the window, and shows the rest with m', async
   press('m');
   await waitForText(/Test: part[^]*hint 1 of 3/);
   expect(screen()).not.toContain('Key m');
+});
+
+test('Escape returns to the failure from a list, a hint, a question and a later page', async () => {
+  const { waitForText, press, resize, screen, statusLine } = await startWatch(wrong);
+  await waitForText(/boom[^]*Test: part[^]*q quit/);
+  const failure = screen();
+  for (const [key, text] of [
+    ['l', /^The Consensus[^]*Esc goes back/],
+    ['c', /in 2 tasks[^]*Esc goes back/],
+    ['h', /hint 1 of 3/],
+  ] as const) {
+    press(key);
+    await waitForText(text);
+    press(ESCAPE);
+    await expect.poll(screen).toBe(failure);
+  }
+  press('g');
+  await expect.poll(statusLine).toContain("Type a task's number");
+  press(ESCAPE);
+  await expect.poll(statusLine).toBe('');
+  resize({ columns: 80, rows: 4 });
+  await waitForText('Key m shows');
+  press('m');
+  await waitForText('Most likely');
+  press(ESCAPE);
+  await waitForText(/✗ .*boom/);
 });
 
 test('recovers from an infinite loop by timeout or on the next save', async () => {

@@ -57,7 +57,7 @@ export function createRunStatus(
     },
     showAbove: (report) => {
       const { size, paint } = terminal;
-      if (size) [above = []] = pagesOf(report, { ...size, rows: size.rows - RESERVED_ROWS }, paint, false);
+      if (size) [above = []] = pagesOf(report, { ...size, rows: size.rows - RESERVED_ROWS }, paint, { canTurn: false });
       redraw();
     },
     onTest: (task, line) => {

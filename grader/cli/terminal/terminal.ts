@@ -6,6 +6,8 @@ import type { Paint, ReportOptions } from '../../report/terminal/paint.ts';
 
 const WIDTH_DEFAULT = 80;
 const WIDTH_MIN = 40;
+/** The key Escape, which also begins the sequences of other keys. */
+export const ESCAPE = '\u001b';
 const ERASE_LINE = '\u001b[2K';
 const CURSOR_UP = '\u001b[A';
 
@@ -99,7 +101,7 @@ export function createTerminal(argv: readonly string[], { stdout, stderr, env }:
 function listenTo({ stdin, stdout }: NodeJS.Process, onKey: (key: string) => void, onResize: () => void): KeyListener {
   const onData = (text: string): void => {
     // Ignore escape sequences, such as arrow keys.
-    if (!text.startsWith('\u001b')) for (const key of text) onKey(key);
+    if (text === ESCAPE || !text.startsWith(ESCAPE)) for (const key of text) onKey(key);
   };
   const leaveRawMode = (): void => void stdin.setRawMode(false);
   // Node.js updates the size of stderr, which has the status line, after that of stdout.

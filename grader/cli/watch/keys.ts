@@ -21,11 +21,11 @@ import { explainUnplayable, isPlayable } from '../actions/playable.ts';
 import { resetTasks } from '../commands/reset.ts';
 import { createRunStatus } from '../terminal/run-status.ts';
 import { showSolution } from '../commands/solution.ts';
-import { reportOptions } from '../terminal/terminal.ts';
+import { ESCAPE, reportOptions } from '../terminal/terminal.ts';
 import type { WatchSession } from './watch-session.ts';
 import { createDeferredKey } from './deferred-key.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
-import { message, question } from './watch-screen.ts';
+import { BACK_HELP, message, question } from './watch-screen.ts';
 import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
 import { countedTasks } from '../../workbook/task-id.ts';
 import { withPlaceInLesson } from '../actions/place-in-lesson.ts';
@@ -44,6 +44,10 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     await screen.turnPage();
     return null;
   },
+  [ESCAPE]: async (_, { screen }) => {
+    await screen.goBack();
+    return null;
+  },
   h: async ({ session, inbox }, { task, screen }) => {
     const notes: string[] = [];
     const format = await nextHint(captureOutput(session, notes), task, false, true);
@@ -58,7 +62,7 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
   },
   l: async ({ session }, { task, screen }) => {
     const { list, rows, notes } = await readMap(session);
-    const title = [...list.slice(0, 1), 'Key g goes to a task of your choice.'];
+    const title = [...list.slice(0, 1), `Key g goes to a task of your choice. ${BACK_HELP}`];
     const body = [...list.slice(1).filter(Boolean), ...notes.flatMap((note) => wrap(note, session.terminal.width))];
     await screen.showList({ title, body, currentRow: rows.get(task.id) });
     return null;
@@ -147,7 +151,7 @@ async function gradeAll(
   const withDiagnoses = await addDiagnoses(session, result);
   const body = overviewLines(withDiagnoses, reportOptions(root, terminal));
   const currentRow = body[result.tasks.findIndex((graded) => graded.task === task.id)];
-  await screen.showList({ title: [], body, currentRow });
+  await screen.showList({ title: [], body: [...body, BACK_HELP], currentRow });
   await saveResult(session, await withPlaceInLesson(session, withDiagnoses, hashes), hashes);
   deferredKey.release();
   return null;
@@ -184,7 +188,7 @@ async function practiseInterviewQuestions(
     const text = await readLine({ session, inbox }, '  ', isComplete);
     return text === null ? { kind: 'interrupted' } : { kind: 'line', text };
   });
-  terminal.print(['', ...keyHelp()]);
+  terminal.print(['', BACK_HELP, ...keyHelp()]);
   return null;
 }
 
@@ -234,10 +238,10 @@ async function readLine(
   }
 }
 
-/** Waits for a key. On Ctrl-C or a signal, returns null and requeues the event for the main loop. */
+/** Waits for a key. On Escape, Ctrl-C or a signal, returns null and requeues the event for the main loop. */
 async function takeKey(inbox: WatchContext['inbox']): Promise<string | null> {
   const event = await inbox.take(isKeyOrSignal);
-  if (event.kind === 'key' && event.key !== CTRL_C) return event.key;
+  if (event.kind === 'key' && event.key !== CTRL_C && event.key !== ESCAPE) return event.key;
   inbox.put(event);
   return null;
 }

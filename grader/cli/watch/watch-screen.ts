@@ -1,9 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
-import { blankLine, linesOf, paragraphBlocks, type Block } from '../../report/terminal/blocks.ts';
+import { blankLine, linesOf, paragraphBlocks, type Block, type PagedReport } from '../../report/terminal/blocks.ts';
 import { pagesOf, rowsOf, type WindowSize } from '../../report/terminal/pages.ts';
 import { listPages } from '../../report/terminal/watch-lines.ts';
 import { widthOf, wrap, wrapAfter } from '../../report/terminal/wrap.ts';
 import type { WatchContext } from './watch-context.ts';
+
+export const BACK_HELP = 'Esc goes back.';
 
 /** The output of a key, such as a hint. It is formatted again when the window is resized. */
 export interface KeyResponse {
@@ -24,13 +26,15 @@ export interface TaskList {
 
 /** Draws watch mode's report so that it fits the window. */
 export interface WatchScreen {
-  readonly showReport: (report: () => Promise<readonly Block[]>, response?: KeyResponse) => Promise<void>;
+  readonly showReport: (report: () => Promise<PagedReport>, response?: KeyResponse) => Promise<void>;
   /** Shows the report with this response below it, in place of any earlier one. */
   readonly respond: (response: KeyResponse) => Promise<void>;
   /** Shows a list of tasks in place of the report, from the page with the current task. */
   readonly showList: (list: TaskList) => Promise<void>;
   /** Shows the next page of the report or list. After the last one, shows the report's first page. */
   readonly turnPage: () => Promise<void>;
+  /** Shows the report's first page without a response, whatever the screen shows now. */
+  readonly goBack: () => Promise<void>;
   /** Fits the report or list to the window's new size, unless other output has replaced it. */
   readonly onResize: () => Promise<void>;
   /** Dims the page that was shown last, below a notice that says why. */
@@ -59,7 +63,7 @@ export function createWatchScreen(
   { session: { terminal }, hasKeys }: Pick<WatchContext, 'session' | 'hasKeys'>,
   keyHelp: () => readonly string[],
 ): WatchScreen {
-  let report = (): Promise<readonly Block[]> => Promise.resolve([]);
+  let report = (): Promise<PagedReport> => Promise.resolve({ blocks: [], unabridged: [] });
   let response: KeyResponse | undefined;
   let list: TaskList | undefined;
   /** Null while the screen shows something else. */
@@ -88,8 +92,8 @@ export function createWatchScreen(
   const draw = async (wanted: number): Promise<void> => {
     list = undefined;
     const offersKeys = hasKeys && !response?.isQuestion;
-    const blocks: readonly Block[] = [
-      ...(await report()),
+    const { blocks, unabridged } = await report();
+    const below: readonly Block[] = [
       ...(response
         ? [
             { kind: 'response', lines: [''] } as const,
@@ -99,7 +103,9 @@ export function createWatchScreen(
       ...(offersKeys ? [blankLine(), { kind: 'keys', section: 'the keys', lines: keyHelp() } as const] : []),
     ];
     const size = pageSize();
-    show(size ? pagesOf(blocks, size, terminal.paint, offersKeys) : [linesOf(blocks)], wanted);
+    const whole = [...unabridged, ...below];
+    const options = { canTurn: offersKeys, unabridged: whole };
+    show(size ? pagesOf([...blocks, ...below], size, terminal.paint, options) : [linesOf(whole)], wanted);
   };
 
   const redraw = (wanted: number): Promise<void> => (list ? drawList(list, wanted) : draw(wanted));
@@ -115,6 +121,10 @@ export function createWatchScreen(
     },
     showList: (newList) => drawList(newList, 0),
     turnPage: () => (page === null ? draw(0) : redraw(page + 1)),
+    goBack: () => {
+      response = undefined;
+      return draw(0);
+    },
     onResize: async () => {
       if (page !== null) await redraw(0);
     },

@@ -7,9 +7,9 @@ import { differingLines } from '../../support/differing-lines.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { readLastRun } from '../../progress/last-run.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
-import { blankLine, type Block } from '../../report/terminal/blocks.ts';
+import { blankLine, type Block, type PagedReport } from '../../report/terminal/blocks.ts';
 import { runFooterLines } from '../../report/terminal/run-lines.ts';
-import { reportParagraphs, screenBlocks } from '../../report/terminal/screen-lines.ts';
+import { pagedScreen, reportParagraphs, screenBlocks } from '../../report/terminal/screen-lines.ts';
 import {
   watchFooterLines,
   isConclusive,
@@ -33,7 +33,7 @@ import { createDeferredKey } from './deferred-key.ts';
 import { createLiveReport } from './live-report.ts';
 import { isUrgent, type WatchContext } from './watch-context.ts';
 import { watchFile, type FileWatch } from './watch-file.ts';
-import { createWatchScreen, message, type WatchScreen } from './watch-screen.ts';
+import { BACK_HELP, createWatchScreen, message, type WatchScreen } from './watch-screen.ts';
 import { withPlaceInLesson } from '../actions/place-in-lesson.ts';
 
 /** Once a run has taken this long, preload the next one, since another save may interrupt it. */
@@ -105,7 +105,7 @@ export async function openWatchSession(
   const screen = createWatchScreen({ session, hasKeys }, keyHelp);
   const show: WatchSession['show'] = (lines) => {
     screen.clear();
-    terminal.print(hasKeys ? [...lines, '', ...keyHelp()] : lines);
+    terminal.print(hasKeys ? [...lines, '', ...keyHelp(), BACK_HELP] : lines);
   };
   const triggerOf = (kind: GradingTrigger['kind'], text: string | null): GradingTrigger => {
     if (kind !== 'saved') return { kind };
@@ -175,7 +175,7 @@ export async function openWatchSession(
       gradedText = text;
       isOutdated = false;
       await screen.showReport(
-        () => reportBlocks({ session, hasKeys }, header, graded, footer),
+        () => pagedReport({ session, hasKeys }, header, graded, footer),
         notes.length > 0 ? message(notes) : undefined,
       );
       await saveResult(session, graded, hashes);
@@ -190,23 +190,30 @@ export async function openWatchSession(
 }
 
 /** Formats a grading for the terminal's current width. */
-async function reportBlocks(
+async function pagedReport(
   { session, hasKeys }: Pick<WatchContext, 'session' | 'hasKeys'>,
   header: string,
   run: RunResult,
   footer: Omit<WatchFooter, 'result'>,
-): Promise<readonly Block[]> {
+): Promise<PagedReport> {
   const layout = reportOptions(session.root, session.terminal);
   const view = runView(run, session.root);
   const changes = run.tasks.flatMap((result) => watchFooterLines({ ...footer, result }, layout));
-  return [
-    { kind: 'trigger', lines: wrap(header, layout.width) },
-    blankLine(),
-    ...view.tasks.flatMap((task) => screenBlocks(task, layout, hasKeys)),
+  const above: readonly Block[] = [{ kind: 'trigger', lines: wrap(header, layout.width) }, blankLine()];
+  const below: readonly Block[] = [
     { kind: 'headline', section: 'the failure', lines: runFooterLines(view, layout) },
     ...reportParagraphs(await reportFooter(session, run, hasKeys)),
     ...(changes.length > 0 ? [blankLine(), { kind: 'changes', section: 'the changes', lines: changes } as const] : []),
   ];
+  if (!hasKeys) {
+    const blocks = [...above, ...view.tasks.flatMap((task) => screenBlocks(task, layout)), ...below];
+    return { blocks, unabridged: blocks };
+  }
+  const screens = run.tasks.map((result) => pagedScreen(result, layout));
+  return {
+    blocks: [...above, ...screens.flatMap(({ blocks }) => blocks), ...below],
+    unabridged: [...above, ...screens.flatMap(({ unabridged }) => unabridged), ...below],
+  };
 }
 
 /**

@@ -6,12 +6,14 @@ const kindsByImportance = [
   'trigger',
   'picture',
   'path-of-run',
+  'margin-below-question',
   'middle-event',
   'paragraph',
   'outer-event',
   'path',
   'fact',
   'changes',
+  'margin',
   'faulty-event',
   'setting',
   'keys',
@@ -20,6 +22,7 @@ const kindsByImportance = [
   'deciding-event',
   'step',
   'diagnosis',
+  'question',
   'difference',
   'type-error',
   'response',
@@ -45,7 +48,19 @@ export interface Block {
   readonly gap?: string;
 }
 
+/** A report for a window with pages. */
+export interface PagedReport {
+  /** The first page has as many of these as fit. */
+  readonly blocks: readonly Block[];
+  /** The same sections with the lines that `blocks` omit, for the later pages. */
+  readonly unabridged: readonly Block[];
+}
+
 export const blankLine = (): Block => ({ kind: 'spacing', lines: [''] });
+
+export function isBlank({ lines }: Block): boolean {
+  return lines.length === 1 && lines[0] === '';
+}
 
 export function importanceOf({ kind }: Block): number {
   return kindsByImportance.indexOf(kind);

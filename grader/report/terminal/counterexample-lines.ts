@@ -2,7 +2,7 @@ import type { CounterexampleView } from '../views/counterexample-view.ts';
 import { blankLine, type Block } from './blocks.ts';
 import type { Layout } from './paint.ts';
 import type { CodeView } from '../views/code-view.ts';
-import { pathBlocks } from './path-lines.ts';
+import { CODE_SECTION, pathBlocks } from './path-lines.ts';
 import { pictureLines } from './picture-lines.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
 
@@ -12,13 +12,15 @@ interface Additions {
   readonly mark?: string;
   readonly beforeCode?: readonly Block[];
   readonly afterCode?: readonly Block[];
+  /** Whether a key shows the folded lines, as in watch mode. */
+  readonly hasKeys?: boolean;
 }
 
 /** Formats what went wrong, the example or the run, the code, and last the rule. Long lines are wrapped, never cut. */
 export function counterexampleBlocks(
   view: CounterexampleView,
   layout: Layout,
-  { mark = layout.paint.bad('✗'), beforeCode = [], afterCode = [] }: Additions = {},
+  { mark = layout.paint.bad('✗'), beforeCode = [], afterCode = [], hasKeys = false }: Additions = {},
 ): readonly Block[] {
   const { width, paint } = layout;
   const { headline, isExample, rule } = view;
@@ -40,7 +42,7 @@ export function counterexampleBlocks(
     ...pictureBlocks(view, layout),
     ...factBlocks(view, width),
     ...beforeCode,
-    ...codeBlocks(view, layout).map((block) => (view.isStory ? belowEvents(block) : block)),
+    ...codeBlocks(view, layout, hasKeys).map((block) => (view.isStory ? belowEvents(block) : block)),
     ...(afterCode.some(({ lines }) => lines.length > 0) || rule !== '' || showsTest ? [blankLine()] : []),
     ...afterCode,
     ...(showsTest ? [{ ...setting, lines: setting.lines.map(paint.dim) }] : []),
@@ -58,12 +60,16 @@ function belowEvents(block: Block): Block {
   return block.kind === 'path' && !block.isHeading ? { ...block, kind: 'path-of-run' } : block;
 }
 
-export function codeBlocks({ file, caption, excerpt, location }: CodeView, layout: Layout): readonly Block[] {
+export function codeBlocks(
+  { file, caption, excerpt, location }: CodeView,
+  layout: Layout,
+  hasKeys = false,
+): readonly Block[] {
   const { width, paint } = layout;
-  const section = 'the code';
+  const section = CODE_SECTION;
   const blocks: readonly Block[] = [
     ...(caption === '' ? [] : [{ kind: 'location', section, lines: wrapAfter('  ', caption, width) } as const]),
-    ...excerpt.flatMap((path, i) => pathBlocks(path, i === 0 ? file : undefined, layout)),
+    ...excerpt.flatMap((path, i) => pathBlocks(path, i === 0 ? file : undefined, layout, hasKeys)),
     ...(location
       ? [{ kind: 'location', section, lines: wrapAfter('  ', location.text, width).map(paint.strong) } as const]
       : []),

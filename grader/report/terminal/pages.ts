@@ -1,7 +1,7 @@
-import { stripVTControlCharacters } from 'node:util';
-import { importanceOf, linesOf, type Block } from './blocks.ts';
+import { isDeepStrictEqual, stripVTControlCharacters } from 'node:util';
+import { importanceOf, isBlank, linesOf, type Block } from './blocks.ts';
 import type { Paint } from './paint.ts';
-import { widthOf } from './wrap.ts';
+import { cut, widthOf } from './wrap.ts';
 
 /** The space for a page. */
 export interface WindowSize {
@@ -14,21 +14,44 @@ const BODY_ROWS_MIN = 8;
 
 /**
  * Lays a report out in pages that fit the window. The first page has the most important blocks and names the sections
- * that it hides. The other pages show those sections in full.
+ * that it hides or abridges. The other pages show those sections in full, as `unabridged` has them.
  */
 export function pagesOf(
   blocks: readonly Block[],
   size: WindowSize,
   paint: Paint,
-  canTurn = true,
+  { canTurn = true, unabridged = blocks }: { readonly canTurn?: boolean; readonly unabridged?: readonly Block[] } = {},
 ): readonly (readonly string[])[] {
-  const firstPage = (hidden: ReadonlySet<Block>): readonly string[] => [
-    ...visibleLines(blocks, hidden),
-    ...(canTurn ? noticeLines(blocks, hidden, size.columns).map(paint.warn) : []),
-  ];
-  const hidden = chooseHidden(blocks, (tried) => rowsOf(firstPage(tried), size) <= size.rows);
-  const sections = hiddenSections(blocks, hidden);
-  return [firstPage(hidden), ...laterPages(blocks, sections, size, paint)];
+  const abridged = sectionsOf(unabridged).filter(
+    (section) => !isDeepStrictEqual(sectionLines(blocks, section), sectionLines(unabridged, section)),
+  );
+  const laterSections = (hidden: ReadonlySet<Block>): readonly string[] =>
+    sectionsOf([...blocks, ...unabridged]).filter(
+      (section) => abridged.includes(section) || blocks.some((block) => block.section === section && hidden.has(block)),
+    );
+  const firstPage = (hidden: ReadonlySet<Block>): readonly string[] => {
+    const shown = blocks.filter((block) => !hidden.has(block));
+    const notice = canTurn ? noticeLines(laterSections(hidden), shown, size.columns) : [];
+    return [...visibleLines(blocks, hidden), ...notice.map(paint.warn)];
+  };
+  const fits = (hidden: ReadonlySet<Block>): boolean => rowsOf(firstPage(hidden), size) <= size.rows;
+  let hidden = chooseHidden(blocks, fits);
+  // The rule alone isn't worth a page, so the next block in importance goes there in its place.
+  const sources = blocks.filter(({ kind }) => kind === 'source');
+  if (isDeepStrictEqual(laterSections(hidden), sectionsOf(sources)))
+    hidden = chooseHidden(
+      blocks.filter((block) => !sources.includes(block)),
+      fits,
+    );
+  return [firstPage(hidden), ...laterPages(unabridged, laterSections(hidden), size, paint)];
+}
+
+function sectionsOf(blocks: readonly Block[]): readonly string[] {
+  return [...new Set(blocks.flatMap(({ section }) => section ?? []))];
+}
+
+function sectionLines(blocks: readonly Block[], section: string): readonly string[] {
+  return linesOf(blocks.filter((block) => block.section === section));
 }
 
 /** Hides blocks, the least important first, until the rest fit. Then restores those for which room is left. */
@@ -50,7 +73,8 @@ function chooseHidden(blocks: readonly Block[], fits: (hidden: ReadonlySet<Block
 
 function visibleLines(blocks: readonly Block[], hidden: ReadonlySet<Block>): readonly string[] {
   const lines = blocks.flatMap((block, i) => {
-    if (block.isHeading && blocks.every((other) => other.needs !== block || hidden.has(other))) return [];
+    const isUnder = (other: Block): boolean => other.needs === block && other.lines.length > 0 && !hidden.has(other);
+    if (block.isHeading && !blocks.some(isUnder)) return [];
     if (!hidden.has(block)) return block.lines;
     const { gap, needs } = block;
     const previous = blocks[i - 1];
@@ -60,14 +84,8 @@ function visibleLines(blocks: readonly Block[], hidden: ReadonlySet<Block>): rea
   return lines.filter((line, i) => line !== '' || (i > 0 && lines[i - 1] !== ''));
 }
 
-function hiddenSections(blocks: readonly Block[], hidden: ReadonlySet<Block>): readonly string[] {
-  return [...new Set(blocks.flatMap((block) => (hidden.has(block) ? (block.section ?? []) : [])))];
-}
-
-function noticeLines(blocks: readonly Block[], hidden: ReadonlySet<Block>, columns: number): readonly string[] {
-  const names = hiddenSections(blocks, hidden).map((section) =>
-    blocks.some((block) => block.section === section && !hidden.has(block)) ? `more of ${section}` : section,
-  );
+function noticeLines(sections: readonly string[], shown: readonly Block[], columns: number): readonly string[] {
+  const names = sections.map((section) => (sectionLines(shown, section).length > 0 ? `more of ${section}` : section));
   if (names.length === 0) return [];
   // If the line is too short for all names, it ends after those that fit.
   const notices = names.map(
@@ -87,13 +105,54 @@ function laterPages(
   const bodyRowsBelow = (top: readonly Block[]): number => size.rows - rowsOf(linesOf(top), size) - 1;
   const top = bodyRowsBelow(withHeadline) >= BODY_ROWS_MIN ? withHeadline : score;
   const body = blocks.filter(
-    (block) => !top.includes(block) && block.section !== undefined && sections.includes(block.section),
+    (block) => isBlank(block) || (!top.includes(block) && sections.includes(block.section ?? '')),
   );
-  return paginate(body, { ...size, rows: bodyRowsBelow(top) }).map((lines, i, pages) => [
-    ...linesOf(top),
-    ...lines,
-    paint.warn(i + 1 < pages.length ? 'Key m shows more.' : 'Key m goes back.'),
-  ]);
+  // A blank line sets the text off from the headline, and another from the last line.
+  const margin = top === withHeadline ? [''] : [];
+  const rows = bodyRowsBelow(top) - 2 * margin.length;
+  return paginateParagraphs(paragraphsOf(body), { ...size, rows }).map((lines, i, pages) => {
+    const keys = i + 1 < pages.length ? 'Key m shows more, and Esc goes back.' : 'Key m or Esc goes back.';
+    return [...linesOf(top), ...margin, ...lines, ...margin, paint.warn(cut(keys, size.columns))];
+  });
+}
+
+/** Groups the blocks between blank lines. The rule is joined to the block before it, so that it never stands alone. */
+function paragraphsOf(blocks: readonly Block[]): readonly (readonly Block[])[] {
+  const paragraphs: Block[][] = [[]];
+  for (const block of blocks.filter(({ lines }) => lines.length > 0)) {
+    const current = paragraphs.at(-1) ?? [];
+    const written = paragraphs.findLast(({ length }) => length > 0) ?? [];
+    const previous = written.at(-1);
+    if (isBlank(block)) paragraphs.push([]);
+    else if (block.kind !== 'source' || !previous) current.push(block);
+    else {
+      const gap = written === current ? [] : [''];
+      written.splice(-1, 1, { ...previous, lines: [...previous.lines, ...gap, ...block.lines] });
+      if (written !== current) paragraphs.length = paragraphs.indexOf(written) + 1;
+    }
+  }
+  return paragraphs.filter(({ length }) => length > 0);
+}
+
+/** Splits a paragraph only if it is taller than a page, and then into even parts. */
+function paginateParagraphs(
+  paragraphs: readonly (readonly Block[])[],
+  size: WindowSize,
+): readonly (readonly string[])[] {
+  const pages: string[][] = [];
+  for (const part of paragraphs.flatMap((paragraph) => evenParts(paragraph, size))) {
+    const page = pages.at(-1);
+    if (page && rowsOf([...page, '', ...part], size) <= size.rows) page.push('', ...part);
+    else pages.push([...part]);
+  }
+  return pages;
+}
+
+function evenParts(blocks: readonly Block[], size: WindowSize): readonly (readonly string[])[] {
+  const { length } = paginate(blocks, size);
+  let rows = Math.ceil(rowsOf(linesOf(blocks), size) / length);
+  while (rows < size.rows && paginate(blocks, { ...size, rows }).length > length) rows++;
+  return paginate(blocks, { ...size, rows: Math.min(rows, size.rows) });
 }
 
 /** Splits a block only if it is taller than a page. */

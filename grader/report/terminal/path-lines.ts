@@ -9,10 +9,15 @@ import { widthOf, wrapAfter } from './wrap.ts';
 
 /** A short window keeps this many lines of code before the example's inputs. */
 const KEY_LINES = 2;
-const SECTION = 'the code';
+export const CODE_SECTION = 'the code';
 
 /** Formats the lines that ran. A line's values stand beside it if they fit, and otherwise below it. */
-export function pathBlocks(path: PathView, file: string | undefined, layout: Layout): readonly Block[] {
+export function pathBlocks(
+  path: PathView,
+  file: string | undefined,
+  layout: Layout,
+  hasKeys = false,
+): readonly Block[] {
   const { rows, line, foldedCount } = path;
   const [best] = rows.toSorted((a, b) => a.rank - b.rank);
   const isKey = (row: PathRow): boolean => row.isMarked || row.rank < KEY_LINES;
@@ -22,22 +27,27 @@ export function pathBlocks(path: PathView, file: string | undefined, layout: Lay
   const title = wrapAfter('  ', text, layout.width);
   const heading: Block = {
     kind: rows.some(isKey) ? 'location' : 'path',
-    section: SECTION,
+    section: CODE_SECTION,
     rank: best?.rank ?? 0,
     lines: title,
     isHeading: best !== undefined,
   };
-  const folded = `${'…'.padStart(rows[0]?.gutter.length ?? 0)} ${plural(foldedCount, 'more line')} ran; --details shows all.`;
+  const folded = `${'…'.padStart(rows[0]?.gutter.length ?? 0)} ${plural(foldedCount, 'more line')} ran; ${hasKeys ? 'key m' : '--details'} shows all.`;
   return [
     heading,
     ...rows.map((row): Block => ({
       kind: isKey(row) ? 'mark' : 'path',
-      section: SECTION,
+      section: CODE_SECTION,
       rank: row.rank,
       needs: heading,
       lines: rowLines(row, layout),
     })),
-    { kind: 'context', section: SECTION, needs: heading, lines: foldedCount > 0 ? [layout.paint.dim(folded)] : [] },
+    {
+      kind: 'context',
+      section: CODE_SECTION,
+      needs: heading,
+      lines: foldedCount > 0 ? [layout.paint.dim(folded)] : [],
+    },
   ];
 }
 

@@ -4,7 +4,7 @@ import type { TaskResult, TestResult } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { pagesOf } from './pages.ts';
 import { plain } from './paint.ts';
-import { screenBlocks, screenLines } from './screen-lines.ts';
+import { pagedScreen, screenBlocks, screenLines } from './screen-lines.ts';
 import { taskViewLines } from './task-lines.ts';
 import { taskLines } from './task-lines.ts';
 import { taskView } from '../views/view.ts';
@@ -308,6 +308,28 @@ test('shows the start and end of a long input trace, with no replay command', ()
   const text = linesOf(taskOf(failing('row', { ...row, schedule: [...schedule, ...schedule] }))).join('\n');
   expect(text).toMatch(/S2 log \[0\] → \[1\][^]*\(42 more lines, shown by --details\)[^]*S2 log \[13\] → \[14\]/);
   expect(text).not.toContain('replay');
+});
+
+describe('in watch mode, key m', () => {
+  const pagesFor = (task: TaskResult): readonly string[] => {
+    const { blocks, unabridged } = pagedScreen(task, options);
+    return pagesOf(blocks, { columns: 80, rows: 50 }, plain, { unabridged }).map((page) => page.join('\n'));
+  };
+
+  test('shows the middle of a long input, even if the first page has room left', () => {
+    const inputs = Array.from({ length: 40 }, (_, i) => `input ${i};`);
+    const [first, second] = pagesFor(taskOf(failing('row', { ...row, schedule: inputs })));
+    expect(first).toMatch(/\(26 more lines, shown by key m\)[^]*Key m shows more of the example\.$/);
+    for (const input of inputs) expect(second).toContain(input);
+  });
+
+  test('shows what the code printed in a test that passes', () => {
+    const { failure: _, ...rest } = failing('run', run);
+    const { cause: _cause, ...task } = taskOf({ ...rest, verdict: 'pass', output: ['S1: elected'] });
+    const [first, second] = pagesFor(task);
+    expect(first).toMatch(/Your code printed in 1 test\.\nKey m shows /);
+    expect(second).toContain('S1: elected');
+  });
 });
 
 test('names the next function to write and lists no tests when nothing failed', () => {

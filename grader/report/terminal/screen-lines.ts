@@ -1,13 +1,19 @@
+import type { TaskResult } from '../../results/model.ts';
+import { plural } from '../../support/plural.ts';
 import { foldListings } from '../views/fold-listings.ts';
-import type { TaskView, TestView } from '../views/view.ts';
-import { blankLine, linesOf, paragraphBlocks, type Block } from './blocks.ts';
+import { unabridgedPointers, watchPointers } from '../views/pointers.ts';
+import { taskView, type TaskView, type TestView } from '../views/view.ts';
+import { blankLine, linesOf, paragraphBlocks, type Block, type PagedReport } from './blocks.ts';
 import { counterexampleBlocks } from './counterexample-lines.ts';
 import type { ReportOptions } from './paint.ts';
+import { CODE_SECTION } from './path-lines.ts';
+import { printedLines } from './printed-lines.ts';
 import { stepSummaryLines } from './step-lines.ts';
 import { taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
 import type { PlannedView } from '../views/planned-view.ts';
 
+const OUTPUT_SECTION = 'what your code printed';
 const COMMAND_GAP = '     ';
 /** A listing is folded until the screen has this many lines, but keeps some in any case. */
 const SCREEN_LINES_MAX = 40;
@@ -35,11 +41,29 @@ export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = f
   return blocks;
 }
 
+/** Formats a task's report for watch mode, where a key shows what the first page omits. */
+export function pagedScreen(result: TaskResult, options: ReportOptions): PagedReport {
+  const task = taskView(result, options.root, watchPointers);
+  const whole = taskView(result, options.root, unabridgedPointers);
+  const output = hasNoFailure(whole) ? printedLines(whole, options) : [];
+  return {
+    blocks: screenBlocks(task, options, true),
+    unabridged: [
+      ...unfoldedBlocks(whole, options, true).filter(({ section }) => section !== OUTPUT_SECTION),
+      ...paragraphBlocks(output, 'paragraph', OUTPUT_SECTION),
+    ],
+  };
+}
+
 function unfoldedBlocks(task: TaskView, options: ReportOptions, hasKeys: boolean): readonly Block[] {
   const { counterexample, results, steps } = task;
   const score: Block = { kind: 'score', lines: [titleLine(task, options)] };
   const shown = counterexample && results[counterexample.testIndex];
   if (task.planned) return [score, ...plannedBlocks(task, task.planned, options, hasKeys)];
+  if (hasNoFailure(task) && hasKeys) {
+    const [, ...lines] = taskViewLines({ ...task, results: [], printed: [] }, options);
+    return [score, ...outputNoticeBlocks(task, options), ...reportParagraphs(lines)];
+  }
   if (hasNoFailure(task) || !shown) {
     const [, ...lines] = taskViewLines(hasNoFailure(task) ? { ...task, results: [] } : task, options);
     return [score, ...reportParagraphs(lines)];
@@ -48,16 +72,25 @@ function unfoldedBlocks(task: TaskView, options: ReportOptions, hasKeys: boolean
     score,
     { kind: 'step', section: 'the step', lines: steps ? stepSummaryLines(steps, options) : [] },
     ...setbackBlocks(task, options),
-    ...explanationBlocks(task, options),
+    ...explanationBlocks(task, options, hasKeys),
     ...reportParagraphs(hasKeys ? [] : commandLines(task, shown, options)),
   ];
+}
+
+function outputNoticeBlocks({ printed }: TaskView, { width }: ReportOptions): readonly Block[] {
+  if (printed.length === 0) return [];
+  const lines = wrapAfter('  ', `Your code printed in ${plural(printed.length, 'test')}.`, width);
+  return [{ kind: 'paragraph', section: OUTPUT_SECTION, lines }];
 }
 
 function setbackBlocks({ setback }: TaskView, { width }: ReportOptions): readonly Block[] {
   return setback === '' ? [] : [{ kind: 'setting', section: 'what changed', lines: wrapAfter('  ', setback, width) }];
 }
 
-/** Formats the report of a step that the learner has just reached. A trap asks the lesson's question before the code. */
+/**
+ * Formats the report of a step that the learner has just reached. A trap asks the lesson's question before the code. In
+ * watch mode it asks last, because the page may have no room for the code.
+ */
 function plannedBlocks(
   task: TaskView,
   { notice, question }: PlannedView,
@@ -68,30 +101,51 @@ function plannedBlocks(
   const { width, paint } = options;
   if (!steps || !next || !counterexample) return [];
   const [lesson] = next.commands;
-  const commands = [
-    '',
-    ...(lesson ? wrapAfter('  ', `Next, ${lesson.does}: ${lesson.command}`, width, '    ') : []),
-    ...(hasKeys ? [] : sideBySide([`npx grade hint ${task.id}`, `npx grade ${task.rerunArguments} --details`], width)),
-  ];
+  const nextLines = lesson ? wrapAfter('  ', `Next, ${lesson.does}: ${lesson.command}`, width, '    ') : [];
   const { passingSentence } = steps;
   const news = wrapAfter('  ', `${passingSentence} ${notice}`.trim(), width).map((line) =>
     passingSentence === '' ? line : line.replace(passingSentence, paint.good),
   );
-  const asked: Block = {
-    kind: 'diagnosis',
-    section: 'the question',
-    lines: wrapAfter('  ', question, width).map(paint.strong),
-  };
-  return [
+  const opening: readonly Block[] = [
     { kind: 'step', section: 'the step', lines: wrapAfter('', steps.heading, width) },
     { kind: 'diagnosis', section: 'the step', lines: news },
     blankLine(),
-    ...counterexampleBlocks(counterexample, options, {
-      mark: paint.warn('!'),
-      beforeCode: question === '' ? [] : [blankLine(), asked],
-    }),
-    ...reportParagraphs(commands),
   ];
+  const mark = paint.warn('!');
+  if (!hasKeys) {
+    const commands = sideBySide([`npx grade hint ${task.id}`, `npx grade ${task.rerunArguments} --details`], width);
+    return [
+      ...opening,
+      ...counterexampleBlocks(counterexample, options, { mark, beforeCode: questionBlocks(question, ' ', options) }),
+      ...reportParagraphs(['', ...nextLines, ...commands]),
+    ];
+  }
+  const blocks: readonly Block[] = [
+    ...opening,
+    ...counterexampleBlocks(counterexample, options, { mark, hasKeys }),
+    ...questionBlocks(question, paint.warn('?'), options),
+  ];
+  return [
+    ...(question === '' ? blocks : withRoom(blocks)),
+    { kind: question === '' ? 'spacing' : 'margin-below-question', lines: [''] },
+    { kind: 'changes', section: 'the next step', lines: nextLines },
+  ];
+}
+
+function questionBlocks(question: string, mark: string, { width, paint }: ReportOptions): readonly Block[] {
+  if (question === '') return [];
+  const lines = wrapAfter('', question, width - 2).map((line, i) => `${i === 0 ? mark : ' '} ${paint.strong(line)}`);
+  return [blankLine(), { kind: 'question', section: 'the question', lines }];
+}
+
+/** Keeps the blank lines in a short window. The code gives way instead, and is shown whole or not at all. */
+function withRoom(blocks: readonly Block[]): readonly Block[] {
+  const code = blocks.filter(({ section }) => section === CODE_SECTION);
+  return blocks.flatMap((block): readonly Block[] => {
+    if (block.kind === 'spacing') return [{ ...block, kind: 'margin' }];
+    if (!code.includes(block)) return [block];
+    return block === code[0] ? [{ kind: 'path-of-run', section: CODE_SECTION, lines: linesOf(code) }] : [];
+  });
 }
 
 export function reportParagraphs(lines: readonly string[]): readonly Block[] {
@@ -106,6 +160,7 @@ export function explanationLines(task: TaskView, options: ReportOptions): readon
 function explanationBlocks(
   { counterexample, diagnoses, relevantTypeErrors }: TaskView,
   options: ReportOptions,
+  hasKeys = false,
 ): readonly Block[] {
   const { width, paint } = options;
   const afterCode: readonly Block[] = [
@@ -123,7 +178,7 @@ function explanationBlocks(
         .flatMap(({ lead, title }) => wrapAfter('  ', `${lead}: ${title}`, width).map(paint.strong)),
     },
   ];
-  return counterexample ? counterexampleBlocks(counterexample, options, { afterCode }) : afterCode;
+  return counterexample ? counterexampleBlocks(counterexample, options, { afterCode, hasKeys }) : afterCode;
 }
 
 function hasNoFailure({ results }: TaskView): boolean {

@@ -34,6 +34,7 @@ export function codeView(
   result: Pick<TaskResult, 'file' | 'cause' | 'isPlannedFailure'> & { readonly task?: string },
   failure: Failure,
   root: string,
+  isFolded = true,
 ): CodeView {
   const { path } = failure;
   const { calls = [], origins = [] } = path ?? {};
@@ -60,7 +61,9 @@ export function codeView(
   return {
     file: escapeText(result.file),
     caption: isOnlyFunction ? escapeText(`The bug is in ${place.function}. One of its calls is shown below.`) : '',
-    excerpt: foldListings(excerpt, LISTED_LINES_MAX[result.isPlannedFailure ? 'planned' : 'other']),
+    excerpt: isFolded
+      ? foldListings(excerpt, LISTED_LINES_MAX[result.isPlannedFailure ? 'planned' : 'other'])
+      : excerpt,
     paths: calls.map((call) => pathView(call, context)),
     originPaths: origins.map((call) => pathView(call, context)),
     location: locationOf(result, place, failure, excerpt, root),

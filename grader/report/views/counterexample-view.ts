@@ -17,7 +17,7 @@ import { wrongRowSentence } from './wrong-row-sentence.ts';
 import { formatList } from '../../harness/kernel/format-list.ts';
 import { citationOf, hasRowSentence, headlineOf, isWrongRow } from './headline.ts';
 import { historyView } from './history-view.ts';
-import { terminalPointers, type PointersFor } from './pointers.ts';
+import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
 import { readableText } from './readable-text.ts';
 import { titleOf } from '../../results/test-title.ts';
 
@@ -49,6 +49,8 @@ export interface CounterexampleView extends CodeView {
 
 type FactLabel = 'expected' | 'got' | 'why' | 'at the end' | 'never called' | 'your code' | 'cause' | 'printed';
 
+type OmittedLines = Pointers['omittedLines'];
+
 export interface StepView {
   /** The number of the event or call, such as `#9` or `7.`, or empty. */
   readonly number: string;
@@ -78,7 +80,7 @@ export function counterexampleView(
   if (!test) return null;
   const { failure } = test;
   const { omittedLines, anyEvent } = pointersFor(result.task, test.suite);
-  const code = codeView(result, failure, root);
+  const code = codeView(result, failure, root, omittedLines !== null);
   const steps = stepsOf(failure, omittedLines, code);
   const rule = citationOf(test) ?? '';
   return {
@@ -120,7 +122,7 @@ function settingOf(test: FailedTestResult): string {
   return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}`;
 }
 
-function stepsOf(failure: Failure, omittedLines: string, { paths }: CodeView): readonly StepView[] {
+function stepsOf(failure: Failure, omittedLines: OmittedLines, { paths }: CodeView): readonly StepView[] {
   const { keyEvents, faultyEvent, example, place, schedule = [], premises = [] } = failure;
   const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
   const quoted = (failure.path?.excerpt ?? []).flatMap(({ number, continues, lines }) => [
@@ -179,7 +181,7 @@ function stepsOf(failure: Failure, omittedLines: string, { paths }: CodeView): r
 }
 
 /** Divides the lines for prints among the calls: first to the deciding one, and then to the latest. */
-function sharePrints(paths: readonly PathView[], omittedLines: string): ReadonlyMap<PathView, readonly string[]> {
+function sharePrints(paths: readonly PathView[], omittedLines: OmittedLines): ReadonlyMap<PathView, readonly string[]> {
   let room = OUTPUT_LINES_MAX;
   const ordered = paths.toReversed().sort((a, b) => Number(b.isDeciding) - Number(a.isDeciding));
   return new Map(
@@ -191,7 +193,8 @@ function sharePrints(paths: readonly PathView[], omittedLines: string): Readonly
   );
 }
 
-function firstPrints(lines: readonly string[], count: number, omittedLines: string): readonly string[] {
+function firstPrints(lines: readonly string[], count: number, omittedLines: OmittedLines): readonly string[] {
+  if (omittedLines === null) return lines;
   const rest = lines.length - count;
   return [...lines.slice(0, count), ...(rest > 0 ? [`(${plural(rest, 'more line')}, ${omittedLines})`] : [])];
 }
@@ -208,9 +211,9 @@ function withoutUnusedFields({ text, fields }: ExampleLine, { path, summary, got
     : text.replace(fields.join(', '), () => `${kept.join(', ')}, …`);
 }
 
-function withoutMiddle(lines: readonly ExampleLine[], omittedLines: string): readonly ExampleLine[] {
+function withoutMiddle(lines: readonly ExampleLine[], omittedLines: OmittedLines): readonly ExampleLine[] {
   const { max, start, end } = INPUT_LINES;
-  if (lines.length <= max) return lines;
+  if (omittedLines === null || lines.length <= max) return lines;
   return [
     ...lines.slice(0, start),
     { text: `(${lines.length - start - end} more lines, ${omittedLines})` },
@@ -222,7 +225,7 @@ function withoutMiddle(lines: readonly ExampleLine[], omittedLines: string): rea
 function factsOf(
   { task, steps, cause }: TaskResult,
   test: FailedTestResult,
-  omittedLines: string,
+  omittedLines: OmittedLines,
 ): CounterexampleView['facts'] {
   const { failure, step = 0 } = test;
   const { rows, summary, purpose, stalledState = [], culprits, path, finding } = failure;

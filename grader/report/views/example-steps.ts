@@ -1,4 +1,5 @@
 import type { ExampleLine } from '../../harness/suite/outcome.ts';
+import type { Pointers } from './pointers.ts';
 
 /** An example with more lines than this loses the calls that its excerpt doesn't quote. */
 const LINES_MAX = 10;
@@ -17,9 +18,9 @@ export function numberOf({ call, lastCall }: ExampleLine): string {
 export function withoutUnquotedCalls(
   lines: readonly ExampleLine[],
   quoted: readonly (number | null)[],
-  omittedLines: string,
+  omittedLines: Pointers['omittedLines'],
 ): readonly ExampleLine[] {
-  if (lines.length <= LINES_MAX || quoted.length === 0) return lines;
+  if (omittedLines === null || lines.length <= LINES_MAX || quoted.length === 0) return lines;
   const first = lines.findIndex(({ call }) => call !== undefined);
   const groups: ExampleLine[][] = [];
   let isInStretch = false;

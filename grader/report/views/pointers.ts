@@ -3,8 +3,8 @@ import { taskFolder } from '../../workbook/task-folders.ts';
 
 /** The phrases that send the learner elsewhere. They differ between the terminal and the site. */
 export interface Pointers {
-  /** Where to find the lines that a counterexample omits, such as `shown by --details`. */
-  readonly omittedLines: string;
+  /** Where to find the lines that a counterexample omits, such as `shown by --details`. With null, it omits none. */
+  readonly omittedLines: string | null;
   /** Ends a sentence that asks the learner to read the lesson. */
   readonly lesson: string;
   /** Says that any event of a run can be opened, without choosing one. */
@@ -22,3 +22,15 @@ export const terminalPointers: PointersFor = (task, suite) => {
     anyEvent: 'To see your code in any event, add --event and its number to the replay command.',
   };
 };
+
+/** For the first page of watch mode. */
+export const watchPointers: PointersFor = (task, suite) => ({
+  ...terminalPointers(task, suite),
+  omittedLines: 'shown by key m',
+});
+
+/** For the later pages of watch mode, which have every line. */
+export const unabridgedPointers: PointersFor = (task, suite) => ({
+  ...terminalPointers(task, suite),
+  omittedLines: null,
+});
