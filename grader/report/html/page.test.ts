@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Progress, RunResult } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
+import { structureOf } from '../../testing/markdown-structure.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { isWalkthrough, withoutFolds } from '../../study/folds.ts';
@@ -243,9 +244,14 @@ test('escapes hostile learner text in HTML', async () => {
 test('escapes hostile learner text in Markdown', async () => {
   const document = await renderReport('markdown', resultWithText(hostile), smallWorkbook, workbook);
   const harmless = await renderReport('markdown', resultWithText('harmless'), smallWorkbook, workbook);
-  expect(skeletonOf(document)).toEqual(skeletonOf(harmless));
+  expect(structureOf(document)).toEqual(structureOf(harmless));
   expect(document).toContain('{{title}} {{{title}}} {{/each}}');
   expect(document).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u200b\u202a-\u202e\u2066-\u2069]/);
+});
+
+test('the Markdown reads as plain text, and has only points in the column for points', () => {
+  expect(markdown).not.toMatch(/&#?\w+;/);
+  expect(markdown).toContain('| task-11 Paxos <1> |  | 0 of 20 | not begun (after 3) |');
 });
 
 /** Returns `everyOutcome` with each string that a learner or task controls replaced. */
@@ -273,19 +279,6 @@ function tagsOf(page: string): readonly Tag[] {
   // No angle brackets may remain outside tags.
   expect(body.replace(/<\/?[a-z!][^<>]*>/g, '')).not.toMatch(/[<>]/);
   return tags;
-}
-
-/** Reduces a document to its Markdown syntax, with a placeholder for each code block or span. */
-function skeletonOf(document: string): readonly string[] {
-  return document
-    .replaceAll(/^(`{3,})text\n[^]*?\n\1$/gm, '(code)')
-    .replaceAll(/(?<!`)(`+)(?!`)[^\n]*?(?<!`)\1(?!`)/g, '(code)')
-    .split('\n')
-    .map((line) => line.replaceAll(/&#\d+;|<br>/g, '§'))
-    .map(
-      (line) =>
-        `${/^[^\w(§]*/.exec(line)?.[0] ?? ''} ${(line.match(/<[^>]*>|[<>&`*_|[\]\\~$]|@\w|#\w|:\/\/|\(code\)/g) ?? []).join(' ')}`,
-    );
 }
 
 function decode(text: string): string {

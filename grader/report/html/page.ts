@@ -6,7 +6,7 @@ import { emptyWorkbook, type Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../support/escape.ts';
 import { inlineText } from '../../support/inline-text.ts';
 import { scheduleLines, type FailureView } from '../views/failure-view.ts';
-import { codeSpan, fencedBlock, markdownText } from '../markdown.ts';
+import { cellText, codeSpan, elementText, fencedBlock, markdownText } from '../markdown.ts';
 import { pageView } from './page-view.ts';
 import { drawnTask } from './picture-view.ts';
 import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
@@ -141,6 +141,8 @@ function markdownPage(result: Results, workbook: Workbook, root: string): Page {
     // Handlebars escapes for HTML by default; these helpers escape for Markdown.
     helpers: {
       md: markdownText,
+      cell: cellText,
+      element: elementText,
       code: codeSpan,
       words: (markdown: string) => markdownText(escapeText(inlineText(markdown))),
       fence: fencedBlock,

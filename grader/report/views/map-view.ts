@@ -82,6 +82,10 @@ export interface TaskRow extends Standing {
   readonly status: string;
   /** The points of a started task, `ready`, or the prerequisites that it waits for. */
   readonly points: string;
+  /** The points, even of a task that is not begun. */
+  readonly score: string;
+  /** `ready` or such as `after 3` for a task that is not begun, and otherwise empty. */
+  readonly readiness: string;
   /** What went wrong, as a sentence. Empty unless the task is `failing` or `planned`. */
   readonly failure: string;
   readonly isNext: boolean;
@@ -139,10 +143,13 @@ function countMarks(rows: readonly TaskRow[]): readonly MarkCount[] {
 export function resultRow(result: TaskResult): TaskRow {
   const { task, title, file, points, maxPoints } = result;
   const standing = standingOfResult(result);
+  const score = isUngraded(result) ? 'no score' : `${points} of ${maxPoints}`;
   return {
     ...commonFields(task, title, standing, result),
     file: escapeText(file),
-    points: isUngraded(result) ? 'no score' : `${points} of ${maxPoints}`,
+    points: score,
+    score,
+    readiness: '',
     isNext: false,
   };
 }
@@ -155,10 +162,14 @@ function taskRow(
   const { task, last, max, started } = status;
   const standing = standingOf(status, result);
   const hasPoints = started || standing.state !== 'not-begun';
+  const score = `${last} of ${max}${scoreNotes(status)}`;
+  const readiness = hasPoints ? '' : describeReadiness(status, statuses);
   return {
     ...commonFields(task.id, task.manifest.title, standing, result),
     file: escapeText(`${taskFolder(task.id)}/${task.manifest.file}`),
-    points: (hasPoints ? `${last} of ${max}` : describeReadiness(status, statuses)) + scoreNotes(status),
+    points: hasPoints ? score : readiness + scoreNotes(status),
+    score,
+    readiness,
   };
 }
 
@@ -167,7 +178,7 @@ function commonFields(
   title: string,
   standing: Standing,
   result: TaskResult | undefined,
-): Omit<TaskRow, 'file' | 'points' | 'isNext'> {
+): Omit<TaskRow, 'file' | 'points' | 'score' | 'readiness' | 'isNext'> {
   const hasFailure = standing.state === 'failing' || standing.state === 'planned';
   return {
     ...standing,
