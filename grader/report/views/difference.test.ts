@@ -41,3 +41,11 @@ test('says that a row lists only some fields of the result', () => {
 test('keeps the quotes of an inline string that would read as another value', () => {
   expect(short({ 1: '1', b: 'x', c: 1 })).toBe('{1:"1",b:x,c:1}');
 });
+
+test('padded values are shown without their padding', () => {
+  const padded = (start: string) => `x is ${JSON.stringify(start.padEnd(1000, '.'))}`;
+  expect(describeDifference({ got: padded('1'), expected: padded('2') })).toEqual({
+    got: 'x is "1.......…" (1000 characters)',
+    expected: 'x is "2.......…" (1000 characters)',
+  });
+});

@@ -1,3 +1,4 @@
+import { abridgedString } from '../../harness/kernel/long-string.ts';
 import { valueText } from '../../harness/protocol/value-text.ts';
 
 /** A value that a message quotes in the form of `canonicalText`, and its position in the message. */
@@ -23,16 +24,18 @@ export function readableText(text: string): string {
   const sources = new Map<string, string>();
   let [result, position] = ['', 0];
   for (const { value, start, end } of findLiterals(text)) {
-    const [source, shown] = [
-      text.slice(start, end),
-      valueText(value, Infinity, (part) => (part === ANY_VALUE ? '…' : undefined)),
-    ];
+    const [source, shown] = [text.slice(start, end), valueText(value, Infinity, abbreviate)];
     if ((sources.get(shown) ?? source) !== source) return text;
     sources.set(shown, source);
     result += text.slice(position, start) + shown;
     position = end;
   }
   return result + text.slice(position);
+}
+
+function abbreviate(value: unknown): string | undefined {
+  if (value === ANY_VALUE) return '…';
+  return typeof value === 'string' ? abridgedString(value, valueText) : undefined;
 }
 
 /** Returns the outermost strings and collections in a message. */

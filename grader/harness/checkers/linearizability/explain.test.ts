@@ -107,6 +107,20 @@ describe('explainHistory', () => {
     }
   });
 
+  test('abridges padded values, and tells them apart', async () => {
+    const [old, latest] = ['1', '2'].map((start) => start.padEnd(1000, '.'));
+    const trace = new ClientTrace()
+      .operation('C1', write(old), ok, 100)
+      .operation('C1', write(latest), ok, 110)
+      .operation('C2', read, readOk(old), 130);
+    const explanation = await explainHistory(operationsIn(trace.events));
+    expect(explanation).toMatchObject({
+      got: '"1.......…" (1000 characters)',
+      expected: '"2.......…" (1000 characters)',
+    });
+    expect(JSON.stringify(explanation)).not.toContain('.'.repeat(8));
+  });
+
   test('includes times, clients and the write that determined the expected value', async () => {
     const trace = new ClientTrace()
       .operation('C1', write(1), ok, 100)

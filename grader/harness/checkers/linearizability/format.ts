@@ -1,3 +1,4 @@
+import { withAbridgedStrings } from '../../kernel/long-string.ts';
 import { canonicalText } from '../../kernel/plain.ts';
 import type { KvOperation, KvReply } from '../../node/kv.ts';
 import type { Plain } from '../../node/plain.ts';
@@ -9,11 +10,11 @@ export function callText(call: Plain): string {
     case 'read':
       return `read ${operation.key}`;
     case 'write':
-      return `write ${operation.key} ${canonicalText(operation.value)}`;
+      return `write ${operation.key} ${dataText(operation.value)}`;
     case 'cas':
-      return `cas ${operation.key} ${canonicalText(operation.from)}→${canonicalText(operation.to)}`;
+      return `cas ${operation.key} ${dataText(operation.from)}→${dataText(operation.to)}`;
     default:
-      return canonicalText(call);
+      return dataText(call);
   }
 }
 
@@ -24,11 +25,11 @@ export function callNoun(call: Plain): string {
     case 'read':
       return `read of ${operation.key}`;
     case 'write':
-      return `write of ${canonicalText(operation.value)} to ${operation.key}`;
+      return `write of ${dataText(operation.value)} to ${operation.key}`;
     case 'cas':
-      return `cas of ${operation.key} from ${canonicalText(operation.from)} to ${canonicalText(operation.to)}`;
+      return `cas of ${operation.key} from ${dataText(operation.from)} to ${dataText(operation.to)}`;
     default:
-      return `call ${canonicalText(call)}`;
+      return `call ${dataText(call)}`;
   }
 }
 
@@ -37,15 +38,19 @@ export function resultText(result: Plain): string {
   const reply = result as unknown as KvReply | undefined;
   switch (reply?.type) {
     case 'read_ok':
-      return canonicalText(reply.value);
+      return dataText(reply.value);
     case 'write_ok':
     case 'cas_ok':
       return 'ok';
     case 'error':
       return `error ${reply.code}${{ 20: ' (no value)', 22: ' (another value)' }[reply.code] ?? ''}`;
     default:
-      return canonicalText(result);
+      return dataText(result);
   }
+}
+
+function dataText(value: unknown): string {
+  return withAbridgedStrings(canonicalText(value));
 }
 
 const LISTED_MAX = 5;
