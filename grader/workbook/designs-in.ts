@@ -24,10 +24,15 @@ export function designText(root: string, file: string): string | null {
   return archive ? (archive.designs?.[archiveKey(root, file)] ?? null) : readFileSync(file, 'utf8');
 }
 
+/** Says in a sentence or two what sets a design apart. */
+export function describeDesign(root: string, name: string, file: string): string {
+  return name === REFERENCE ? "The lesson's design." : designSummary(designText(root, file) ?? '');
+}
+
 /** A shorter first sentence, such as "PreVote (thesis §9.6).", rarely explains a design. */
 const SUMMARY_LENGTH_MIN = 60;
 
-/** Returns what sets a design apart: the first one or two sentences of its opening comment. Empty if it has none. */
+/** Returns the first one or two sentences of a design's opening comment. Empty if it has none. */
 export function designSummary(text: string): string {
   const [comment = ''] = /^(?:\/\/.+\r?\n)+/.exec(text) ?? [];
   const description = comment

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { decodeText } from '../../support/decode-text.ts';
-import { designsIn, designSummary, designText, REFERENCE } from '../../workbook/designs-in.ts';
+import { describeDesign, designsIn, designText, REFERENCE } from '../../workbook/designs-in.ts';
 import { hunksOf, lineDiff } from '../../support/line-diff.ts';
 import type { Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
@@ -169,7 +169,7 @@ function compare(
         name: other,
         file: visiblePath(path),
         command: `npx grade solution ${name}${other === REFERENCE ? '' : ` --design ${other}`}`,
-        summary: other === REFERENCE ? "The lesson's design." : designSummary(designText(session.root, path) ?? ''),
+        summary: describeDesign(session.root, other, path),
       })),
   };
 }

@@ -340,11 +340,15 @@ test('i starts the interview drill and s shows the solutions of a solved task', 
   press('s');
   await waitForText('No solution is available for task-01-one.');
   book.write('solutions/task-01-one/part.ts', right);
-  book.write('solutions/task-01-one/accepted/arrows.ts', '// Another way.\n');
+  book.write('solutions/task-01-one/accepted/arrows.ts', '// Another way.\nexport const other = 1;\n');
   press('s');
-  await waitForText(/Which one\? 1 reference {2}2 arrows\n$/);
+  await waitForText(
+    / {2}1 reference {2}The lesson's design\.\n {2}2 arrows {5}Another way\.\nWhich one\? Press its number\.\n$/,
+  );
   press('2');
-  await waitForText(/^task-01 A fixture: arrows\n.*arrows\.ts\n\n {2}\/\/ Another way\.\n\nn next /);
+  await waitForText(
+    /^task-01 A fixture: arrows\n.*arrows\.ts\n\n── other ─+\nYours, [^]*\nIn arrows:\n {2}\/\/ Another way\.\n[^]*\nn next /,
+  );
   rmSync(join(book.root, 'solutions/task-01-one'), { recursive: true });
   press('\u0003');
   expect(await ended).toBe(exitCodes.interrupted);

@@ -1,5 +1,5 @@
 import { hashSubmissions } from '../../progress/changed-files.ts';
-import { designsIn } from '../../workbook/designs-in.ts';
+import { describeDesign, designsIn } from '../../workbook/designs-in.ts';
 import { run } from '../../runner/run-once.ts';
 import { readProgress, selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { coreFirst } from '../../study/next-question.ts';
@@ -7,7 +7,8 @@ import { readQuestions } from '../../study/questions.ts';
 import type { Task } from '../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { debugLines, overviewLines } from '../../report/terminal/watch-lines.ts';
-import { wrap } from '../../report/terminal/wrap.ts';
+import { cut, padTo, widthOf, wrap } from '../../report/terminal/wrap.ts';
+import { escapeText } from '../../support/escape.ts';
 import { withheldPointsOf } from '../../results/withheld-points.ts';
 import { nextTask, taskStatuses } from '../../progress/task-status.ts';
 import type { Confirmation } from '../terminal/ask.ts';
@@ -198,7 +199,7 @@ async function chooseAndShowSolution(
   { task, show, screen }: WatchSession,
 ): Promise<WatchOutcome> {
   const { root, terminal } = session;
-  const names = [...(designsIn(root, task.id)?.keys() ?? [])];
+  const designs = [...(designsIn(root, task.id) ?? [])];
   const lines: string[] = [];
   const renderSolution = (design: string | undefined): Promise<ExitCode> =>
     showSolution(captureOutput(session, lines), task, { design, reveal: false });
@@ -206,14 +207,15 @@ async function chooseAndShowSolution(
     await screen.respond(message(lines));
     return null;
   }
-  await screen.respond(
-    question(
-      wrap(`Which one? ${names.map((name, i) => `${i + 1}\u00a0${name}`).join('  ')}`, terminal.width).map((line) =>
-        line.replaceAll('\u00a0', ' '),
-      ),
+  const nameWidth = Math.max(...designs.map(([name]) => widthOf(name)));
+  const choices = designs.map(([name, file], i) =>
+    cut(
+      escapeText(`  ${i + 1} ${padTo(name, nameWidth)}  ${describeDesign(root, name, file)}`.trimEnd()),
+      terminal.width,
     ),
   );
-  const chosen = names[Number(await takeKey(inbox)) - 1];
+  await screen.respond(question([...choices, 'Which one? Press its number.']));
+  const chosen = designs[Number(await takeKey(inbox)) - 1]?.[0];
   if (chosen === undefined) return null;
   lines.length = 0;
   await renderSolution(chosen);
