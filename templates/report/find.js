@@ -1,9 +1,10 @@
-// Lists the parts of the report that have all the words in the search box, and opens the targets of links. Without
-// JavaScript, the box stays hidden and everything opens by a click.
+// Lists the parts of the report that have all the words in the search box, best first, and opens the targets of links.
+// Without JavaScript, the box stays hidden and everything opens by a click.
 const PARTS = '.focus, .ending, .task-list > li, .own-mistakes > li, .entry, .comparison, .term';
 const BLOCKS =
   'p, li, dt, dd, th, td, pre, h2, h3, summary, .line > span, .task-row > span, .path > div, .standing-lines > span';
 const EXCERPT_MARGIN = 70;
+const WORD_START = '(?:(?<![\\p{L}\\d])|(?<=\\p{Ll})(?=\\p{Lu}))';
 
 const searchBox = document.querySelector('nav input');
 const matchCount = document.querySelector('nav output');
@@ -20,10 +21,7 @@ function blocksOf(part) {
     const block = parentElement.closest(BLOCKS) ?? part;
     texts.set(block, (texts.get(block) ?? '') + data);
   }
-  return Array.from(texts, ([element, text]) => {
-    const line = text.replace(/\s+/g, ' ').trim();
-    return { element, text: line, lowerCase: line.toLowerCase() };
-  });
+  return Array.from(texts, ([element, text]) => ({ element, text: text.replace(/\s+/g, ' ').trim() }));
 }
 
 function indexPart(part) {
@@ -39,31 +37,69 @@ function createElement(name, className, ...children) {
   return element;
 }
 
-function withMarks(text, words) {
-  const pattern = new RegExp(`(${words.map((word) => word.replace(/[^\p{L}\d]/gu, '\\$&')).join('|')})`, 'i');
+/** Matches text from the start of a word. In a name such as `commitIndex`, each capital starts one too. */
+function fromWordStart(text) {
+  // The flag for ignoring case would also hide the capitals from `WORD_START`.
+  const letters = Array.from(text, (character) => {
+    const [lower, upper] = [character.toLowerCase(), character.toUpperCase()];
+    return lower === upper ? character.replace(/[\\^$.*+?()[\]{}|]/, '\\$&') : `(?:${lower}|${upper})`;
+  });
+  return (/^[\p{L}\d]/u.test(text) ? WORD_START : '') + letters.join('');
+}
+
+function parseQuery(text) {
+  const words = text.split(/\s+/).filter(Boolean);
+  const phrase = fromWordStart(words.join(' '));
+  const sources = words.toSorted((a, b) => b.length - a.length).map(fromWordStart);
+  return {
+    exact: new RegExp(`${phrase}(?![\\p{L}\\d])`, 'u'),
+    phrase: new RegExp(phrase, 'u'),
+    words: sources.map((source) => new RegExp(source, 'u')),
+    anyWord: new RegExp(sources.join('|'), 'u'),
+  };
+}
+
+/** An exact phrase ranks first, then one whose last word goes on, and then the block with the most words. */
+function scoreOf({ element, text }, { exact, phrase, words }) {
+  const count = words.filter((word) => word.test(text)).length;
+  return count + Number(phrase.test(text)) + Number(exact.test(text)) - (closedHint(element) ? 0.5 : 0);
+}
+
+/** What to mark in a text: the whole phrase if it is there. */
+function patternIn(text, { phrase, anyWord }) {
+  return phrase.test(text) ? phrase : anyWord;
+}
+
+function withMarks(text, query) {
+  const pattern = new RegExp(`(${patternIn(text, query).source})`, 'u');
   return text.split(pattern).map((piece, i) => (i % 2 === 1 ? createElement('mark', '', piece) : piece));
 }
 
-function excerptOf({ text, lowerCase }, words) {
-  const at = Math.min(...words.map((word) => lowerCase.indexOf(word)).filter((index) => index >= 0));
+function excerptOf({ text }, query) {
+  const at = text.search(patternIn(text, query));
   const start = at > EXCERPT_MARGIN ? text.indexOf(' ', at - EXCERPT_MARGIN - 1) + 1 : 0;
   const end = text.indexOf(' ', at + 2 * EXCERPT_MARGIN);
   const from = start > at ? at : start;
   return (from > 0 ? '… ' : '') + (end < 0 ? text.slice(from) : `${text.slice(from, end)} …`);
 }
 
-/** The learner opens hints one at a time, so a result neither quotes nor opens one. */
-function outermostHint(element) {
-  const hint = element.closest('.hint');
-  return hint && (outermostHint(hint.parentElement) ?? hint);
+/** Returns the outermost closed hint around an element. A result neither quotes nor opens one. */
+function closedHint(element) {
+  const hint = element.closest('.hint:not([open])');
+  return hint && (closedHint(hint.parentElement) ?? hint);
 }
 
-function resultItem({ chapter, title, titleText, blocks }, words) {
-  const score = ({ element, lowerCase }) =>
-    words.filter((word) => lowerCase.includes(word)).length - (outermostHint(element) ? 0.5 : 0);
-  const block = blocks.reduce((best, other) => (score(other) > score(best) ? other : best));
-  const hint = outermostHint(block.element);
-  const button = createElement('button', '', ...withMarks(titleText, words));
+/** Returns the part with its best block and that block's score, or nothing if it lacks a word. */
+function matchOf(part, query) {
+  if (!query.words.every((word) => part.blocks.some(({ text }) => word.test(text)))) return [];
+  const scores = part.blocks.map((block) => scoreOf(block, query));
+  const score = scores.reduce((best, other) => Math.max(best, other));
+  return { ...part, score, block: part.blocks[scores.indexOf(score)] };
+}
+
+function resultItem({ chapter, title, titleText, block }, query) {
+  const hint = closedHint(block.element);
+  const button = createElement('button', '', ...withMarks(titleText, query));
   button.addEventListener('click', () => {
     clearSearch();
     goTo(hint?.firstElementChild ?? block.element, hint?.parentElement ?? block.element);
@@ -72,7 +108,7 @@ function resultItem({ chapter, title, titleText, blocks }, words) {
     ? ['Found in a hint.']
     : block.element.contains(title)
       ? []
-      : withMarks(excerptOf(block, words), words);
+      : withMarks(excerptOf(block, query), query);
   return createElement(
     'li',
     '',
@@ -82,12 +118,12 @@ function resultItem({ chapter, title, titleText, blocks }, words) {
 }
 
 function search() {
-  const words = searchBox.value.toLowerCase().split(/\s+/).filter(Boolean);
+  const query = parseQuery(searchBox.value);
   parts ??= Array.from(document.querySelectorAll(PARTS), indexPart);
-  const hasWords = ({ blocks }) => words.every((word) => blocks.some(({ lowerCase }) => lowerCase.includes(word)));
-  const matches = words.length > 0 ? parts.filter(hasWords) : [];
-  found.querySelector('ol').replaceChildren(...matches.map((part) => resultItem(part, words)));
-  found.hidden = words.length === 0;
+  const matches = query.words.length > 0 ? parts.flatMap((part) => matchOf(part, query)) : [];
+  matches.sort((a, b) => b.score - a.score);
+  found.querySelector('ol').replaceChildren(...matches.map((match) => resultItem(match, query)));
+  found.hidden = query.words.length === 0;
   matchCount.value = found.hidden ? '' : `${matches.length} found`;
   if (!found.hidden) scrollTo(0, 0);
 }
