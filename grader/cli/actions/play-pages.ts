@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import type { Results, Task, TaskResult } from '../../results/model.ts';
 import { failedRuns } from '../../play/failed-runs.ts';
-import { writeFileWithParents } from '../../support/replace-file.ts';
+import { isStarter, readSource } from '../../runner/source/read-source.ts';
+import { removeFile, writeFileWithParents } from '../../support/replace-file.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { isPlayable } from './playable.ts';
 import type { Session } from '../session.ts';
@@ -30,10 +31,18 @@ async function writePlayPage(
   result: TaskResult,
 ): Promise<readonly (readonly [string, string])[]> {
   const failed = failedRuns(result);
-  if (failed.length === 0 || !isPlayable(task)) return [];
+  const file = join(root, '.grade', 'play', `${shortId(task.id)}.html`);
+  // After a reset, the cluster would run the reference, which doesn't repeat the failure.
+  if (
+    failed.length === 0 ||
+    !isPlayable(task) ||
+    (await isStarter(await readSource(task.submission, task.submission)))
+  ) {
+    await removeFile(file).catch(() => undefined);
+    return [];
+  }
   // Imported on demand because it loads the compiler.
   const { renderPlay } = await import('../../web/build/play/play-page.ts');
-  const file = join(root, '.grade', 'play', `${shortId(task.id)}.html`);
   const page = await renderPlay(root, task, toolkit, { failed });
   // If the code no longer loads or the disk is full, skip the page. The report is still useful without it.
   const isWritten =
