@@ -30,6 +30,7 @@ import { manifestForLearners } from './manifest-for-learners.ts';
 import { packSource } from './pack-source.ts';
 import { buildArchive } from './build-archive.ts';
 import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
+import { PAGES_FOLDER } from '../workbook/pages-folder.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { countedTasks, shortId } from '../workbook/task-id.ts';
 
@@ -140,6 +141,8 @@ export async function writeHandout(
   // Remove obsolete files. An archive's `open` field lists the plain files that were shipped with it.
   for (const file of (previousArchive && unpackArchive(previousArchive)?.open) ?? [])
     if (!files.has(file)) await rm(join(folder, file), { force: true });
+  // A report in the earlier hand-out has rendered its lessons, with their walkthroughs.
+  if (!walkthroughs) await rm(join(folder, PAGES_FOLDER), { recursive: true, force: true });
   // Write the archive first: after an interruption it marks the folder as a handout that may be overwritten.
   const packed = packArchive({
     ...archive,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readPuzzleSolutions } from '../../authoring/puzzles.ts';
-import { renderMarkdown, type RenderedMarkdown } from '../../web/build/site/render-markdown.ts';
+import { renderMarkdown, type RenderedMarkdown } from '../../web/build/markdown/render-markdown.ts';
 import { readAllQuestions, type Question } from '../../study/questions.ts';
 import { selectTopics } from '../../study/quiz/quiz-topics.ts';
 import { selectVariants } from '../../study/quiz/variants.ts';

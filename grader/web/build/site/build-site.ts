@@ -12,7 +12,8 @@ import { linkBetween, NOT_FOUND_PAGE, pageFile } from './site-paths.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { renderSiteTemplate } from './site-template.ts';
 
-const HOME_PARTIALS = {
+const PARTIALS = {
+  article: 'report/article.html.hbs',
   nextTask: 'site/home-next-task.html.hbs',
   taskList: 'site/home-task-list.html.hbs',
   standing: 'report/standing.html.hbs',
@@ -44,7 +45,7 @@ export async function buildSite(source: SiteSource): Promise<SiteFiles> {
       styles: links('css'),
       scripts: links('js'),
     };
-    const partials = { main: `site/${page.template}.html.hbs`, ...HOME_PARTIALS };
+    const partials = { main: `site/${page.template}.html.hbs`, ...PARTIALS };
     const html = await renderSiteTemplate(source, 'layout', view, partials);
     files[pageFile(page.path)] = withFingerprint(html);
     fingerprints[page.path] = fingerprintOf(html);

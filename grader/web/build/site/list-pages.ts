@@ -6,11 +6,12 @@ import type { Task } from '../../../results/model.ts';
 import { homeView } from '../../site/home/home-view.ts';
 import { isElective } from '../../../workbook/task-id.ts';
 import { taskLabel, taskTitle } from '../../../workbook/task-title.ts';
-import { highlightTypeScript } from './highlight.ts';
+import { articleView } from '../markdown/article-view.ts';
+import { highlightTypeScript } from '../markdown/highlight.ts';
 import { SECTIONS } from './navigation.ts';
 import { hasLiveClusters } from './raft-engine-asset.ts';
 import { COMPARISONS, contractPage, taskPage, type Documents } from './read-documents.ts';
-import type { RenderedMarkdown } from './render-markdown.ts';
+import type { RenderedMarkdown } from '../markdown/render-markdown.ts';
 import type { SiteSource } from './site-source.ts';
 
 export interface SitePage {
@@ -87,11 +88,9 @@ function sectionPages(existing: readonly SitePage[]): readonly SitePage[] {
   }));
 }
 
-function articlePage(path: string, { title, html, headings }: RenderedMarkdown): SitePage {
-  const sections = headings.filter(({ level }) => level === 2);
-  const kind = path.slice(0, path.indexOf('/'));
-  const view = { html, kind, sections: sections.length > 2 ? sections : [] };
-  return { path, title, template: 'article', view };
+function articlePage(path: string, article: RenderedMarkdown): SitePage {
+  const view = articleView(article, path.slice(0, path.indexOf('/')));
+  return { path, title: article.title, template: 'article', view };
 }
 
 /** Returns a task's page, and its contract's page if it has a contract. */

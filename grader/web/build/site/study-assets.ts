@@ -9,7 +9,7 @@ import {
 } from '../../site/study/study-data.ts';
 import { designsIn, designText } from '../../../workbook/designs-in.ts';
 import { resolveLink, sitePathsByFile } from './read-documents.ts';
-import { renderMarkdown } from './render-markdown.ts';
+import { renderMarkdown } from '../markdown/render-markdown.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { checkpointSources } from '../../../authoring/checkpoints/checkpoint-sources.ts';
 

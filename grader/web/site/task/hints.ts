@@ -10,7 +10,7 @@ import { catalogueOf } from '../language/client.ts';
 import type { Workspace } from '../storage/workspace.ts';
 import { retryNotice } from './retry-notice.ts';
 import { sitePointers } from './site-pointers.ts';
-import { walkthroughId } from './walkthrough-id.ts';
+import { walkthroughId } from '../../../workbook/step-anchors.ts';
 import { messageOf } from '../../../support/message-of.ts';
 import { withCodeSpans } from '../code-spans.ts';
 

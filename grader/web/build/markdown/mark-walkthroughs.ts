@@ -1,5 +1,5 @@
 import { foldsOf, isWalkthrough, WALKTHROUGH } from '../../../study/folds.ts';
-import { walkthroughId } from '../../site/task/walkthrough-id.ts';
+import { walkthroughId } from '../../../workbook/step-anchors.ts';
 
 /** Gives each step's walkthrough a class and an anchor, and names the step in its summary. */
 export function markWalkthroughs(lesson: string): string {

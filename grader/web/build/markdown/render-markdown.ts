@@ -19,7 +19,7 @@ export interface Heading {
 }
 
 export interface MarkdownContext extends PracticeContext {
-  /** Returns the address of a link's or image's target on the site, or null if the site lacks it. */
+  /** Returns the address of a link's or image's target, or null if it would lead nowhere. */
   readonly resolveLink: (target: string) => string | null;
   /** Returns the name of the asset that has a figure's runs, or undefined if it has none. */
   readonly runAssetOf?: (target: string) => string | undefined;
@@ -32,6 +32,8 @@ export interface MarkdownContext extends PracticeContext {
 const COMMAND = 'npx grade';
 /** Starts a paragraph or list item that applies only in a terminal. */
 const TERMINAL_MARKER = '**In a terminal:**';
+/** Captures the start of an HTML link or image, the quote around its address, and the address. */
+const HTML_ADDRESS = /(<(?:a|img)\b[^<>]*?\s(?:href|src)=)(["'])(.*?)\2/g;
 
 const parser = createSiteParser();
 
@@ -41,7 +43,7 @@ export function renderMarkdown(markdown: string, context: MarkdownContext): Rend
   const title = tokens[0]?.tag === 'h1' ? plainText(tokens.splice(0, 3)[1]) : '';
   if (context.editorLine !== undefined) replaceLineUnderSteps(tokens, context.editorLine);
   for (const token of tokens) {
-    rewriteLinks(token.children ?? [], context);
+    rewriteLinks(token.children ?? [token], context);
     if (!isMarked(token)) linkCommands(token.children ?? [], context);
   }
   labelCells(tokens);
@@ -111,6 +113,13 @@ function rewriteLinks(tokens: readonly Token[], { resolveLink, runAssetOf }: Mar
       // The content security policy blocks images from other hosts.
       if (address === null || URL.canParse(address)) token.type = 'text';
       else token.attrSet('src', address);
+    } else if (token.type === 'html_block' || token.type === 'html_inline') {
+      token.content = token.content.replaceAll(HTML_ADDRESS, (whole, before: string, quote: string, target: string) => {
+        const address = resolveLink(parser.utils.unescapeAll(target));
+        return address === null
+          ? whole
+          : `${before}${quote}${parser.utils.escapeHtml(address).replaceAll("'", '%27')}${quote}`;
+      });
     }
   }
 }

@@ -1,13 +1,15 @@
-import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
+import { parser } from '@lezer/javascript';
 import handlebars from 'handlebars';
+
+const typescript = parser.configure({ dialect: 'ts' });
 
 /** Returns TypeScript as HTML, with classes such as `tok-keyword`. */
 export function highlightTypeScript(code: string): string {
   let html = '';
   highlightCode(
     code,
-    typescriptLanguage.parser.parse(code),
+    typescript.parse(code),
     classHighlighter,
     (text, classes) => {
       const escaped = handlebars.escapeExpression(text);
