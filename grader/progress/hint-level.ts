@@ -11,9 +11,14 @@ export interface HintRecord {
   readonly step: number;
 }
 
+/** Returns the level that was shown last for this failure, or 0. */
+export function shownLevel(record: HintRecord | undefined, mistake: string): number {
+  return record?.mistake === mistake ? record.step : 0;
+}
+
 /** A different failure than last time restarts at level 1. */
 export function nextLevel(record: HintRecord | undefined, mistake: string): number {
-  return record?.mistake === mistake ? Math.min(record.step + 1, HINTS_MAX + 1) : 1;
+  return Math.min(shownLevel(record, mistake) + 1, HINTS_MAX + 1);
 }
 
 export const isHintRecord = typeGuard<HintRecord>(v.object({ mistake: v.string(), step: integerFrom(1) }));

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { openTaskStore, toSaveFailure } from './task-store.ts';
-import { isHintRecord, nextLevel } from './hint-level.ts';
+import { isHintRecord, nextLevel, type HintRecord } from './hint-level.ts';
+import type { ByTask } from './task-records.ts';
 
 export interface HintAdvance {
   readonly step: number;
@@ -8,9 +9,17 @@ export interface HintAdvance {
   readonly saveWarning: string | null;
 }
 
+export function readHintRecords(root: string): Promise<ByTask<HintRecord>> {
+  return openTaskStore(hintsFile(root), isHintRecord).read();
+}
+
+function hintsFile(root: string): string {
+  return join(root, '.grade', 'hints.json');
+}
+
 /** Advances and saves a task's hint level. */
 export async function advanceHintLevel(root: string, task: string, mistake: string): Promise<HintAdvance> {
-  const file = join(root, '.grade', 'hints.json');
+  const file = hintsFile(root);
   const store = openTaskStore(file, isHintRecord);
   let step = 1;
   try {

@@ -116,6 +116,7 @@ describe('a trap that fails as the simple version does', () => {
     const attempted: TaskResult = { ...planned, mayBeAttempted: true };
     expect(screenOf(attempted)).toMatch(/Unless you have attempted this step[^]*Why\?[^]*> 22/);
     for (const text of await reportsOf(attempted)) expect(text).not.toMatch(/Planned failure|is planned:|is next/i);
-    expect(standingOfResult(attempted).state).toBe('failing');
+    expect(standingOfResult(attempted)).toMatchObject({ state: 'planned', question: '' });
+    expect(standingOfResult(attempted).steps[3]).toMatchObject({ mark: '!', status: 'failing, perhaps as planned' });
   });
 });

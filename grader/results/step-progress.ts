@@ -2,8 +2,11 @@ import { failedTestsOf } from './counterexample.ts';
 import type { TaskResult, TaskStep } from './model.ts';
 import { firstOpenStep, stepOfTest } from './current-step.ts';
 
-/** A step is `untested` if it is not the current one, and has not passed or has no tests in this edition. */
-export type StepStatus = 'passed' | 'failing' | 'unwritten' | 'untested';
+/**
+ * A step is `planned` while it breaks the simple version that the lesson asked for. It is `untested` if it is not the
+ * current one, and has not passed or has no tests in this edition.
+ */
+export type StepStatus = 'passed' | 'failing' | 'planned' | 'unwritten' | 'untested';
 
 export interface StepProgress extends TaskStep {
   /** 1-based. */
@@ -28,9 +31,11 @@ export function stepProgress(result: SteppedResult): readonly StepProgress[] {
     // The step's own code may call a later step's stub.
     const stubs = [...new Set([...step.functions.filter((name) => reached.includes(name)), ...reached])];
     const statusOf = (): StepStatus => {
-      if (number === current)
-        return failedTestsOf({ tests }).length > 0 && !result.isPlannedFailure ? 'failing' : 'unwritten';
-      return tests.length > 0 && tests.every(({ verdict }) => verdict === 'pass') ? 'passed' : 'untested';
+      if (number !== current)
+        return tests.length > 0 && tests.every(({ verdict }) => verdict === 'pass') ? 'passed' : 'untested';
+      if (failedTestsOf({ tests }).length === 0) return 'unwritten';
+      if (!result.isPlannedFailure) return 'failing';
+      return step.question === undefined ? 'unwritten' : 'planned';
     };
     return { ...step, number, stubs, status: statusOf() };
   });
@@ -38,5 +43,5 @@ export function stepProgress(result: SteppedResult): readonly StepProgress[] {
 
 /** Returns the first step that needs work. */
 export function currentStep(steps: readonly StepProgress[]): StepProgress | undefined {
-  return steps.find(({ status }) => status === 'failing' || status === 'unwritten');
+  return steps.find(({ status }) => status !== 'passed' && status !== 'untested');
 }

@@ -82,7 +82,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     const isDiskFull = hashes !== undefined && !(await saveResult(session, result, hashes));
     const visibleSuites =
       args.publicFeedback && new Map(tasks.map(({ id, manifest }) => [id, publicSuitesOf(manifest)]));
-    const graded = { result, seconds, ...(visibleSuites && { visibleSuites }) };
+    const graded = { result, seconds, isStandalone: !isOwnWork, ...(visibleSuites && { visibleSuites }) };
     const areWritten = await writeDocuments(session, documents, graded);
     const code = isDiskFull ? exitCodes.graderError : exitCodeOf(result);
     // A failing reference is not a grade to record, so it fails the command in every format.

@@ -16,7 +16,7 @@ import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { withoutPlaceInLesson } from './place-in-lesson.ts';
 
-type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites' | 'discovery'>;
+type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites' | 'discovery' | 'isStandalone'>;
 
 /**
  * Writes the requested reports and prints their paths, continuing after a failure. Returns whether all were written.
@@ -43,27 +43,30 @@ export async function writeDocuments(
   return areWritten;
 }
 
-function createRenderer(
+/** Writes the pages that an HTML report of the learner's own work links to. Returns the options for its renderer. */
+async function prepareDestination(
   session: Session,
   { format, file }: OutputDocument,
-  graded: Grading,
-): () => Promise<string | null> {
+  { result, isStandalone }: Grading,
+): Promise<Partial<FormatInput>> {
+  if (file === null) return { isStandalone: true };
+  if (format.name !== 'html' || gradesReferences(result)) return { file };
+  const discovery = await session.loadTasks();
+  if (isStandalone) return { file, discovery };
+  const { writeLessonPages } = await import('./lesson-pages.ts');
+  const [playPages, lessonPages] = await Promise.all([
+    writePlayPages(session, result),
+    writeLessonPages(session, discovery.tasks, file),
+  ]);
+  return { file, discovery, playPages, lessonPages };
+}
+
+function createRenderer(session: Session, document: OutputDocument, graded: Grading): () => Promise<string | null> {
+  const { format } = document;
   return async () => {
     const date = new Date();
     const submission = classroomSubmission(process.env, date);
-    const fileOptions =
-      file === null
-        ? {}
-        : {
-            file,
-            // The play pages and the task list show the learner's code and progress.
-            ...(format.name === 'html' &&
-              !gradesReferences(graded.result) && {
-                // Paths of the interactive pages for failing runs, which the report links to.
-                playPages: await writePlayPages(session, graded.result),
-                discovery: await session.loadTasks(),
-              }),
-          };
+    const destination = await prepareDestination(session, document, graded);
     const isForLearner = format.name === 'html' || format.name === 'markdown';
     const result = isForLearner
       ? { ...graded.result, tasks: graded.result.tasks.map(withoutOutdatedLines) }
@@ -73,7 +76,7 @@ function createRenderer(
       result,
       root: session.root,
       date,
-      ...fileOptions,
+      ...destination,
       ...(submission && { submission }),
     });
   };

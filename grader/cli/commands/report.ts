@@ -1,6 +1,8 @@
 import { readLastRunOf, type LastRun } from '../../progress/last-run.ts';
 import type { Task } from '../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { predatesTests } from '../../results/outdated-result.ts';
+import { changedNotice } from '../../report/views/progress-text.ts';
 import { withWithheldPoints } from '../../results/withheld-points.ts';
 import { countedTasks, shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
@@ -69,6 +71,8 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
         `${shortId(task.id)} was saved after its last grading, so this report may be outdated. To grade it again: npx grade ${shortId(task.id)}`,
       );
   }
+  const outdated = stored.flatMap(({ task, last }) => (last.result && predatesTests(last.result, task) ? task.id : []));
+  if (outdated.length > 0) terminal.note(changedNotice([], outdated));
   for (const line of problems) terminal.note(line);
   const contents = { result: { tasks: graded }, ...(selectors.length === 0 && { discovery }) };
   if (!(await writeDocuments(session, documents, contents))) return exitCodes.graderError;

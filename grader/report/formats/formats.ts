@@ -21,6 +21,10 @@ export interface FormatInput {
   readonly file?: string;
   /** Paths of the interactive `grade play` pages for failing runs, keyed by the test's anchor in the report. */
   readonly playPages?: ReadonlyMap<string, string>;
+  /** The rendered page of each Markdown file, both relative to the workbook. */
+  readonly lessonPages?: ReadonlyMap<string, string>;
+  /** Set if a page may be read away from this workbook. It then links to no file. */
+  readonly isStandalone?: boolean;
   /** The tasks to list in a page, with the learner's progress. Without them, the page shows only the result. */
   readonly discovery?: Discovery;
   /** The date that a page shows. */
@@ -54,11 +58,14 @@ const asEntity = (character: string): string => `&#${character.charCodeAt(0)};`;
 
 /** Pages are loaded lazily, because they need the compiler and the diagram code. */
 async function writePage(format: PageFormat, { result, root, discovery, ...options }: FormatInput): Promise<string> {
-  const [{ renderReport }, { emptyWorkbook, readWorkbook }] = await Promise.all([
+  const [{ renderReport }, { emptyWorkbook, readWorkbook }, { readHintRecords }] = await Promise.all([
     import('../html/page.ts'),
     import('../../study/workbook.ts'),
+    import('../../progress/hint-store.ts'),
   ]);
-  return renderReport(format, result, discovery ? await readWorkbook(root, discovery) : emptyWorkbook, root, options);
+  if (!discovery) return renderReport(format, result, emptyWorkbook, root, options);
+  const [workbook, hintRecords] = await Promise.all([readWorkbook(root, discovery), readHintRecords(root)]);
+  return renderReport(format, result, workbook, root, { ...options, hintRecords });
 }
 
 /** All output formats. To add one, create its module and list it here. */

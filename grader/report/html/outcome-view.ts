@@ -1,5 +1,8 @@
-import { posix } from 'node:path';
 import { adviceFor } from '../../diagnosis/advice.ts';
+import { shownLevel, type HintRecord } from '../../progress/hint-level.ts';
+import type { ByTask } from '../../progress/task-records.ts';
+import { predatesTests } from '../../results/outdated-result.ts';
+import { outdatedText } from '../views/progress-text.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { hintedStep } from '../views/hinted-step.ts';
@@ -11,14 +14,15 @@ import { hintsFor } from '../views/hint-sequence.ts';
 import { hintHeading } from '../views/hints.ts';
 import { solvedNextView, solvedView } from '../views/solved-view.ts';
 import { failuresFirst, taskView } from '../views/view.ts';
-import { taskFolder } from '../../workbook/task-folders.ts';
+import { lessonAddress } from '../views/lesson-address.ts';
+import { withLinks, type FileLinker } from './file-links.ts';
 import type { Prose } from './prose-html.ts';
 import { drawnTask, type DrawnTask, type DrawnTest } from './picture-view.ts';
 
-/** Link targets, relative to the page. */
-export interface PageLinks {
-  /** The workbook's `tasks` folder. */
-  readonly tasks: string;
+/** What a page has beside the results and the workbook. Links are relative to the page. */
+export interface PageContext {
+  readonly hintRecords: ByTask<HintRecord>;
+  readonly linkTo: FileLinker;
   /** Interactive pages for failing runs, keyed by test anchor. */
   readonly playPages: ReadonlyMap<string, string>;
 }
@@ -33,6 +37,8 @@ export interface OutcomeView extends DrawnTask {
   readonly areTestsFolded: boolean;
   /** The first of the hints that `grade hint` gives. */
   readonly hint: HintView | null;
+  /** Says that the task's tests have changed since this result, or is empty. */
+  readonly outdatedNotice: string;
 }
 
 interface ReportedTest extends DrawnTest {
@@ -48,6 +54,8 @@ export interface HintView {
   readonly items: readonly string[];
   /** The Markdown that follows the text, if any. */
   readonly walkthrough: Prose | null;
+  /** Whether `grade hint` has already shown it for this failure. */
+  readonly isTaken: boolean;
   /** Can be opened only after this one. */
   readonly next: HintView | null;
 }
@@ -56,10 +64,12 @@ export function outcomeView(
   result: TaskResult,
   workbook: Workbook,
   root: string,
-  { playPages, tasks: tasksLink }: PageLinks,
+  { playPages, linkTo, hintRecords }: PageContext,
 ): OutcomeView {
   const view = drawnTask(taskView(result, root));
-  const isOwnTask = workbook.tasks.some(({ id }) => id === result.task);
+  const task = workbook.tasks.find(({ id }) => id === result.task);
+  const isOwnTask = task !== undefined;
+  const isOutdated = isOwnTask && predatesTests(result, task);
   const featured = view.results[view.featuredRun ?? -1];
   const reported = (test: DrawnTest): ReportedTest => ({
     ...test,
@@ -68,28 +78,32 @@ export function outcomeView(
   });
   const isCounterexample = view.featuredRun === view.counterexample?.testIndex;
   const followUp =
-    isOwnTask && isSolved(result) ? solvedNextView(solvedView(root, result, workbook.questions, workbook.tasks)) : null;
-  const hint = isOwnTask ? firstHint(result, workbook, tasksLink) : null;
+    isOwnTask && isSolved(result) && !isOutdated
+      ? solvedNextView(solvedView(root, result, workbook.questions, workbook.tasks))
+      : null;
+  const hint = isOwnTask ? firstHint(result, workbook, hintRecords[result.task]) : null;
   // The page has the hints themselves.
   const hintCommand = hint && investigationsOf(result).hint?.command;
   const next = view.next && {
     ...view.next,
     commands: view.next.commands.filter(({ command }) => command !== hintCommand),
   };
+  const shownNext = followUp?.commands.length ? followUp : next;
   return {
     ...view,
-    next: followUp?.commands.length ? followUp : next,
+    next: shownNext && withLinks(shownNext, linkTo),
     results: failuresFirst(view.results).map(reported),
     watched: featured?.failure ? { ...reported(featured), isCounterexample } : null,
     areTestsFolded: isOwnTask && view.counterexample !== null,
     hint,
+    outdatedNotice: isOutdated ? outdatedText([result.task]) : '',
   };
 }
 
 function firstHint(
   result: TaskResult,
   { tasks, mistakes, checklist, lessons }: Workbook,
-  tasksLink: string,
+  record: HintRecord | undefined,
 ): HintView | null {
   const task = tasks.find(({ id }) => id === result.task);
   const step = task && hintedStep(result, task)?.number;
@@ -101,13 +115,15 @@ function firstHint(
     walkthroughStep: markdown === undefined ? undefined : step,
   });
   if (!sequence) return null;
-  const folder = posix.join(tasksLink, '..', taskFolder(result.task));
+  const takenCount = shownLevel(record, sequence.id);
+  const file = lessonAddress(result.task);
   return sequence.hints.reduceRight<HintView | null>(
     (next, { paragraphs, items = [], hasWalkthrough }, i) => ({
       title: hintHeading(sequence, i),
       paragraphs: paragraphs.map(escapeText),
       items: items.map(escapeText),
-      walkthrough: hasWalkthrough && markdown ? { markdown, folder } : null,
+      walkthrough: hasWalkthrough && markdown ? { markdown, file } : null,
+      isTaken: i < takenCount,
       next,
     }),
     null,

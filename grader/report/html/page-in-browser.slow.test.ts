@@ -121,3 +121,51 @@ test.runIf(hasBrowser())('the search finds folded results, and gives no hint awa
   expect(await page.locator('.hint[open]').count()).toBe(0);
   expect(problems).toEqual([]);
 });
+
+test.runIf(hasBrowser())(
+  'the search lists an exact phrase first, and matches only from the start of a word',
+  async () => {
+    const { page, problems } = await openFailure();
+    const find = async (text: string, selector: string): Promise<readonly string[]> => {
+      await page.fill('nav input', text);
+      return page.locator(`#found ${selector}`).allInnerTexts();
+    };
+    // The failing task comes earlier on the page, and has these words too.
+    const chapters = await find('entry is', '.aside');
+    expect(chapters[0]).toBe('Common mistakes');
+    expect(chapters).toContain('Tasks');
+    expect(await find('ENTRY is', 'li:first-child p mark')).toEqual(['entry is']);
+    expect(await find('ajorit', 'li')).toEqual([]);
+    expect(await find('majorit', 'li')).not.toEqual([]);
+    expect(await find('index', 'mark')).toContain('Index');
+    expect(await find('[1, 2', 'mark')).toContain('[1, 2');
+    expect(problems).toEqual([]);
+  },
+);
+
+test.runIf(hasBrowser())('the strip is one Tab stop, and the arrow keys move within it', async () => {
+  const { page, problems } = await openFailure();
+  await page.focus('nav input');
+  const stops: unknown[] = [];
+  for (const key of ['Tab', 'ArrowRight', 'ArrowRight', 'Home', 'End', 'ArrowLeft', 'ArrowLeft', 'Tab']) {
+    await page.keyboard.press(key);
+    stops.push(await page.evaluate('document.activeElement.closest(".strip a")?.innerText ?? "outside"'));
+  }
+  expect(stops).toEqual(['3', '11', '11', '1', '11', '3', '1', 'outside']);
+  expect(problems).toEqual([]);
+});
+
+test.runIf(hasBrowser())("an example's log stays on one line at any width", async () => {
+  const { page } = await openFailure();
+  await page.click('.focus .action');
+  const lineCounts = await page.evaluate<number[]>(`{
+    const line = document.querySelector('#task-03 .counterexample .schedule .text');
+    const log = document.createRange();
+    log.selectNodeContents(line.querySelector('.unbroken'));
+    Array.from({ length: 12 }, (_, i) => {
+      line.style.width = 13 + i + 'ch';
+      return log.getClientRects().length;
+    });
+  }`);
+  expect(new Set(lineCounts)).toEqual(new Set([1]));
+});

@@ -2,7 +2,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { Progress, RunResult } from '../../results/model.ts';
+import { adviceFor } from '../../diagnosis/advice.ts';
+import { hintsFor } from '../views/hint-sequence.ts';
+import type { Progress, RunResult, TaskResult } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { structureOf } from '../../testing/markdown-structure.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
@@ -18,7 +20,9 @@ import { version } from '../../../package.json';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
 const css = readFileSync(`${workbook}/templates/report/report.css`, 'utf8');
-const scripts = ['find.js', 'copy.js'].map((name) => readFileSync(`${workbook}/templates/report/${name}`, 'utf8'));
+const scripts = ['find.js', 'copy.js', 'strip.js'].map((name) =>
+  readFileSync(`${workbook}/templates/report/${name}`, 'utf8'),
+);
 const withoutScripts = (page: string): string =>
   scripts.reduce((rest, one) => rest.replace(`<script>${one}</script>`, ''), page);
 
@@ -364,4 +368,39 @@ test('the common mistakes start with the most important ones', async () => {
     expect.stringContaining('The most important'),
     expect.stringContaining('the log grows'),
   ]);
+});
+
+test('opens the hints that the terminal has shown for this failure', async () => {
+  const result = oneFailure.tasks[0] as TaskResult;
+  const advice = adviceFor(result) as Parameters<typeof hintsFor>[1];
+  const id = hintsFor(result, advice, { catalogue: smallWorkbook })?.id ?? '';
+  const openHints = async (mistake: string, step: number): Promise<number> => {
+    const hintRecords = { [result.task]: { mistake, step } };
+    const page = await renderReport('html', oneFailure, smallWorkbook, workbook, { hintRecords });
+    return page.split('<details class="hint" open>').length - 1;
+  };
+  expect([await openHints(id, 1), await openHints(id, 4), await openHints('another failure', 2)]).toEqual([1, 2, 0]);
+});
+
+test("links to the current step of the lesson's rendered page, except in a class's feedback", async () => {
+  const result = { ...steppedResult('+ + . .'), task: 'task-01-log-replication' };
+  // Any existing file can stand for the page.
+  const lessonPages = new Map([[`tasks/${result.task}/README.md`, 'LICENSE']]);
+  const page = await renderReport('html', { tasks: [result] }, smallWorkbook, workbook, { lessonPages });
+  expect(page).toContain('<a href="../LICENSE#step-3">read step 3</a>');
+  const feedback = await renderFeedback('html', { tasks: [result] }, workbook, { name: 'Ada', notes: [] });
+  expect(feedback).toContain('read step 3');
+  expect(feedback).not.toMatch(/href="(?!#)/);
+});
+
+test('asks for a new grading of a solved task that has gained a test', async () => {
+  const result = steppedResult('+ + + +');
+  const page = await renderReport(
+    'html',
+    { tasks: [result] },
+    { ...emptyWorkbook, tasks: [fakeTask(result.task)] },
+    workbook,
+  );
+  expect(page).toContain('Next: grade it again, because its tests have changed.');
+  expect(page).toContain('<strong>The tests of task-01 have changed since it was graded.</strong>');
 });

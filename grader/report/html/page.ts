@@ -1,12 +1,17 @@
 import { readFile } from 'node:fs/promises';
-import { dirname, join, relative, sep } from 'node:path';
+import { join } from 'node:path';
 import type { HelperDelegate, TemplateDelegate } from 'handlebars';
+import type { HintRecord } from '../../progress/hint-level.ts';
+import type { ByTask } from '../../progress/task-records.ts';
 import type { Results } from '../../results/model.ts';
 import { emptyWorkbook, type Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../support/escape.ts';
 import { inlineText } from '../../support/inline-text.ts';
+import { linkFrom } from '../../support/links.ts';
 import { scheduleLines, type FailureView } from '../views/failure-view.ts';
 import { cellText, codeSpan, elementText, fencedBlock, markdownText } from '../markdown.ts';
+import { createFileLinker } from './file-links.ts';
+import type { PageContext } from './outcome-view.ts';
 import { pageView } from './page-view.ts';
 import { drawnTask } from './picture-view.ts';
 import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
@@ -19,7 +24,7 @@ import { version } from '../../../package.json';
 
 export type PageFormat = 'html' | 'markdown';
 
-const SCRIPTS = ['find.js', 'copy.js'];
+const SCRIPTS = ['find.js', 'copy.js', 'strip.js'];
 
 /** The student that a report is for, and notes to show above the results. Strings have passed through `escapeText`. */
 export interface Addressee {
@@ -41,6 +46,12 @@ export interface PageOptions {
   readonly file?: string | undefined;
   /** Paths of the interactive pages for failing runs, keyed by test anchor. */
   readonly playPages?: ReadonlyMap<string, string> | undefined;
+  /** The rendered page of each Markdown file, both relative to the workbook. */
+  readonly lessonPages?: ReadonlyMap<string, string> | undefined;
+  /** Set if the page may be read away from this workbook. It then links to no file. */
+  readonly isStandalone?: boolean | undefined;
+  /** The hints that the learner has taken in the terminal. */
+  readonly hintRecords?: ByTask<HintRecord> | undefined;
   /** The date to show. A class's feedback has none, so that it is reproducible. */
   readonly date?: Date | undefined;
 }
@@ -71,7 +82,7 @@ export async function renderFeedback(
   root: string,
   addressee: Addressee,
 ): Promise<string> {
-  const page = await reportPage(format, result, emptyWorkbook, root, {});
+  const page = await reportPage(format, result, emptyWorkbook, root, { isStandalone: true });
   return renderTemplate({ ...page, view: { ...page.view, addressee, isUngraded: result.tasks.length === 0 } }, root);
 }
 
@@ -89,12 +100,13 @@ async function htmlPage(
   result: Results,
   workbook: Workbook,
   root: string,
-  { file = join(root, '.grade', 'report.html'), playPages = new Map<string, string>() }: PageOptions,
+  { file = join(root, '.grade', 'report.html'), playPages, lessonPages, isStandalone, hintRecords = {} }: PageOptions,
 ): Promise<Page> {
-  const linkTo = (other: string): string => relative(dirname(file), other).split(sep).map(encodeURIComponent).join('/');
-  const links = {
-    tasks: linkTo(join(root, 'tasks')),
-    playPages: new Map([...playPages].map(([anchor, path]) => [anchor, `${linkTo(path)}#${anchor}`])),
+  const hasLinks = !isStandalone && workbook.tasks.length > 0;
+  const context: PageContext = {
+    hintRecords,
+    linkTo: hasLinks ? createFileLinker(root, file, lessonPages ?? new Map()) : () => null,
+    playPages: new Map([...(playPages ?? [])].map(([anchor, path]) => [anchor, `${linkFrom(file, path)}#${anchor}`])),
   };
   const scripts = await Promise.all(SCRIPTS.map((name) => readFile(join(root, 'templates', 'report', name), 'utf8')));
   return {
@@ -121,12 +133,11 @@ async function htmlPage(
       scorecard: 'report/scorecard.html.hbs',
     },
     helpers: {
-      ...createProseHelpers(),
+      ...createProseHelpers(context.linkTo),
       diagram: createDiagramHelper(result),
-      link: (path: string) => linkTo(join(root, path)),
     },
     view: {
-      ...pageView(result, workbook, root, links),
+      ...pageView(result, workbook, root, context),
       scripts: scripts.map((text) => ({ text, hash: policyHash(text) })),
       viewer: await viewerFor(result, root),
     },

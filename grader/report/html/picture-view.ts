@@ -7,6 +7,7 @@ import { pictureLines } from '../terminal/picture-lines.ts';
 import type { CounterexampleView } from '../views/counterexample-view.ts';
 import type { FailureView } from '../views/failure-view.ts';
 import type { TaskView, TestView } from '../views/view.ts';
+import { piecesOf, type TextPiece } from './text-pieces.ts';
 
 /** The widths of drawings in text. That of a counterexample fits the result pane of the site. */
 const COLUMNS = { counterexample: 64, failure: 96 } as const;
@@ -24,7 +25,11 @@ export interface DrawnTest extends TestView {
   readonly failure: (FailureView & { readonly picture: readonly string[] }) | null;
 }
 
+type WithPieces<Line> = Line & { readonly pieces: readonly TextPiece[] };
+
 interface DrawnCounterexample extends CounterexampleView {
+  readonly steps: readonly WithPieces<CounterexampleView['steps'][number]>[];
+  readonly facts: readonly WithPieces<CounterexampleView['facts'][number]>[];
   /** The picture or the history as text. */
   readonly pictureLines: readonly string[];
   readonly table: PictureTable | null;
@@ -70,10 +75,16 @@ export function drawnTask(view: TaskView): DrawnTask {
   };
 }
 
+function withPieces<Line extends { readonly text: string }>(line: Line): WithPieces<Line> {
+  return { ...line, pieces: piecesOf(line.text) };
+}
+
 function drawnCounterexample(view: CounterexampleView): DrawnCounterexample {
-  const { picture, history } = view;
+  const { picture, history, steps, facts } = view;
   return {
     ...view,
+    steps: steps.map(withPieces),
+    facts: facts.map(withPieces),
     pictureLines: pictureLines(view, { width: COLUMNS.counterexample, paint: plain }),
     table: picture && pictureTable(picture),
     historyData: history ? JSON.stringify(history) : '',

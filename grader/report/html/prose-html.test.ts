@@ -1,12 +1,22 @@
 import { expect, test } from 'vitest';
+import { parseLink } from '../../support/links.ts';
 import { createProseHelpers } from './prose-html.ts';
 
-const { prose, words } = createProseHelpers();
-const render = (markdown: string): string => prose({ markdown, folder: '../tasks/task-03-commitment' }).trim();
+const { prose, words } = createProseHelpers((address, file = '') => {
+  const { path, fragment } = parseLink(address, file);
+  return path.includes('gone') ? null : `../${path}${fragment}`;
+});
+const render = (markdown: string): string => prose({ markdown, file: 'tasks/task-03-commitment/README.md' }).trim();
 
 test('resolves links relative to the Markdown file', () => {
   expect(render('See [task 6](../task-06-live-commitment/README.md).')).toBe(
     '<p>See <a href="../tasks/task-06-live-commitment/README.md">task 6</a>.</p>',
+  );
+});
+
+test("an anchor leads to the Markdown file's page, and a link to nothing keeps only its text", () => {
+  expect(words({ markdown: '[a](#b), [*c*](gone.md)', file: 'tasks/glossary.md' })).toBe(
+    '<a href="../tasks/glossary.md#b">a</a>, <em>c</em>',
   );
 });
 

@@ -59,8 +59,8 @@ export interface ComparisonView {
   readonly title: string;
   readonly columns: readonly string[];
   readonly rows: readonly {
-    readonly aspect: string;
-    readonly cells: readonly { readonly column: string; readonly text: string }[];
+    readonly aspect: Prose;
+    readonly cells: readonly { readonly column: string; readonly text: Prose }[];
   }[];
   readonly before: Prose;
   readonly after: Prose;
@@ -75,34 +75,32 @@ export interface ConceptView {
   readonly tasks: readonly { readonly id: string; readonly title: string }[];
 }
 
-/** `tasksLink` leads from the page to the workbook's `tasks` folder. */
-export function studyView(workbook: Workbook, tasksLink: string): StudyView {
+export function studyView(workbook: Workbook): StudyView {
   const { tasks, mistakes, comparisons, glossary } = workbook;
   const titles = new Map(tasks.map(({ id, manifest }) => [id, escapeText(manifest.title)]));
   return {
-    questions: questionsChapter(workbook, tasksLink),
+    questions: questionsChapter(workbook),
     mistakes: mistakesChapter(mistakes, titles),
-    comparisons: comparisons.map((one) => comparisonView(one, `${tasksLink}/comparisons`)),
+    comparisons: comparisons.map(comparisonView),
     concepts: glossary.map(({ term, also, text, source, tasks: ids }) => ({
       term,
       also: also.join(', '),
-      text: { markdown: text, folder: tasksLink },
+      text: { markdown: text, file: 'tasks/glossary.md' },
       source,
       tasks: [...titles].flatMap(([id, title]) => (ids.includes(id) ? { id: shortId(id), title } : [])),
     })),
   };
 }
 
-function questionsChapter({ questions }: Workbook, tasksLink: string): StudyView['questions'] {
+function questionsChapter({ questions }: Workbook): StudyView['questions'] {
   const groups = listLessons(questions).map((lesson) => {
-    const folder = lesson.folder.slice('tasks/'.length);
     const entries = questions
       .filter((one) => one.lesson.id === lesson.id)
       .map((one) => ({
         anchor: cardAnchor(one),
         question: one.question,
         isCore: one.isCore,
-        answer: { markdown: one.answer, folder: `${tasksLink}/${folder}` },
+        answer: { markdown: one.answer, file: `${lesson.folder}/interview.md` },
       }));
     return {
       id: lesson.taskLabel === null ? '' : shortId(lesson.id),
@@ -142,16 +140,17 @@ function mistakeView({ title, symptom, hints, why, source }: LoadedMistake): Mis
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, escapeText(text)])) as typeof texts;
 }
 
-function comparisonView({ name, title, columns, rows, before, after }: Comparison, folder: string): ComparisonView {
+function comparisonView({ name, title, columns, rows, before, after }: Comparison): ComparisonView {
+  const prose = (markdown: string): Prose => ({ markdown, file: `tasks/comparisons/${name}.md` });
   return {
     name,
     title,
     columns,
     rows: rows.map(({ aspect, cells }) => ({
-      aspect,
-      cells: cells.map((text, i) => ({ column: columns[i] ?? '', text })),
+      aspect: prose(aspect),
+      cells: cells.map((text, i) => ({ column: columns[i] ?? '', text: prose(text) })),
     })),
-    before: { markdown: before, folder },
-    after: { markdown: after, folder },
+    before: prose(before),
+    after: prose(after),
   };
 }

@@ -64,7 +64,7 @@ test('a failing task has its step, its failure and its mistake, even without a p
 test('a planned failure shows its question, and not its mistake', () => {
   expect(rowAfter({ ...steppedResult('+ + + -', 'TRAP'), isPlannedFailure: true })).toMatchObject({
     state: 'planned',
-    marks: '✓✓✓·',
+    marks: '✓✓✓!',
     question: 'Why?',
     mistake: '',
   });
@@ -90,5 +90,50 @@ test('ignores a result whose points an import has replaced', () => {
     marks: '✓✓··',
     step: 'Step 3 of 4: Add',
     mistake: '',
+  });
+});
+
+test('the strip and the list have the same groups, and only the list has the electives', () => {
+  const all = [
+    fakeTask('task-01-a', { track: 'Raft', subtrack: 'Logs' }),
+    fakeTask('task-02-b', { track: 'Raft', subtrack: 'Stores' }),
+    fakeTask('task-03-c', { subtrack: 'Paxos' }),
+    fakeTask('leases'),
+  ];
+  const { tracks, groups } = mapView(taskStatuses(all, {}));
+  expect(groups.map(({ title }) => title)).toEqual(['Raft', 'Paxos', 'Electives']);
+  expect(tracks).toEqual(groups.slice(0, 2));
+});
+
+/** Shows the result after the task's tests have changed. */
+function viewWithTests(result: ReturnType<typeof steppedResult>, names: readonly string[]) {
+  const tests = names.map((name) => ({ name, suite: 'unit', points: 1, source: '', step: parseInt(name) }));
+  const task = fakeTask(result.task, { steps: result.steps ?? [], tests });
+  return mapView(taskStatuses([task], { [task.id]: { best: result.points, last: result.points } }), [result]);
+}
+
+test('a planned failure has its own entry in the legend', () => {
+  const result = { ...steppedResult('+ + + -'), isPlannedFailure: true } as const;
+  const { markCounts, changed } = viewWithTests(result, ['1.1', '2.1', '3.1', '4.1']);
+  expect(markCounts).toEqual([{ state: 'planned', text: '1 failing as planned' }]);
+  expect(changed).toBe('');
+});
+
+test('a new test reopens a solved task in the header, the legend and the row, which says why', () => {
+  const view = viewWithTests(steppedResult('+ + + +'), ['1.1', '2.1', '2.2', '3.1', '4.1']);
+  expect(view).toMatchObject({
+    tasksDone: '0 of 1 task done',
+    markCounts: [{ text: '1 in progress' }],
+    changed: 'The tests of task-01 have changed since it was graded. Run: npx grade task-01',
+    next: { state: 'begun', points: '4 of 5 (tests changed)' },
+  });
+  expect(view.next?.steps.map(({ state }) => state)).toEqual(['passed', 'open', 'passed', 'passed']);
+});
+
+test('the header and the legend also agree after the only failing test is removed', () => {
+  expect(viewWithTests(steppedResult('+ + + +-'), ['1.1', '2.1', '3.1', '4.1'])).toMatchObject({
+    tasksDone: '1 of 1 task done',
+    markCounts: [{ text: '1 solved' }],
+    regradeCommand: 'npx grade task-01',
   });
 });

@@ -9,12 +9,14 @@ import {
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { isUngraded } from '../../results/is-conclusive.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
+import { predatesTests } from '../../results/outdated-result.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../harness/kernel/format-list.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { taskFolder, taskSubpath } from '../../workbook/task-folders.ts';
 import { isElective, shortId, taskNumber } from '../../workbook/task-id.ts';
 import { headlineOf } from './headline.ts';
+import { plannedStatus } from './planned-view.ts';
 import {
   changedNotice,
   completionText,
@@ -31,37 +33,29 @@ export interface MapView {
   /** Such as `7 of 20 tasks done`. */
   readonly tasksDone: string;
   readonly points: string;
-  /** The counted tasks, grouped by protocol. */
-  readonly tracks: readonly Track[];
-  /** How many of them have each mark, without the marks that none has. */
+  /** The `groups` that count towards the total. */
+  readonly tracks: readonly TaskGroup[];
+  /** How many of them are in each state, without the states that none is in. */
   readonly markCounts: readonly MarkCount[];
   readonly groups: readonly TaskGroup[];
   /** The current elective, or else the suggested task. */
   readonly next: TaskRow | null;
   /** Shown if there is no next task. */
   readonly completion: string;
-  /** A notice about files that have changed since they were graded, or empty. */
+  /** A notice about files and tests that have changed since they were graded, or empty. */
   readonly changed: string;
   /** The command that `changed` names. */
   readonly regradeCommand: string;
 }
 
-export interface Track {
-  readonly title: string;
-  readonly rows: readonly TaskRow[];
-}
-
 export interface MarkCount {
-  readonly mark: TaskMark;
+  readonly state: Standing['state'];
   /** Such as `3 failing`. */
   readonly text: string;
 }
 
-/** How a task is drawn. A planned failure is part of the lesson, so its task is in progress. */
-export type TaskMark = Exclude<Standing['state'], 'planned'>;
-
 export interface TaskGroup<Row = TaskRow> {
-  /** A subtrack's name. Empty in a list that has only results. */
+  /** A track's name. Empty in a list that has only results. */
   readonly title: string;
   /** Such as `not counted in the total`, or empty. */
   readonly note: string;
@@ -77,7 +71,6 @@ export interface TaskRow extends Standing {
   readonly file: string;
   readonly number: string;
   readonly title: string;
-  readonly mark: TaskMark;
   /** The text equivalent of `state`. */
   readonly status: string;
   /** The points of a started task, `ready`, or the prerequisites that it waits for. */
@@ -88,18 +81,22 @@ export interface TaskRow extends Standing {
   readonly readiness: string;
   /** What went wrong, as a sentence. Empty unless the task is `failing` or `planned`. */
   readonly failure: string;
+  /** Set at a planned failure that may also come from an attempt. */
+  readonly mayBePlanned: boolean;
+  /** Whether the task's tests have changed since its last result. */
+  readonly isOutdated: boolean;
   readonly isNext: boolean;
 }
 
 const STATUS_TEXTS: Readonly<Record<Standing['state'], string>> = {
   'solved': 'solved',
   'failing': 'failing',
-  'planned': 'at a planned failure',
+  'planned': plannedStatus({}),
   'begun': 'in progress',
   'not-begun': 'not begun',
 };
 
-const MARKS: readonly TaskMark[] = ['solved', 'failing', 'begun', 'not-begun'];
+const STATES: readonly Standing['state'][] = ['solved', 'failing', 'planned', 'begun', 'not-begun'];
 
 /** `results` has the last result of any number of the tasks. */
 export function mapView(statuses: readonly TaskStatus[], results: readonly TaskResult[] = []): MapView {
@@ -109,33 +106,34 @@ export function mapView(statuses: readonly TaskStatus[], results: readonly TaskR
     ...taskRow(status, statuses, currentResult(status, results)),
     isNext: status === next,
   });
-  const bySubtrack = groupBy(statuses, ({ task }) => [isElective(task.id) ? 'Electives' : task.manifest.subtrack]);
-  const byTrack = groupBy(counted, ({ task }) => [task.manifest.track ?? task.manifest.subtrack]);
-  const tracks = Array.from(byTrack, ([track, members]) => ({ title: escapeText(track), rows: members.map(rowOf) }));
+  const byTrack = groupBy(statuses, ({ task: { id, manifest } }) => [
+    isElective(id) ? 'Electives' : (manifest.track ?? manifest.subtrack),
+  ]);
+  const groups = Array.from(byTrack, ([track, members]) => ({
+    title: escapeText(track),
+    note: members.some((status) => counted.includes(status)) ? '' : 'not counted in the total',
+    rows: members.map(rowOf),
+  }));
+  const tracks = groups.filter(({ note }) => note === '');
+  const changed = changedTasks(statuses);
+  const outdated = groups.flatMap(({ rows }) => rows.flatMap(({ id, isOutdated }) => (isOutdated ? id : [])));
   return {
     tasksDone: formatTasksDone(counted, 'task'),
     points: formatScore(totalScore(counted)),
     tracks,
     markCounts: countMarks(tracks.flatMap(({ rows }) => rows)),
-    groups: Array.from(bySubtrack, ([subtrack, members]) => {
-      const isCounted = members.some((status) => counted.includes(status));
-      return {
-        title: escapeText(subtrack),
-        note: isCounted ? '' : 'not counted in the total',
-        rows: members.map(rowOf),
-      };
-    }),
+    groups,
     next: next && rowOf(next),
     completion: completionText(statuses),
-    changed: changedNotice(changedTasks(statuses)),
-    regradeCommand: regradeCommand(changedTasks(statuses)),
+    changed: changedNotice(changed, outdated),
+    regradeCommand: regradeCommand([...changed, ...outdated]),
   };
 }
 
 function countMarks(rows: readonly TaskRow[]): readonly MarkCount[] {
-  return MARKS.flatMap((mark) => {
-    const count = rows.filter((row) => row.mark === mark).length;
-    return count === 0 ? [] : { mark, text: `${count} ${STATUS_TEXTS[mark]}` };
+  return STATES.flatMap((state) => {
+    const count = rows.filter((row) => row.state === state).length;
+    return count === 0 ? [] : { state, text: `${count} ${STATUS_TEXTS[state]}` };
   });
 }
 
@@ -150,6 +148,7 @@ export function resultRow(result: TaskResult): TaskRow {
     points: score,
     score,
     readiness: '',
+    isOutdated: false,
     isNext: false,
   };
 }
@@ -161,15 +160,17 @@ function taskRow(
 ): Omit<TaskRow, 'isNext'> {
   const { task, last, max, started } = status;
   const standing = standingOf(status, result);
+  const isOutdated = result !== undefined && predatesTests(result, task);
   const hasPoints = started || standing.state !== 'not-begun';
-  const score = `${last} of ${max}${scoreNotes(status)}`;
+  const score = `${last} of ${max}${scoreNotes(status, isOutdated)}`;
   const readiness = hasPoints ? '' : describeReadiness(status, statuses);
   return {
     ...commonFields(task.id, task.manifest.title, standing, result),
     file: escapeText(`${taskFolder(task.id)}/${task.manifest.file}`),
-    points: hasPoints ? score : readiness + scoreNotes(status),
+    points: hasPoints ? score : readiness + scoreNotes(status, isOutdated),
     score,
     readiness,
+    isOutdated,
   };
 }
 
@@ -178,7 +179,7 @@ function commonFields(
   title: string,
   standing: Standing,
   result: TaskResult | undefined,
-): Omit<TaskRow, 'file' | 'points' | 'score' | 'readiness' | 'isNext'> {
+): Omit<TaskRow, 'file' | 'points' | 'score' | 'readiness' | 'isOutdated' | 'isNext'> {
   const hasFailure = standing.state === 'failing' || standing.state === 'planned';
   return {
     ...standing,
@@ -186,8 +187,8 @@ function commonFields(
     folder: taskSubpath(id),
     number: isElective(id) ? '+' : numberOf(id),
     title: escapeText(title),
-    mark: standing.state === 'planned' ? 'begun' : standing.state,
-    status: STATUS_TEXTS[standing.state],
+    status: result && standing.state === 'planned' ? plannedStatus(result) : STATUS_TEXTS[standing.state],
+    mayBePlanned: standing.state === 'planned' && result?.mayBeAttempted === true,
     failure: result && hasFailure ? failureOf(result) : '',
   };
 }

@@ -7,6 +7,7 @@ import { escapeText } from '../../support/escape.ts';
 import { lineToOpen, placeOf } from '../../results/place.ts';
 import { stubRemarkOf } from './stub-remark.ts';
 import { formatSourceLocation } from './failure-view.ts';
+import { lessonAddress } from './lesson-address.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 import { firstOpenStep, testsSoFar } from '../../results/current-step.ts';
@@ -25,7 +26,7 @@ export interface NextView {
 export interface SuggestedCommand {
   readonly command: string;
   readonly does: string;
-  /** The document that `command` names, relative to the workbook. */
+  /** The address of the document that `command` names, relative to the workbook. */
   readonly page?: string;
 }
 
@@ -117,9 +118,10 @@ function lessonPointer(result: TaskResult): SuggestedCommand {
   const { task, lessonLine } = result;
   const step = firstOpenStep(result) ?? 1;
   const lesson = escapeText(`${taskFolder(task)}/README.md`);
+  const page = lessonAddress(task, step);
   // A beginner needs the text before the first step too.
-  if (step === 1) return { command: lesson, does: 'the lesson' };
-  return { command: withLineNumber(lesson, lessonLine), does: `read step ${step}` };
+  if (step === 1) return { command: lesson, does: 'the lesson', page };
+  return { command: withLineNumber(lesson, lessonLine), does: `read step ${step}`, page };
 }
 
 function withLineNumber(file: string, line: number | undefined): string {

@@ -1,6 +1,6 @@
 import { withGraded } from '../../progress/scores.ts';
 import { taskStatuses } from '../../progress/task-status.ts';
-import { isConclusive } from '../../results/is-conclusive.ts';
+import { isConclusive, isSolved } from '../../results/is-conclusive.ts';
 import type { TaskResult } from '../../results/model.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -10,6 +10,7 @@ import { endingView, type EndingView } from './ending-view.ts';
 import { mapView, resultRow, type MapView, type TaskGroup, type TaskRow } from './map-view.ts';
 import type { NextView, SuggestedCommand } from './next-view.ts';
 import { ownMistakesView, type OwnMistakesView } from './own-mistakes.ts';
+import { regradeCommand } from './progress-text.ts';
 import { currentResult } from './standing.ts';
 import { taskView } from './view.ts';
 
@@ -88,6 +89,11 @@ function lessonPointer({ folder }: TaskRow): SuggestedCommand {
 }
 
 function nextFor(row: TaskRow, result: TaskResult | undefined, root: string): NextView {
+  if (row.isOutdated && result && isSolved(result))
+    return {
+      sentence: 'Next: grade it again, because its tests have changed.',
+      commands: [{ command: regradeCommand([row.id]), does: 'grade it' }],
+    };
   const view = result && row.state !== 'not-begun' ? taskView(result, root) : undefined;
   const grade = view?.isReference
     ? { command: `npx grade ${view.rerunArguments}`, does: 'grade it again' }

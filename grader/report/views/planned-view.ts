@@ -11,6 +11,11 @@ export interface PlannedView {
   readonly question: string;
 }
 
+/** Names a planned failure's state. A wrong attempt may fail just as the simple version does. */
+export function plannedStatus({ mayBeAttempted }: Pick<TaskResult, 'mayBeAttempted'>): string {
+  return mayBeAttempted ? 'failing, perhaps as planned' : 'failing as planned';
+}
+
 export function plannedView(result: TaskResult): PlannedView | null {
   if (!result.isPlannedFailure || !counterexampleOf(result)) return null;
   const question = escapeText(trapQuestionOf(result) ?? '');

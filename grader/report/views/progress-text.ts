@@ -1,3 +1,4 @@
+import { formatList } from '../../harness/kernel/format-list.ts';
 import {
   changedTasks,
   currentElective,
@@ -23,26 +24,35 @@ export function formatScore({ last, best, max }: Score): string {
 }
 
 /** The suffix for a task's latest points, such as ` (best 20, file changed)`. Empty if nothing applies. */
-export function scoreNotes({ task, last, best, isDone, isChanged }: TaskStatus): string {
+export function scoreNotes({ task, last, best, isDone, isChanged }: TaskStatus, isOutdated = false): string {
   const { withheldPoints } = task.manifest;
   const notes = [
     ...(best > last ? [`best ${best}`] : []),
     ...(isDone && withheldPoints !== undefined ? [`${withheldPoints} more untested`] : []),
     ...(isChanged ? ['file changed'] : []),
+    ...(isOutdated ? ['tests changed'] : []),
   ];
   return notes.length === 0 ? '' : ` (${notes.join(', ')})`;
 }
 
-/** Asks the learner to grade the changed tasks again. Empty if there are none. */
-export function changedNotice(changed: readonly string[]): string {
-  if (changed.length === 0) return '';
+/** Asks the learner to grade the tasks again whose file has `changed`, or whose result is `outdated` by new tests. */
+export function changedNotice(changed: readonly string[], outdated: readonly string[] = []): string {
   const subject =
     changed.length === 1 ? '1 file has changed since it was' : `${changed.length} files have changed since they were`;
-  return `${subject} graded. Run: ${regradeCommand(changed)}`;
+  const sentences = [
+    ...(changed.length > 0 ? [`${subject} graded.`] : []),
+    ...(outdated.length > 0 ? [outdatedText(outdated)] : []),
+  ];
+  return sentences.length === 0 ? '' : `${sentences.join(' ')} Run: ${regradeCommand([...changed, ...outdated])}`;
+}
+
+export function outdatedText(tasks: readonly string[]): string {
+  const subject = tasks.length === 1 ? 'it was' : 'they were';
+  return `The tests of ${formatList(tasks.map(shortId))} have changed since ${subject} graded.`;
 }
 
 export function regradeCommand(tasks: readonly string[]): string {
-  return `npx grade ${tasks.map(shortId).join(' ')}`;
+  return `npx grade ${[...new Set(tasks.map(shortId))].join(' ')}`;
 }
 
 /** The sentence for a workbook with no unfinished task. A changed file may no longer be a solution. */

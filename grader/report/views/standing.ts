@@ -3,9 +3,11 @@ import { counterexampleOf } from '../../results/counterexample.ts';
 import { isConclusive, isSolved } from '../../results/is-conclusive.ts';
 import { hasPassingCode } from '../../results/is-not-written.ts';
 import type { TaskResult } from '../../results/model.ts';
+import { testsAddedSince } from '../../results/outdated-result.ts';
 import { trapQuestionOf } from '../../results/planned-failure.ts';
 import { currentStep, stepProgress, type StepStatus } from '../../results/step-progress.ts';
 import { escapeText } from '../../support/escape.ts';
+import { plannedStatus } from './planned-view.ts';
 import { namedMistakes } from './slip-hints.ts';
 
 /** Where a learner stands in one task. The terminal, the reports and the site's home all show this. */
@@ -17,7 +19,7 @@ export interface Standing {
   readonly step: string;
   /** The most likely mistake, or empty. */
   readonly mistake: string;
-  /** What the lesson asks about a planned failure, or empty. */
+  /** What the lesson asks about a planned failure. Empty for another failure, and for one that may come from an attempt. */
   readonly question: string;
 }
 
@@ -33,11 +35,12 @@ export interface StandingStep {
   readonly isCurrent: boolean;
 }
 
-type StepState = 'passed' | 'failing' | 'open';
+type StepState = 'passed' | 'failing' | 'planned' | 'open';
 
 const STEP_STATES: Readonly<Record<StepStatus, StepState>> = {
   passed: 'passed',
   failing: 'failing',
+  planned: 'planned',
   untested: 'open',
   unwritten: 'open',
 };
@@ -45,6 +48,7 @@ const STEP_STATES: Readonly<Record<StepStatus, StepState>> = {
 const STEP_MARKS: Readonly<Record<StepState, Pick<StandingStep, 'mark' | 'status'>>> = {
   passed: { mark: '✓', status: 'passed' },
   failing: { mark: '✗', status: 'failing' },
+  planned: { mark: '!', status: plannedStatus({}) },
   open: { mark: '', status: 'still to do' },
 };
 
@@ -53,17 +57,22 @@ export function currentResult({ task, last }: TaskStatus, results: readonly Task
   return results.find((result) => result.task === task.id && isConclusive(result) && result.points === last);
 }
 
-/** Uses the last result if there is one. The stored progress has only the points and the step. */
+/**
+ * Uses the last result if there is one. The stored progress has only the points and the step. A task is `solved` exactly
+ * if it counts as done, even if its tests have changed since the result.
+ */
 export function standingOf(status: TaskStatus, result: TaskResult | undefined): Standing {
-  if (result && !result.problem) return standingOfResult(result);
   const { task, isDone, last, step = 0 } = status;
+  if (result && !result.problem && isSolved(result) === isDone) return standingOfResult(result);
+  const untested = result && !isDone ? testsAddedSince(result, task) : [];
   // Code that doesn't load earns nothing, and keeps the step of an earlier text.
-  const current = isDone ? Infinity : last > 0 ? step : 0;
+  const current = isDone || (result && isSolved(result)) ? Infinity : last > 0 ? step : 0;
   const steps = (task.manifest.steps ?? []).map(({ title }, i) => {
-    const hasPassed = i + 1 < current && task.manifest.tests.some((test) => test.step === i + 1);
+    const tests = task.manifest.tests.filter((test) => test.step === i + 1);
+    const hasPassed = i + 1 < current && tests.length > 0 && !tests.some((test) => untested.includes(test));
     return standingStep(i + 1, title, hasPassed ? 'passed' : 'open', i + 1 === current);
   });
-  const state = result ? 'failing' : isDone ? 'solved' : last > 0 ? 'begun' : 'not-begun';
+  const state = isDone ? 'solved' : result?.problem ? 'failing' : last > 0 ? 'begun' : 'not-begun';
   return { state, steps, step: headingOf(steps), mistake: '', question: '' };
 }
 
@@ -71,14 +80,11 @@ export function standingOfResult(result: TaskResult): Standing {
   const state = stateOf(result);
   const progress = stepProgress(result);
   const current = state === 'not-begun' || result.problem ? undefined : currentStep(progress);
-  const steps = progress.map(({ number, title, status }) =>
-    standingStep(
-      number,
-      title,
-      number === result.failingLaterStep ? 'failing' : STEP_STATES[status],
-      number === current?.number,
-    ),
-  );
+  const steps = progress.map(({ number, title, status }) => {
+    const stepState = number === result.failingLaterStep ? 'failing' : STEP_STATES[status];
+    const step = standingStep(number, title, stepState, number === current?.number);
+    return stepState === 'planned' ? { ...step, status: plannedStatus(result) } : step;
+  });
   const mistake =
     state === 'failing' && !result.isPlannedFailure
       ? namedMistakes(result).find(({ foundIn }) => foundIn === undefined)
@@ -88,7 +94,7 @@ export function standingOfResult(result: TaskResult): Standing {
     steps,
     step: headingOf(steps),
     mistake: escapeText(mistake?.title ?? ''),
-    question: escapeText((state === 'planned' && trapQuestionOf(result)) || ''),
+    question: escapeText((state === 'planned' && !result.mayBeAttempted && trapQuestionOf(result)) || ''),
   };
 }
 
@@ -97,8 +103,7 @@ function stateOf(result: TaskResult): Standing['state'] {
   if (result.problem) return 'failing';
   if (!counterexampleOf(result)) return result.tests.some(hasPassingCode) ? 'begun' : 'not-begun';
   if (!result.isPlannedFailure) return 'failing';
-  if (result.mayBeAttempted) return 'failing';
-  return trapQuestionOf(result) === undefined ? 'begun' : 'planned';
+  return currentStep(stepProgress(result))?.status === 'planned' ? 'planned' : 'begun';
 }
 
 function standingStep(number: number, title: string, state: StepState, isCurrent: boolean): StandingStep {

@@ -35,6 +35,7 @@ export interface StepRow {
 const APPEARANCE: Readonly<Record<StepStatus, Pick<StepRow, 'mark' | 'tone'>>> = {
   passed: { mark: '✓', tone: 'good' },
   failing: { mark: '✗', tone: 'bad' },
+  planned: { mark: '!', tone: 'open' },
   untested: { mark: '·', tone: 'open' },
   unwritten: { mark: '·', tone: 'open' },
 };

@@ -205,7 +205,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     ],
     typeErrors: hasResults ? formatTypeErrors(task) : [],
     relevantTypeErrors: hasResults ? relevantTypeErrorViews(task).map(({ text }) => text) : [],
-    steps: hasResults ? stepsView(task) : null,
+    steps: hasResults ? stepsView(result) : null,
     setback: describeSetback(task),
     planned,
     results: hasResults ? resultsOf(task, root, planned?.question === '' ? [] : testsSoFar(task)) : [],

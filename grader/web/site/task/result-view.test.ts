@@ -7,6 +7,7 @@ import type { Task, TaskResult, TestResult } from '../../../results/model.ts';
 import { withPlace } from '../../../results/place.ts';
 import { withReleasedFields } from '../../../results/released-fields.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
+import { steppedResult } from '../../../testing/stepped-result.ts';
 import { resultView } from './result-view.ts';
 import { sitePointers } from './site-pointers.ts';
 
@@ -143,4 +144,17 @@ test('points to the page instead of commands and files', () => {
       : undefined;
   expect(viewOf(result).counterexample?.facts.at(-1)?.text).toContain('(2 more lines, shown under “All tests”)');
   expect(sequence?.hints[0]?.paragraphs[0]).toMatch(/The requirements are in .*the lesson\.$/);
+});
+
+test('names a planned failure in the mark of its step, and a step that is only not begun as unwritten', () => {
+  const currentMark = (marks: string, fields: Partial<TaskResult> = {}) =>
+    viewOf({ ...steppedResult(marks), isPlannedFailure: true, ...fields }).stepMarks?.find(
+      ({ isCurrent }) => isCurrent,
+    );
+  expect(currentMark('+ + + -')).toMatchObject({ status: 'planned', description: 'failing as planned' });
+  expect(currentMark('+ + + -', { mayBeAttempted: true })).toMatchObject({
+    status: 'planned',
+    description: 'failing, perhaps as planned',
+  });
+  expect(currentMark('+ - . .')).toEqual({ status: 'unwritten', isCurrent: true });
 });

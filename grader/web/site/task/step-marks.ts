@@ -1,3 +1,4 @@
+import { plannedStatus } from '../../../report/views/planned-view.ts';
 import { isSolved } from '../../../results/is-conclusive.ts';
 import type { TaskResult } from '../../../results/model.ts';
 import { currentStep, stepProgress, type StepStatus } from '../../../results/step-progress.ts';
@@ -6,11 +7,14 @@ import { showRequirement } from './requirement.ts';
 export interface StepMark {
   readonly status: StepStatus;
   readonly isCurrent: boolean;
+  /** Replaces the usual words for `status`. */
+  readonly description?: string;
 }
 
 const DESCRIPTIONS: Readonly<Record<StepStatus, string>> = {
   passed: 'passed',
   failing: 'failing',
+  planned: plannedStatus({}),
   untested: 'not passed yet',
   unwritten: 'not written yet',
 };
@@ -19,7 +23,11 @@ export function stepMarksOf(result: TaskResult): readonly StepMark[] {
   const steps = stepProgress(result);
   const current = currentStep(steps);
   const isComplete = isSolved(result) && !result.withheldPoints;
-  return steps.map((step) => ({ status: isComplete ? 'passed' : step.status, isCurrent: step === current }));
+  return steps.map((step) => ({
+    status: isComplete ? 'passed' : step.status,
+    isCurrent: step === current,
+    ...(step.status === 'planned' && { description: plannedStatus(result) }),
+  }));
 }
 
 /** Updates the links to the steps and the current requirement, unless the lesson has other steps than the grader. */
@@ -27,10 +35,10 @@ export function showStepMarks(marks: readonly StepMark[]): void {
   const links = document.querySelectorAll<HTMLElement>('.step-marks a');
   if (links.length !== marks.length) return;
   showRequirement(stepLinks()[marks.findIndex(({ isCurrent }) => isCurrent)]);
-  for (const [i, { status, isCurrent }] of marks.entries()) {
+  for (const [i, { status, isCurrent, description = DESCRIPTIONS[status] }] of marks.entries()) {
     const link = links.item(i);
     link.dataset['status'] = status;
-    link.title = `${link.dataset['heading'] ?? ''} (${DESCRIPTIONS[status]})`;
+    link.title = `${link.dataset['heading'] ?? ''} (${description})`;
     link.setAttribute('aria-label', link.title);
     link.setAttribute('aria-current', isCurrent ? 'step' : 'false');
   }
