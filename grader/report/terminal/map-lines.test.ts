@@ -23,7 +23,7 @@ test('shows the step and the likely mistake or the question of each started task
     '  ✗ task-01  A fixture    1 of 20',
     '      Step 2 of 4: Extend',
     '      Most likely: SWAPPED',
-    '  ~ task-02  A fixture    3 of 20',
+    '  ! task-02  A fixture    3 of 20',
     '      Step 4 of 4: Break',
     '      A planned failure: Why?',
     '  · task-03  A fixture    0 of 20',

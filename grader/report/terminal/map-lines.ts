@@ -86,6 +86,7 @@ function markOf(
   if (isChanged) return paint.warn('?');
   if (isDone) return paint.good('✓');
   if (standing?.state === 'failing') return paint.bad('✗');
+  if (standing?.state === 'planned') return paint.warn('!');
   return started || (standing && standing.state !== 'not-begun') ? paint.warn('~') : paint.dim('·');
 }
 

@@ -132,8 +132,9 @@ export function mapView(statuses: readonly TaskStatus[], results: readonly TaskR
 
 function countMarks(rows: readonly TaskRow[]): readonly MarkCount[] {
   return STATES.flatMap((state) => {
-    const count = rows.filter((row) => row.state === state).length;
-    return count === 0 ? [] : { state, text: `${count} ${STATUS_TEXTS[state]}` };
+    const members = rows.filter((row) => row.state === state);
+    const status = members.find(({ mayBePlanned }) => mayBePlanned)?.status ?? STATUS_TEXTS[state];
+    return members.length === 0 ? [] : { state, text: `${members.length} ${status}` };
   });
 }
 
