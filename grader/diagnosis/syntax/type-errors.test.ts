@@ -45,6 +45,11 @@ test.each([
     "return state.role === 'folower';",
     `1: This comparison appears to be unintentional because the types 'Role' and '"folower"' have no overlap.`,
   ],
+  [
+    'const add = (...entries: RaftState["log"]) => entries; return add(state.log);',
+    "1: Argument of type 'LogEntry[]' is not assignable to parameter of type 'LogEntry'. To pass each element, write `...` before the array.",
+  ],
+  ['return view.termAt(state);', "1: Argument of type 'RaftState' is not assignable to parameter of type 'number'."],
 ])('reports the error in %s', (body, expected) => {
   expect(typeErrorsOf(body)).toEqual([expected]);
 });
@@ -93,4 +98,13 @@ test('checks a file outside any workbook', () => {
   expect(findTypeErrors(standaloneFile)).toEqual([
     { line: 2, message: "Property 'lenght' does not exist on type 'number[]'. Did you mean 'length'?", runsOn: [2] },
   ]);
+});
+
+test.each([
+  'return view.termAt(view.matchIndex.S1 as number | undefined);',
+  'return view.termAt(state.own.index ?? 0);',
+  'return view.termAt(state.own.index as number | { index: number });',
+  'const last = (entries: RaftState["log"]) => entries; return last(state.log as readonly RaftState["log"][number][]);',
+])('ignores the argument in %s, which may be right', (body) => {
+  expect(typeErrorsOf(body)).toEqual([]);
 });

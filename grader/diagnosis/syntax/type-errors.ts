@@ -9,6 +9,7 @@ import { findMissingFields } from './missing-fields.ts';
 import { runningLinesOf } from './running-lines.ts';
 import { findLintWarnings } from './lint/find-warnings.ts';
 import { lineOf, nodesIn } from './value-sources.ts';
+import { describeWrongArgument } from './wrong-argument.ts';
 
 /** TypeScript error codes that usually mean a runtime bug: unknown properties, unknown names and missing arguments. */
 const NO_PROPERTY = new Set([2339, 2551]);
@@ -25,6 +26,7 @@ const ALWAYS_REPORTED = new Set([
  * after an `await`.
  */
 const NO_OVERLAP = 2367;
+const WRONG_ARGUMENT = 2345;
 const FORGOT_AWAIT = 2773;
 /** The errors that name a field which an object lacks. */
 const LACKS_FIELD = new Set([2561, 2741]);
@@ -188,6 +190,7 @@ function reportableMessage(
       return undefined;
     return code === 2339 ? message + suggestProperty(name, start, source, program.getTypeChecker()) : message;
   }
+  if (code === WRONG_ARGUMENT) return describeWrongArgument(diagnostic, source, program.getTypeChecker());
   if (code === NO_OVERLAP)
     return literalsIn(message).some((literal) => occursOnce(literal, program)) ? message : undefined;
   return ALWAYS_REPORTED.has(code) ? message : undefined;

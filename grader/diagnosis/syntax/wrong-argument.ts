@@ -1,0 +1,42 @@
+import { ts } from 'ts-morph';
+
+const PRIMITIVE = ts.TypeFlags.StringLike | ts.TypeFlags.NumberLike | ts.TypeFlags.BooleanLike;
+const LACKS_PROPERTIES = new Set([2739, 2740, 2741]);
+
+/**
+ * Words TypeScript's error "Argument of type … is not assignable" if the argument is of another kind altogether: an
+ * array for one object, or an object for a number or string. Most other mismatches, such as `undefined`, are harmless.
+ */
+export function describeWrongArgument(
+  { start, length = 0, messageText }: ts.Diagnostic,
+  source: ts.SourceFile,
+  checker: ts.TypeChecker,
+): string | undefined {
+  const argument = argumentAt(source, start ?? 0, length);
+  const expected = argument && checker.getContextualType(argument);
+  if (!argument || !expected) return undefined;
+  const given = checker.getTypeAtLocation(argument).getNonNullableType();
+  const [message, reason] =
+    typeof messageText === 'string' ? [messageText] : [messageText.messageText, messageText.next?.[0]];
+  const element = checker.isArrayType(given) ? given.getNumberIndexType() : undefined;
+  if (element && LACKS_PROPERTIES.has(reason?.code ?? 0) && checker.isTypeAssignableTo(element, expected))
+    return `${message} To pass each element, write \`...\` before the array.`;
+  return isOnly(given, ts.TypeFlags.Object) && isOnly(expected.getNonNullableType(), PRIMITIVE) ? message : undefined;
+}
+
+function isOnly(type: ts.Type, flags: ts.TypeFlags): boolean {
+  // The type `{}` is what remains of `unknown`, and may be a primitive.
+  const isKnown = (one: ts.Type): boolean => (one.flags & ts.TypeFlags.Object) === 0 || one.getProperties().length > 0;
+  return (type.isUnion() ? type.types : [type]).every((one) => (one.flags & flags) !== 0 && isKnown(one));
+}
+
+function argumentAt(node: ts.Node, start: number, length: number): ts.Expression | undefined {
+  const isExact = (one: ts.Node): boolean => one.getStart() === start && one.end === start + length;
+  const own = ts.isCallExpression(node) ? node.arguments.find(isExact) : undefined;
+  return (
+    own ??
+    ts.forEachChild(node, (child) =>
+      child.pos <= start && start < child.end ? argumentAt(child, start, length) : undefined,
+    )
+  );
+}
