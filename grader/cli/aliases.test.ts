@@ -15,6 +15,8 @@ test.each([
   ['list', ''],
   ['progress --no-color', '--no-color'],
   ['status 3', '3'],
+  ['start 3', 'next 3'],
+  ['ask what is a term', 'concepts what is a term'],
   ['status --json', 'next --json'],
   ['hint task 3 --all', 'hint 3 --all'],
 ])('`%s` means `%s`', async (typed, meant) => {

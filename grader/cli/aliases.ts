@@ -7,7 +7,20 @@ import { slugOf } from '../workbook/task-id.ts';
 const GRADING_ALIASES = ['task', 'test', 'run', 'check'];
 const PROGRESS_ALIASES = ['list', 'ls', 'tasks', 'status', 'progress'];
 
-export const aliases: readonly string[] = ['help', 'version', ...GRADING_ALIASES, ...PROGRESS_ALIASES];
+const COMMAND_ALIASES: ReadonlyMap<string, CommandWord> = new Map([
+  ['start', 'next'],
+  ['ask', 'concepts'],
+  ['explain', 'concepts'],
+  ['answer', 'solution'],
+]);
+
+export const aliases: readonly string[] = [
+  'help',
+  'version',
+  ...GRADING_ALIASES,
+  ...PROGRESS_ALIASES,
+  ...COMMAND_ALIASES.keys(),
+];
 
 /** After other commands, `task` may begin a question or name a folder. */
 const COMMANDS_WITH_TASK: readonly CommandWord[] = [
@@ -38,6 +51,8 @@ export async function expandAliases(
   if (COMMANDS_WITH_TASK.some((command) => command === first) && rest[0] === 'task' && (await isAlias('task')))
     return [first, ...rest.slice(1)];
   if (!aliases.includes(first) || GRADING_ALIASES.includes(first) || !(await isAlias(first))) return argv;
+  const command = COMMAND_ALIASES.get(first);
+  if (command) return [command, ...rest];
   if (first === 'version') return ['--version'];
   if (first === 'help') return [...(isCommand(rest[0]) ? rest : []), '--help'];
   if (isCommand(rest[0])) return argv;

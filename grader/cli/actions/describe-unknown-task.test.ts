@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { describeUnknownTask } from './describe-unknown-task.ts';
+import { describeUnknownTasks } from './describe-unknown-task.ts';
 
 const root = scratchFolder();
 const tasks = [
@@ -12,7 +12,8 @@ const tasks = [
   fakeTask('task-14-slots', { title: 'Multi-Paxos' }),
   fakeTask('whole-raft', { title: 'A whole server' }),
 ];
-const describe = (word: string, cwd = root) => describeUnknownTask({ root, cwd }, word, tasks);
+const describe = (word: string, cwd = root) =>
+  describeUnknownTasks({ root, cwd }, { selectors: [word], unknown: [word] }, tasks);
 
 test('lists the tasks that have the word in their name, title or track', () => {
   expect(describe('Paxos').split('\n')).toEqual([
@@ -34,7 +35,7 @@ test.each([
   expect(describe(word)).toBe(`There is no task \`${word}\`. Did you mean \`${name}\`?`);
 });
 
-test.each(['task-21', '30', 'done', 'start', 'rep', 'x', '.'])('suggests no name for `%s`', (word) => {
+test.each(['task-21', '30', 'done', 'submit', 'rep', 'x', '.'])('suggests no name for `%s`', (word) => {
   expect(describe(word)).toBe(
     `There is no task \`${word}\`. Run \`npx grade\` to list the tasks, or \`npx grade --help\` for the commands.`,
   );
@@ -50,4 +51,15 @@ test("points to the original when run inside a copy of a task's folder", () => {
   expect(describe('.', copy)).toMatch(
     /is a copy of a task, not the task itself.*tasks\/task-03-commitment: run `npx grade task-03`/,
   );
+});
+
+test('sends a question to the look-up, as a whole', () => {
+  const selectors = ['why', 'is', "S1's", 'index', '3'];
+  expect(describeUnknownTasks({ root, cwd: root }, { selectors, unknown: selectors.slice(0, -1) }, tasks)).toBe(
+    `That names no task. To ask the workbook: npx grade concepts 'why is S1'\\''s index 3'`,
+  );
+});
+
+test('says where the lessons are', () => {
+  expect(describe('lesson')).toMatch(/README\.md.*: npx grade report --open$/);
 });

@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import type { Task } from '../../results/model.ts';
+import { isQuestion } from '../../study/search/is-question.ts';
 import { wordsOf } from '../../study/words.ts';
 import { escapeText } from '../../support/escape.ts';
+import { shellQuote } from '../../support/shell-quote.ts';
 import { hasArchive } from '../../workbook/archive.ts';
 import { availableCommands, isCommand } from '../../workbook/command-words.ts';
 import { taskFolder, taskIdOf } from '../../workbook/task-folders.ts';
@@ -16,12 +18,28 @@ type Folders = Pick<Environment, 'root' | 'cwd'>;
 /** A shorter word would fit most titles. */
 const TOPIC_LENGTH_MIN = 3;
 
-/** Explains an argument that selects no task, and what to type instead. */
-export function describeUnknownTask(folders: Folders, word: string, tasks: readonly Task[]): string {
+const QUESTION_WORDS_MIN = 3;
+const READING_WORDS = ['lesson', 'read', 'open', 'show'];
+
+/** Explains the arguments that select no task. A question gets one message, and not one for each word. */
+export function describeUnknownTasks(
+  folders: Folders,
+  { selectors, unknown }: { readonly selectors: readonly string[]; readonly unknown: readonly string[] },
+  tasks: readonly Task[],
+): string {
+  const text = selectors.join(' ');
+  if (unknown.join(' ').split(' ').length < QUESTION_WORDS_MIN || !isQuestion(text))
+    return unknown.map((word) => describeUnknownTask(folders, word, tasks)).join('\n');
+  return `That names no task. To ask the workbook: npx grade concepts ${shellQuote(text)}`;
+}
+
+function describeUnknownTask(folders: Folders, word: string, tasks: readonly Task[]): string {
   const copy = describeCopy(folders, word, tasks);
   if (copy !== null) return copy;
   if (isCommand(word)) return `\`${word}\` is a command, so it must come first, as in \`npx grade ${word}\`.`;
   const problem = `There is no task \`${word}\`.`;
+  if (READING_WORDS.includes(word))
+    return `${problem} Each lesson is the README.md in its task's folder. To read them in a browser: npx grade report --open`;
   const fitting = tasks.filter((task) => isAbout(task, word));
   if (fitting.length > 0)
     return [`${problem} Did you mean ${fitting.length > 1 ? 'one of these' : 'this one'}?`, ...taskLines(fitting)].join(

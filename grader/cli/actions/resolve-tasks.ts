@@ -8,7 +8,6 @@ import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { describeMissingRun } from './describe-missing-run.ts';
-import { describeUnknownTask } from './describe-unknown-task.ts';
 import { isGradingAlias } from '../aliases.ts';
 import type { Session } from '../session.ts';
 import { suchAs } from './edition-examples.ts';
@@ -21,10 +20,11 @@ export async function resolveTasks(session: Session, selectors: readonly string[
   const { ids: chosen, unknown } = selectTasks(selectors, ids, { root, cwd });
   if (unknown.length > 0) {
     const absent = describeAbsentTasks(session, unknown, withdrawn);
-    const problems = absent.length > 0 ? absent : unknown.map((word) => describeUnknownTask(session, word, tasks));
-    const message = problems.join('\n');
+    // Both are imported lazily, so that gradings don't load the search.
+    const { describeUnknownTasks } = await import('./describe-unknown-task.ts');
+    const message =
+      absent.length > 0 ? absent.join('\n') : describeUnknownTasks(session, { selectors, unknown }, tasks);
     if (!selectors.some((word) => /^mistakes?$/i.test(word))) throw new UsageError(message);
-    // Imported lazily, so that gradings don't load the search.
     const { withClosestAnswers } = await import('./look-up.ts');
     throw new UsageError(await withClosestAnswers(session, 'common mistakes', message));
   }

@@ -258,6 +258,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'What stops a node from pretending to be another, impersonating it or forging its messages?',
   ],
   'what-is-the-difference-between-nextindex-and-matchindex-and-why-does-a-leader-need-both': [
+    'Why does the leader keep two numbers for each follower?',
     'How does the leader keep track of what each follower has, and what to send next?',
   ],
   'what-is-the-difference-between-raft-and-multi-paxos': [
@@ -328,6 +329,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'When may a command be executed?',
   ],
   'why-must-a-follower-not-simply-cut-its-log-at-prevlogindex-and-append-what-the-message-carries': [
+    "Why not just overwrite the follower's log?",
     'Can a delayed, duplicated or reordered append message delete good entries?',
   ],
   'why-must-a-lease-s-expiry-go-through-the-replicated-log': ['How is a lock released if its owner crashes?'],
