@@ -36,7 +36,7 @@ export function first(
   expect({ introduction, definitions, ownHelpers }).toEqual({
     introduction: ['// The idea.'],
     definitions: ['const LIMIT = 2;'],
-    ownHelpers: [{ name: 'mine', line: 7 }],
+    ownHelpers: [{ name: 'mine', line: 7, lines: ['const mine = (x) => x;'] }],
   });
   expect(pairs).toMatchObject([
     { name: 'first', lines: expect.arrayContaining(['  // Why.']) as unknown, own: { line: 9, isSame: true } },

@@ -6,7 +6,8 @@ export interface FunctionPair {
   readonly name: string;
   /** The solution's lines, with their comments. */
   readonly lines: readonly string[];
-  readonly own: OwnFunction | null;
+  /** `isSame` if the two differ only in comments and layout. */
+  readonly own: (OwnFunction & { readonly isSame: boolean }) | null;
 }
 
 export interface OwnFunction {
@@ -14,8 +15,6 @@ export interface OwnFunction {
   readonly line: number;
   /** Without comments and blank lines, which mostly come from the starter. */
   readonly lines: readonly string[];
-  /** Whether it differs from the solution's function only in comments and layout. */
-  readonly isSame: boolean;
 }
 
 /** A solution without its imports, divided so that it can be read beside a learner's file. */
@@ -26,7 +25,7 @@ export interface FunctionComparison {
   readonly definitions: readonly string[];
   readonly pairs: readonly FunctionPair[];
   /** The learner's functions that the solution doesn't have. */
-  readonly ownHelpers: readonly Pick<OwnFunction, 'name' | 'line'>[];
+  readonly ownHelpers: readonly OwnFunction[];
 }
 
 /** Pairs top-level functions by name, in the solution's order. The learner's file need not compile. */
@@ -45,12 +44,10 @@ export function compareFunctions(solution: string, learnerCode: string): Functio
       return {
         name,
         lines: linesOf(statement.getFullText()),
-        own: own ? { name, line: lineOf(own), lines: codeLinesOf(own), isSame: haveSameTokens(own, statement) } : null,
+        own: own ? { ...ownFunction(name, own), isSame: haveSameTokens(own, statement) } : null,
       };
     }),
-    ownHelpers: [...ownFunctions]
-      .filter(([name]) => !functions.has(name))
-      .map(([name, own]) => ({ name, line: lineOf(own) })),
+    ownHelpers: [...ownFunctions].filter(([name]) => !functions.has(name)).map(([name, own]) => ownFunction(name, own)),
   };
 }
 
@@ -74,6 +71,10 @@ function functionNameOf(statement: ts.Statement): string | undefined {
   const [declaration] = statement.declarationList.declarations;
   const isExported = statement.modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword);
   return isExported || ts.isFunctionLike(declaration?.initializer) ? declaration?.name.getText() : undefined;
+}
+
+function ownFunction(name: string, statement: ts.Statement): OwnFunction {
+  return { name, line: lineOf(statement), lines: codeLinesOf(statement) };
 }
 
 function lineOf(node: ts.Node): number {

@@ -13,7 +13,7 @@ const comparison: FunctionComparison = {
       own: { name: 'f', line: 3, lines: ["const f = () => '\u001b[2J';"], isSame: false },
     },
   ],
-  ownHelpers: [{ name: 'g', line: 9 }],
+  ownHelpers: [{ name: 'g', line: 9, lines: ['function g() {}'] }],
 };
 const format = (width: number) => functionPairLines(comparison, 'the reference', { width, paint: plain });
 
@@ -32,7 +32,9 @@ test("prints the solution below the learner's escaped code, and rewraps its comm
         return 1;
       }
 
-    Only in your file: g (line 9)."
+    ── g ───────────────────────────────────────────────────────
+    Only in your file, at line 9:
+      function g() {}"
   `);
 });
 
@@ -42,4 +44,10 @@ test('prints both side by side in a wide terminal', () => {
     ['Yours, at line 3:', 'In the reference:'],
     ["  const f = () => '\\u{1b}[2J';", 'function f() {'],
   ]);
+});
+
+test('continues a wrapped block comment with a star', () => {
+  const definitions = [`/** ${'word '.repeat(6)}*/`];
+  const lines = functionPairLines({ ...comparison, definitions }, 'the reference', { width: 30, paint: plain });
+  expect(lines.slice(2, 4)).toEqual(['  /** word word word word word', '   * word */']);
 });

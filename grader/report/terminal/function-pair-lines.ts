@@ -2,13 +2,13 @@ import type { FunctionComparison, FunctionPair } from '../../study/compare-funct
 import { escapeText } from '../../support/escape.ts';
 import type { Layout } from './paint.ts';
 import { wrapCode } from './wrap-code.ts';
-import { padTo, readingWidth, widthOf, wrap, wrapAfter } from './wrap.ts';
+import { padTo, readingWidth, widthOf, wrapAfter } from './wrap.ts';
 
 const INDENT = '  ';
 const DIVIDER = ' │ ';
 /** Two columns of code are readable from this width of each. */
 const COLUMN_WIDTH_MIN = 76;
-const COMMENT_LINE = /^(\s*\/\/ )(\S.*)$/;
+const COMMENT_LINE = /^(\s*(?:\/\/|\/?\*+) )(\S.*)$/;
 /** A comment's line that is shorter than this was ended on purpose. */
 const FULL_LINE_LENGTH = 100;
 
@@ -23,12 +23,15 @@ export function functionPairLines(
     '',
     paint.strong(`── ${escapeText(title)} `.padEnd(readingWidth(width), '─')),
   ];
-  const helpers = ownHelpers.map(({ name, line }) => `${escapeText(name)} (line ${line})`).join(', ');
   return [
     ...(introduction.length === 0 ? [] : ['', ...codeLines(introduction, width)]),
     ...(definitions.length === 0 ? [] : [...heading('Types and constants'), ...codeLines(definitions, width)]),
     ...pairs.flatMap((pair) => [...heading(pair.name), ...pairLines(pair, solutionName, layout)]),
-    ...(helpers === '' ? [] : ['', ...wrap(`Only in your file: ${helpers}.`, width)]),
+    ...ownHelpers.flatMap(({ name, line, lines }) => [
+      ...heading(name),
+      paint.dim(`Only in your file, at line ${line}:`),
+      ...codeLines(lines, width),
+    ]),
   ];
 }
 
@@ -52,14 +55,14 @@ function codeLines(source: readonly string[], width: number): readonly string[] 
   const fits = lines.every((line) => widthOf(INDENT + line) <= width);
   return (fits ? lines : withJoinedComments(lines)).flatMap((line) => {
     const [, marker, comment = ''] = COMMENT_LINE.exec(line) ?? [];
-    if (marker !== undefined) return wrapAfter(INDENT + marker, comment, width, INDENT + marker);
+    if (marker !== undefined) return wrapAfter(INDENT + marker, comment, width, INDENT + marker.replace(/\/\*+/, ' *'));
     const code = line.trimStart();
     const prefix = INDENT + line.slice(0, line.length - code.length);
     return code === '' ? [''] : wrapCode(prefix, code, width, `${prefix}    `);
   });
 }
 
-/** Joins the lines of each paragraph of `//` comments, so that it can be wrapped to another width. */
+/** Joins the lines of each paragraph of comments, so that it can be wrapped to another width. */
 function withJoinedComments(lines: readonly string[]): readonly string[] {
   const joined: string[] = [];
   for (const [i, line] of lines.entries()) {
