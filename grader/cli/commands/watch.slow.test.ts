@@ -320,6 +320,14 @@ test('n moves to the next unsolved task and q quits', async () => {
   expect(await ended).toBe(exitCodes.passed);
 });
 
+test("says so if another task's file is saved", async () => {
+  const { waitForText, screen } = await startWatch(wrong);
+  await waitForText(/q quit\n$/);
+  writeFileSync(join(book.root, 'tasks/task-02-two/part.ts'), `${right}// Edited.\n`);
+  await waitForText('You saved task-02, but only task-01 is graded here. Key g goes to another task.');
+  expect(screen()).toContain('boom');
+});
+
 test('i starts the interview drill and s shows the solutions of a solved task', async () => {
   book.write(
     'tasks/task-01-one/interview.md',
@@ -347,7 +355,7 @@ test('i starts the interview drill and s shows the solutions of a solved task', 
   );
   press('2');
   await waitForText(
-    /^task-01 A fixture: arrows\n.*arrows\.ts\n\n── other ─+\nYours, [^]*\nIn arrows:\n {2}\/\/ Another way\.\n[^]*\nn next /,
+    /^Esc goes back\.\ntask-01 A fixture: arrows\n.*arrows\.ts\n\n── other ─+\nYours, [^]*\nIn arrows:\n {2}\/\/ Another way\.\n[^]*\nn next /,
   );
   rmSync(join(book.root, 'solutions/task-01-one'), { recursive: true });
   press('\u0003');

@@ -196,7 +196,7 @@ async function practiseInterviewQuestions(
 /** Lets the user pick a solution by number and shows it. If the task is unsolved, prints why it is hidden. */
 async function chooseAndShowSolution(
   { session, inbox }: WatchContext,
-  { task, show, screen }: WatchSession,
+  { task, screen }: WatchSession,
 ): Promise<WatchOutcome> {
   const { root, terminal } = session;
   const designs = [...(designsIn(root, task.id) ?? [])];
@@ -219,7 +219,7 @@ async function chooseAndShowSolution(
   if (chosen === undefined) return null;
   lines.length = 0;
   await renderSolution(chosen);
-  show(lines);
+  await screen.showList({ title: [BACK_HELP], body: lines, currentRow: undefined });
   return null;
 }
 

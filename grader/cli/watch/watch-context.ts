@@ -12,6 +12,8 @@ export type WatchEvent =
   | { readonly kind: 'saved' }
   /** A dependency is the manifest, the contract, a suite or an earlier task's file. */
   | { readonly kind: 'dependency-changed' }
+  /** The file of a task that is not being watched. */
+  | { readonly kind: 'other-saved'; readonly task: string }
   /** The process received a shutdown signal. */
   | { readonly kind: 'signal' };
 
@@ -40,7 +42,7 @@ export const CTRL_C = '\u0003';
 const URGENT_KEYS = ['n', 'r', 'x', 'q', CTRL_C];
 
 export function isUrgent(event: WatchEvent): boolean {
-  return event.kind === 'key' ? URGENT_KEYS.includes(event.key) : event.kind !== 'resized';
+  return event.kind === 'key' ? URGENT_KEYS.includes(event.key) : !['resized', 'other-saved'].includes(event.kind);
 }
 
 export function isAnyEvent(_event: WatchEvent): _event is WatchEvent {

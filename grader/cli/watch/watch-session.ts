@@ -31,9 +31,9 @@ import { saveResult } from '../actions/save-result.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { createDeferredKey } from './deferred-key.ts';
 import { createLiveReport } from './live-report.ts';
-import { isUrgent, type WatchContext } from './watch-context.ts';
+import { isUrgent, type WatchContext, type WatchEvent } from './watch-context.ts';
 import { watchFile, type FileWatch } from './watch-file.ts';
-import { BACK_HELP, createWatchScreen, message, type WatchScreen } from './watch-screen.ts';
+import { createWatchScreen, message, type WatchScreen } from './watch-screen.ts';
 import { withPlaceInLesson } from '../actions/place-in-lesson.ts';
 
 /** Once a run has taken this long, preload the next one, since another save may interrupt it. */
@@ -52,8 +52,6 @@ export interface WatchSession {
   /** Whether the file changed since the last grading, or an aborted run has overwritten the report. */
   readonly hasChanged: () => Promise<boolean>;
   readonly screen: WatchScreen;
-  /** Clears the screen and prints the lines, followed by the key help. */
-  readonly show: (lines: readonly string[]) => void;
   /** Returns the help lines for the keys that apply to the last result. */
   readonly keyHelp: () => readonly string[];
   readonly close: () => Promise<void>;
@@ -81,13 +79,18 @@ export async function openWatchSession(
     ...(host && { host }),
   });
   const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
-  const watchPath = (path: string, kind: 'saved' | 'dependency-changed'): Promise<FileWatch> =>
-    watchFile({ file: path, poll, onSaved: () => inbox.put({ kind }), ...(watch && { watch }) });
-  const watcher = await watchPath(file, 'saved');
-  const dependencyWatchers = await Promise.all(
-    dependencyFiles(task).map((path) => watchPath(path, 'dependency-changed')),
+  const watchPath = (path: string, event: WatchEvent): Promise<FileWatch> =>
+    watchFile({ file: path, poll, onSaved: () => inbox.put(event), ...(watch && { watch }) });
+  const watcher = await watchPath(file, { kind: 'saved' });
+  const dependencies = dependencyFiles(task);
+  const otherTasks = (await session.loadTasks()).tasks.filter(
+    ({ id, submission }) => id !== task.id && !dependencies.includes(submission),
   );
-  inbox.drop(({ kind }) => kind === 'dependency-changed');
+  const otherWatchers = await Promise.all([
+    ...dependencies.map((path) => watchPath(path, { kind: 'dependency-changed' })),
+    ...otherTasks.map(({ id, submission }) => watchPath(submission, { kind: 'other-saved', task: id })),
+  ]);
+  inbox.drop(({ kind }) => kind === 'dependency-changed' || kind === 'other-saved');
   const read = (): Promise<string | null> => readFile(file, 'utf8').catch(() => null);
   let gradedText: string | null = null;
   let last: RunResult | null = null;
@@ -103,10 +106,6 @@ export async function openWatchSession(
       !hasArchive(root) || designsIn(root, task.id) !== null,
     );
   const screen = createWatchScreen({ session, hasKeys }, keyHelp);
-  const show: WatchSession['show'] = (lines) => {
-    screen.clear();
-    terminal.print(hasKeys ? [...lines, '', ...keyHelp(), BACK_HELP] : lines);
-  };
   const triggerOf = (kind: GradingTrigger['kind'], text: string | null): GradingTrigger => {
     if (kind !== 'saved') return { kind };
     if (text === null) return { kind: 'deleted' };
@@ -122,7 +121,6 @@ export async function openWatchSession(
     lastResult: () => last,
     hasChanged: async () => isOutdated || (await read()) !== gradedText,
     screen,
-    show,
     keyHelp,
     grade: async (kind, notes = []) => {
       const startedAt = performance.now();
@@ -183,7 +181,7 @@ export async function openWatchSession(
       void runner.warmUp().catch(() => undefined);
     },
     close: async () => {
-      for (const { close } of [watcher, ...dependencyWatchers]) close();
+      for (const { close } of [watcher, ...otherWatchers]) close();
       await Promise.all([runner.close(), diagnosisWorker?.close()]);
     },
   };

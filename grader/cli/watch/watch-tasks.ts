@@ -78,6 +78,12 @@ async function handleEvent(
     await watchSession.screen.onResize();
     return null;
   }
+  if (event.kind === 'other-saved') {
+    const [saved, watched] = [shortId(event.task), shortId(watchSession.task.id)];
+    const advice = context.hasKeys ? 'Key g goes to another task.' : `To watch it: npx grade watch ${saved}`;
+    await watchSession.screen.respond(message([`You saved ${saved}, but only ${watched} is graded here. ${advice}`]));
+    return null;
+  }
   if (event.kind === 'dependency-changed') return reloadTask(context, watchSession);
   try {
     return (await keyActions[event.key]?.(context, watchSession)) ?? null;
