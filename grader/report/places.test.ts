@@ -119,4 +119,9 @@ describe('a trap that fails as the simple version does', () => {
     expect(standingOfResult(attempted)).toMatchObject({ state: 'planned', question: '' });
     expect(standingOfResult(attempted).steps[3]).toMatchObject({ mark: '!', status: 'failing, perhaps as planned' });
   });
+
+  test('still shows a type error whose code ran', () => {
+    const typeSlips = [{ line: 22, message: 'No such field.', hasRun: true }];
+    expect(screenOf({ ...planned, typeSlips })).toMatch(/Why\?[^]*\n {2}! TypeScript says at .*:22: No such field\.\n/);
+  });
 });

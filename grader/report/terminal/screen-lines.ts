@@ -112,17 +112,22 @@ function plannedBlocks(
     blankLine(),
   ];
   const mark = paint.warn('!');
+  const afterCode = [typeErrorBlock(task.relevantTypeErrors, options)];
   if (!hasKeys) {
     const commands = sideBySide([`npx grade hint ${task.id}`, `npx grade ${task.rerunArguments} --details`], width);
     return [
       ...opening,
-      ...counterexampleBlocks(counterexample, options, { mark, beforeCode: questionBlocks(question, ' ', options) }),
+      ...counterexampleBlocks(counterexample, options, {
+        mark,
+        afterCode,
+        beforeCode: questionBlocks(question, ' ', options),
+      }),
       ...reportParagraphs(['', ...nextLines, ...commands]),
     ];
   }
   const blocks: readonly Block[] = [
     ...opening,
-    ...counterexampleBlocks(counterexample, options, { mark, hasKeys }),
+    ...counterexampleBlocks(counterexample, options, { mark, afterCode, hasKeys }),
     ...questionBlocks(question, paint.warn('?'), options),
   ];
   return [
@@ -164,11 +169,7 @@ function explanationBlocks(
 ): readonly Block[] {
   const { width, paint } = options;
   const afterCode: readonly Block[] = [
-    {
-      kind: 'type-error',
-      section: 'a type error',
-      lines: relevantTypeErrors.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
-    },
+    typeErrorBlock(relevantTypeErrors, options),
     {
       kind: 'diagnosis',
       section: 'a likely mistake',
@@ -179,6 +180,14 @@ function explanationBlocks(
     },
   ];
   return counterexample ? counterexampleBlocks(counterexample, options, { afterCode, hasKeys }) : afterCode;
+}
+
+function typeErrorBlock(errors: readonly string[], options: ReportOptions): Block {
+  return {
+    kind: 'type-error',
+    section: 'a type error',
+    lines: errors.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
+  };
 }
 
 function hasNoFailure({ results }: TaskView): boolean {
