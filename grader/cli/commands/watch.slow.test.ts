@@ -334,7 +334,7 @@ test('i starts the interview drill and s shows the solutions of a solved task', 
     '## Why five servers?\n\nTo lose two.\n\n## Why not four?\n\nThey lose one.\n',
   );
   const { waitForText, press, screen, ended } = await startWatch(right);
-  await waitForText(/Interview questions +key i\n +Why five servers\?\n/);
+  await waitForText(/Interview questions +key i\n\n {2}Next: task-02 .* key n\n/);
   press('i');
   await waitForText(/^2 questions[^]*Enter for the answer, q to quit>\n$/);
   for (const key of 'no\r') press(key);

@@ -117,6 +117,9 @@ test('a planned failure has its own entry in the legend', () => {
   const { markCounts, changed } = viewWithTests(result, ['1.1', '2.1', '3.1', '4.1']);
   expect(markCounts).toEqual([{ state: 'planned', text: '1 failing as planned' }]);
   expect(changed).toBe('');
+  expect(viewWithTests({ ...result, mayBeAttempted: true }, ['1.1', '2.1', '3.1', '4.1']).markCounts).toEqual([
+    { state: 'planned', text: '1 failing, perhaps as planned' },
+  ]);
 });
 
 test('a new test reopens a solved task in the header, the legend and the row, which says why', () => {
