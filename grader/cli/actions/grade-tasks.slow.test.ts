@@ -23,11 +23,13 @@ test("shows TypeScript's error for a misspelt field with the runtime error it ca
   expect(likelyMistakeId(result ?? expect.fail('No result was saved.'))).toBeUndefined();
 });
 
-test('ignores type errors in code that passes the tests', async () => {
+test('a type error in code that passes the tests is recorded, and costs no points', async () => {
   book.write(
     `tasks/${task}/commitment.ts`,
     `${reference}\nexport const untidy = (): string => nobody.lenght;\ndeclare const nobody: string[];\n`,
   );
-  const { code, out } = await grade('3', '--seeds', '1');
-  expect({ code, isTold: out.includes('TypeScript') }).toEqual({ code: 0, isTold: false });
+  expect((await grade('3', '--seeds', '1')).code).toBe(0);
+  const { result } = await readLastRun(book.root, task);
+  expect(result?.typeSlips).toMatchObject([{ message: expect.stringContaining("'lenght'") as unknown }]);
+  expect(result?.points).toBe(result?.maxPoints);
 });
