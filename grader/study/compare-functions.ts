@@ -1,4 +1,5 @@
 import { ts } from 'ts-morph';
+import { lineOf } from '../diagnosis/syntax/value-sources.ts';
 import { maskComments } from '../support/mask-comments.ts';
 
 /** A solution's function, and the learner's function of the same name. */
@@ -75,10 +76,6 @@ function functionNameOf(statement: ts.Statement): string | undefined {
 
 function ownFunction(name: string, statement: ts.Statement): OwnFunction {
   return { name, line: lineOf(statement), lines: codeLinesOf(statement) };
-}
-
-function lineOf(node: ts.Node): number {
-  return node.getSourceFile().getLineAndCharacterOfPosition(node.getStart()).line + 1;
 }
 
 function linesOf(text: string): readonly string[] {

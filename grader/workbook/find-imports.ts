@@ -1,5 +1,6 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { tryStat } from '../support/try-stat.ts';
 
 /** A relative path or `#alias` after `from`, `import` or `require`. Packages are covered by the lock file. */
 const IMPORT = /\b(?:from|import|require)(?:[\s(]|\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/.*\n)*(['"`])([.#].*?)\1/g;
@@ -58,9 +59,5 @@ function findFile(path: string): readonly string[] {
 }
 
 function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
+  return tryStat(path)?.isFile() ?? false;
 }

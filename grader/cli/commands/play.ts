@@ -72,14 +72,14 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
         await requirePlayable(session, task);
         return task;
       };
-      if (args.list || args.puzzle !== undefined) {
-        // Without a task, the puzzles of all tasks count.
-        const named = args.task === undefined ? undefined : await resolvePlayable();
-        if (!args.list) return finish(await playPuzzle(session, args.puzzle ?? '', named));
+      // Puzzles don't default to the last task: without a name, those of all tasks count.
+      const named = args.task === undefined ? undefined : await resolvePlayable();
+      if (args.list) {
         await listPuzzles(session, named);
         return finish(exitCodes.passed);
       }
-      const task = await resolvePlayable();
+      if (args.puzzle !== undefined) return finish(await playPuzzle(session, args.puzzle, named));
+      const task = named ?? (await resolvePlayable());
       if (args.failure === true || args.fuzz === true) return finish(await playFailure(session, task));
       // The cluster setup from `--servers` and `--byzantine`.
       const stage = await resolveStage(session, task, args);

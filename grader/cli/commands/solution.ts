@@ -79,11 +79,7 @@ export async function showSolution(
   { design = REFERENCE, reveal, diff, json }: SolutionArguments,
 ): Promise<ExitCode> {
   const { root, terminal } = session;
-  const designs = designsIn(root, task.id);
-  if (designs === null)
-    throw new UsageError(
-      `No solution is available for ${task.id}${hasArchive(root) ? ': your course did not include the solutions' : ''}.`,
-    );
+  const designs = requireDesigns(root, task);
   const file = designs.get(design);
   if (file === undefined) throw new UsageError(noSuchDesign(task, design, [...designs.keys()]));
   const refusal = await whyHidden(root, task, reveal);
@@ -102,6 +98,16 @@ export async function showSolution(
     terminal.print(solutionLines(solution, compareFunctions(solution.text, learnerCode ?? ''), options));
   }
   return exitCodes.passed;
+}
+
+/** Returns the files of the task's designs by name. Throws a UsageError if this edition has none. */
+export function requireDesigns(root: string, task: Task): ReadonlyMap<string, string> {
+  const designs = designsIn(root, task.id);
+  if (designs === null)
+    throw new UsageError(
+      `No solution is available for ${task.id}${hasArchive(root) ? ': your course did not include the solutions' : ''}.`,
+    );
+  return designs;
 }
 
 async function showStep(
@@ -128,7 +134,12 @@ function refuse({ terminal }: Session, reason: string, json: boolean | undefined
 }
 
 /** Returns why the solution is still hidden, or null if it is revealed or the task has ever had full points. */
-async function whyHidden(root: string, { id, manifest }: Task, reveal: boolean, step?: number): Promise<string | null> {
+export async function whyHidden(
+  root: string,
+  { id, manifest }: Task,
+  reveal: boolean,
+  step?: number,
+): Promise<string | null> {
   if (reveal && !hasArchive(root)) return null;
   const maxPoints = manifest.tests.reduce((sum, { points }) => sum + points, 0);
   const best = (await readProgress(root))[id]?.best ?? 0;

@@ -1,5 +1,5 @@
 import { hashSubmissions } from '../../progress/changed-files.ts';
-import { describeDesign, designsIn } from '../../workbook/designs-in.ts';
+import { describeDesign } from '../../workbook/designs-in.ts';
 import { run } from '../../runner/run-once.ts';
 import { readProgress, selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { coreFirst } from '../../study/next-question.ts';
@@ -21,7 +21,7 @@ import { playFailure } from '../commands/play.ts';
 import { explainUnplayable, isPlayable } from '../actions/playable.ts';
 import { resetTasks } from '../commands/reset.ts';
 import { createRunStatus } from '../terminal/run-status.ts';
-import { showSolution } from '../commands/solution.ts';
+import { requireDesigns, showSolution, whyHidden } from '../commands/solution.ts';
 import { ESCAPE, reportOptions } from '../terminal/terminal.ts';
 import type { WatchSession } from './watch-session.ts';
 import { createDeferredKey } from './deferred-key.ts';
@@ -199,12 +199,10 @@ async function chooseAndShowSolution(
   { task, screen }: WatchSession,
 ): Promise<WatchOutcome> {
   const { root, terminal } = session;
-  const designs = [...(designsIn(root, task.id) ?? [])];
-  const lines: string[] = [];
-  const renderSolution = (design: string | undefined): Promise<ExitCode> =>
-    showSolution(captureOutput(session, lines), task, { design, reveal: false });
-  if ((await renderSolution(undefined)) !== exitCodes.passed) {
-    await screen.respond(message(lines));
+  const designs = [...requireDesigns(root, task)];
+  const refusal = await whyHidden(root, task, false);
+  if (refusal !== null) {
+    await screen.respond(message(wrap(refusal, terminal.width)));
     return null;
   }
   const nameWidth = Math.max(...designs.map(([name]) => widthOf(name)));
@@ -217,8 +215,8 @@ async function chooseAndShowSolution(
   await screen.respond(question([...choices, 'Which one? Press its number.']));
   const chosen = designs[Number(await takeKey(inbox)) - 1]?.[0];
   if (chosen === undefined) return null;
-  lines.length = 0;
-  await renderSolution(chosen);
+  const lines: string[] = [];
+  await showSolution(captureOutput(session, lines), task, { design: chosen, reveal: false });
   await screen.showList({ title: [BACK_HELP], body: lines, currentRow: undefined });
   return null;
 }
