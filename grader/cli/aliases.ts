@@ -22,7 +22,7 @@ export const aliases: readonly string[] = [
   ...COMMAND_ALIASES.keys(),
 ];
 
-/** After other commands, `task` may begin a question or name a folder. */
+/** The commands in which `task 3` means `3`. In the others, `task` may begin a question or name a folder. */
 const COMMANDS_WITH_TASK: readonly CommandWord[] = [
   'next',
   'hint',
@@ -38,7 +38,7 @@ const COMMANDS_WITH_TASK: readonly CommandWord[] = [
   'cluster',
 ];
 
-/** Rewrites a command line that begins with an alias. The aliases for grading stay, see `isGradingAlias`. */
+/** Rewrites a command line that begins with an alias. Aliases for grading are left to `resolveTasksToGrade`. */
 export async function expandAliases(
   argv: readonly string[],
   loadTasks: () => Promise<Discovery>,

@@ -14,7 +14,7 @@ const KIND_ORDER: readonly TypeDiagnostic['kind'][] = [
 ];
 
 const LOST_REPLY =
-  '`ctx.reply` reached nobody, because it had no request to answer. To reply later than a request arrives, pass that request as the second argument: `ctx.reply(response, savedRequest)`. When it arrives, it is in `ctx.request`.';
+  '`ctx.reply` reached nobody, because it had no request to answer. To reply in a later call, pass the request as the second argument: `ctx.reply(response, savedRequest)`. The call that receives a request finds it in `ctx.request`.';
 
 /** Adds type errors to a diagnosed result that has a failure. One that explains the counterexample becomes its cause. */
 export function withTypeErrors(result: TaskResult, found: readonly FoundTypeError[]): TaskResult {

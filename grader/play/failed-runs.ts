@@ -4,8 +4,8 @@ import { anchorOf } from '../report/views/view.ts';
 import type { FailedRun } from './play-setup.ts';
 
 /**
- * Returns a task's replayable failures, each named after its anchor in the HTML report. A run that stopped at a stub is
- * none, because a played cluster has the reference in the stub's place.
+ * Returns a task's replayable failures, each named after its anchor in the HTML report. Runs that stopped at a stub are
+ * omitted, because a played cluster runs the reference instead of the stub.
  */
 export function failedRuns({ task, tests }: TaskResult): readonly FailedRun[] {
   return tests.flatMap(({ failure }, i) =>

@@ -1,6 +1,6 @@
 import type { Task, TaskResult, TaskManifest } from './model.ts';
 
-/** Returns the task's tests that the result has not run, or for other points. */
+/** Returns the task's tests that are missing from the result, or have different points there. */
 export function testsAddedSince({ tests }: TaskResult, { manifest }: Task): TaskManifest['tests'] {
   return manifest.tests.filter(({ name, points }) => !tests.some((one) => one.name === name && one.points === points));
 }

@@ -65,7 +65,7 @@ function functionsIn(statements: readonly ts.Statement[]): ReadonlyMap<string, t
   );
 }
 
-/** An exported constant counts as a function, because it may be one that another function returns. */
+/** An exported constant counts as a function, because a call may create one, as in `export const f = wrap(g)`. */
 function functionNameOf(statement: ts.Statement): string | undefined {
   if (ts.isFunctionDeclaration(statement)) return statement.body && statement.name?.text;
   if (!ts.isVariableStatement(statement)) return undefined;

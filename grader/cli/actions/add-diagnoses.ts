@@ -38,7 +38,7 @@ export async function addDiagnoses(
   }
 }
 
-/** Adds the type errors of the learner's solved files, which the tests may have missed. If the check fails, adds none. */
+/** Adds the type errors of the learner's solved files, which the tests may have missed. If the worker fails, adds none. */
 export async function addTypeErrorsOfSolved(
   result: RunResult,
   worker: DiagnosisWorker | undefined,

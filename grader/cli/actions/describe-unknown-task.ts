@@ -19,7 +19,8 @@ type Folders = Pick<Environment, 'root' | 'cwd'>;
 const TOPIC_LENGTH_MIN = 3;
 
 const QUESTION_WORDS_MIN = 3;
-const READING_WORDS = ['lesson', 'read', 'open', 'show'];
+/** The words that people type to open a lesson. */
+const LESSON_WORDS = ['lesson', 'read', 'open', 'show'];
 
 /** Explains the arguments that select no task. A question gets one message, and not one for each word. */
 export function describeUnknownTasks(
@@ -38,7 +39,7 @@ function describeUnknownTask(folders: Folders, word: string, tasks: readonly Tas
   if (copy !== null) return copy;
   if (isCommand(word)) return `\`${word}\` is a command, so it must come first, as in \`npx grade ${word}\`.`;
   const problem = `There is no task \`${word}\`.`;
-  if (READING_WORDS.includes(word))
+  if (LESSON_WORDS.includes(word))
     return `${problem} Each lesson is the README.md in its task's folder. To read them in a browser: npx grade report --open`;
   const fitting = tasks.filter((task) => isAbout(task, word));
   if (fitting.length > 0)

@@ -25,7 +25,7 @@ export async function lookUp(session: Session, { query, notFound, reveals }: Loo
   const { root, terminal, loadTasks } = session;
   const found = await findAnswers(session, query);
   if (found.close.length === 0) {
-    // The command's message takes the query for a name.
+    // `notFound` treats the query as a name, so it is omitted if the look-up explains a whole question.
     const isExplained = isQuestion(query) && noAnswerText(found.answers[0], found.unknownWords) !== null;
     throw new UsageError(afterAnswers(session, found, isExplained ? undefined : notFound));
   }

@@ -20,7 +20,7 @@ export async function resolveTasks(session: Session, selectors: readonly string[
   const { ids: chosen, unknown } = selectTasks(selectors, ids, { root, cwd });
   if (unknown.length > 0) {
     const absent = describeAbsentTasks(session, unknown, withdrawn);
-    // Both are imported lazily, so that gradings don't load the search.
+    // This module and `look-up.ts` are imported lazily, so that gradings don't load the search.
     const { describeUnknownTasks } = await import('./describe-unknown-task.ts');
     const message =
       absent.length > 0 ? absent.join('\n') : describeUnknownTasks(session, { selectors, unknown }, tasks);
@@ -50,7 +50,7 @@ function describeAbsentTasks(
   });
 }
 
-/** Like `resolveTasks`, but allows words such as `test` before the tasks. These alone select the task graded last. */
+/** Like `resolveTasks`, but skips leading aliases such as `test`. If no task follows, selects the task graded last. */
 export async function resolveTasksToGrade(session: Session, words: readonly string[]): Promise<readonly Task[]> {
   const discovery = await session.loadTasks();
   const start = words.findIndex((word) => !isGradingAlias(word, discovery));

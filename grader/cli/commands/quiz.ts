@@ -50,7 +50,7 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
         .epilogue(
           'Topics add up. But if you name only `changes` or `quorums`, a protocol or task narrows them, as in ' +
             '`changes raft`. `paxos` includes Multi-Paxos, and `bft` means PBFT and Tendermint. The ' +
-            'topic `reads` is about what a client may read, so it belongs to no protocol: name it to get it.\n\n' +
+            'topic `reads` is about what a client may read, so no protocol includes it. Name it separately.\n\n' +
             'With --seed, --json or --format, or before you have points, the default is all topics. ' +
             'To repeat a quiz, give the same seed and topics. An edition with other tasks has other `changes`.',
         )

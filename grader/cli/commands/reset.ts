@@ -31,7 +31,7 @@ export const addReset: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const selectors = args.tasks.map(String);
       if (selectors.length === 0) {
-        // Only the confirmation says which file the default is.
+        // With --yes, no prompt would tell the learner which file is about to be replaced.
         if (args.yes)
           throw new UsageError(`With --yes, name the task to reset${await suchAs(session, `${EXAMPLE} --yes`)}.`);
         selectors.push((await resolveTask(session, undefined, EXAMPLE)).id);

@@ -12,7 +12,7 @@ export type WatchEvent =
   | { readonly kind: 'saved' }
   /** A dependency is the manifest, the contract, a suite or an earlier task's file. */
   | { readonly kind: 'dependency-changed' }
-  /** The file of a task that is not being watched. */
+  /** The learner saved the file of another task. */
   | { readonly kind: 'other-saved'; readonly task: string }
   /** The process received a shutdown signal. */
   | { readonly kind: 'signal' };

@@ -4,8 +4,8 @@ const PRIMITIVE = ts.TypeFlags.StringLike | ts.TypeFlags.NumberLike | ts.TypeFla
 const LACKS_PROPERTIES = new Set([2739, 2740, 2741]);
 
 /**
- * Words TypeScript's error "Argument of type … is not assignable" if the argument is of another kind altogether: an
- * array for one object, or an object for a number or string. Most other mismatches, such as `undefined`, are harmless.
+ * Returns the message for TypeScript's error "Argument of type … is not assignable" if an array is passed instead of one
+ * object, or an object instead of a primitive. Returns undefined for other mismatches, which are often harmless.
  */
 export function describeWrongArgument(
   { start, length = 0, messageText }: ts.Diagnostic,
@@ -25,7 +25,7 @@ export function describeWrongArgument(
 }
 
 function isOnly(type: ts.Type, flags: ts.TypeFlags): boolean {
-  // The type `{}` is what remains of `unknown`, and may be a primitive.
+  // Removing null and undefined from `unknown` gives `{}`, whose value may be a primitive.
   const isKnown = (one: ts.Type): boolean => (one.flags & ts.TypeFlags.Object) === 0 || one.getProperties().length > 0;
   return (type.isUnion() ? type.types : [type]).every((one) => (one.flags & flags) !== 0 && isKnown(one));
 }

@@ -6,10 +6,10 @@ import { padTo, readingWidth, widthOf, wrapAfter } from './wrap.ts';
 
 const INDENT = '  ';
 const DIVIDER = ' │ ';
-/** Two columns of code are readable from this width of each. */
+/** The minimum width of each column when functions are shown side by side. */
 const COLUMN_WIDTH_MIN = 76;
 const COMMENT_LINE = /^(\s*(?:\/\/|\/?\*+) )(\S.*)$/;
-/** A comment's line that is shorter than this was ended on purpose. */
+/** A comment line of at least this length continues on the next line. A shorter one ends its paragraph. */
 const FULL_LINE_LENGTH = 100;
 
 /** Formats a solution function by function: below the learner's, or beside it in a wide terminal. */

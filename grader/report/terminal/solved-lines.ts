@@ -38,7 +38,7 @@ export function solvedLines(
   const section = (title: string, key: string | null, command: string, lines: readonly string[]): readonly string[] => {
     const action = hasKeys && key !== null ? `key ${key}` : command;
     const gap = Math.max(2, availableWidth + 2 - widthOf(title) - widthOf(action));
-    // Watch mode's window has no room for a preview of what one key shows.
+    // Watch mode omits the previews to fit a small window.
     const preview = hasKeys ? [] : lines;
     return [`  ${paint.strong(title)}${' '.repeat(gap)}${action}`, ...preview.map((line) => `    ${line}`)];
   };

@@ -10,7 +10,7 @@ export interface BestAnswers {
   readonly answers: readonly SearchHit<BookEntry>[];
   /** The best part of a lesson, if it ranks as high as an answer. */
   readonly section: SearchHit<BookEntry> | undefined;
-  /** Those of them that answer the query, beginning with the first. The others match only in part. */
+  /** The hits among `answers` and `section` that answer the query. The others match only in part. */
   readonly close: readonly SearchHit<BookEntry>[];
   /** The words of the query's subject that no page has. */
   readonly unknownWords: readonly string[];

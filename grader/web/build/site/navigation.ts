@@ -5,8 +5,8 @@ interface ListedPage {
   readonly path: string;
   readonly title: string;
   readonly description: string;
-  /** Set if readers come to it from the home page, so that the header doesn't place it in this section. */
-  readonly isGuest?: true;
+  /** Set if the header must not highlight the page's section, because readers reach the page from the home page. */
+  readonly highlightsNoSection?: true;
 }
 
 interface Section {
@@ -55,7 +55,7 @@ export const SECTIONS: readonly Section[] = [
         path: 'introduction/',
         title: 'Introduction',
         description: 'What consensus is, and how the tasks work. Start here.',
-        isGuest: true,
+        highlightsNoSection: true,
       },
       {
         path: 'production/',
@@ -81,7 +81,7 @@ const HEADER: readonly Section[] = [
 
 export function headerLinks(currentPath: string): readonly HeaderLink[] {
   return HEADER.map(({ path, title, pages }) => {
-    const isInSection = pages.some((page) => !page.isGuest && currentPath.startsWith(page.path));
+    const isInSection = pages.some((page) => !page.highlightsNoSection && currentPath.startsWith(page.path));
     return {
       text: title,
       link: linkBetween(currentPath, path),
