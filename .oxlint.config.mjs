@@ -147,14 +147,6 @@ const learnerFiles = glob.sync('tasks/**/task.json', { cwd: import.meta.dirname 
   return file === undefined ? [] : [posix.join(posix.dirname(path), file)];
 });
 
-/** These names of `#harness/suite` are tagged as deprecated only for editors. Their own tasks still need them. */
-const internalSuiteNames = Array.from(
-  readFileSync(new URL('grader/api/suite-internal.ts', import.meta.url), 'utf8').matchAll(
-    /@deprecated Internal.*\s+.*?(\w+),/g,
-  ),
-  ([, name]) => name,
-);
-
 /** Restricts a harness module's imports to itself and the allowed modules. */
 function moduleRules([module, allowed]) {
   const others = [...Object.keys(harnessModules), 'suite'].filter((name) => name !== module && !allowed.includes(name));
@@ -282,10 +274,10 @@ export default defineConfig({
       files: ['tasks/**/hidden/*.ts'],
       rules: noImport(
         '^([^#.]|#harness$|#mistake$|([.][.]/)+(grader|solutions)/)',
-        'A hidden suite imports #harness/suite or /unstable, its contract and its own helper files, nothing else.',
+        'A hidden suite imports #harness/suite, its contract and its own helper files, nothing else.',
       ),
     },
     // Deprecated names still work, and a course's suites and mistakes may use them.
-    { files: ['tasks/**/*.ts'], rules: { 'typescript/no-deprecated': ['warn', { allow: internalSuiteNames }] } },
+    { files: ['tasks/**/*.ts'], rules: { 'typescript/no-deprecated': 'warn' } },
   ],
 });

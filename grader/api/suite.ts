@@ -28,8 +28,24 @@ export {
 export type { Explored } from '../harness/suite/explore.ts';
 export type { Simulated } from '../harness/suite/simulate.ts';
 export type { Scenario, ScriptStep } from '../harness/cluster/scenario.ts';
-export { connect, crash, heal, hold, note, release, restart, say, wait } from '../harness/suite/script.ts';
+export {
+  ask,
+  connect,
+  crash,
+  expect,
+  heal,
+  hold,
+  note,
+  release,
+  restart,
+  say,
+  slowDisk,
+  timeout,
+  wait,
+} from '../harness/suite/script.ts';
 export { inOrder } from '../harness/suite/situations.ts';
+export { crashesAfterWrites } from '../harness/suite/crashes-after-writes.ts';
+export { requireProgress } from '../harness/suite/require-progress.ts';
 export { writesOvertaken } from '../harness/suite/writes-overtaken.ts';
 
 // Generated cases
@@ -45,12 +61,15 @@ export {
 } from '../harness/suite/fuzz/space.ts';
 export { idleRuns } from '../harness/suite/fuzz/idle-runs.ts';
 export { outlastingRuns } from '../harness/suite/fuzz/outlasting-runs.ts';
+export { LARGE_COUNTS, narrowSizes, sizedRuns, type Size, type SizeTable } from '../harness/suite/fuzz/sizes.ts';
 
 // Rows and their checks
 export { canonicalText, isEqual } from '../harness/kernel/plain.ts';
 export { describeDifferences } from '../harness/protocol/value-differences.ts';
 export { plainProblem, type CheckResult, type Problem } from '../harness/suite/problem.ts';
 export { wrong, type WrongFact } from '../harness/trace/wrong-fact.ts';
+export { attributeToCall, differingFieldPath } from '../protocols/wrong-facts.ts';
+export { overlapping, sentBy } from '../harness/suite/row-helpers.ts';
 export { inSteps } from '../harness/suite/steps.ts';
 export { persistsBeforeReply } from '../harness/suite/persists-before-reply.ts';
 export { allOf, lookup, tagged } from '../harness/suite/row.ts';
@@ -58,10 +77,12 @@ export type { Call } from '../harness/suite/fixture.ts';
 
 /** One case of a table-driven test. `State` defaults to the state of a Raft server. */
 export type Row<State extends object = RaftState> = AnyRow<State>;
+/** A row's `check`, which receives the outcomes of all its calls. */
+export type Check<State extends object = RaftState> = NonNullable<AnyRow<State>['check']>;
 export type CallOutcome<State extends object = RaftState> = AnyOutcome<State>;
 export type RowStep<State extends object = RaftState> = AnyStep<State>;
 export type StepOutcome<State extends object = RaftState> = AnyStepOutcome<State>;
 export type Table<State extends object = RaftState> = AnyTable<State>;
 
 export * from './suite-protocols.ts';
-export * from './suite-internal.ts';
+export * from './suite-deprecated.ts';

@@ -1,9 +1,9 @@
-// `#harness/unstable`: helpers for the shipped tasks' suites. Any version may change or remove them.
+// `#harness/unstable`: for courses that copied a shipped suite of version 1.3.0 or earlier. Use `#harness/suite` instead.
 
 export { isResultCode } from '../harness/node/kv.ts';
 export {
   CLUSTER_SIZES,
-  MAGNITUDES,
+  LARGE_COUNTS as MAGNITUDES,
   narrowSizes,
   sizedRuns,
   type Size,
@@ -17,4 +17,4 @@ export { paxosSizes, requireLearning } from '../protocols/paxos/sizes.ts';
 export { checkFields, checkPersisted } from '../protocols/raft/checked-steps.ts';
 export type { RaftSize } from '../protocols/raft/sized-setup.ts';
 export { raftSizes } from '../protocols/raft/sizes.ts';
-export { differingField, inCallAt } from '../protocols/wrong-facts.ts';
+export { attributeToCall as inCallAt, differingFieldPath as differingField } from '../protocols/wrong-facts.ts';

@@ -89,7 +89,11 @@ const call: Schema = object<Call>({
   mayWait: optional(),
   defersWrites: optional(),
   timers: optional(),
+  catchesError: optional(),
+  mutatesResult: optional(),
+  // oxlint-disable-next-line typescript/no-deprecated
   refused: optional(),
+  // oxlint-disable-next-line typescript/no-deprecated
   spoiled: optional(),
   hasLargeInput: optional(),
 });
@@ -110,8 +114,9 @@ function expectationProblems(row: Row, { path }: Context): readonly string[] {
   // oxlint-disable-next-line typescript/no-deprecated
   if (row.check || row.judge || steps.some((step) => step.check !== undefined)) return [];
   if (comparesValue(row.returns) || comparesValue(row.leaves)) return [];
-  const advice = row.calls.at(-1)?.refused
-    ? "`refused` only catches the error: add `returns: 'refused'`."
+  const catchOption = ['catchesError', 'refused'].find((name) => name in (row.calls.at(-1) ?? {}));
+  const advice = catchOption
+    ? `\`${catchOption}\` only catches the error: add \`returns: 'refused'\`.`
     : 'Add `returns`, `leaves` or `check` (`undefined` matches anything, and `{}` any object). If the calls only have to finish without throwing, write `check: () => undefined`.';
   return [`${path} has no expectation. ${advice}`];
 }

@@ -10,14 +10,14 @@ import type { PbftConfig, PbftState } from '../../protocols/pbft/state.ts';
 import type { PbftContext, PbftPart } from '../../protocols/pbft/parts.ts';
 import type { PrePrepare } from '../../protocols/pbft/messages.ts';
 import { pbftFactory } from '../../protocols/pbft/factory.ts';
-import { ballots, liesOf, requestOf } from '../../protocols/pbft/script.ts';
+import { pbftMessages, forgeriesOf, requestOf } from '../../protocols/pbft/script.ts';
 import { say } from '../suite/script.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { explore, type Exploration } from './explore.ts';
 import type { Goal, Model } from './model.ts';
 import '../../protocols/index.ts';
 
-const [x, y] = [ballots(requestOf('C1', 1)), ballots(requestOf('C2', 1))];
+const [x, y] = [pbftMessages(requestOf('C1', 1)), pbftMessages(requestOf('C2', 1))];
 const checkers = checkersNamed(['PREP-AGREE', 'BFT-AGREE']);
 const agreement = checkersNamed(['BFT-AGREE']);
 
@@ -39,7 +39,7 @@ const executes = (node: string): Goal => ({
 
 /** A model in which the primary S1 is Byzantine, S2 and S3 are correct, and S4 is down. */
 function attackModel(overrides: Partial<Model> = {}): Model {
-  const lies = liesOf('S1', [x, y], { to: ['S2', 'S3'] });
+  const lies = forgeriesOf('S1', [x, y], { to: ['S2', 'S3'] });
   return {
     name: 'attacked',
     servers: 4,
@@ -113,12 +113,12 @@ describe('exploration with forged messages', () => {
       pbft.onPrePrepare(state, message, ctx);
     };
     const open = nodeOpener({ onPrePrepare });
-    const voted = liesOf('S1', [x, y], { kinds: ['commit'] }).flatMap(({ from, message }) =>
+    const voted = forgeriesOf('S1', [x, y], { kinds: ['commit'] }).flatMap(({ from, message }) =>
       say(from, ['S2', 'S3'], message),
     );
     const model = attackModel({
       setup: [{ do: 'crash', node: 'S4' }, ...voted],
-      lies: liesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
+      lies: forgeriesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
     });
     expect(await explore({ model, checkers: agreement, open: nodeOpener() })).toMatchObject({ verdict: 'complete' });
     const found = await explore({ model, checkers: agreement, open });
@@ -140,7 +140,7 @@ describe('exploration with forged messages', () => {
     // However, a quorum of three stalls if the Byzantine replica doesn't vote.
     const silent = attackModel({
       ...threeReplicas(3),
-      lies: liesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
+      lies: forgeriesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
     });
     expect(await explore({ model: silent, checkers: agreement, open: nodeOpener() })).toMatchObject({
       verdict: 'complete',
@@ -150,7 +150,7 @@ describe('exploration with forged messages', () => {
 
   test('rejects forged messages from correct servers, and more than f adversaries', async () => {
     await expect(
-      explore({ model: attackModel({ lies: liesOf('S2', [x]) }), checkers, open: nodeOpener() }),
+      explore({ model: attackModel({ lies: forgeriesOf('S2', [x]) }), checkers, open: nodeOpener() }),
     ).rejects.toThrow("S2 can't send forged messages because it isn't an adversary.");
     await expect(explore({ model: attackModel({ servers: 3 }), checkers, open: nodeOpener() })).rejects.toThrow(
       'at most 0 of 3 servers may be faulty',

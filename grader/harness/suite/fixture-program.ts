@@ -60,12 +60,10 @@ function senderOf(message: unknown): NodeId | undefined {
   return typeof sender === 'string' ? sender : undefined;
 }
 
-/**
- * Calls the function named `call`. `on` selects a state field to pass instead of the state, `refused` catches an
- * expected error, and `spoiled` mutates the result to detect aliasing.
- */
+/** Calls the function named `call`, with the options of `Call`. */
 function perform(
-  { call, on, stateless, refused, spoiled, ...rest }: Call,
+  // oxlint-disable-next-line typescript/no-deprecated
+  { call, on, stateless, refused, catchesError = refused, spoiled, mutatesResult = spoiled, ...rest }: Call,
   state: object,
   ctx: Context,
   module: LoadedModule,
@@ -76,8 +74,8 @@ function perform(
   const trailingArgs = on === undefined ? [ctx, parts] : [];
   const args = rest.args ?? ('with' in rest ? [rest.with, ...trailingArgs] : trailingArgs);
   const run = (): unknown => (stateless ? handler(...args) : handler(subject, ...args));
-  const result = refused ? catchRefusal(run) : run();
-  return spoiled ? copyThenMutate(result) : result;
+  const result = catchesError ? catchRefusal(run) : run();
+  return mutatesResult ? copyThenMutate(result) : result;
 }
 
 /** Returns the function at a path such as `log.termAt`, bound to the object that contains it. */

@@ -1,5 +1,7 @@
+import type { Condition } from '../cluster/condition.ts';
 import type { ScriptStep } from '../cluster/scenario.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
+import type { Rule } from '../trace/checker.ts';
 
 // Protocol-independent builders for the steps of a script: the fixed actions with which a simulated scenario starts.
 
@@ -7,6 +9,20 @@ import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 export const note = (text: string): ScriptStep => ({ do: 'note', text });
 
 export const wait = (ms: Milliseconds): ScriptStep => ({ do: 'wait', ms });
+
+/** Submits a client's request to `node`. `message` is the whole request, such as `put('x')`. */
+export const ask = (node: NodeId, message: unknown): ScriptStep => ({ do: 'ask', node, message });
+
+/** Fires a timer now, even if it isn't set. */
+export const timeout = (node: NodeId, timer: string): ScriptStep => ({ do: 'timeout', node, timer });
+
+/** Adds `byMs` to each later write of `node`. 0 restores the normal speed. */
+export const slowDisk = (node: NodeId, byMs: Milliseconds): ScriptStep => ({ do: 'slow-disk', node, byMs });
+
+/** Reports a violation of `rule` unless all conditions hold now. `otherwise` states the requirement. */
+export function expect(all: readonly Condition[], otherwise: string, rule: Rule): ScriptStep {
+  return { do: 'expect', all, otherwise, rule };
+}
 
 /** Partitions the servers into these groups. */
 export const connect = (...groups: readonly (readonly NodeId[])[]): ScriptStep => ({ do: 'connect', groups });

@@ -587,7 +587,7 @@ describe('calls on a state field', () => {
       return field.length;
     };
     const refuses = (input: string): Row['calls'] => [
-      { ...call, with: input, refused: true },
+      { ...call, with: input, catchesError: true },
       { ...call, with: 'even' },
     ];
     const check: Row['check'] = ([first]) => (first?.result === 'refused' ? undefined : 'it was not refused');
@@ -607,11 +607,11 @@ describe('calls on a state field', () => {
       'G-ALIAS',
     ],
   ])('do not count it as a refusal when the code %s', async (_what, onField, finding) => {
-    expect((await run(onField, [{ ...call, refused: true }], {})).failure?.finding).toBe(finding);
+    expect((await run(onField, [{ ...call, catchesError: true }], {})).failure?.finding).toBe(finding);
   });
 
   test('can mutate the result to detect aliasing', async () => {
-    const calls = [{ ...call, spoiled: true }, call] as const;
+    const calls = [{ ...call, mutatesResult: true }, call] as const;
     const check: Row['check'] = ([first]) =>
       JSON.stringify(first?.result) === '{"list":["S1"]}' ? undefined : 'it was judged too late';
     const expectations = { check, returns: { list: ['S1'] } };
@@ -624,7 +624,7 @@ describe('calls on a state field', () => {
 
   test('may return a shared object that has no nested objects', async () => {
     const done = { ok: true };
-    expect((await run(() => done, [{ ...call, spoiled: true }, call], { returns: done })).verdict).toBe('pass');
+    expect((await run(() => done, [{ ...call, mutatesResult: true }, call], { returns: done })).verdict).toBe('pass');
   });
 
   test('report a failure to create the initial state', async () => {

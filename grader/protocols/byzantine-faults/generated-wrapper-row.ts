@@ -6,7 +6,7 @@ import type { Message, NodeId } from '../../harness/node/node.ts';
 import { drawCluster, drawCounter, drawList, edgeValues } from '../../harness/suite/fuzz/generators.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import { drawBehaviour } from '../pbft/adversaries.ts';
-import { ballots, put, requestOf, signedBy } from '../pbft/script.ts';
+import { pbftMessages, put, requestOf, signedBy } from '../pbft/script.ts';
 import { victimFactory, type Victim } from './factory.ts';
 import { hearsRow, repliesRow, sendsRow, type ExpectedOutput } from './wrapper-rows.ts';
 
@@ -27,7 +27,7 @@ export function drawMessage(random: Random, protocol: Victim, sender: NodeId): M
     ]);
   }
   const request = requestOf('C1', n, put('x', value));
-  const { prePrepare, prepare, commit } = ballots(request, { seq: n });
+  const { prePrepare, prepare, commit } = pbftMessages(request, { seq: n });
   const reply = signedBy(sender, { type: 'reply', view: 0, timestamp: n, client: 'C1', replica: sender, result: 'ok' });
   return random.pick<Message>([prepare(sender), commit(sender), prePrepare(sender), request, reply]);
 }

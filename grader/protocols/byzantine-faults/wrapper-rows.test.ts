@@ -4,7 +4,7 @@ import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-bindin
 import { faultsBinding } from '../../testing/harness/faults-binding.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { faultsRules } from './rules.ts';
-import { ballots, requestOf, signedBy } from '../pbft/script.ts';
+import { pbftMessages, requestOf, signedBy } from '../pbft/script.ts';
 import { hearsRow, repliesRow, sendsRow, type ExpectedOutput } from './wrapper-rows.ts';
 import type { Row } from '../../harness/suite/row.ts';
 
@@ -19,7 +19,7 @@ function gradeRow(wrapper: Wrapper, row: Row): Promise<HiddenTestResult> {
   return runTest(() => table({ rule: faultsRules.shells, rows: [row] }));
 }
 
-const prepare = ballots(requestOf('C1', 1)).prepare('S4');
+const prepare = pbftMessages(requestOf('C1', 1)).prepare('S4');
 const other = { ...prepare, digest: 'another' };
 const base = { name: 'a row', because: 'because', protocol: 'pbft', behaviour: { do: 'silent' } } as const;
 

@@ -8,7 +8,7 @@ import type { WrapperCall, Victim } from './factory.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import { plainProblem, type CheckResult } from '../../harness/suite/problem.ts';
 import { wrong, type PathKey } from '../../harness/trace/wrong-fact.ts';
-import { differingField } from '../wrong-facts.ts';
+import { differingFieldPath } from '../wrong-facts.ts';
 
 /**
  * The setup of a table-test row for the Byzantine wrapper, which alters a faulty node's messages. The faulty node
@@ -106,7 +106,7 @@ export function hearsRow({ from, message, says = [], grants, ...setup }: Incomin
       return {
         kind: granted === undefined ? 'no-grant' : 'wrong-grant',
         message: `\`grants\` is ${canonicalText(granted)}; expected ${canonicalText(grants)}`,
-        wrong: wrong.result('grants', ...differingField(granted, grants)),
+        wrong: wrong.result('grants', ...differingFieldPath(granted, grants)),
       };
     return undefined;
   });

@@ -37,7 +37,7 @@ export function requestOf(
 }
 
 /** Returns builders for the signed pre-prepare, prepare and commit of one request at one view and sequence number. */
-export function ballots(
+export function pbftMessages(
   request: Signed<PbftRequest>,
   { view = 0, seq = 1 }: { readonly view?: number; readonly seq?: number } = {},
 ) {
@@ -51,7 +51,7 @@ export function ballots(
   };
 }
 
-type Ballots = ReturnType<typeof ballots>;
+type MessageBuilders = ReturnType<typeof pbftMessages>;
 type Kind = 'pre-prepare' | 'prepare' | 'commit';
 
 export interface ForgeryOptions {
@@ -67,9 +67,9 @@ export interface ForgeryOptions {
  * Returns every pre-prepare, prepare and commit that the faulty replica `from` can sign for these requests. State-space
  * exploration may inject each at any point to search for attacks.
  */
-export function liesOf(
+export function forgeriesOf(
   from: NodeId,
-  requests: readonly Ballots[],
+  requests: readonly MessageBuilders[],
   { to, kinds = ['pre-prepare', 'prepare', 'commit'], names = [] }: ForgeryOptions = {},
 ): readonly ForgedMessage[] {
   const messages = requests.flatMap((builders) => [

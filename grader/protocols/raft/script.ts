@@ -2,7 +2,7 @@ import type { Scenario, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { figure7, logOf } from './data.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
 import { raftRules } from './rules.ts';
-import { connect, crash, note, release, restart, wait } from '../../harness/suite/script.ts';
+import { connect, crash, expect, note, release, restart, slowDisk, timeout, wait } from '../../harness/suite/script.ts';
 
 type Until = Extract<ScriptStep, { do: 'until' }>;
 
@@ -22,41 +22,39 @@ export function stepsWithin(withinMs: number) {
     rule,
   });
 
+  const inTerm = (node: string, term: number) => ({ node, field: 'currentTerm', is: term });
+
+  /** Waits until `node` leads `term`. */
+  const untilElected = (node: string, term: number): ScriptStep =>
+    until(
+      [{ node, field: 'role', is: 'leader' }, inTerm(node, term)],
+      `${node} must win the election for term ${term}`,
+    );
+
   /** Waits until `node` reaches `term - 1`, fires its election timer, and waits until it wins `term`. */
-  const elect = (node: string, term: number): readonly ScriptStep[] => {
-    const inTerm = (number: number) => ({ node, field: 'currentTerm', is: number });
-    return [
-      until([inTerm(term - 1)], `${node} must be in term ${term - 1} before its next election`),
-      { do: 'timeout', node, timer: 'election' },
-      until([{ node, field: 'role', is: 'leader' }, inTerm(term)], `${node} must win the election for term ${term}`),
-    ];
-  };
+  const elect = (node: string, term: number): readonly ScriptStep[] => [
+    until([inTerm(node, term - 1)], `${node} must be in term ${term - 1} before its next election`),
+    timeout(node, 'election'),
+    untilElected(node, term),
+  ];
 
   /**
    * Waits until `node` adopts `term` from a reply, then restarts it to check that it persisted the term with no vote.
    */
   const keepsTermOfAnswer = (node: string, term: number): readonly ScriptStep[] => [
-    until(
-      [{ node, field: 'currentTerm', is: term }],
-      `${node} must adopt the higher term from a reply`,
-      raftRules.terms,
-    ),
+    until([inTerm(node, term)], `${node} must adopt the higher term from a reply`, raftRules.terms),
     wait(60),
     connect([node]),
     crash(node),
     restart(node),
-    {
-      do: 'expect',
-      all: [
-        { node, field: 'currentTerm', is: term },
-        { node, field: 'votedFor', is: null },
-      ],
-      otherwise: `${node} must clear votedFor when it adopts term ${term}, and both changes must survive a restart`,
-      rule: raftRules.terms,
-    },
+    expect(
+      [inTerm(node, term), { node, field: 'votedFor', is: null }],
+      `${node} must clear votedFor when it adopts term ${term}, and both changes must survive a restart`,
+      raftRules.terms,
+    ),
   ];
 
-  return { until, elect, keepsTermOfAnswer };
+  return { until, untilElected, elect, keepsTermOfAnswer };
 }
 
 /**
@@ -78,23 +76,23 @@ export function overtakenByTerm(node: string, leaderId: string, term: number): r
     const request: RequestVote = { type: 'RequestVote', term, candidateId, lastLogIndex: 100, lastLogTerm: term - 1 };
     return { do: 'inject', from: candidateId, to: node, message: request };
   };
-  const expect = (field: string, is: unknown, otherwise: string): ScriptStep => ({
-    do: 'expect',
-    all: [{ node, field, is }],
-    otherwise,
-    rule: raftRules.terms,
-  });
+  const expectField = (field: string, is: unknown, otherwise: string): ScriptStep =>
+    expect([{ node, field, is }], otherwise, raftRules.terms);
   return [
     note(`the disk of ${node} is slow; what was held back arrives, and right after it ${leaderId} wins term ${term}`),
-    { do: 'slow-disk', node, byMs: 100 },
+    slowDisk(node, 100),
     release,
     wait(15),
     connect([node]),
     injectVoteRequest(leaderId),
     { do: 'inject', from: leaderId, to: node, message },
     wait(500),
-    expect('currentTerm', term, `${node} must adopt term ${term} from ${leaderId}'s messages, and stay in that term`),
-    expect('role', 'follower', `${node} must be a follower while ${leaderId} leads term ${term}`),
+    expectField(
+      'currentTerm',
+      term,
+      `${node} must adopt term ${term} from ${leaderId}'s messages, and stay in that term`,
+    ),
+    expectField('role', 'follower', `${node} must be a follower while ${leaderId} leads term ${term}`),
     ...['S1', 'S2', 'S3'].filter((id) => id !== node && id !== leaderId).map(injectVoteRequest),
     wait(500),
   ];

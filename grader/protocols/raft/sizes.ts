@@ -1,5 +1,5 @@
 import type { Scenario } from '../../harness/cluster/scenario.ts';
-import { CLUSTER_SIZES, MAGNITUDES, type SizeTable } from '../../harness/suite/fuzz/sizes.ts';
+import { CLUSTER_SIZES, LARGE_COUNTS, type SizeTable } from '../../harness/suite/fuzz/sizes.ts';
 import { sizedScenario, type SizedRunOptions } from './sized-run.ts';
 import type { RaftSize } from './sized-setup.ts';
 
@@ -8,13 +8,13 @@ const axes = {
   /** The log that the largest minority has on disk after a crash, compared with the next leader's (Raft Fig. 7). */
   shape: ['matching', 'longer', 'short', 'conflicting'],
   /** The number of entries by which that log differs. With a matching log, they remain to be committed and applied. */
-  lag: MAGNITUDES,
+  lag: LARGE_COUNTS,
   /** When that minority crashes once more. */
   crash: ['never', 'before the election', 'before the commands', 'after each write'],
   /** The number of commands that the new leader gets at once. A burst can't be built as a state, so 1,100 is missing. */
   commands: [0, 1, 10, 130],
   /** The number of entries between a request in the log and its retry. */
-  retryAfter: ['no retry', ...MAGNITUDES],
+  retryAfter: ['no retry', ...LARGE_COUNTS],
   /** Who sends those commands and entries. With `many`, each has a client of its own. */
   clients: ['one', 'many'],
 } as const;

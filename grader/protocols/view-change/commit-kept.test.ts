@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Broken } from '../../harness/trace/checker.ts';
-import { ballots, requestOf } from '../pbft/script.ts';
+import { pbftMessages, requestOf } from '../pbft/script.ts';
 import { commitKept } from './commit-kept.ts';
 import { freshReplica } from './state.ts';
 
@@ -21,18 +21,18 @@ function isViolatedBy(...messages: { signer: string }[]) {
   return false;
 }
 
-const commitsOf = (...nodes: string[]) => nodes.map(ballots(a).commit);
+const commitsOf = (...nodes: string[]) => nodes.map(pbftMessages(a).commit);
 
 test('a request that prepared at f + 1 correct replicas keeps its number', () => {
-  expect(isViolatedBy(...commitsOf('S2', 'S3'), ballots(b, { view: 1 }).prepare('S4'))).toBe(true);
-  expect(isViolatedBy(...commitsOf('S2', 'S3'), ballots(a, { view: 1 }).prepare('S4'))).toBe(false);
-  expect(isViolatedBy(...commitsOf('S2', 'S3'), ballots(b, { view: 1, seq: 2 }).prepare('S4'))).toBe(false);
+  expect(isViolatedBy(...commitsOf('S2', 'S3'), pbftMessages(b, { view: 1 }).prepare('S4'))).toBe(true);
+  expect(isViolatedBy(...commitsOf('S2', 'S3'), pbftMessages(a, { view: 1 }).prepare('S4'))).toBe(false);
+  expect(isViolatedBy(...commitsOf('S2', 'S3'), pbftMessages(b, { view: 1, seq: 2 }).prepare('S4'))).toBe(false);
 });
 
 test('faulty and repeated commits do not count', () => {
-  expect(isViolatedBy(...commitsOf('S1', 'S2', 'S2'), ballots(b, { view: 1 }).prepare('S4'))).toBe(false);
+  expect(isViolatedBy(...commitsOf('S1', 'S2', 'S2'), pbftMessages(b, { view: 1 }).prepare('S4'))).toBe(false);
 });
 
 test('a backup may be deceived within the same view', () => {
-  expect(isViolatedBy(...commitsOf('S2', 'S3'), ballots(b).prepare('S4'))).toBe(false);
+  expect(isViolatedBy(...commitsOf('S2', 'S3'), pbftMessages(b).prepare('S4'))).toBe(false);
 });

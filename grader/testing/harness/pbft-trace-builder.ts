@@ -1,7 +1,7 @@
 import type { Adversaries } from '../../harness/node/behaviour.ts';
 import { isClient, type Message } from '../../harness/node/node.ts';
 import { freshPbftClient, freshReplica, type PbftClientState, type PbftState } from '../../protocols/pbft/state.ts';
-import { ballots, requestOf, signedBy } from '../../protocols/pbft/script.ts';
+import { pbftMessages, requestOf, signedBy } from '../../protocols/pbft/script.ts';
 import { TraceBuilder, type StateShape } from './trace-builder.ts';
 
 type PbftNodeState = PbftState & PbftClientState;
@@ -18,7 +18,7 @@ export function pbftTraceBuilder(adversaries?: Adversaries): TraceBuilder<PbftNo
 
 /** Two client requests, and builders of their messages for view 0, sequence number 1. */
 export const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)] as const;
-export const [messagesForA, messagesForB] = [ballots(requestA), ballots(requestB)] as const;
+export const [messagesForA, messagesForB] = [pbftMessages(requestA), pbftMessages(requestB)] as const;
 
 export const reply = (replica: string, result: string, timestamp = 1, client = 'C1') =>
   signedBy(replica, { type: 'reply', view: 0, timestamp, client, replica, result });

@@ -1,6 +1,8 @@
 import {
   allHoldEntry1,
   connect,
+  crash,
+  expect,
   figure7Peers,
   figure7Start,
   idleRuns,
@@ -11,18 +13,21 @@ import {
   overtakenByTerm,
   put,
   raftRules,
+  release,
   sample,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   test,
+  timeout,
   wait,
   writesOvertaken,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { AppendEntries } from '#tasks/task-01-log-replication';
 import { leaderCalls, space } from './fuzz.ts';
 import { sizes } from './sizes.ts';
@@ -147,7 +152,7 @@ test('does not count entries appended after the request was sent', () =>
         ask('S1', 'y'),
         wait(5),
         note('now the answers arrive'),
-        { do: 'release', order: 'oldest-first' },
+        release,
         until(
           [
             { node: 'S1', field: 'matchIndex.S2', is: 2 },
@@ -255,7 +260,7 @@ test('ignores a successful reply from its previous term as leader', () =>
         ...elect('S1', 4),
         until([{ node: 'S2', field: 'currentTerm', is: 4 }], 'S2 must adopt term 4 once it can hear S1'),
         note('now the answers of S2 arrive at S1, beginning with those of term 2'),
-        { do: 'release', order: 'oldest-first' },
+        release,
         until(
           [
             { node: 'S2', field: 'log.1.term', is: 2 },
@@ -302,7 +307,7 @@ const deposedWhileWriting = (outcome: string, ending: readonly ScriptStep[]): Sc
     wait(25),
     note("S1's disk is slow, and nobody hears of its entry 2"),
     connect(['S2', 'S3']),
-    { do: 'slow-disk', node: 'S1', byMs: 400 },
+    slowDisk('S1', 400),
     ask('S1', 'x'),
     note('S3 wins term 3 and commits another entry 2 with S2'),
     ...elect('S3', 3),
@@ -316,7 +321,7 @@ const deposedWhileWriting = (outcome: string, ending: readonly ScriptStep[]): Sc
     { do: 'inject', from: 'S3', to: 'S1', message: heartbeatOfTerm3 },
     wait(10),
     note('S1 and S2 hear each other when the write is done'),
-    { do: 'crash', node: 'S3' },
+    crash('S3'),
     connect(['S1', 'S2']),
     wait(1500),
     ...ending,
@@ -330,12 +335,11 @@ const s2LeadsNext = deposedWhileWriting('S2 leads term 4', [...elect('S2', 4), w
  * may reject the entries.
  */
 const s2StaysFollower = deposedWhileWriting('S3 remains the leader of term 3', [
-  {
-    do: 'expect',
-    all: [{ node: 'S2', field: 'leaderId', is: 'S3' }],
-    otherwise: 'S2 must keep S3 as its leader, because only S3 may send AppendEntries in term 3',
-    rule: raftRules.terms,
-  },
+  expect(
+    [{ node: 'S2', field: 'leaderId', is: 'S3' }],
+    'S2 must keep S3 as its leader, because only S3 may send AppendEntries in term 3',
+    raftRules.terms,
+  ),
 ]);
 
 /** S1 learns of a higher term from a reply, and must persist that term. */
@@ -347,17 +351,16 @@ const deposedByReply: Scenario = {
     until([{ node: 'S2', field: 'currentTerm', is: 2 }], 'S2 must adopt term 2 once it can hear S1'),
     note('S2 begins term 3, and nobody hears it'),
     connect(['S1', 'S3']),
-    { do: 'timeout', node: 'S2', timer: 'election' },
+    timeout('S2', 'election'),
     wait(60),
     note('it answers the next heartbeat of S1 with its term'),
     connect(['S1', 'S2']),
     until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 must adopt the higher term from a reply', raftRules.terms),
-    {
-      do: 'expect',
-      all: [{ node: 'S1', field: 'role', is: 'follower' }],
-      otherwise: 'S1 must become a follower when it adopts term 3',
-      rule: raftRules.terms,
-    },
+    expect(
+      [{ node: 'S1', field: 'role', is: 'follower' }],
+      'S1 must become a follower when it adopts term 3',
+      raftRules.terms,
+    ),
     ...keepsTermOfAnswer('S1', 3),
   ],
 };
@@ -380,7 +383,7 @@ const twoHigherTerms: Scenario = {
     ...elect('S1', 2),
     wait(25),
     connect(['S1', 'S3']),
-    { do: 'timeout', node: 'S2', timer: 'election' },
+    timeout('S2', 'election'),
     wait(60),
     note('S2 has begun term 3, and its answers to S1 are held back'),
     { do: 'hold', from: 'S2', to: 'S1' },

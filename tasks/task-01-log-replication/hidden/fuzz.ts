@@ -1,4 +1,5 @@
 import {
+  checkFields,
   drawCluster,
   drawEntries,
   drawFollowerLog,
@@ -19,16 +20,15 @@ import {
   type Row,
   type RowStep,
 } from '#harness/suite';
-import { checkFields } from '#harness/unstable';
 import type { AppendEntriesReply, LogEntry, NodeId, Term } from '#tasks/task-01-log-replication';
 import {
   countsSuccess,
   isFollowerIn,
-  staysLeader,
   keepsMatchIndex,
   probesBefore,
   resetsProgress,
   sendsNewEntry,
+  staysLeader,
 } from './leader-checks.ts';
 import { sizes } from './sizes.ts';
 

@@ -1,5 +1,12 @@
-import { findWrongField, plainProblem, wrong, type RowStep, type StepOutcome } from '#harness/suite';
-import { checkFields, checkPersisted } from '#harness/unstable';
+import {
+  checkFields,
+  checkPersisted,
+  findWrongField,
+  plainProblem,
+  wrong,
+  type RowStep,
+  type StepOutcome,
+} from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState, Term } from '#tasks/task-01-log-replication';
 import { findMessageProblem, messagesOf, wrongMessage } from './messages.ts';
 

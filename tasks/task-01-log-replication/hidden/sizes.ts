@@ -1,4 +1,4 @@
-import { narrowSizes, raftSizes } from '#harness/unstable';
+import { narrowSizes, raftSizes } from '#harness/suite';
 
 // With a fixed delay, replies arrive in order. Step 6 deals with those that don't.
 const table = raftSizes(['MATCH-SOUND', 'SMS'], { network: { delayMsMin: 2, delayMsMax: 2 } });

@@ -1,5 +1,6 @@
 import {
   allOf,
+  checkFields,
   figure7,
   logOf,
   plainProblem,
@@ -12,7 +13,6 @@ import {
   type CallOutcome,
   type Row,
 } from '#harness/suite';
-import { checkFields } from '#harness/unstable';
 import type {
   AppendEntries,
   AppendEntriesReply,

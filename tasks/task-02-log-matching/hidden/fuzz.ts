@@ -1,4 +1,6 @@
 import {
+  checkFields,
+  checkPersisted,
   drawCluster,
   drawEntryCount,
   drawIndex,
@@ -19,7 +21,6 @@ import {
   type RowStep,
   type StepOutcome,
 } from '#harness/suite';
-import { checkFields, checkPersisted } from '#harness/unstable';
 import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
 import { sizes } from './sizes.ts';

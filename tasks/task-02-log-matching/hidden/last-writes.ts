@@ -1,8 +1,7 @@
 // Runs in which each write for one AppendEntries is the last before a crash. S2 hears nothing else, because the leader's
 // next message would hide a wrong log.
 
-import { logOf, raftRules, simulateAll, traces, wait, wrong, type Scenario } from '#harness/suite';
-import { crashesAfterWrites } from '#harness/unstable';
+import { crashesAfterWrites, logOf, raftRules, simulateAll, traces, wait, wrong, type Scenario } from '#harness/suite';
 import type { RaftState, Term } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import { narrowSizes, raftSizes } from '#harness/unstable';
+import { narrowSizes, raftSizes } from '#harness/suite';
 
 const table = raftSizes(['DUR', 'MATCH-SOUND', 'COMMIT-MONO', 'SMS'], { skipsProbes: true });
 

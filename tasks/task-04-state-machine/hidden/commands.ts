@@ -13,7 +13,7 @@ export const unknownCommand = { op: 'increment', key: 'k', expected: 1, value: 5
 export const anyFailure = Symbol('refused');
 export const found = (value: Plain): ApplyResult => ({ ok: true, value });
 export const okNull = found(null);
-export type ExpectedResult = ApplyResult | typeof anyFailure;
+type ExpectedResult = ApplyResult | typeof anyFailure;
 
 export function matchesExpected(actual: unknown, expectedResult: ExpectedResult): boolean {
   const { ok, value, error } = (actual ?? {}) as { ok?: unknown; value?: unknown; error?: unknown };

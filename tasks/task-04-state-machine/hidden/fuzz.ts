@@ -1,5 +1,6 @@
 import {
   canonicalText,
+  checkFields,
   connect,
   drawCluster,
   drawCounter,
@@ -22,7 +23,6 @@ import {
   type RowStep,
   type Simulated,
 } from '#harness/suite';
-import { checkFields } from '#harness/unstable';
 import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
 import { apply, describeMismatch, get, matchesExpected, set, wrongPartOf, type Step } from './commands.ts';
 import { ModelStore } from './model-store.ts';
@@ -42,7 +42,7 @@ function checkResult(
 /** Builds a step that applies a command and then mutates the result, as a caller may do. */
 function commandStep(index: Index, step: Step): RowStep {
   return {
-    calls: [{ ...apply(index, step[0]), spoiled: true }],
+    calls: [{ ...apply(index, step[0]), mutatesResult: true }],
     check: ({ result }) => checkResult(index, step, result),
   };
 }
@@ -55,7 +55,7 @@ function outOfOrderStep(random: Random, nextIndex: Index, command: Command): Row
     nextIndex + drawCounter(random, 1),
   ]);
   return {
-    calls: [{ ...apply(index, command), refused: true }],
+    calls: [{ ...apply(index, command), catchesError: true }],
     check: ({ result }) =>
       result === 'refused'
         ? undefined

@@ -1,6 +1,6 @@
 import { canonicalText, shuffled, withFieldsReversed, type Random } from '#harness/suite';
 import type { Command, Plain } from '#tasks/task-04-state-machine';
-import { cas, okNull, found, get, noop, anyFailure, remove, set, type Step } from './commands.ts';
+import { anyFailure, cas, found, get, noop, okNull, remove, set, type Step } from './commands.ts';
 import { drawKeys, drawLookAlike, drawValue } from './values.ts';
 
 const unknownOperations: readonly string[] = [

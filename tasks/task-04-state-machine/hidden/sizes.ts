@@ -1,4 +1,4 @@
-import { narrowSizes, raftSizes } from '#harness/unstable';
+import { narrowSizes, raftSizes } from '#harness/suite';
 
 /**
  * A state machine sees only committed entries, as a leader or a follower, and has no sessions yet. Nothing is committed

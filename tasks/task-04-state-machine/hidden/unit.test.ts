@@ -385,7 +385,7 @@ const outOfOrderRow = (name: string, index: Index, command: Command, because: st
     apply(1, set('k', 1)),
     apply(2, set('l', 2)),
     { call: 'digest', on: 'machine' },
-    { ...apply(index, command), refused: true },
+    { ...apply(index, command), catchesError: true },
     { call: 'digest', on: 'machine' },
     apply(3, get('k')),
   ],
@@ -410,7 +410,7 @@ const outOfOrderRow = (name: string, index: Index, command: Command, because: st
 const throwsRow = (name: string, before: readonly Command[], index: Index): Row => ({
   name,
   state: {},
-  calls: [...before.map((command, i) => apply(i + 1, command)), { ...apply(index, set('k', 9)), refused: true }],
+  calls: [...before.map((command, i) => apply(i + 1, command)), { ...apply(index, set('k', 9)), catchesError: true }],
   returns: 'refused',
   because: `The next entry to apply is ${before.length + 1}, so applying entry ${index} must throw an Error.`,
 });
@@ -791,7 +791,7 @@ const mutatedResultRow = (name: string, commands: readonly Command[], value: Pla
   calls: [
     { call: 'applyCommitted', sets: { commitIndex: commands.length } },
     apply(commands.length + 1, get('k')),
-    { ...apply(commands.length + 2, get('k')), spoiled: true },
+    { ...apply(commands.length + 2, get('k')), mutatesResult: true },
     apply(commands.length + 3, get('k')),
   ],
   leaves: { log: logWith(commands) },

@@ -1,5 +1,8 @@
 import {
+  ask,
   connect,
+  crash,
+  expect,
   idleRuns,
   inOrder,
   logOf,
@@ -8,10 +11,14 @@ import {
   overtakenByTerm,
   put,
   raftRules,
+  release,
+  restart,
   sample,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   test,
   wait,
@@ -19,11 +26,10 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
 import { checkTimers, electionCalls, space, usesPreVote } from './fuzz.ts';
-import { preVoteTimerScenarios } from './timers.ts';
 import { sizes } from './sizes.ts';
+import { preVoteTimerScenarios } from './timers.ts';
 
 const { until } = stepsWithin(1500);
 
@@ -49,7 +55,7 @@ function clusterInTerm(servers: readonly NodeId[], term: Term, entries = 1): Omi
 const electS1AndCommit = (servers: readonly NodeId[], index: number): readonly ScriptStep[] => [
   timeout('S1'),
   untilLeader('S1'),
-  { do: 'ask', node: 'S1', message: put('x') },
+  ask('S1', put('x')),
   until(
     servers.map((node) => ({ node, field: 'commitIndex', is: index })),
     'S1 must stay the leader and commit its command on every server',
@@ -141,7 +147,7 @@ const staleVotes: Scenario = {
     untilLeader('S5'),
     note('the answers that were under way arrive'),
     connect(['S1', 'S2', 'S3']),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(20),
   ],
 };
@@ -187,7 +193,7 @@ const requestToLeader: Scenario = {
     timeout('S3'),
     timeout('S1'),
     untilLeader('S1'),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(40),
   ],
 };
@@ -234,14 +240,13 @@ const repliesFromOtherTerms: Scenario = {
         ['S2', 'S1'],
       ],
     },
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(30),
-    {
-      do: 'expect',
-      all: [{ node: 'S1', field: 'leaderId', is: null }],
-      otherwise: 'S1 must know of no leader in term 3: a vote from term 2 does not count in that term',
-      rule: raftRules.votesCounted,
-    },
+    expect(
+      [{ node: 'S1', field: 'leaderId', is: null }],
+      'S1 must know of no leader in term 3: a vote from term 2 does not count in that term',
+      raftRules.votesCounted,
+    ),
     // With leader stickiness, a server may reject all vote requests just after startup.
     wait(300),
     connect(['S1', 'S2']),
@@ -293,12 +298,11 @@ const splitDuringElection: Scenario = {
     ...s1CampaignsIn(2),
     connect(['S1', 'S2'], ['S3', 'S4']),
     wait(60),
-    {
-      do: 'expect',
-      all: [{ node: 'S1', field: 'leaderId', is: null }],
-      otherwise: 'S1 must know of no leader: two votes of four are not a majority',
-      rule: raftRules.votesCounted,
-    },
+    expect(
+      [{ node: 'S1', field: 'leaderId', is: null }],
+      'S1 must know of no leader: two votes of four are not a majority',
+      raftRules.votesCounted,
+    ),
   ],
 };
 
@@ -331,8 +335,8 @@ function crashWhileVoting(afterEffects: number): Scenario {
       wait(60),
       note('S2 is back, and hears S3 alone, which stands for election'),
       connect(['S2', 'S3']),
-      { do: 'crash', node: 'S2' },
-      { do: 'restart', node: 'S2' },
+      crash('S2'),
+      restart('S2'),
       timeout('S3'),
       wait(60),
       timeout('S3'),
@@ -353,13 +357,7 @@ const requestsWhileWriting: Scenario = {
       isWriting: true,
     }),
   ],
-  script: [
-    { do: 'slow-disk', node: 'S2', byMs: 60 },
-    connect(['S1', 'S2'], ['S2', 'S3']),
-    timeout('S1'),
-    timeout('S3'),
-    wait(400),
-  ],
+  script: [slowDisk('S2', 60), connect(['S1', 'S2'], ['S2', 'S3']), timeout('S1'), timeout('S3'), wait(400)],
 };
 
 const ownVoteNotPersisted: Scenario = {
@@ -368,15 +366,15 @@ const ownVoteNotPersisted: Scenario = {
   situations: [inOrder('S1 crashed during its write', { node: 'S1', kind: 'crash', isWriting: true })],
   script: [
     note("S1's disk is slow; S1 stands for election, and hears S2"),
-    { do: 'slow-disk', node: 'S1', byMs: 2000 },
+    slowDisk('S1', 2000),
     connect(['S1', 'S2']),
     timeout('S1'),
     wait(60),
-    { do: 'crash', node: 'S1' },
-    { do: 'slow-disk', node: 'S1', byMs: 0 },
+    crash('S1'),
+    slowDisk('S1', 0),
     note('S1 is back, and hears S3, which stands for election in the same term'),
     connect(['S1', 'S3']),
-    { do: 'restart', node: 'S1' },
+    restart('S1'),
     timeout('S3'),
     wait(60),
   ],
@@ -396,10 +394,10 @@ const winnerCrashes: Scenario = {
     connect(['S1', 'S2']),
     timeout('S1'),
     untilLeader('S1'),
-    { do: 'crash', node: 'S1' },
+    crash('S1'),
     note('S1 is back, and hears S3, which stands for election in the term that S1 has won'),
     connect(['S1', 'S3']),
-    { do: 'restart', node: 'S1' },
+    restart('S1'),
     timeout('S3'),
     wait(60),
   ],
@@ -423,18 +421,17 @@ const higherTermWhileWriting: Scenario = {
   },
   script: [
     note("S1's disk is slow; S1 stands for election in term 2, and then S3 asks it in term 3"),
-    { do: 'slow-disk', node: 'S1', byMs: 60 },
+    slowDisk('S1', 60),
     connect(['S1', 'S2'], ['S1', 'S3']),
     timeout('S1'),
     timeout('S3'),
     until([{ node: 'S1', field: 'votedFor', is: 'S3' }], 'S1 must vote for S3 in term 3'),
     wait(200),
-    {
-      do: 'expect',
-      all: [{ node: 'S2', field: 'currentTerm', atMost: 2 }],
-      otherwise: 'S2 must stay in term 2: it can hear only S1, and S1 may request votes only for term 2',
-      rule: raftRules.oneVote,
-    },
+    expect(
+      [{ node: 'S2', field: 'currentTerm', atMost: 2 }],
+      'S2 must stay in term 2: it can hear only S1, and S1 may request votes only for term 2',
+      raftRules.oneVote,
+    ),
   ],
 };
 
@@ -461,7 +458,7 @@ const requestsInTwoTerms: Scenario = {
     connect(['S2']),
     // With leader stickiness, a server may reject all vote requests just after startup.
     wait(300),
-    { do: 'slow-disk', node: 'S2', byMs: 60 },
+    slowDisk('S2', 60),
     requestVoteFromS2('S1', 2),
     wait(20),
     requestVoteFromS2('S3', 3),
@@ -494,11 +491,11 @@ const entryDuringVote: Scenario = {
     wait(100),
     connect(['S2', 'S3']),
     wait(200),
-    { do: 'slow-disk', node: 'S2', byMs: 20 },
+    slowDisk('S2', 20),
     timeout('S3'),
     wait(12),
     connect(['S1', 'S2'], ['S2', 'S3']),
-    { do: 'ask', node: 'S1', message: put('x') },
+    ask('S1', put('x')),
     wait(300),
   ],
 };
@@ -521,7 +518,7 @@ test('keeps its vote through crashes and slow disk writes', async () => {
  */
 const s3CampaignsAgain: readonly ScriptStep[] = [
   timeout('S3'),
-  ...[1, 2, 3, 4].flatMap((): ScriptStep[] => [wait(30), { do: 'ask', node: 'S2', message: put('x') }]),
+  ...[1, 2, 3, 4].flatMap((): ScriptStep[] => [wait(30), ask('S2', put('x'))]),
 ];
 
 test('does not reset the election timer when it rejects a vote request', async () => {
@@ -535,14 +532,13 @@ test('does not reset the election timer when it rejects a vote request', async (
         S3: { currentTerm: 1, log: logOf(1) },
       },
       script: [
-        { do: 'crash', node: 'S1' },
+        crash('S1'),
         ...Array.from({ length: 40 }, () => s3CampaignsAgain).flat(),
-        {
-          do: 'expect',
-          all: [{ node: 'S2', field: 'log.length', atLeast: 3 }],
-          otherwise: 'S2 must win an election and append a command, even while S3 keeps requesting its vote',
-          rule: raftRules.electionTimer,
-        },
+        expect(
+          [{ node: 'S2', field: 'log.length', atLeast: 3 }],
+          'S2 must win an election and append a command, even while S3 keeps requesting its vote',
+          raftRules.electionTimer,
+        ),
       ],
     },
     checkers: ['ES', 'LC'],
@@ -561,19 +557,17 @@ const votesAndWaits = (name: string, termOfS2: Term, requestFromS3: ScriptStep):
   servers: 3,
   start: Object.fromEntries(threeServers.map((id) => [id, { currentTerm: id === 'S2' ? termOfS2 : 1, log: logOf(1) }])),
   script: [
-    { do: 'crash', node: 'S1' },
+    crash('S1'),
     wait(100),
     requestFromS3,
     until([{ node: 'S2', field: 'votedFor', is: 'S3' }], 'S2 must vote for S3, whose log is up-to-date'),
     connect(['S2'], ['S3']),
     wait(145),
-    {
-      do: 'expect',
-      all: [{ node: 'S2', field: 'votedFor', is: 'S3' }],
-      otherwise:
-        'S2 must not start an election within 150 ms of its vote for S3, because granting a vote resets the election timer',
-      rule: raftRules.electionTimer,
-    },
+    expect(
+      [{ node: 'S2', field: 'votedFor', is: 'S3' }],
+      'S2 must not start an election within 150 ms of its vote for S3, because granting a vote resets the election timer',
+      raftRules.electionTimer,
+    ),
   ],
 });
 

@@ -1,18 +1,19 @@
 import {
   connect,
   crash,
+  crashesAfterWrites,
   logOf,
   raftRules,
   restart,
   simulateAll,
   stepsWithin,
+  timeout,
   traces,
   wait,
   wrong,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { crashesAfterWrites } from '#harness/unstable';
 import type { NodeId, Term } from '#tasks/task-05-election-restriction';
 import { voteRequest } from './votes.ts';
 
@@ -60,12 +61,7 @@ export const voterCrashes: readonly Scenario[] = [
   keepsVote('S2 gets a RequestVote for a higher term with an empty log', [request('S1', 3, [])], null, 3),
 ];
 
-export const candidateCrashes = keepsVote(
-  'S2 starts an election',
-  [{ do: 'timeout', node: 'S2', timer: 'election' }],
-  'S2',
-  3,
-);
+export const candidateCrashes = keepsVote('S2 starts an election', [timeout('S2', 'election')], 'S2', 3);
 
 const secondCandidate: Scenario = {
   name: "S2 has voted for S3 in term 2, and gets S1's RequestVote for term 3",

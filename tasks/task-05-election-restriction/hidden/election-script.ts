@@ -1,4 +1,6 @@
 import {
+  checkFields,
+  checkPersisted,
   drawCounter,
   drawEntries,
   drawIndex,
@@ -13,7 +15,6 @@ import {
   type RowStep,
   type StepOutcome,
 } from '#harness/suite';
-import { checkFields, checkPersisted } from '#harness/unstable';
 import type {
   LogEnd,
   NodeId,
@@ -22,7 +23,7 @@ import type {
   RequestVoteReply,
   Term,
 } from '#tasks/task-05-election-restriction';
-import { campaign, deliverPreVoteReply, deliverRequest, logEndOf, expectedVote, voteRequest } from './votes.ts';
+import { campaign, deliverPreVoteReply, deliverRequest, expectedVote, logEndOf, voteRequest } from './votes.ts';
 
 type ModelState = Pick<RaftState, 'currentTerm' | 'votedFor' | 'role' | 'leaderId' | 'log' | 'commitIndex'>;
 
@@ -31,7 +32,7 @@ interface Election {
   readonly replies: Map<NodeId, RequestVoteReply>;
 }
 
-export interface Setup {
+interface Setup {
   readonly self: NodeId;
   readonly peers: readonly NodeId[];
   readonly hasPreVote: boolean;

@@ -20,9 +20,9 @@ import {
 } from '#harness/suite';
 import type { RaftState } from '#tasks/task-05-election-restriction';
 import { drawLogEnd, ElectionScript } from './election-script.ts';
+import { sizes } from './sizes.ts';
 import { timerScenarios } from './timers.ts';
 import { asksForPreVotes, campaign, compareRow, deliverPreVoteReply, requirePreVotes, voteRequest } from './votes.ts';
-import { sizes } from './sizes.ts';
 
 const rule = raftRules.elections;
 

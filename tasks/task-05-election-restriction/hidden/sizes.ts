@@ -1,12 +1,12 @@
-import { raftRules, type Scenario } from '#harness/suite';
-import { narrowSizes, raftSizes, type RaftSize } from '#harness/unstable';
+import { narrowSizes, raftRules, raftSizes, timeout, type Scenario } from '#harness/suite';
+import type { RaftSize } from '#harness/unstable';
 
 /** If S2's log is out of date, S2 starts the first election, and must lose it. */
 const staleCandidacy = ({ shape }: RaftSize): NonNullable<Scenario['reactions']> =>
   function* (run) {
     if (shape !== 'short' && shape !== 'conflicting') return;
     const hasWon = (): boolean => run.state('S2')?.['role'] === 'leader';
-    yield { do: 'timeout', node: 'S2', timer: 'election' };
+    yield timeout('S2', 'election');
     yield { do: 'await', isReached: hasWon, withinMs: 200 };
     if (!hasWon()) return;
     yield {

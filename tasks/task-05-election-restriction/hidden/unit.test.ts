@@ -24,22 +24,22 @@ import type {
   RequestVoteReply,
   Term,
 } from '#tasks/task-05-election-restriction';
+import { candidateCrashes, crashVoterAfterEachWrite, voterCrashes } from './durability.ts';
+import { checkRequests } from './election-script.ts';
+import { logComparisons, usesPreVote, winsInUnitTest } from './fuzz.ts';
 import {
   campaign,
   compareRow,
   deliverPreVoteReply,
   deliverRequest,
-  logEndOf,
   expectedVote,
   formatLogEnd,
   logDifference,
+  logEndOf,
   requirePreVotes,
   voteRequest,
   type Log,
 } from './votes.ts';
-import { candidateCrashes, crashVoterAfterEachWrite, voterCrashes } from './durability.ts';
-import { checkRequests } from './election-script.ts';
-import { logComparisons, usesPreVote, winsInUnitTest } from './fuzz.ts';
 
 type Call = Row['calls'][number];
 

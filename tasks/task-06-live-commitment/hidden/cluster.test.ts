@@ -1,6 +1,7 @@
 import {
   allHoldEntry1,
   connect,
+  crash,
   idleRuns,
   inOrder,
   logOf,
@@ -9,11 +10,15 @@ import {
   plainProblem,
   put,
   raftRules,
+  release,
+  restart,
   results,
   sample,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   table,
   test,
@@ -24,12 +29,11 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import { otherEntryRows } from './applied-rows.ts';
 import { noEarlyReply, space } from './fuzz.ts';
 import { idleRows } from './idle-rows.ts';
-import { stepDownRows } from './step-down-rows.ts';
 import { sizes } from './sizes.ts';
+import { stepDownRows } from './step-down-rows.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -168,10 +172,10 @@ const majorityOnPartialReply: Scenario = {
   ],
   network: { delayMsMin: 1, delayMsMax: 1 },
   script: [
-    { do: 'crash', node: 'S3' },
+    crash('S3'),
     ...elect('S1', 2),
     wait(60),
-    { do: 'slow-disk', node: 'S2', byMs: 8 },
+    slowDisk('S2', 8),
     ask('S1', 'x'),
     until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 must replicate entry 2 to S2'),
     { do: 'cut', links: [['S1', 'S2']] },
@@ -191,7 +195,7 @@ const followerBehind: Scenario = {
   name: 'S3 is down, and S2 lacks entry 1',
   start: { ...threeServers.start, S2: { currentTerm: 1 } },
   script: [
-    { do: 'crash', node: 'S3' },
+    crash('S3'),
     ...elect('S1', 2),
     ask('S1', 'x'),
     until(
@@ -208,7 +212,7 @@ const twoServers: Scenario = {
   script: [
     ...elect('S1', 2),
     wait(30),
-    { do: 'slow-disk', node: 'S2', byMs: 20 },
+    slowDisk('S2', 20),
     ask('S1', 'x'),
     until(committed('S1', 2), 'S1 must commit entry 2 once both servers have it'),
   ],
@@ -220,10 +224,10 @@ const majorityOnOwnWrite: Scenario = {
   name: "S3 is down, and S1's disk is slow; S2 confirms entry 2, and then S1 is isolated",
   network: { delayMsMin: 1, delayMsMax: 1 },
   script: [
-    { do: 'crash', node: 'S3' },
+    crash('S3'),
     ...elect('S1', 2),
     wait(60),
-    { do: 'slow-disk', node: 'S1', byMs: 80 },
+    slowDisk('S1', 80),
     ask('S1', 'x'),
     until(
       [{ node: 'S1', field: 'matchIndex.S2', is: 2 }],
@@ -356,7 +360,7 @@ test('commits without waiting for slow or paused followers', async () => {
   for (const pair of followerPairs.slice(0, 2)) {
     const names = pair.join(' and ');
     const paused = pair.map((node): ScriptStep => ({ do: 'pause', node }));
-    const slow = pair.map((node): ScriptStep => ({ do: 'slow-disk', node, byMs: 1000 }));
+    const slow = pair.map((node): ScriptStep => slowDisk(node, 1000));
     await simulate({ scenario: impairedCluster(`${names} are paused`, paused), checkers: safetyCheckers, seeds: 2 });
     await simulate({
       scenario: impairedCluster(`${names} take one second for each disk write`, slow),
@@ -442,7 +446,7 @@ const idleFollowerBehind: Scenario = {
   ...followerBehind,
   name: 'S3 is down, S2 lacks entry 1, and no client sends a command',
   script: [
-    { do: 'crash', node: 'S3' },
+    crash('S3'),
     ...elect('S1', 2),
     until([{ node: 'S2', field: 'log.length', atLeast: 1 }], 'S1 must replicate entry 1 to S2', raftRules.replication),
   ],
@@ -508,7 +512,7 @@ function crashAfterCommand(afterEffects: number): Scenario {
       { do: 'crash', node: 'S1', afterEffects },
       ask('S1', 'x'),
       wait(60),
-      { do: 'crash', node: 'S1' },
+      crash('S1'),
       wait(800),
       ask('S2', 'y'),
       ask('S3', 'z'),
@@ -572,7 +576,7 @@ const staleReplyFromTerm2: Scenario = {
     ask('S1', 'w'),
     wait(5),
     note('now the answers of S2 arrive'),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(200),
     connect(allFive),
     until(committed('S1', 3), 'S1 must commit its entry of term 4 once it can reach every server'),
@@ -590,7 +594,7 @@ const sameIndexConfirmedAgain = deposedInMinority(
     ...elect('S1', 4),
     wait(70),
     isolate('S4', 'S5'),
-    { do: 'slow-disk', node: 'S2', byMs: 20 },
+    slowDisk('S2', 20),
     ask('S1', 'w'),
     until(
       committed('S1', 3),
@@ -615,7 +619,7 @@ const deposedWhileWriting: Scenario = {
     ...elect('S1', 2),
     wait(70),
     note('S1 writes slowly, and reaches nobody for a moment'),
-    { do: 'slow-disk', node: 'S1', byMs: 80 },
+    slowDisk('S1', 80),
     {
       do: 'cut',
       links: [
@@ -668,7 +672,7 @@ const deposedRightAfterCommand: Scenario = {
     until(committed('S2', 2), 'S2 must commit entry 2 of term 3 while it can reach a majority'),
     connect(['S1', 'S2', 'S3']),
     ask('S1', 'x'),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(1),
     connect(['S1', 'S3'], ['S2', 'S3']),
     wait(200),
@@ -778,8 +782,8 @@ const leaderRestarts: Scenario = {
     ask('S1', 'x'),
     ask('S1', 'y'),
     wait(3),
-    { do: 'crash', node: 'S1' },
-    { do: 'restart', node: 'S1' },
+    crash('S1'),
+    restart('S1'),
     note('a server that misses its heartbeats starts an election; one of the three will lead'),
     wait(700),
     ask('S1', 'u'),
@@ -803,7 +807,7 @@ const deposedByReply: Scenario = {
     { do: 'hold', from: 'S3', to: 'S1' },
     ...elect('S2', 3),
     ask('S1', 'x'),
-    { do: 'release', order: 'oldest-first' },
+    release,
     until([{ node: 'S1', field: 'currentTerm', is: 3 }], "S1 must adopt term 3 from S3's replies", raftRules.terms),
   ],
   settleWithinMs: 3000,

@@ -1,6 +1,6 @@
 import { allOf, logOf, raftRules, sample, table, test, type CallOutcome, type Row } from '#harness/suite';
 import type { Applied, RaftState } from '#tasks/task-06-live-commitment';
-import { appliedRow, waitingReasons, ok } from './applied-rows.ts';
+import { appliedRow, ok, waitingReasons } from './applied-rows.ts';
 import { oneReplyEach } from './fuzz.ts';
 import { expectReplies, expectWaiting, unknownOutcome, waiter, type Check } from './judges.ts';
 import { heartbeatRows, proposalRows } from './sending-rows.ts';

@@ -1,4 +1,4 @@
-import { MAGNITUDES, narrowSizes, raftSizes } from '#harness/unstable';
+import { LARGE_COUNTS, narrowSizes, raftSizes } from '#harness/suite';
 
 const table = raftSizes(['APPLY-ORDER', 'RESULT', 'ANSWER'], { replies: true });
 
@@ -12,5 +12,5 @@ export const sizes = narrowSizes(table, {
   lag: [10],
   crash: ['never', 'before the election'],
   commands: [1, 10, 130],
-  retryAfter: MAGNITUDES,
+  retryAfter: LARGE_COUNTS,
 });

@@ -14,23 +14,23 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, Plain, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
-import { randomBacklog, randomCommits, randomSnapshot, timeToApply, TIMERS_PER_CALL } from './fuzz.ts';
+import { randomBacklog, randomCommits, randomSnapshot, TIMERS_PER_CALL, timeToApply } from './fuzz.ts';
 import {
+  anyFailure,
   anyResult,
   appliedIn,
   applies,
-  okNull,
   dropsNoRequest,
   expectReplies,
   formatExpected,
   found,
   matchesExpected,
-  anyFailure,
+  okNull,
   removesAnswered,
   repliesNoUnknown,
   unknownOutcome,
-  type ExpectedResult,
   type Check,
+  type ExpectedResult,
 } from './judges.ts';
 
 // Commands.

@@ -1,6 +1,9 @@
 import {
   allHoldEntry1,
+  ask,
   connect,
+  crash,
+  expect,
   idleRuns,
   inOrder,
   logOf,
@@ -8,18 +11,22 @@ import {
   outlastingRuns,
   put,
   raftRules,
+  release,
+  restart,
   sample,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   test,
+  timeout,
   wait,
   writesOvertaken,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import { leadershipsTarget, space } from './fuzz.ts';
 import { sizes } from './sizes.ts';
 
@@ -47,10 +54,7 @@ function collectVotes(node: string, term: number, voters: readonly string[]): re
     { node: voter, field: 'currentTerm', is: term },
     { node: voter, field: 'votedFor', is: node },
   ]);
-  return [
-    { do: 'timeout', node, timer: 'election' },
-    until(granted, `${voters.join(' and ')} must vote for ${node} in term ${term}`),
-  ];
+  return [timeout(node, 'election'), until(granted, `${voters.join(' and ')} must vote for ${node} in term ${term}`)];
 }
 
 const untilLeader = (node: string, term: number): ScriptStep =>
@@ -74,12 +78,12 @@ const untilCommitted = (nodes: readonly string[], index: number, term: number): 
     raftRules.firstEntry,
   );
 
-const expectNoSessions = (...nodes: readonly string[]): ScriptStep => ({
-  do: 'expect',
-  all: nodes.map((node) => ({ node, field: 'sessions', is: {} })),
-  otherwise: 'a no-op must open no session',
-  rule: raftRules.firstEntry,
-});
+const expectNoSessions = (...nodes: readonly string[]): ScriptStep =>
+  expect(
+    nodes.map((node) => ({ node, field: 'sessions', is: {} })),
+    'a no-op must open no session',
+    raftRules.firstEntry,
+  );
 
 const safetyCheckers = [
   'NO-OP',
@@ -108,25 +112,25 @@ const uncommittedEntries: Scenario = {
   },
   script: [
     note('S4 and S5 are down: to commit an entry takes all three of S1, S2 and S3'),
-    { do: 'crash', node: 'S4' },
-    { do: 'crash', node: 'S5' },
+    crash('S4'),
+    crash('S5'),
     ...elect('S1', 3),
     untilCommitted(['S1', 'S2', 'S3'], 4, 3),
     note('S1 is killed, and S2 leads; S4 and S5 are back'),
-    { do: 'crash', node: 'S1' },
-    { do: 'restart', node: 'S4' },
-    { do: 'restart', node: 'S5' },
+    crash('S1'),
+    restart('S4'),
+    restart('S5'),
     wait(1),
     ...elect('S2', 4),
     untilCommitted(['S2', 'S3', 'S4', 'S5'], 5, 4),
     note('S2 is killed, and S1 is back; S3 leads'),
-    { do: 'crash', node: 'S2' },
-    { do: 'restart', node: 'S1' },
+    crash('S2'),
+    restart('S1'),
     wait(1),
     ...elect('S3', 5),
     untilCommitted(['S1', 'S3', 'S4', 'S5'], 6, 5),
     note('S1 deposes S3: it leads for the second time'),
-    { do: 'restart', node: 'S2' },
+    restart('S2'),
     wait(1),
     ...elect('S1', 6),
     untilCommitted(fiveServers, 7, 6),
@@ -157,33 +161,33 @@ const figure8UntilTerm4: readonly ScriptStep[] = [
     raftRules.firstEntry,
   ),
   wait(20),
-  { do: 'crash', node: 'S1' },
+  crash('S1'),
   note('Fig. 8(b): S5 wins term 3 with S3 and S4; its no-op is on its own disk alone'),
   connect(['S3', 'S4', 'S5']),
-  { do: 'timeout', node: 'S5', timer: 'election' },
+  timeout('S5', 'election'),
   wait(60),
   ...collectVotes('S5', 3, ['S3', 'S4']),
   keepOnlyLinks(['S3', 'S5'], ['S4', 'S5']),
   untilLeader('S5', 3),
   wait(20),
-  { do: 'crash', node: 'S5' },
+  crash('S5'),
   note('Fig. 8(c): S1 is back, and S2 and S3 vote for it in term 4'),
-  { do: 'restart', node: 'S1' },
+  restart('S1'),
   connect(['S1', 'S2', 'S3']),
   wait(1),
-  { do: 'timeout', node: 'S1', timer: 'election' },
+  timeout('S1', 'election'),
   wait(60),
   ...collectVotes('S1', 4, ['S2', 'S3']),
 ];
 
 const s5TriesTerm5: readonly ScriptStep[] = [
-  { do: 'crash', node: 'S1' },
-  { do: 'restart', node: 'S5' },
+  crash('S1'),
+  restart('S5'),
   connect(['S2', 'S3', 'S4', 'S5']),
   wait(1),
-  { do: 'timeout', node: 'S5', timer: 'election' },
+  timeout('S5', 'election'),
   wait(60),
-  { do: 'timeout', node: 'S5', timer: 'election' },
+  timeout('S5', 'election'),
 ];
 
 test('stays safe when a leader crashes before its no-op is fully replicated', async () => {
@@ -226,9 +230,9 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
         note('Fig. 8(e): S1 crashes; S5 can win no more, and S2 commits what is left'),
         ...s5TriesTerm5,
         wait(100),
-        { do: 'timeout', node: 'S2', timer: 'election' },
+        timeout('S2', 'election'),
         wait(60),
-        { do: 'timeout', node: 'S2', timer: 'election' },
+        timeout('S2', 'election'),
         until(
           [
             { node: 'S2', field: 'commitIndex', atLeast: 4 },
@@ -263,22 +267,22 @@ test('returns a read index that covers every entry committed before the read', a
           'every server must commit two entries: entry 1 and the no-op of term 2',
           raftRules.firstEntry,
         ),
-        { do: 'ask', node: 'S1', message: readRequest },
+        ask('S1', readRequest),
         wait(20),
         note('S1 commits entry 3 with S2, and crashes before S2 hears that it is committed'),
         connect(['S1', 'S2']),
-        { do: 'ask', node: 'S1', message: put('x') },
+        ask('S1', put('x')),
         until([{ node: 'S1', field: 'commitIndex', is: 3 }], "S1 must commit the client's command as entry 3"),
-        { do: 'crash', node: 'S1' },
+        crash('S1'),
         note('S3 votes for S2; then nothing that S2 sends arrives'),
         connect(['S2', 'S3']),
         ...collectVotes('S2', 3, ['S3']),
         keepOnlyLinks(['S3', 'S2']),
         untilLeader('S2', 3),
         note('S2 leads, with entry 3 in its log and commitIndex 2'),
-        { do: 'ask', node: 'S2', message: readRequest },
+        ask('S2', readRequest),
         wait(30),
-        { do: 'ask', node: 'S2', message: readRequest },
+        ask('S2', readRequest),
         note('now S3 hears S2'),
         connect(['S2', 'S3']),
         until(
@@ -286,8 +290,8 @@ test('returns a read index that covers every entry committed before the read', a
           'S2 must commit its no-op, as entry 4, once it can reach S3',
           raftRules.firstEntry,
         ),
-        { do: 'ask', node: 'S2', message: readRequest },
-        { do: 'ask', node: 'S3', message: readRequest },
+        ask('S2', readRequest),
+        ask('S3', readRequest),
         wait(20),
       ],
     },
@@ -307,7 +311,7 @@ const s2WinsWhileS1Writes: readonly ScriptStep[] = [
   connect(['S1', 'S2']),
   ...collectVotes('S1', 2, ['S2']),
   note("S1's disk is slow from now on"),
-  { do: 'slow-disk', node: 'S1', byMs: 300 },
+  slowDisk('S1', 300),
   untilLeader('S1', 2),
   connect(['S1', 'S2', 'S3']),
   ...elect('S2', 3),
@@ -328,9 +332,9 @@ const deposedWhileWriting: Scenario = {
   script: [
     ...s2WinsWhileS1Writes,
     wait(800),
-    { do: 'slow-disk', node: 'S1', byMs: 0 },
+    slowDisk('S1', 0),
     wait(400),
-    { do: 'ask', node: 'S2', message: put('x') },
+    ask('S2', put('x')),
     until(
       ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 3 })),
       'every server must commit three entries: entry 1, the no-op of term 3 and one command',
@@ -361,7 +365,7 @@ const candidateWhileWriting: Scenario = {
       'S2 must replicate its no-op of term 3 to S1, as entry 2',
       raftRules.firstEntry,
     ),
-    { do: 'slow-disk', node: 'S1', byMs: 0 },
+    slowDisk('S1', 0),
     ...elect('S1', 4),
     untilCommitted(['S1', 'S2', 'S3'], 3, 4),
   ],
@@ -392,7 +396,7 @@ const deposedImmediately: Scenario = {
       raftRules.firstEntry,
     ),
     wait(20),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(60),
   ],
 };
@@ -408,11 +412,11 @@ test('appends one no-op per term despite late votes and leader changes', async (
       script: [
         ...elect('S1', 2),
         wait(200),
-        { do: 'ask', node: 'S1', message: put('x') },
+        ask('S1', put('x')),
         wait(200),
         ...elect('S4', 3),
         wait(30),
-        { do: 'ask', node: 'S4', message: put('y') },
+        ask('S4', put('y')),
         until(
           fiveServers.map((node) => ({ node, field: 'commitIndex', is: 5 })),
           'every server must commit five entries: entry 1, two no-ops and two commands',

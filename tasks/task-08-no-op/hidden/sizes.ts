@@ -1,5 +1,4 @@
-import { raftRules, type Scenario } from '#harness/suite';
-import { narrowSizes, raftSizes } from '#harness/unstable';
+import { ask, narrowSizes, raftRules, raftSizes, type Scenario } from '#harness/suite';
 
 /** S1 has committed and applied its no-op, so it must serve a read. */
 const expectRead: NonNullable<Scenario['reactions']> = function* (run) {
@@ -9,7 +8,7 @@ const expectRead: NonNullable<Scenario['reactions']> = function* (run) {
       .slice(askedAt)
       .flatMap((event) => (event.kind === 'leave' && event.departure.kind === 'answer' ? [event.departure.reply] : []))
       .at(0);
-  yield { do: 'ask', node: 'S1', message: { read: true } };
+  yield ask('S1', { read: true });
   yield { do: 'await', isReached: () => findReply() !== undefined, withinMs: 100 };
   if ((findReply() as { readonly ok: boolean } | undefined)?.ok !== false) return;
   yield {

@@ -1,6 +1,8 @@
 import {
   allHoldEntry1,
   connect,
+  crash,
+  expect,
   idleRuns,
   inOrder,
   note,
@@ -8,17 +10,21 @@ import {
   overtakenByTerm,
   put,
   raftRules,
+  release,
+  restart,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   test,
+  timeout,
   wait,
   writesOvertaken,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { Index } from '#tasks/task-09-snapshots';
 import { space } from './fuzz.ts';
 import { crashesWithLongerLog } from './interrupted-install.ts';
@@ -61,12 +67,11 @@ const hasApplied = (nodes: readonly string[], index: Index) =>
 const untilApplied = (nodes: readonly string[], index: Index): ScriptStep =>
   until(hasApplied(nodes, index), `${nodes.join(', ')} must apply exactly the entries up to ${index}`);
 
-const expectBoundedLogs: ScriptStep = {
-  do: 'expect',
-  all: servers.map((node) => ({ node, field: 'log.length', atMost: RETAINED_MAX })),
-  otherwise: `a server must keep at most ${RETAINED_MAX} applied entries in its log`,
-  rule: raftRules.compaction,
-};
+const expectBoundedLogs: ScriptStep = expect(
+  servers.map((node) => ({ node, field: 'log.length', atMost: RETAINED_MAX })),
+  `a server must keep at most ${RETAINED_MAX} applied entries in its log`,
+  raftRules.compaction,
+);
 
 const untilCompacted = (node: string, index: Index): ScriptStep => ({
   ...(until(
@@ -83,8 +88,8 @@ const s3HasTwoEntries = until(
 );
 
 const restartAll: readonly ScriptStep[] = [
-  ...servers.map((node): ScriptStep => ({ do: 'crash', node })),
-  ...servers.map((node): ScriptStep => ({ do: 'restart', node })),
+  ...servers.map((node): ScriptStep => crash(node)),
+  ...servers.map((node): ScriptStep => restart(node)),
 ];
 
 const restartAfterManyCommands: Scenario = {
@@ -115,7 +120,7 @@ type Absence = readonly [name: string, leaves: readonly ScriptStep[], returns: r
 const absences: readonly Absence[] = [
   ['is partitioned from the others', [connect(['S1', 'S2'])], [connect(servers)]],
   ['is paused', [{ do: 'pause', node: 'S3' }], [{ do: 'resume', node: 'S3' }]],
-  ['is down', [{ do: 'crash', node: 'S3' }], [{ do: 'restart', node: 'S3' }]],
+  ['is down', [crash('S3')], [restart('S3')]],
 ];
 
 /** S3 falls so far behind that it needs a snapshot. */
@@ -144,7 +149,7 @@ function laggingFollower([name, disconnect, reconnect]: Absence): Scenario {
       ...sendPuts('S1', 6, 20, MANY_COMMANDS + 1),
       untilApplied(servers, 8 + MANY_COMMANDS),
       note('S1 is gone; S3 leads, with the log that it has received'),
-      { do: 'crash', node: 'S1' },
+      crash('S1'),
       ...elect('S3', 3),
       until(hasApplied(['S2', 'S3'], 9 + MANY_COMMANDS), "S2 and S3 must commit and apply S3's no-op without S1"),
     ],
@@ -158,7 +163,7 @@ const rejectedInHigherTerm: Scenario = {
   script: [
     ...leaveS3Behind(),
     note('S3 begins term 3, and nobody hears it; then the snapshot of S1 reaches it'),
-    { do: 'timeout', node: 'S3', timer: 'election' },
+    timeout('S3', 'election'),
     wait(60),
     connect(['S1', 'S3']),
     until(
@@ -166,12 +171,11 @@ const rejectedInHigherTerm: Scenario = {
       "S1 must send S3 a snapshot, and adopt the higher term from S3's reply",
       raftRules.terms,
     ),
-    {
-      do: 'expect',
-      all: [{ node: 'S1', field: 'role', is: 'follower' }],
-      otherwise: 'S1 must become a follower when it adopts term 3',
-      rule: raftRules.terms,
-    },
+    expect(
+      [{ node: 'S1', field: 'role', is: 'follower' }],
+      'S1 must become a follower when it adopts term 3',
+      raftRules.terms,
+    ),
     ...keepsTermOfAnswer('S1', 3),
   ],
 };
@@ -188,7 +192,7 @@ const rejectionThenNewLeader: Scenario = {
   ],
   script: [
     ...leaveS3Behind(),
-    { do: 'timeout', node: 'S3', timer: 'election' },
+    timeout('S3', 'election'),
     wait(60),
     { do: 'hold', from: 'S3', to: 'S1' },
     connect(['S1', 'S3']),
@@ -261,7 +265,7 @@ const snapshotOfPrefix: Scenario = {
     connect(['S1', 'S2']),
     wait(120),
     note('now S1 hears what S2 had confirmed'),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(60),
     note('all hear each other again'),
     connect(servers),
@@ -368,16 +372,16 @@ const supersededSnapshot: Scenario = {
     connect(servers),
     wait(120),
     note('the machine of S3 catches up, and its disk is slow'),
-    { do: 'slow-disk', node: 'S3', byMs: 100 },
+    slowDisk('S3', 100),
     { do: 'slow-machine', node: 'S3', byMs: 0 },
     until(
       [{ node: 'S3', field: 'lastApplied', is: 2 + MANY_COMMANDS }],
       'S3 must apply the committed entries once its state machine is fast again',
     ),
     wait(20),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(300),
-    { do: 'slow-disk', node: 'S3', byMs: 0 },
+    slowDisk('S3', 0),
     untilApplied(servers, 6 + 2 * MANY_COMMANDS),
     note('S3 has to take snapshots of its own again'),
     ...sendPuts('S1', MANY_COMMANDS, 8, 2 * MANY_COMMANDS + 5),
@@ -400,7 +404,7 @@ test('keeps acknowledged entries when a snapshot arrives late', async () => {
 
 /** Each server starts an election in turn, so that a server with the longest log ends up as leader. */
 const campaignInTurn: readonly ScriptStep[] = ['S3', 'S2', 'S1'].flatMap((node): ScriptStep[] => [
-  { do: 'timeout', node, timer: 'election' },
+  timeout(node, 'election'),
   wait(60),
 ]);
 
@@ -415,8 +419,8 @@ function crashWhileCompacting(afterEffects: number): Scenario {
       { do: 'crash', node: 'S1', afterEffects },
       ...sendPuts('S1', 4, 8, MANY_COMMANDS + 1),
       wait(200),
-      { do: 'crash', node: 'S1' },
-      { do: 'restart', node: 'S1' },
+      crash('S1'),
+      restart('S1'),
       ...campaignInTurn,
     ],
     settleWithinMs: 3000,
@@ -434,8 +438,8 @@ function crashWhileInstalling(afterEffects: number): Scenario {
       { do: 'crash', node: 'S3', afterEffects },
       connect(servers),
       wait(300),
-      { do: 'crash', node: 'S3' },
-      { do: 'restart', node: 'S3' },
+      crash('S3'),
+      restart('S3'),
       untilApplied(servers, 2 + MANY_COMMANDS),
       ask('S1', put('last')),
       untilApplied(servers, 3 + MANY_COMMANDS),
@@ -462,10 +466,10 @@ const slowWrites: Scenario = {
   script: [
     ...elect('S1', 2),
     ...sendPuts('S1', 4, 10),
-    ...servers.map((node): ScriptStep => ({ do: 'slow-disk', node, byMs: 25 })),
+    ...servers.map((node): ScriptStep => slowDisk(node, 25)),
     ...sendPuts('S1', 30, 9, 5),
     ...restartAll,
-    ...servers.map((node): ScriptStep => ({ do: 'slow-disk', node, byMs: 0 })),
+    ...servers.map((node): ScriptStep => slowDisk(node, 0)),
     wait(5),
     ...campaignInTurn,
     wait(300),
@@ -518,7 +522,7 @@ const retryAcrossSnapshot: Scenario = {
     untilCompacted('S1', 3),
     connect(servers),
     untilApplied(servers, 3 + MANY_COMMANDS),
-    { do: 'crash', node: 'S1' },
+    crash('S1'),
     ...elect('S3', 3),
     note('the client has not heard of its last two requests, and repeats them'),
     ask('S3', clientCas(MANY_COMMANDS)),
@@ -528,10 +532,10 @@ const retryAcrossSnapshot: Scenario = {
     ask('S3', clientCas(MANY_COMMANDS + 1)),
     wait(300),
     note('everybody who is left restarts, and it repeats the last one'),
-    { do: 'crash', node: 'S3' },
-    { do: 'crash', node: 'S2' },
-    { do: 'restart', node: 'S2' },
-    { do: 'restart', node: 'S3' },
+    crash('S3'),
+    crash('S2'),
+    restart('S2'),
+    restart('S3'),
     ...elect('S2', 4),
     ask('S2', clientCas(MANY_COMMANDS + 1)),
     wait(300),

@@ -1,5 +1,6 @@
 import {
   allHoldEntry1,
+  ask,
   connect,
   crash,
   put,
@@ -16,7 +17,7 @@ import { RETAINED_MAX } from './judges.ts';
 const { elect } = stepsWithin(5000);
 
 const manyPuts = Array.from({ length: RETAINED_MAX + 4 }, (_, i): ScriptStep[] => [
-  { do: 'ask', node: 'S1', message: put(`k${i + 1}`) },
+  ask('S1', put(`k${i + 1}`)),
   wait(2),
 ]).flat();
 

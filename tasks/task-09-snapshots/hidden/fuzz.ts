@@ -12,8 +12,8 @@ import {
   type Row,
 } from '#harness/suite';
 import { accessorsRow, compactionRows, trimmedRow } from './log-rows.ts';
-import { lateReplyRow, receiverRow } from './transfer-rows.ts';
 import { sizes } from './sizes.ts';
+import { lateReplyRow, receiverRow } from './transfer-rows.ts';
 
 const checkers = [
   'ROLES',

@@ -4,6 +4,7 @@
 
 import {
   allHoldEntry1,
+  ask,
   connect,
   crash,
   heal,
@@ -11,6 +12,7 @@ import {
   note,
   put,
   raftRules,
+  release,
   restart,
   stepsWithin,
   wait,
@@ -133,11 +135,7 @@ function matchingLog(write: number): Scenario {
       note('S3 gets many entries, but its replies are held back'),
       connect(['S1', 'S3']),
       { do: 'hold', from: 'S3', to: 'S1' },
-      ...Array.from({ length: LAST_INDEX - 2 }, (_, i): ScriptStep => ({
-        do: 'ask',
-        node: 'S1',
-        message: put(`k${i}`),
-      })),
+      ...Array.from({ length: LAST_INDEX - 2 }, (_, i): ScriptStep => ask('S1', put(`k${i}`))),
       wait(70),
       connect(['S1', 'S2']),
       ...sendFirstSnapshot,
@@ -154,7 +152,7 @@ function matchingLog(write: number): Scenario {
         nodes: ['S3'],
         wrong: wrong.state('log'),
       };
-    yield { do: 'release', order: 'oldest-first' };
+    yield release;
   });
 }
 

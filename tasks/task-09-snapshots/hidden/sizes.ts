@@ -1,4 +1,4 @@
-import { narrowSizes, raftSizes } from '#harness/unstable';
+import { narrowSizes, raftSizes } from '#harness/suite';
 
 const checkers = ['DUR', 'MATCH-SOUND', 'SNAPSHOT', 'COMMIT-MONO', 'SMS', 'APPLY-ORDER', 'RESULT', 'ANSWER'];
 

@@ -1,6 +1,6 @@
 import {
-  canonicalText,
   allOf,
+  canonicalText,
   describeDifferences,
   isEqual,
   logOf,
@@ -33,20 +33,20 @@ import { anyCompaction, anyLogAccess, anyReceiver, anyReply, anyTrim } from './f
 import {
   appliedUpTo,
   commitIndexIs,
+  compactionReasons,
   compactTwice,
   describeWrongMachine,
   followerState,
   hasBoundedLog,
   hasValidSnapshot,
-  compactionReasons,
   installReasons,
-  restoreReasons,
-  snapshotReasons,
   last,
   logEndsAt,
+  restoreReasons,
   RETAINED_MAX,
   roleIs,
   snapshotIs,
+  snapshotReasons,
   trimsTo,
   type Check,
   type History,
@@ -470,7 +470,7 @@ const sessionsInMap: History = {
 const sharesNothingRow: Row = {
   name: "the snapshot is independent of the server's state",
   state: stateAfterApplying(24),
-  calls: [{ ...take, spoiled: true }],
+  calls: [{ ...take, mutatesResult: true }],
   check: (outcomes) => {
     const { machine, sessions } = last(outcomes).state;
     const shares = (field: string) => ({

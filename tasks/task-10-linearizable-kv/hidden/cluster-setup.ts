@@ -1,4 +1,4 @@
-import { wait, type ScriptStep } from '#harness/suite';
+import { timeout, wait, type ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/task-10-linearizable-kv';
 
 /** Raft's invariants come first, because a violation of one of them is the root cause. */
@@ -29,6 +29,6 @@ export const LEASE_EXPIRY_MS = 240;
  */
 export const takeOver = (node: NodeId): readonly ScriptStep[] => [
   wait(LEASE_EXPIRY_MS),
-  { do: 'timeout', node, timer: 'election' },
+  timeout(node, 'election'),
   wait(100),
 ];

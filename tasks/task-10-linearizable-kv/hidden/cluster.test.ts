@@ -1,6 +1,9 @@
 import {
   allHoldEntry1,
+  ask,
   connect,
+  crash,
+  heal,
   hold,
   idleRuns,
   inOrder,
@@ -9,16 +12,19 @@ import {
   outlastingRuns,
   raftRules,
   release,
+  restart,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   test,
+  timeout,
   wait,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
 import { checkers, LEASE_EXPIRY_MS, takeOver } from './cluster-setup.ts';
 import {
@@ -68,11 +74,7 @@ import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(20_000);
 
-const submit = (client: NodeId, operation: KvOperation): ScriptStep => ({
-  do: 'ask',
-  node: client,
-  message: operation,
-});
+const submit = (client: NodeId, operation: KvOperation): ScriptStep => ask(client, operation);
 
 const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
@@ -106,7 +108,7 @@ function partition(groups: readonly (readonly NodeId[])[], clientReach: Reachabl
 /** C1's requests arrive, but the replies are dropped. */
 const dropRepliesToC1: ScriptStep = { do: 'cut', links: serverIds.map((server) => [server, 'C1'] as const) };
 
-const healNetwork: ScriptStep = { do: 'heal' };
+const healNetwork: ScriptStep = heal;
 
 const threeServers = { ...allHoldEntry1(serverIds), clients: 2, settleWithinMs: 20_000, mustAnswer: true } as const;
 
@@ -233,7 +235,7 @@ const lateConfirmation = (readsBefore: number): Scenario => ({
         ['C3', 'S3'],
       ],
     },
-    { do: 'timeout', node: 'S2', timer: 'election' },
+    timeout('S2', 'election'),
     wait(10),
     submit('C2', write('x', 1)),
     wait(14),
@@ -279,8 +281,8 @@ const allRestart: Scenario = {
     wait(FAILOVER_MS),
     submit('C1', write('x', 1)),
     wait(OPERATION_MS),
-    ...serverIds.map((node): ScriptStep => ({ do: 'crash', node })),
-    ...serverIds.map((node): ScriptStep => ({ do: 'restart', node })),
+    ...serverIds.map((node): ScriptStep => crash(node)),
+    ...serverIds.map((node): ScriptStep => restart(node)),
     wait(LEASE_EXPIRY_MS),
     note('S1 leads again, and its machine is slow'),
     { do: 'slow-machine', node: 'S1', byMs: 20 },
@@ -349,7 +351,7 @@ test('confirms its leadership with a majority before it serves a read', async ()
 const earliestTakeover: readonly ScriptStep[] = [
   partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
   wait(135),
-  { do: 'timeout', node: 'S2', timer: 'election' },
+  timeout('S2', 'election'),
   wait(12),
   submit('C2', write('x', 1)),
   wait(14),
@@ -398,7 +400,7 @@ const slowReplies: Scenario = {
     wait(4),
     partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
     wait(70),
-    { do: 'timeout', node: 'S2', timer: 'election' },
+    timeout('S2', 'election'),
     wait(12),
     submit('C2', write('x', 1)),
     wait(14),
@@ -430,7 +432,7 @@ const eagerCandidate: Scenario = {
     submit('C1', read('x')),
     wait(6),
     partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
-    { do: 'timeout', node: 'S3', timer: 'election' },
+    timeout('S3', 'election'),
     wait(12),
     submit('C2', write('x', 1)),
     wait(55),
@@ -482,7 +484,7 @@ const deposedWithPendingCommand = (operation: KvOperation, leaderlessMs = LEADER
     submit('C1', operation),
     wait(100),
     note('S2 asks for votes: S1 hears of a later term, and leads no longer'),
-    { do: 'timeout', node: 'S2', timer: 'election' },
+    timeout('S2', 'election'),
     wait(leaderlessMs),
     note('S3 leads, and commits what it has'),
     healNetwork,
@@ -516,8 +518,8 @@ const forwarded: Scenario = {
     },
     submit('C1', write('x', 1)),
     wait(60),
-    { do: 'crash', node: 'S1' },
-    { do: 'restart', node: 'S1' },
+    crash('S1'),
+    restart('S1'),
     healNetwork,
     note('S1 has forgotten who asked; nobody leads'),
     wait(LEADERLESS_MS),
@@ -549,7 +551,7 @@ const forwardedOnce: Scenario = {
     { do: 'cut', links: [['S1', 'S2']] },
     sendOnceToS2,
     wait(60),
-    { do: 'crash', node: 'S1' },
+    crash('S1'),
     wait(LEADERLESS_MS),
   ],
 };
@@ -566,7 +568,7 @@ const deposeS1WithoutTellingS2: readonly ScriptStep[] = [
       ['S2', 'S3'],
     ],
   },
-  { do: 'timeout', node: 'S3', timer: 'election' },
+  timeout('S3', 'election'),
   wait(30),
   partition([['S1', 'S2'], ['S3']]),
 ];
@@ -701,7 +703,7 @@ const simultaneousReplies: Scenario = {
     ...hold(serverIds, ['C1']),
     submit('C1', write('x', 1)),
     wait(FAILOVER_MS),
-    { do: 'slow-disk', node: 'C1', byMs: 20 },
+    slowDisk('C1', 20),
     release,
     wait(30),
     submit('C1', read('x')),
@@ -742,7 +744,7 @@ test('executes an operation once, even if the client retries', async () => {
   await simulate({ scenario: deposedWithPendingCommand(cas('x', 0, 1), 50), checkers: clientCheckers, seeds: 1 });
   await simulate({ scenario: simultaneousReplies, checkers: clientCheckers, seeds: 1 });
   // A crashed leader can't serve the stale reads that step 6 is about.
-  await simulate({ scenario: lateReply({ do: 'crash', node: 'S1' }), checkers: clientCheckers, seeds: 1 });
+  await simulate({ scenario: lateReply(crash('S1')), checkers: clientCheckers, seeds: 1 });
   await simulateAll({
     scenarios: [
       overwrittenBeforeRetry(write('x', 1)),
@@ -768,8 +770,8 @@ const leaderCrashesAfterCommit: Scenario = {
     dropRepliesToC1,
     submit('C1', write('x', 1)),
     wait(100),
-    { do: 'crash', node: 'S1' },
-    { do: 'restart', node: 'S1' },
+    crash('S1'),
+    restart('S1'),
     healNetwork,
     note('S1 has forgotten who asked; nobody leads'),
     wait(LEADERLESS_MS),
@@ -866,11 +868,11 @@ const leaderInMinority: Scenario = {
     untilProgress(serverIds, 'every server must catch up once the partition heals'),
     submit('C2', write('x', 'after')),
     wait(OPERATION_MS),
-    { do: 'crash', node: 'leader' },
+    crash('leader'),
     wait(500),
     submit('C2', cas('x', 'after', 'later')),
     wait(3 * OPERATION_MS),
-    { do: 'restart', node: 'crashed' },
+    restart('crashed'),
   ],
 };
 
@@ -919,10 +921,7 @@ const staleLeaderHint: Scenario = {
 test('makes progress with a majority and catches up after a partition', async () => {
   await simulate({ scenario: leaderInMinority, checkers: clientCheckers, seeds: 1 });
   await simulate({
-    scenario: leaderLost('the leader crashes and stays down; its client keeps sending writes', {
-      do: 'crash',
-      node: 'S1',
-    }),
+    scenario: leaderLost('the leader crashes and stays down; its client keeps sending writes', crash('S1')),
     checkers: clientCheckers,
     seeds: 1,
   });

@@ -11,6 +11,7 @@ import {
   restart,
   simulateAll,
   stepsWithin,
+  timeout,
   wait,
   wrong,
   type Scenario,
@@ -74,7 +75,7 @@ export const call = (run: ObservedRun, client: NodeId, server: NodeId, operation
   waitFor(run, replyTo(client), REPLY_MS, request(run, client, server, operation));
 
 /** Writes at a server that has just won its election, and leaves time for the reply and another client's request. */
-export function* writeAt(run: ObservedRun, server: NodeId, operation: KvOperation): Steps {
+function* writeAt(run: ObservedRun, server: NodeId, operation: KvOperation): Steps {
   // A leader may refuse requests until it has committed its no-op.
   yield* waitFor(run, commits(server), REPLY_MS);
   yield* call(run, 'C2', server, operation);
@@ -92,7 +93,7 @@ export function* replaceLeader(run: ObservedRun, beforeElection?: () => ScriptSt
   const endMs = run.now() + REPLY_MS;
   while (run.state('S3')?.['role'] !== 'leader' && run.now() < endMs) {
     if (beforeElection) yield beforeElection();
-    yield* waitFor(run, becomes('S3', 'leader'), ELECTION_RETRY_MS, { do: 'timeout', node: 'S3', timer: 'election' });
+    yield* waitFor(run, becomes('S3', 'leader'), ELECTION_RETRY_MS, timeout('S3', 'election'));
   }
   yield* writeAt(run, 'S3', newWrite);
 }
@@ -361,7 +362,7 @@ export const leaseScenarios: readonly Scenario[] = [
   leaseScenario('S2 confirms the leader; S3 asks that leader for its vote, and takes over', function* (run) {
     yield* confirmThenIsolate(run);
     yield { do: 'cut', links: [['S1', 'S2']] };
-    yield* waitFor(run, becomes('S3', 'leader'), ELECTION_RETRY_MS, { do: 'timeout', node: 'S3', timer: 'election' });
+    yield* waitFor(run, becomes('S3', 'leader'), ELECTION_RETRY_MS, timeout('S3', 'election'));
     yield isolateS1;
     yield* replaceLeader(run);
   }),

@@ -1,7 +1,7 @@
 // A design may serve reads at any server, for example with a read index that a follower gets from the leader. So these
 // scenarios ask the servers that direct-reads.ts leaves out. None requires a value, only that no value is stale.
 
-import { connect, crash, hold, note, release, restart, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { connect, crash, hold, note, release, restart, slowDisk, timeout, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/task-10-linearizable-kv';
 import { LEASE_EXPIRY_MS } from './cluster-setup.ts';
 import {
@@ -28,8 +28,6 @@ const FOLLOWER_READ_MS = 3 * ROUND_TRIP_MS;
 
 const readsAtS2 = { tags: ['read-at-follower'], situations: [arrivesAfterWrite('S2')] };
 
-const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
-
 /** S2 gets no more entries or heartbeats, but it can still ask the leader and get a reply. */
 const loseReplicationToS2: Reaction = {
   do: 'filter',
@@ -52,7 +50,7 @@ export const laggingServers: readonly Scenario[] = [
       yield* call(run, 'C1', 'S2', readX);
       yield connect(['S1', 'S3']);
       yield* call(run, 'C3', 'S2', readX);
-      yield timeout('S2');
+      yield timeout('S2', 'election');
       yield* call(run, 'C1', 'S2', readX);
     },
   },
@@ -100,7 +98,7 @@ const followerOfNewLeader: Scenario = {
     yield connect(['S2', 'S3']);
     yield note('both state machines are slow');
     for (const node of ['S2', 'S3']) yield { do: 'slow-machine', node, byMs: 20 };
-    yield* waitFor(run, becomes('S3', 'leader'), REPLY_MS, timeout('S3'));
+    yield* waitFor(run, becomes('S3', 'leader'), REPLY_MS, timeout('S3', 'election'));
     yield* waitFor(run, receives('S2', 'S3'), REPLY_MS);
     yield* waitFor(run, commits('S3'), REPLY_MS, request(run, 'C3', 'S2', readX));
     yield* call(run, 'C1', 'S2', readX);
@@ -118,8 +116,8 @@ const singleServerRestarts: Scenario = {
     yield* [crash('S1'), restart('S1')];
     yield request(run, 'C3', 'S1', readX);
     yield wait(LEASE_EXPIRY_MS);
-    yield { do: 'slow-disk', node: 'S1', byMs: 20 };
-    yield timeout('S1');
+    yield slowDisk('S1', 20);
+    yield timeout('S1', 'election');
     yield* call(run, 'C1', 'S1', readX);
   },
 };

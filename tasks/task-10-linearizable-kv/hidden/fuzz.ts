@@ -1,6 +1,7 @@
 import {
   allHoldEntry1,
   allOf,
+  ask,
   commonDimensions,
   connect,
   crash,
@@ -98,10 +99,7 @@ function drawFailover(random: Random): Scenario {
   const minority = servers.filter((id) => !majority.includes(id));
   const newLeader = random.pick(majority);
   const isPartition = random.chance(0.5);
-  const writeAndWait = (value: number, ms: number): ScriptStep[] => [
-    { do: 'ask', node: 'C1', message: write('x', value) },
-    wait(ms),
-  ];
+  const writeAndWait = (value: number, ms: number): ScriptStep[] => [ask('C1', write('x', value)), wait(ms)];
   return {
     ...allHoldEntry1(servers),
     clients: 1,

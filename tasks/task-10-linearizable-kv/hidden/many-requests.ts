@@ -1,16 +1,18 @@
 import {
+  ask,
   connect,
   crash,
   isEqual,
+  isResultCode,
   note,
   raftRules,
   replicasOf,
   stepsWithin,
+  timeout,
   wait,
   wrong,
   type Scenario,
 } from '#harness/suite';
-import { isResultCode } from '#harness/unstable';
 import type { KvOperation, KvReply, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
 import { LEASE_EXPIRY_MS } from './cluster-setup.ts';
 import { becomes, commits, finishes, successFor, waitFor, type ObservedRun, type Steps } from './events.ts';
@@ -231,7 +233,7 @@ function* askReplacedLeader(run: ObservedRun, requests: Requests, size: Size): S
   yield* requests.requireResult(leader, fromClient('R', 1, read('x')));
   yield connect(run.servers.slice(0, quorum), run.servers.slice(quorum));
   yield wait(LEASE_EXPIRY_MS);
-  yield* waitFor(run, becomes('S1', 'leader'), PATIENCE_MS, { do: 'timeout', node: 'S1', timer: 'election' });
+  yield* waitFor(run, becomes('S1', 'leader'), PATIENCE_MS, timeout('S1', 'election'));
   yield* waitFor(run, commits('S1'), PATIENCE_MS);
   const before = requests.resultCount;
   yield* requests.send('S1', fromClient('W', 1, write('x', 'new')));
@@ -246,7 +248,7 @@ function* askReplacedLeader(run: ObservedRun, requests: Requests, size: Size): S
 function* requireClientResult(run: ObservedRun, leader: NodeId): Steps {
   const count = OPERATIONS_PER_SERVER * run.servers.length;
   for (let i = 0; i < count; i++) {
-    yield* waitFor(run, finishes('C1'), LONG_WAIT_MS, { do: 'ask', node: 'C1', message: write('z', 0) });
+    yield* waitFor(run, finishes('C1'), LONG_WAIT_MS, ask('C1', write('z', 0)));
     if (!run.isFree('C1') || run.events.some(successFor('C1'))) return;
   }
   yield {

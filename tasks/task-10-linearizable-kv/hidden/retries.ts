@@ -1,5 +1,6 @@
 import {
   allHoldEntry1,
+  ask,
   connect,
   crash,
   heal,
@@ -9,7 +10,9 @@ import {
   raftRules,
   release,
   restart,
+  slowDisk,
   stepsWithin,
+  timeout,
   wait,
   wrong,
   type Scenario,
@@ -62,7 +65,7 @@ function* submitUntil(run: ObservedRun, client: NodeId, message: KvOperation, is
   const start = run.events.length;
   const isOver: EventTest = (event) => isAwaited(event) || finishes(client)(event);
   for (let i = 0; i < OPERATIONS_MAX && run.isFree(client) && !run.events.slice(start).some(isAwaited); i++)
-    yield* waitFor(run, isOver, CLIENT_MS, { do: 'ask', node: client, message });
+    yield* waitFor(run, isOver, CLIENT_MS, ask(client, message));
 }
 
 function* finish(run: ObservedRun, client: NodeId): Steps {
@@ -93,7 +96,7 @@ function* deposeAfterAppend(run: ObservedRun, operation: KvOperation): Steps {
     ],
   });
   yield note('S2 lacks the entry, so its election only makes S1 step down');
-  yield { do: 'timeout', node: 'S2', timer: 'election' };
+  yield timeout('S2', 'election');
   yield* waitFor(run, becomes('S1', 'follower'), LEASE_EXPIRY_MS, { do: 'cut', links: [['S3', 'S1']] });
   yield heal;
 }
@@ -188,7 +191,7 @@ export const duplicatedResult: Scenario = {
     for (const from of serverIds) yield { do: 'hold', from, to: 'C1', duplicates: true };
     yield* complete(run, 'C1', read('x'));
     yield* complete(run, 'C2', write('x', 1));
-    yield { do: 'ask', node: 'C1', message: read('x') };
+    yield ask('C1', read('x'));
     yield release;
     yield* finish(run, 'C1');
   },
@@ -211,7 +214,7 @@ export const twoResultsAtOnce: Scenario = {
     yield* hold(serverIds, ['C1']);
     yield* submitUntil(run, 'C1', write('x', 1), successFor('C1'));
     if (!run.isFree('C1')) yield* waitFor(run, (event) => successFor('C1')(event) || finishes('C1')(event), CLIENT_MS);
-    yield { do: 'slow-disk', node: 'C1', byMs: 20 };
+    yield slowDisk('C1', 20);
     yield release;
     yield* finish(run, 'C1');
     yield* complete(run, 'C1', read('x'));
@@ -302,7 +305,7 @@ export const duplicatedErrors = (firstCopied: number): Scenario => ({
       return !isLate;
     };
     yield { do: 'filter', admits };
-    yield { do: 'ask', node: 'C1', message: write('x', 1) };
+    yield ask('C1', write('x', 1));
     for (let i = firstCopied - 1; i < ERRORS_MAX; i++) {
       if (!errors[i]) yield* waitFor(run, () => i < errors.length || run.isFree('C1'), CLIENT_MS);
       const envelope = errors[i];
@@ -341,7 +344,7 @@ export function failover(oldLeader: NodeId, follower: NodeId, newLeader: NodeId)
       yield wait(LEASE_EXPIRY_MS);
       yield* elect(newLeader, 3);
       for (let i = 0; i < FAILOVER_OPERATIONS; i++) {
-        yield { do: 'ask', node: 'C1', message: write('x', 1) };
+        yield ask('C1', write('x', 1));
         yield* finish(run, 'C1');
         if (!run.isFree('C1') || run.events.some(successFor('C1', write('x', 1)))) return;
       }

@@ -1,5 +1,14 @@
-import { allOf, canonicalText, isEqual, logOf, plainProblem, wrong, type CallOutcome, type Row } from '#harness/suite';
-import { isResultCode } from '#harness/unstable';
+import {
+  allOf,
+  canonicalText,
+  isEqual,
+  isResultCode,
+  logOf,
+  plainProblem,
+  wrong,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type {
   Command,
   KvOperation,
@@ -177,7 +186,7 @@ export const notDroppedRow = (name: string, state: Partial<RaftState>, request: 
 
 export const ok = (value: Plain = null): ProposalOutcome => ({ ok: true, value });
 export const failed = (error: string): ProposalOutcome => ({ ok: false, error });
-export const notLeader = (leaderId: string | null): ProposalOutcome => ({ ok: false, error: 'not-leader', leaderId });
+const notLeader = (leaderId: string | null): ProposalOutcome => ({ ok: false, error: 'not-leader', leaderId });
 export const unknownOutcome: ProposalOutcome = { ok: false, error: 'unknown' };
 
 /** Builds a row that calls `toReply` with a proposal's outcome and checks the reply with `isCorrect`. */

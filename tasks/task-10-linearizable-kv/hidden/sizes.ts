@@ -1,4 +1,5 @@
-import { CLUSTER_SIZES, type SizeTable } from '#harness/unstable';
+import type { SizeTable } from '#harness/suite';
+import { CLUSTER_SIZES } from '#harness/unstable';
 import { checkers } from './cluster-setup.ts';
 import { manyRequests, TRAFFIC } from './many-requests.ts';
 

@@ -1,4 +1,5 @@
 import {
+  attributeToCall,
   ballotText,
   canonicalText,
   paxosRules,
@@ -9,7 +10,6 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
-import { inCallAt } from '#harness/unstable';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
 
 export type Outcome = CallOutcome<ProposerState>;
@@ -53,7 +53,7 @@ export function uniqueBallotsRow(seenBallots: readonly (Ballot | null)[], propos
             kind: 'ballot-collision',
             message: `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`,
             callNumber: i + 1,
-            wrong: inCallAt(i, wrong.result()),
+            wrong: attributeToCall(i, wrong.result()),
           };
         owners.set(canonicalText(result), id);
       }

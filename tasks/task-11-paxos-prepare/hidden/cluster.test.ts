@@ -1,5 +1,6 @@
 import {
-  asks,
+  ask,
+  crash,
   heal,
   hold,
   inOrder,
@@ -10,11 +11,13 @@ import {
   paxosSpace,
   propose,
   release,
-  retry,
+  restart,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
   test,
+  timeout,
   traces,
   wait,
   writesOvertaken,
@@ -22,7 +25,7 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import { findCommonWait, sizedRuns } from '#harness/unstable';
+import { findCommonWait } from '#harness/unstable';
 import type { Nack, NodeId } from '#tasks/task-11-paxos-prepare';
 import { crashAcceptorAfterEachWrite, crashProposerAfterEachWrite } from './last-writes.ts';
 import { sizes } from './sizes.ts';
@@ -62,11 +65,11 @@ function crashWhileProposing(afterEffects: number): Scenario {
     `C1 gets a value to propose and crashes ${afterEffects} effects later`,
     [
       { do: 'crash', node: 'C1', afterEffects },
-      asks('C1', 'a'),
+      ask('C1', propose('a')),
       wait(30),
-      { do: 'crash', node: 'C1' },
-      { do: 'restart', node: 'C1' },
-      asks('C1', 'b'),
+      crash('C1'),
+      restart('C1'),
+      ask('C1', propose('b')),
       wait(200),
     ],
     manualRetry,
@@ -78,16 +81,16 @@ const manyBallots = scripted(
   [
     note('C1 hears nobody'),
     connectProposers({ C1: [] }),
-    asks('C1', 'a'),
-    retry('C1'),
-    retry('C1'),
+    ask('C1', propose('a')),
+    timeout('C1', 'retry'),
+    timeout('C1', 'retry'),
     wait(30),
-    { do: 'crash', node: 'C1' },
-    { do: 'restart', node: 'C1' },
+    crash('C1'),
+    restart('C1'),
     heal,
-    asks('C1', 'b'),
+    ask('C1', propose('b')),
     wait(30),
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(50),
   ],
   manualRetry,
@@ -96,20 +99,20 @@ const manyBallots = scripted(
 const rejectedThenCrashed = scripted(
   'C1 competes with C2, is told to retry, crashes, and then gets another value to propose',
   [
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     learns('C2', 'b'),
-    retry('C2'),
-    asks('C1', 'a'),
+    timeout('C2', 'retry'),
+    ask('C1', propose('a')),
     wait(50),
     connectProposers({ C1: ['S1'] }),
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(50),
-    { do: 'crash', node: 'C1' },
-    { do: 'restart', node: 'C1' },
-    asks('C1', 'c'),
+    crash('C1'),
+    restart('C1'),
+    ask('C1', propose('c')),
     wait(50),
     heal,
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(50),
   ],
   manualRetry,
@@ -120,22 +123,22 @@ const rejectedWhileWriting = scripted(
   'C1 competes with C2, is told to retry several times with a slow disk, crashes, and then gets another value to propose',
   [
     connectProposers({ C1: ['S1'], C2: ['S1'] }),
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     wait(30),
     ...hold(['S1'], ['C1']),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(30),
     { do: 'slow-disk', node: 'C1', byMs: 50 },
     release,
     wait(5),
-    retry('C1'),
-    retry('C1'),
+    timeout('C1', 'retry'),
+    timeout('C1', 'retry'),
     wait(200),
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(100),
-    { do: 'crash', node: 'C1' },
-    { do: 'restart', node: 'C1' },
-    asks('C1', 'c'),
+    crash('C1'),
+    restart('C1'),
+    ask('C1', propose('c')),
     wait(100),
   ],
   {
@@ -156,26 +159,26 @@ const rejectedWhileStartingBallot = scripted(
   'C1 has a slow disk, and gets a late reply between several retries; it crashes, and then gets another ' + 'value',
   [
     connectProposers({ C1: ['S1'], C2: ['S1'] }),
-    asks('C2', 'b'),
-    ...[1, 2].flatMap(() => [wait(30), retry('C2')]),
+    ask('C2', propose('b')),
+    ...[1, 2].flatMap(() => [wait(30), timeout('C2', 'retry')]),
     wait(30),
     ...hold(['S1'], ['C1']),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(30),
     note('the refusal of S1 is the last that C1 hears'),
     { do: 'slow-disk', node: 'C1', byMs: 50 },
-    retry('C1'),
+    timeout('C1', 'retry'),
     release,
     wait(15),
     connectProposers({ C1: [] }),
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(55),
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(400),
-    { do: 'crash', node: 'C1' },
-    { do: 'restart', node: 'C1' },
-    asks('C1', 'c'),
-    ...[1, 2].flatMap(() => [wait(150), retry('C1')]),
+    crash('C1'),
+    restart('C1'),
+    ask('C1', propose('c')),
+    ...[1, 2].flatMap(() => [wait(150), timeout('C1', 'retry')]),
     wait(150),
   ],
   {
@@ -190,17 +193,21 @@ const rejectedWhileStartingBallot = scripted(
   },
 );
 
-const simultaneousStart = scripted('C1 and C2 start at the same time', [asks('C1', 'a'), asks('C2', 'b'), wait(100)]);
+const simultaneousStart = scripted('C1 and C2 start at the same time', [
+  ask('C1', propose('a')),
+  ask('C2', propose('b')),
+  wait(100),
+]);
 
 const proposerRestarts = scripted('C1 is cut off, crashes, and then proposes another value to all acceptors', [
   connectProposers({ C1: [] }),
-  asks('C1', 'a'),
+  ask('C1', propose('a')),
   wait(30),
-  { do: 'crash', node: 'C1' },
+  crash('C1'),
   wait(30),
-  { do: 'restart', node: 'C1' },
+  restart('C1'),
   heal,
-  asks('C1', 'b'),
+  ask('C1', propose('b')),
   learns('C1', 'b'),
 ]);
 
@@ -225,18 +232,18 @@ function crashWhilePromising(afterEffects: number): Scenario {
       note('C1 asks S1, S2 and S3, and what it sends to S2 is late'),
       ...hold(['C1'], ['S2']),
       connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-      asks('C1', 'a'),
+      ask('C1', propose('a')),
       wait(30),
       { do: 'crash', node: 'S2', afterEffects },
-      asks('C2', 'b'),
+      ask('C2', propose('b')),
       wait(50),
-      { do: 'crash', node: 'S2' },
-      { do: 'restart', node: 'S2' },
+      crash('S2'),
+      restart('S2'),
       note('S2 is back, and hears what C1 had sent'),
       release,
       wait(50),
-      retry('C1'),
-      retry('C2'),
+      timeout('C1', 'retry'),
+      timeout('C2', 'retry'),
       wait(50),
     ],
     {
@@ -259,9 +266,9 @@ function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
     [
       { do: 'slow-disk', node: 'S2', byMs: 100 },
       ...hold(['C1', 'C2'], ['S1', 'S3']),
-      asks(first, 'a'),
+      ask(first, propose('a')),
       wait(apartMs),
-      asks(second, 'b'),
+      ask(second, propose('b')),
       wait(300),
       release,
       wait(300),
@@ -286,9 +293,9 @@ const acceptWhileWriting = scripted(
     { do: 'slow-disk', node: 'S2', byMs: 100 },
     connectProposers({ C1: threeAcceptors, C2: ['S2', 'S3'] }),
     ...hold(['S1'], ['C1']),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(30),
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     wait(30),
     release,
     wait(1000),
@@ -307,11 +314,11 @@ const acceptWhileWriting = scripted(
 
 const acceptorRestarts = scripted('C1 proposes "a" to S1 and S2; S2 restarts, and C2 proposes "b" to S2 and S3', [
   connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-  asks('C1', 'a'),
+  ask('C1', propose('a')),
   learns('C1', 'a'),
-  { do: 'crash', node: 'S2' },
-  { do: 'restart', node: 'S2' },
-  asks('C2', 'b'),
+  crash('S2'),
+  restart('S2'),
+  ask('C2', propose('b')),
   learns('C2', 'a'),
 ]);
 
@@ -334,15 +341,15 @@ const duplicatePromise = scripted(
   [
     note('C1 has "a" chosen by S1 and S2'),
     connectProposers({ C1: ['S1', 'S2'] }),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     learns('C1', 'a'),
     note('what C2 sends to S1 and S2 is late'),
     ...hold(['C2'], ['S1', 'S2']),
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     wait(40),
     release,
     wait(40),
-    retry('C2'),
+    timeout('C2', 'retry'),
     wait(40),
   ],
   {
@@ -363,14 +370,14 @@ const duplicatePromisesOfFive: Scenario = {
   name: 'every message is duplicated, and at first C2 reaches only two of five acceptors',
   script: [
     connectProposers({ C1: ['S1', 'S2', 'S3'] }, [...threeAcceptors, 'S4', 'S5']),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     learns('C1', 'a'),
     ...hold(['C2'], ['S1', 'S2', 'S3']),
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     wait(40),
     release,
     wait(40),
-    retry('C2'),
+    timeout('C2', 'retry'),
     wait(40),
   ],
 };
@@ -381,11 +388,11 @@ const latePromise = scripted(
     note('the answers of S2 and S3 to C1 are held back'),
     ...hold(['S2', 'S3'], ['C1']),
     connectProposers({ C1: threeAcceptors }),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(30),
     note('C1 tries again; only S1 hears of that'),
     connectProposers({ C1: ['S1'] }),
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(30),
     connectProposers({ C1: threeAcceptors }),
     release,
@@ -410,10 +417,10 @@ const latePromiseWhileWriting = scripted(
     note('the answer of S2 to C1 is held back, and then the disk of C1 is slow'),
     connectProposers({ C1: ['S1', 'S2'] }),
     ...hold(['S2'], ['C1']),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(30),
     { do: 'slow-disk', node: 'C1', byMs: 100 },
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(20),
     release,
     wait(30),
@@ -438,13 +445,13 @@ const evenSplit: Scenario = {
     'with four acceptors, C1 reaches only S1 and S2, and C2 reaches only S3 and S4',
     [
       connectProposers({ C1: ['S1', 'S2'], C2: ['S3', 'S4'] }, [...threeAcceptors, 'S4']),
-      asks('C1', 'a'),
-      asks('C2', 'b'),
+      ask('C1', propose('a')),
+      ask('C2', propose('b')),
       wait(60),
       heal,
-      retry('C1'),
+      timeout('C1', 'retry'),
       wait(60),
-      retry('C2'),
+      timeout('C2', 'retry'),
       wait(60),
     ],
     manualRetry,
@@ -457,13 +464,13 @@ const chosenValueAtOneAcceptor = scripted(
   'C1 proposes "a" to S1 and S2; then C2 proposes "b" to S2 and S3',
   [
     connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     learns('C1', 'a'),
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     wait(60),
-    retry('C2'),
+    timeout('C2', 'retry'),
     wait(60),
-    retry('C2'),
+    timeout('C2', 'retry'),
     wait(60),
   ],
   {
@@ -478,13 +485,19 @@ const chosenValueAtOneAcceptor = scripted(
  */
 const secondProposal = scripted(
   'C1 is asked to propose "a" and later "b"; duplicates of all messages arrive late',
-  [connectProposers({ C1: ['S1', 'S2'] }), asks('C1', 'a'), learns('C1', 'a'), asks('C1', 'b'), wait(400)],
+  [
+    connectProposers({ C1: ['S1', 'S2'] }),
+    ask('C1', propose('a')),
+    learns('C1', 'a'),
+    ask('C1', propose('b')),
+    wait(400),
+  ],
   { ...manualRetry, network: { duplication: 1, lateMsMax: 300 } },
 );
 
 const initiallyIsolated = scripted('C1 reaches no acceptor at first, and then the partition heals', [
   connectProposers({ C1: [] }),
-  asks('C1', 'a'),
+  ask('C1', propose('a')),
   wait(700),
   heal,
   learns('C1', 'a'),
@@ -494,11 +507,11 @@ const initiallyIsolated = scripted('C1 reaches no acceptor at first, and then th
 const competitorCrashed = scripted('C2 is told to retry many times, and crashes; then C1 proposes', [
   note('the acceptors promise one ballot after the other to C2, and none of the promises arrives'),
   ...hold(threeAcceptors, ['C2']),
-  asks('C2', 'b'),
+  ask('C2', propose('b')),
   wait(20),
-  ...Array.from({ length: 12 }, () => [retry('C2'), wait(20)]).flat(),
-  { do: 'crash', node: 'C2' },
-  asks('C1', 'a'),
+  ...Array.from({ length: 12 }, () => [timeout('C2', 'retry'), wait(20)]).flat(),
+  crash('C2'),
+  ask('C1', propose('a')),
   learns('C1', 'a'),
 ]);
 
@@ -506,7 +519,7 @@ const acceptRequestsLost = scripted(
   'C1 gets its promises, but its next messages are lost; then the network heals',
   [
     ...hold(threeAcceptors, ['C1']),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(30),
     { do: 'cut', links: threeAcceptors.map((to) => ['C1', to] as const) },
     release,
@@ -519,12 +532,12 @@ const acceptRequestsLost = scripted(
 
 /** Neither the promises nor the nacks for C1's first ballot make a majority. */
 const splitReplies = scripted("S1 is down, and only S2 has promised C2's ballot; C2 crashes, and then C1 proposes", [
-  { do: 'crash', node: 'S1' },
+  crash('S1'),
   connectProposers({ C1: threeAcceptors, C2: ['S2'] }),
-  asks('C2', 'b'),
+  ask('C2', propose('b')),
   wait(50),
-  { do: 'crash', node: 'C2' },
-  asks('C1', 'a'),
+  crash('C2'),
+  ask('C1', propose('a')),
   learns('C1', 'a'),
 ]);
 
@@ -543,17 +556,17 @@ test('retries until a majority promises, and never replaces a chosen value', () 
     splitReplies,
   ]));
 
-const singleProposer = scripted('C1 is the only proposer', [asks('C1', 'a'), learns('C1', 'a')]);
+const singleProposer = scripted('C1 is the only proposer', [ask('C1', propose('a')), learns('C1', 'a')]);
 
-const oneAcceptorDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
+const oneAcceptorDown = scripted('S3 is down', [crash('S3'), ask('C1', propose('a')), learns('C1', 'a')]);
 
 const bothLearn = scripted(
   'C1 and C2 start at the same time, and both must learn the chosen value',
-  [asks('C1', 'a'), asks('C2', 'b')],
+  [ask('C1', propose('a')), ask('C2', propose('b'))],
   { settleWithinMs: 10_000, mustAnswer: true },
 );
 
-const simultaneousProposals = Array.from({ length: 22 }, (_, i) => asks(`C${i + 10}`, i));
+const simultaneousProposals = Array.from({ length: 22 }, (_, i) => ask(`C${i + 10}`, propose(i)));
 
 /**
  * All proposer names have two digits, so every solution orders their ballots in the same way. The acceptor then rejects
@@ -601,7 +614,7 @@ function duelOf(waitMs: number): Scenario {
   const delayMs = Math.round(0.28 * waitMs);
   return scripted(
     `C1 and C2 compete on a slow network, where every message takes ${delayMs} ms`,
-    [asks('C1', 'a'), wait(Math.round(waitMs / 2)), asks('C2', 'b'), wait(4 * waitMs)],
+    [ask('C1', propose('a')), wait(Math.round(waitMs / 2)), ask('C2', propose('b')), wait(4 * waitMs)],
     { network: { delayMsMin: delayMs, delayMsMax: delayMs }, disk: { writeMsMin: 0, writeMsMax: 0 } },
   );
 }

@@ -6,6 +6,7 @@ import {
   drawList,
   drawRisingBallot,
   edgeValues,
+  findAcceptorProblem,
   inSteps,
   isBelowBallot,
   orderOf,
@@ -22,7 +23,6 @@ import {
   type Random,
   type RowStep,
 } from '#harness/suite';
-import { findAcceptorProblem } from '#harness/unstable';
 import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { drawAttemptsRow } from './attempts.ts';
 import { acceptedState, makeBallot, prepare, uniqueBallotsRow } from './calls.ts';

@@ -1,18 +1,20 @@
 // Scenarios in which each write of a proposer or an acceptor is the last before a crash.
 
 import {
-  asks,
+  ask,
   crash,
+  crashesAfterWrites,
   learns,
   onlyHears,
-  retry,
+  propose,
   simulateAll,
+  timeout,
   traces,
   wait,
   type Scenario,
   type Simulated,
 } from '#harness/suite';
-import { crashesAfterWrites, requireLearning } from '#harness/unstable';
+import { requireLearning } from '#harness/unstable';
 
 type Checkers = Simulated['checkers'];
 
@@ -25,11 +27,11 @@ const competition: Scenario = {
   clients: 3,
   script: [
     onlyHears(acceptors, { C1: ['S2', 'S3'], C2: ['S1', 'S2'], C3: ['S2', 'S3'] }),
-    asks('C2', 'a'),
+    ask('C2', propose('a')),
     learns('C2', 'a'),
-    asks('C1', 'b'),
+    ask('C1', propose('b')),
     wait(30),
-    retry('C1'),
+    timeout('C1', 'retry'),
     learns('C1', 'a'),
   ],
 };
@@ -40,13 +42,13 @@ async function crashAfterEachWrite(checkers: Checkers, plan: Parameters<typeof c
 }
 
 export const crashProposerAfterEachWrite = (checkers: Checkers): Promise<void> =>
-  crashAfterEachWrite(checkers, { node: 'C1', recovery: () => [asks('C1', 'c'), learns('C1', 'a')] });
+  crashAfterEachWrite(checkers, { node: 'C1', recovery: () => [ask('C1', propose('c')), learns('C1', 'a')] });
 
 export const crashAcceptorAfterEachWrite = (checkers: Checkers): Promise<void> =>
   crashAfterEachWrite(checkers, {
     node: 'S2',
     *recovery(run) {
-      yield* [crash('C1'), crash('C2'), asks('C3', 'c')];
+      yield* [crash('C1'), crash('C2'), ask('C3', propose('c'))];
       yield* requireLearning(run, ['C3']);
     },
   });

@@ -1,12 +1,17 @@
 import {
-  asks,
+  ask,
+  attributeToCall,
   ballotText,
   canonicalText,
+  crash,
+  differingFieldPath,
   onlyHears,
   orderOf,
   paxosRules,
   persistsBeforeReply,
   plainProblem,
+  propose,
+  restart,
   results,
   sample,
   simulate,
@@ -20,7 +25,6 @@ import {
   type Row,
   type Scenario,
 } from '#harness/suite';
-import { differingField, inCallAt } from '#harness/unstable';
 import type { AcceptorState, Ballot, NodeId, Plain, PromiseReply, ProposerState } from '#tasks/task-11-paxos-prepare';
 import {
   acceptedState,
@@ -74,7 +78,7 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
         message: `compareBallots(${ballotText(a)}, ${ballotText(b)}) returned ${canonicalText(outcomes[incorrect]?.result)}; expected ${order === 0 ? '0' : order < 0 ? 'a negative number' : 'a positive number'}`,
         details: { areEqual: order === 0 },
         callNumber: incorrect + 1,
-        wrong: inCallAt(incorrect, wrong.result()),
+        wrong: attributeToCall(incorrect, wrong.result()),
       };
     },
     because:
@@ -122,7 +126,7 @@ async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
             kind: 'next-ballot-not-above',
             message: `nextBallot(${ballotText(highest)}, ${proposers[incorrect] ?? ''}) returned ${ballotText(ballots[incorrect])}, which is not above ${ballotText(highest)} by compareBallots`,
             callNumber: (incorrect === tooLow ? ballots.length : incorrect) + 1,
-            wrong: inCallAt(incorrect === tooLow ? ballots.length : incorrect, wrong.result()),
+            wrong: attributeToCall(incorrect === tooLow ? ballots.length : incorrect, wrong.result()),
           };
     },
     shown: [],
@@ -214,11 +218,11 @@ const crashBetweenAttempts: Scenario = {
   manualTimers: ['retry'],
   script: [
     onlyHears(threeAcceptors, { C1: [] }),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(100),
-    { do: 'crash', node: 'C1' },
-    { do: 'restart', node: 'C1' },
-    asks('C1', 'b'),
+    crash('C1'),
+    restart('C1'),
+    ask('C1', propose('b')),
     wait(100),
   ],
 };
@@ -355,7 +359,7 @@ const rejectsPrepare =
       ? undefined
       : plainProblem(
           `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`,
-          wrong.result(...differingField(result, { n, promised })),
+          wrong.result(...differingFieldPath(result, { n, promised })),
         );
   };
 
@@ -551,7 +555,7 @@ test('reports the accepted ballot and value in its promise', async () => {
           canonicalText([reply.acceptedN, reply.acceptedV]) !== canonicalText([first, 'a'])
           ? plainProblem(
               `it replied with ${canonicalText(reply)}; expected acceptedN ${ballotText(first)} and acceptedV "a"`,
-              wrong.result(...differingField(reply, { acceptedN: first, acceptedV: 'a' })),
+              wrong.result(...differingFieldPath(reply, { acceptedN: first, acceptedV: 'a' })),
             )
           : undefined;
       },
@@ -696,7 +700,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
               isMissing: found === undefined,
             },
             wrong: found
-              ? wrong.result(quorum.indexOf(found), ...differingField(found, acceptedState(b1, value)))
+              ? wrong.result(quorum.indexOf(found), ...differingFieldPath(found, acceptedState(b1, value)))
               : wrong.result(),
           };
     },

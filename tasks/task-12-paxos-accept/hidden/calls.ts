@@ -12,7 +12,7 @@ export interface ReportedVote {
 export const toPromises = (reported: readonly ReportedVote[]): readonly Promised[] =>
   reported.map(({ from, n = null, v = null }, i) => ({ from: from ?? `S${i + 1}`, acceptedN: n, acceptedV: v }));
 
-export interface SentAccept {
+interface SentAccept {
   readonly to: NodeId;
   readonly n: Ballot;
   readonly v: Plain;

@@ -1,5 +1,7 @@
 import {
-  asks,
+  ask,
+  crash,
+  crashesAfterWrites,
   heal,
   hold,
   inOrder,
@@ -11,13 +13,16 @@ import {
   paxosSpace,
   propose,
   release,
-  retry,
+  restart,
   sample,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   test,
+  timeout,
   traces,
   wait,
   writesOvertaken,
@@ -25,7 +30,6 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import { sizedRuns, crashesAfterWrites } from '#harness/unstable';
 import type { Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
 import { ballotFormats, learnerTarget } from './fuzz.ts';
 import { sizes } from './sizes.ts';
@@ -66,12 +70,12 @@ const chosenByMajority = (value: Plain): Scenario =>
     `C1 proposes ${JSON.stringify(value)} to S1 and S2; then C2 is asked to propose "b"`,
     [
       connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-      asks('C1', value),
+      ask('C1', propose(value)),
       learns('C1', value),
-      asks('C2', 'b'),
+      ask('C2', propose('b')),
       learns('C2', value),
       heal,
-      asks('C3', 'c'),
+      ask('C3', propose('c')),
       learns('C3', value),
     ],
     manualRetry,
@@ -80,14 +84,14 @@ const chosenByMajority = (value: Plain): Scenario =>
 /** C1 crashes before it learns that "a" is chosen. */
 const chosenButNotLearned = scripted('C1 proposes "a", and crashes as soon as S1 and S2 have accepted it', [
   connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-  asks('C1', 'a'),
+  ask('C1', propose('a')),
   until(
     ['S1', 'S2'].map((node) => ({ node, field: 'acceptedV', is: 'a' })),
     'S1 and S2 must accept "a", the only value that C1 was asked to propose',
     paxosRules.acceptance,
   ),
-  { do: 'crash', node: 'C1' },
-  asks('C2', 'b'),
+  crash('C1'),
+  ask('C2', propose('b')),
   learns('C2', 'a'),
 ]);
 
@@ -95,9 +99,9 @@ const chosenByThreeOfFive = scripted(
   'with five acceptors, C1 proposes "a" to S1, S2 and S3; C2 reaches only S3, S4 and S5',
   [
     connectProposers({ C1: ['S1', 'S2', 'S3'], C2: ['S3', 'S4', 'S5'] }, fiveAcceptors),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     learns('C1', 'a'),
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     learns('C2', 'a'),
   ],
   { ...manualRetry, servers: 5 },
@@ -134,7 +138,7 @@ function thirdBallot(
     script: [
       connectProposers({ C3: reachable }, servers),
       ...hold([delayed], ['C3']),
-      asks('C3', 'c'),
+      ask('C3', propose('c')),
       wait(30),
       release,
       learns('C3', 'b'),
@@ -150,7 +154,7 @@ const lateAccept: Scenario = scripted(
     note('C2 hears S2 and S3; the promise of S3 is late'),
     ...hold(['S3'], ['C2']),
     connectProposers({ C2: ['S2', 'S3'] }),
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     wait(30),
     connectProposers({ C2: ['S1', 'S3'] }),
     release,
@@ -165,9 +169,9 @@ const lateAccept: Scenario = scripted(
     wait(30),
     note('C3 hears S1 and S2'),
     connectProposers({ C3: ['S1', 'S2'] }),
-    asks('C3', 'c'),
+    ask('C3', propose('c')),
     wait(60),
-    retry('C3'),
+    timeout('C3', 'retry'),
     wait(60),
   ],
   {
@@ -224,19 +228,19 @@ function acceptedByOne(
 const acrossBallots = scripted(
   'C1 proposes "v" twice, and reaches first S1 and then S2; in between, C2 proposes "w" and reaches S3',
   [
-    ...acceptedByOne('C1', asks('C1', 'v'), ['S1', 'S2'], 'S1'),
-    ...acceptedByOne('C2', asks('C2', 'w'), ['S2', 'S3'], 'S3'),
-    ...acceptedByOne('C1', retry('C1'), ['S1', 'S2'], 'S2'),
+    ...acceptedByOne('C1', ask('C1', propose('v')), ['S1', 'S2'], 'S1'),
+    ...acceptedByOne('C2', ask('C2', propose('w')), ['S2', 'S3'], 'S3'),
+    ...acceptedByOne('C1', timeout('C1', 'retry'), ['S1', 'S2'], 'S2'),
     note('C3 hears S1 and S3'),
     // C1 stays partitioned from S3, because a late accept request would legitimately replace "w" there.
     connectProposers({ C1: ['S1', 'S2'], C3: ['S1', 'S3'] }),
-    asks('C3', 'x'),
+    ask('C3', propose('x')),
     learns('C3', 'w'),
     heal,
-    asks('C2', 'y'),
-    retry('C2'),
+    ask('C2', propose('y')),
+    timeout('C2', 'retry'),
     wait(60),
-    retry('C2'),
+    timeout('C2', 'retry'),
     learns('C2', 'w'),
   ],
   {
@@ -256,11 +260,11 @@ const acrossBallots = scripted(
 const duplicateAcceptance = scripted(
   "every message is duplicated, and C1's accept requests reach only S1",
   [
-    ...acceptedByOne('C1', asks('C1', 'a'), ['S1', 'S2'], 'S1'),
+    ...acceptedByOne('C1', ask('C1', propose('a')), ['S1', 'S2'], 'S1'),
     connectProposers({ C2: ['S2', 'S3'] }),
-    asks('C2', 'b'),
+    ask('C2', propose('b')),
     wait(60),
-    retry('C2'),
+    timeout('C2', 'retry'),
     wait(60),
   ],
   {
@@ -280,7 +284,7 @@ const acceptedByTwoOfFour = scripted(
   "C1's prepares reach all four acceptors, but its accept requests reach only S1 and S2",
   [
     ...hold(['S3', 'S4'], ['C1']),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(30),
     {
       do: 'cut',
@@ -306,7 +310,7 @@ const lateAcceptance = scripted(
     note('S1 and S2 promise; C1 asks S1 alone to accept "v", and the answer is late'),
     ...hold(['S1', 'S2'], ['C1']),
     connectProposers({ C1: ['S1', 'S2'] }),
-    asks('C1', 'v'),
+    ask('C1', propose('v')),
     wait(30),
     sendOnlyTo('C1', 'S1'),
     release,
@@ -314,13 +318,13 @@ const lateAcceptance = scripted(
     wait(30),
     note('C1 tries again; S2 and S3 promise, and S2 alone is asked to accept'),
     connectProposers({ C1: ['S2', 'S3'] }),
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(30),
     sendOnlyTo('C1', 'S2'),
     release,
     wait(60),
     heal,
-    retry('C1'),
+    timeout('C1', 'retry'),
     learns('C1', 'v'),
   ],
   {
@@ -350,15 +354,15 @@ function crashWhileAccepting(afterEffects: number): Scenario {
     [
       connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
       { do: 'crash', node: 'S2', afterEffects },
-      asks('C1', 'a'),
+      ask('C1', propose('a')),
       wait(60),
-      { do: 'crash', node: 'S2' },
-      { do: 'restart', node: 'S2' },
-      asks('C2', 'b'),
+      crash('S2'),
+      restart('S2'),
+      ask('C2', propose('b')),
       wait(60),
-      retry('C2'),
+      timeout('C2', 'retry'),
       wait(60),
-      retry('C1'),
+      timeout('C1', 'retry'),
       wait(60),
     ],
     manualRetry,
@@ -371,14 +375,14 @@ const promiseWhileWriting = (afterMs: number): Scenario =>
     `S2 has a slow disk, and C2 sends it a prepare ${afterMs} ms after C1 starts`,
     [
       connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-      { do: 'slow-disk', node: 'S2', byMs: 100 },
-      asks('C1', 'a'),
+      slowDisk('S2', 100),
+      ask('C1', propose('a')),
       wait(afterMs),
-      asks('C2', 'b'),
+      ask('C2', propose('b')),
       wait(600),
-      retry('C2'),
+      timeout('C2', 'retry'),
       wait(600),
-      retry('C2'),
+      timeout('C2', 'retry'),
       wait(600),
     ],
     {
@@ -407,8 +411,8 @@ const promisedByAccepting = scripted(
       message: { type: 'accept', n: ballot(1, 'C2'), v: 'b' } as { type: 'accept' },
     },
     wait(30),
-    { do: 'crash', node: 'S1' },
-    { do: 'restart', node: 'S1' },
+    crash('S1'),
+    restart('S1'),
     note('what C1 had sent to S1 arrives'),
     {
       do: 'inject',
@@ -419,7 +423,7 @@ const promisedByAccepting = scripted(
     wait(30),
     note('"b" is chosen by S1 and S3; C3 hears S1 and S2'),
     connectProposers({ C3: ['S1', 'S2'] }),
-    asks('C3', 'c'),
+    ask('C3', propose('c')),
     learns('C3', 'b'),
   ],
   {
@@ -438,7 +442,7 @@ const promiseWhileWaiting = scripted(
   'S1 has a slow disk; it gets accept requests for two ballots that it had not promised, and then a prepare ' +
     'for a third',
   [
-    { do: 'slow-disk', node: 'S1', byMs: 100 },
+    slowDisk('S1', 100),
     {
       do: 'inject',
       from: 'C1',
@@ -455,7 +459,7 @@ const promiseWhileWaiting = scripted(
     wait(15),
     note('S1 is still writing; C3 hears S1 and S2'),
     connectProposers({ C3: ['S1', 'S2'] }),
-    asks('C3', 'c'),
+    ask('C3', propose('c')),
     wait(1000),
   ],
   {
@@ -481,7 +485,7 @@ const promiseWhileWaiting = scripted(
  */
 const replacedVote = scripted(
   'S1 and S3 have accepted "b", and S2 an older "a"; C3 proposes to S2 and S3',
-  [connectProposers({ C3: ['S2', 'S3'] }), asks('C3', 'c'), learns('C3', 'b')],
+  [connectProposers({ C3: ['S2', 'S3'] }), ask('C3', propose('c')), learns('C3', 'b')],
   {
     start: {
       S1: { promised: ballot(2, 'C2'), acceptedN: ballot(2, 'C2'), acceptedV: 'b' },
@@ -496,9 +500,9 @@ const replacedVote = scripted(
 async function crashAfterEachWrite(): Promise<void> {
   const runs = await traces({ scenario: replacedVote, checkers, seeds: 1 });
   const recovery = (): readonly ScriptStep[] => [
-    { do: 'crash', node: 'C3' },
+    crash('C3'),
     connectProposers({ C1: ['S1', 'S2'] }),
-    asks('C1', 'd'),
+    ask('C1', propose('d')),
     learns('C1', 'b'),
   ];
   await runScenarios(crashesAfterWrites(replacedVote, runs, { node: 'S2', recovery }), 1);
@@ -516,29 +520,29 @@ test('keeps accepted values despite crashes and slow disk writes', async () => {
 
 // Progress.
 
-const singleProposer = scripted('C1 is the only proposer', [asks('C1', 'a'), learns('C1', 'a')]);
-const oneAcceptorDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
+const singleProposer = scripted('C1 is the only proposer', [ask('C1', propose('a')), learns('C1', 'a')]);
+const oneAcceptorDown = scripted('S3 is down', [crash('S3'), ask('C1', propose('a')), learns('C1', 'a')]);
 const twoAcceptorsDown = scripted(
   'two of five acceptors, S1 and S5, are down',
-  [{ do: 'crash', node: 'S1' }, { do: 'crash', node: 'S5' }, asks('C1', 'a'), learns('C1', 'a')],
+  [crash('S1'), crash('S5'), ask('C1', propose('a')), learns('C1', 'a')],
   { servers: 5 },
 );
 const missedPrepare = scripted('S3 misses the prepare, but is needed for a majority in phase 2', [
   ...hold(['C1'], ['S3']),
   ...hold(['S2'], ['C1']),
-  asks('C1', 'a'),
+  ask('C1', propose('a')),
   wait(20),
   note('S1 and S2 have promised; now S2 is gone, and S3 is there'),
   connectProposers({ C1: ['S1', 'S2'] }),
   release,
   wait(5),
-  { do: 'crash', node: 'S2' },
+  crash('S2'),
   heal,
   learns('C1', 'a'),
 ]);
 const allLearn = scripted(
   'three proposers start at the same time, and all must learn the chosen value',
-  [asks('C1', 'a'), asks('C2', 'b'), asks('C3', null)],
+  [ask('C1', propose('a')), ask('C2', propose('b')), ask('C3', propose(null))],
   { settleWithinMs: 15_000, mustAnswer: true },
 );
 
@@ -552,12 +556,12 @@ const retryDuringWrite = (afterMs: number): Scenario =>
   scripted(
     `C1 has a slow disk, and starts a new ballot ${afterMs} ms after its first`,
     [
-      { do: 'slow-disk', node: 'C1', byMs: 100 },
-      asks('C1', 'a'),
+      slowDisk('C1', 100),
+      ask('C1', propose('a')),
       wait(afterMs),
-      retry('C1'),
+      timeout('C1', 'retry'),
       wait(600),
-      retry('C1'),
+      timeout('C1', 'retry'),
       learns('C1', 'a'),
     ],
     manualRetry,
@@ -571,12 +575,12 @@ const lateResend = scripted(
   "C1's accept requests are lost, and so are the prepares of its next ballot; then the network heals",
   [
     ...hold(threeAcceptors, ['C1']),
-    asks('C1', 'a'),
+    ask('C1', propose('a')),
     wait(30),
     { do: 'cut', links: threeAcceptors.map((to) => ['C1', to] as const) },
     release,
     wait(10),
-    retry('C1'),
+    timeout('C1', 'retry'),
     wait(20),
     heal,
     wait(5000),

@@ -7,6 +7,7 @@ import {
   drawPromisers,
   drawRisingBallot,
   edgeValues,
+  findAcceptorProblem,
   highestVote,
   inSteps,
   isBelowBallot,
@@ -27,7 +28,6 @@ import {
   type Random,
   type RowStep,
 } from '#harness/suite';
-import { findAcceptorProblem } from '#harness/unstable';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
 import { accept, acceptsSentBy, toPromises, wrongAccept, type Outcome } from './calls.ts';
 import { sizes } from './sizes.ts';

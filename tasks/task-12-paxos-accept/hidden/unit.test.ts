@@ -1,12 +1,17 @@
 import {
+  attributeToCall,
   ballotText,
   canonicalText,
+  crash,
+  differingFieldPath,
   isEqual,
   paxosRules,
   persistsBeforeReply,
   plainProblem,
+  restart,
   sample,
   simulateAll,
+  slowDisk,
   table,
   tagged,
   test,
@@ -18,7 +23,6 @@ import {
   type ScriptStep,
   type WrongFact,
 } from '#harness/suite';
-import { differingField, inCallAt } from '#harness/unstable';
 import type { Accept, AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
 import { accept, acceptsSentBy, toPromises, wrongAccept, type Outcome, type ReportedVote } from './calls.ts';
 import { acceptorTarget, ballotFormats, valueChoiceTarget } from './fuzz.ts';
@@ -388,7 +392,7 @@ function rejectionRow(
         ? undefined
         : plainProblem(
             `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(expectedState.promised)}`,
-            wrong.result(...differingField(result, { n, promised: expectedState.promised })),
+            wrong.result(...differingFieldPath(result, { n, promised: expectedState.promised })),
           );
     },
   };
@@ -615,12 +619,12 @@ const acceptorScenario = (name: string, script: readonly ScriptStep[]): Scenario
 const acceptorScenarios = [
   acceptorScenario('S1 gets an accept request for ballot 2, crashes, and then gets one for ballot 1', [
     ...deliver({ type: 'accept', n: ballot2, v: 'b' }),
-    { do: 'crash', node: 'S1' },
-    { do: 'restart', node: 'S1' },
+    crash('S1'),
+    restart('S1'),
     ...deliver({ type: 'accept', n: ballot1, v: 'a' }),
   ]),
   acceptorScenario('S1 has a slow disk; it gets accept requests for ballots 1 and 2, and a prepare for ballot 3', [
-    { do: 'slow-disk', node: 'S1', byMs: 100 },
+    slowDisk('S1', 100),
     ...deliver({ type: 'accept', n: ballot1, v: 'a' }),
     ...deliver({ type: 'accept', n: ballot2, v: 'b' }),
     ...deliver({ type: 'prepare', n: ballot3 }),
@@ -717,7 +721,7 @@ function votesRow({
         effects.filter(({ kind }) => kind === 'decide').map(() => i),
       );
       const wrongDecision = (index: number, field?: string): WrongFact =>
-        inCallAt(callIndexes[index] ?? -1, wrong.action('decide', decided[index], field));
+        attributeToCall(callIndexes[index] ?? -1, wrong.action('decide', decided[index], field));
       if (chosen === null)
         return decided.length === 0
           ? undefined

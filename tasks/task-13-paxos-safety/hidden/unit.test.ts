@@ -1,7 +1,7 @@
 import { canonicalText, paxosRules, sample, table, tagged, test, verdictRow, type Row } from '#harness/suite';
 import type { BallotNumber, NodeId, PaxosEvent, PaxosRule, Value, VoteCast } from '#tasks/task-13-paxos-safety';
+import { checkTraceTarget, explainTarget } from './fuzz.ts';
 import { accept, explainRow, ignoring, promise, vote } from './rows.ts';
-import { explainTarget, checkTraceTarget } from './fuzz.ts';
 
 const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const fourAcceptors: readonly NodeId[] = [...threeAcceptors, 'S4'];

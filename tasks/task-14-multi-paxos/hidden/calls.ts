@@ -1,4 +1,5 @@
 import {
+  attributeToCall,
   canonicalText,
   describeDifferences,
   isEqual,
@@ -10,7 +11,6 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
-import { inCallAt } from '#harness/unstable';
 import type {
   AcceptSlot,
   Ballot,
@@ -177,7 +177,7 @@ export function executedRow({ name, calls, results: expected, because }: Executi
 
 function wrongApply(effect: { readonly index: Slot }, outcomes: readonly Outcome[], field?: string): WrongFact {
   const index = outcomes.findIndex((outcome) => appliedIn([outcome]).some((one) => one === effect));
-  return inCallAt(index, wrong.action('apply', { index: effect.index }, field));
+  return attributeToCall(index, wrong.action('apply', { index: effect.index }, field));
 }
 
 /** Finds the first departure from executing slots 1 to `count` in order. */

@@ -1,7 +1,8 @@
 import {
-  asksFor,
+  ask,
   connect,
   crash,
+  crashesAfterWrites,
   heal,
   hold,
   idleRuns,
@@ -20,6 +21,8 @@ import {
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   swap,
   test,
@@ -31,7 +34,6 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import { sizedRuns, crashesAfterWrites } from '#harness/unstable';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
 import { leaderTarget } from './fuzz.ts';
 import { sizes } from './sizes.ts';
@@ -74,7 +76,7 @@ function keepOnlyLinks(servers: readonly NodeId[], ...up: readonly (readonly [No
 /** Request number `seq` of client c1. */
 const command = (seq: number): Command => write(`v${seq}`, 'c1', seq);
 const submitRange = (node: NodeId, from: number, to: number): readonly ScriptStep[] =>
-  Array.from({ length: to - from + 1 }, (_, i) => asksFor(node, command(from + i)));
+  Array.from({ length: to - from + 1 }, (_, i) => ask(node, { command: command(from + i) }));
 
 function scripted(name: string, script: readonly ScriptStep[], overrides: Partial<Scenario> = {}): Scenario {
   return {
@@ -118,7 +120,7 @@ const threeOpenSlots = (newLeader: NodeId): Scenario =>
     crash('S1'),
     connect(['S2', 'S3']),
     ...elect(newLeader),
-    asksFor(newLeader, write('new', 'c2')),
+    ask(newLeader, { command: write('new', 'c2') }),
     executed(['S2', 'S3'], 5),
     heal,
     restart('S1'),
@@ -147,7 +149,7 @@ const takeoverScenarios = (
       [
         crash('S1'),
         ...elect(newLeader),
-        asksFor(newLeader, write('new', 'c2')),
+        ask(newLeader, { command: write('new', 'c2') }),
         executed(['S2', 'S3'], slots + 1),
         restart('S1'),
         executed(threeServers, slots + 1),
@@ -167,7 +169,7 @@ const [v1, v2, v3, v4] = [command(1), command(2), command(3), command(4)];
 /** Two successive leaders have left slots open under different ballots. */
 const twoFormerLeaders = scripted(
   'S1 left slots 1 and 3 open; the next leader, S2, stopped after slot 2; now S3 starts an election',
-  [...elect('S3'), asksFor('S3', write('new', 'c2')), executed(threeServers, 4)],
+  [...elect('S3'), ask('S3', { command: write('new', 'c2') }), executed(threeServers, 4)],
   {
     servers: 3,
     start: {
@@ -234,13 +236,13 @@ const partitionedLeader = scripted(
   'the leader S1 is partitioned, and S2 starts an election; both get a command, and then the partition heals',
   [
     ...elect('S1'),
-    asksFor('S1', command(1)),
+    ask('S1', { command: command(1) }),
     executed(threeServers, 1),
     connect(['S1'], ['S2', 'S3']),
-    asksFor('S1', write('mine', 'c2')),
+    ask('S1', { command: write('mine', 'c2') }),
     wait(60),
     ...elect('S2'),
-    asksFor('S2', write('theirs', 'c3')),
+    ask('S2', { command: write('theirs', 'c3') }),
     executed(['S2', 'S3'], 2),
     heal,
     untilFollower('S1', 'S1 must become a follower once it can reach the new leader, S2'),
@@ -256,7 +258,7 @@ const rejectedLeader = scripted(
   'S2 starts an election that reaches only S3, and crashes; the old leader S1 gets another command',
   [
     ...elect('S1'),
-    asksFor('S1', command(1)),
+    ask('S1', { command: command(1) }),
     executed(threeServers, 1),
     connect(['S2', 'S3'], ['S1']),
     ...hold(['S3'], ['S2']),
@@ -264,12 +266,12 @@ const rejectedLeader = scripted(
     wait(60),
     crash('S2'),
     connect(['S1', 'S3']),
-    asksFor('S1', command(2)),
+    ask('S1', { command: command(2) }),
     untilFollower('S1', "S3 must reject S1 because of S2's higher ballot, and S1 must then become a follower"),
     timeout('S1'),
     wait(60),
     ...elect('S1'),
-    asksFor('S1', command(2)),
+    ask('S1', { command: command(2) }),
     executed(['S1', 'S3'], 2),
     heal,
     restart('S2'),
@@ -291,7 +293,7 @@ const latePromise = scripted(
     wait(40),
     heal,
     ...elect('S1'),
-    asksFor('S1', command(1)),
+    ask('S1', { command: command(1) }),
     executed(fiveServers, 1),
   ],
   {
@@ -316,10 +318,10 @@ const learnsNewLeadersDecision = scripted(
   [
     ...elect('S1'),
     connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
-    asksFor('S1', write('a', 'c1')),
+    ask('S1', { command: write('a', 'c1') }),
     accepted(['S1', 'S2'], 1, write('a', 'c1')),
     ...elect('S3'),
-    asksFor('S3', write('b', 'c2')),
+    ask('S3', { command: write('b', 'c2') }),
     executed(['S3', 'S4', 'S5'], 1),
     note('S1 hears S3 and S2, S2 hears S1 alone'),
     keepOnlyLinks(fiveServers, ['S1', 'S2'], ['S1', 'S3'], ['S3', 'S4'], ['S3', 'S5']),
@@ -342,14 +344,14 @@ const staleVote = scripted(
   [
     ...elect('S1'),
     connect(['S1'], ['S2', 'S3']),
-    asksFor('S1', write('a', 'c1')),
+    ask('S1', { command: write('a', 'c1') }),
     wait(60),
     ...elect('S2'),
-    asksFor('S2', write('b', 'c2')),
+    ask('S2', { command: write('b', 'c2') }),
     executed(['S2', 'S3'], 1),
     heal,
     executed(threeServers, 1),
-    asksFor('S2', read('c3')),
+    ask('S2', { command: read('c3') }),
     executed(threeServers, 2),
   ],
   {
@@ -365,12 +367,12 @@ const staleVotesOfFive = scripted(
   [
     ...elect('S1'),
     connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
-    asksFor('S1', write('a', 'c1', 1)),
-    asksFor('S1', write('a2', 'c1', 2)),
+    ask('S1', { command: write('a', 'c1', 1) }),
+    ask('S1', { command: write('a2', 'c1', 2) }),
     accepted(['S2'], 1, write('a', 'c1', 1)),
     wait(30),
     ...elect('S3'),
-    ...['b', 'c', 'd'].map((v) => asksFor('S3', write(v, v))),
+    ...['b', 'c', 'd'].map((v) => ask('S3', { command: write(v, v) })),
     executed(['S3', 'S4', 'S5'], 3),
     crash('S1'),
     heal,
@@ -396,14 +398,14 @@ const laggingReplica = scripted('S3 misses ten commands, and S2 crashes and rest
 const outOfOrder = scripted('S1 gets three commands, and its messages arrive in reverse order', [
   ...elect('S1'),
   ...hold(['S1'], ['S2', 'S3']),
-  asksFor('S1', command(1)),
+  ask('S1', { command: command(1) }),
   wait(1),
-  asksFor('S1', command(2)),
-  asksFor('S1', command(3)),
+  ask('S1', { command: command(2) }),
+  ask('S1', { command: command(3) }),
   wait(20),
   { do: 'release', order: 'newest-first' },
   executed(threeServers, 3),
-  asksFor('S1', read('c3')),
+  ask('S1', { command: read('c3') }),
   executed(threeServers, 4),
 ]);
 
@@ -412,13 +414,13 @@ const lostAccepts = scripted(
   'S1 is cut off briefly while it gets its second command, and no other server starts an election',
   [
     ...elect('S1'),
-    asksFor('S1', command(1)),
+    ask('S1', { command: command(1) }),
     executed(threeServers, 1),
     connect(['S1'], ['S2', 'S3']),
-    asksFor('S1', command(2)),
+    ask('S1', { command: command(2) }),
     wait(20),
     heal,
-    asksFor('S1', command(3)),
+    ask('S1', { command: command(3) }),
     executed(threeServers, 3),
   ],
   { situations: [inOrder('an accept request was lost', { what: 'cut', from: 'S1', message: 'accept' })] },
@@ -449,7 +451,7 @@ test('gives every server the same log, even a server that was behind', () =>
 const retryAtNewLeader = (newLeader: NodeId): Scenario =>
   scripted(`S1 crashes before replying to its client, and the client retries at ${newLeader}`, [
     ...elect('S1'),
-    asksFor('S1', write('a', 'c1', 1)),
+    ask('S1', { command: write('a', 'c1', 1) }),
     executed(threeServers, 1),
     {
       do: 'cut',
@@ -458,13 +460,13 @@ const retryAtNewLeader = (newLeader: NodeId): Scenario =>
         ['S3', 'S1'],
       ],
     },
-    asksFor('S1', swap('a', 'b', 'c1', 2)),
+    ask('S1', { command: swap('a', 'b', 'c1', 2) }),
     accepted(threeServers, 2, swap('a', 'b', 'c1', 2)),
     crash('S1'),
     heal,
     ...elect(newLeader),
-    asksFor(newLeader, swap('a', 'b', 'c1', 2)),
-    asksFor(newLeader, read('c2')),
+    ask(newLeader, { command: swap('a', 'b', 'c1', 2) }),
+    ask(newLeader, { command: read('c2') }),
     executed(['S2', 'S3'], 3),
     restart('S1'),
     executed(threeServers, 3),
@@ -474,13 +476,13 @@ const retriesAtSameLeader = scripted(
   'a client sends the same request to the leader three times, while another client writes',
   [
     ...elect('S1'),
-    asksFor('S1', write('a', 'c1', 1)),
-    asksFor('S1', swap('a', 'b', 'c2', 1)),
-    asksFor('S1', swap('a', 'b', 'c2', 1)),
+    ask('S1', { command: write('a', 'c1', 1) }),
+    ask('S1', { command: swap('a', 'b', 'c2', 1) }),
+    ask('S1', { command: swap('a', 'b', 'c2', 1) }),
     executed(threeServers, 2),
-    asksFor('S1', write('a', 'c1', 2)),
-    asksFor('S1', swap('a', 'b', 'c2', 1)),
-    asksFor('S1', read('c3')),
+    ask('S1', { command: write('a', 'c1', 2) }),
+    ask('S1', { command: swap('a', 'b', 'c2', 1) }),
+    ask('S1', { command: read('c3') }),
     executed(threeServers, 4),
   ],
 );
@@ -515,14 +517,14 @@ const newBallotDuringWrite = (afterMs: number): Scenario =>
       'starts one too',
     [
       ...elect('S1'),
-      { do: 'slow-disk', node: 'S1', byMs: 100 },
-      asksFor('S1', command(1)),
+      slowDisk('S1', 100),
+      ask('S1', { command: command(1) }),
       wait(5),
       timeout('S2'),
       wait(afterMs),
       timeout('S1'),
       wait(600),
-      { do: 'slow-disk', node: 'S1', byMs: 0 },
+      slowDisk('S1', 0),
     ],
     {
       situations: [
@@ -561,7 +563,7 @@ const promisedByAccepting = scripted(
     wait(30),
     connect(['S1', 'S2']),
     ...elect('S2'),
-    asksFor('S2', v3),
+    ask('S2', { command: v3 }),
     executed(['S1', 'S2'], 2),
     heal,
     executed(threeServers, 2),
@@ -586,14 +588,14 @@ const acceptThenPrepare = scripted(
     wait(60),
     keepOnlyLinks(threeServers, ['S1', 'S2'], ['S2', 'S3']),
     ...hold(['S1', 'S3'], ['S2']),
-    asksFor('S1', v1),
+    ask('S1', { command: v1 }),
     wait(60),
     timeout('S3'),
     wait(15),
-    { do: 'slow-disk', node: 'S2', byMs: 2 },
+    slowDisk('S2', 2),
     release,
     wait(60),
-    asksFor('S3', v2),
+    ask('S3', { command: v2 }),
     wait(60),
   ],
   {
@@ -617,11 +619,11 @@ const preemptedWhileWriting = scripted(
         ['S2', 'S3'],
       ],
     },
-    { do: 'slow-disk', node: 'S1', byMs: 30 },
+    slowDisk('S1', 30),
     timeout('S1'),
     timeout('S2'),
     wait(200),
-    asksFor('S1', v1),
+    ask('S1', { command: v1 }),
     wait(100),
   ],
   {
@@ -655,7 +657,7 @@ const replacedVotes: Scenario = {
     S2: persistedState(roundOf(2, 'S3'), { 1: v1, 3: v3 }),
     S3: persistedState(roundOf(2, 'S3'), { 1: v1, 3: v3 }),
   },
-  script: [connect(['S2', 'S3']), ...elect('S2'), asksFor('S2', v4), executed(['S2'], 4)],
+  script: [connect(['S2', 'S3']), ...elect('S2'), ask('S2', { command: v4 }), executed(['S2'], 4)],
 };
 
 /** Leaves only S1 and `node`, which must execute slots 1 to 3 without any request. */

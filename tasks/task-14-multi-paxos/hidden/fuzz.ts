@@ -6,6 +6,7 @@ import {
   drawList,
   drawRisingBallot,
   edgeValues,
+  findAcceptorProblem,
   inSteps,
   multiPaxosRules,
   multiPaxosSpace,
@@ -27,7 +28,6 @@ import {
   type Random,
   type RowStep,
 } from '#harness/suite';
-import { findAcceptorProblem } from '#harness/unstable';
 import type {
   Ballot,
   Command,

@@ -2,12 +2,15 @@
 // functions of later steps.
 
 import {
-  asksFor,
+  ask,
   crash,
+  expect,
   multiPaxosRules,
   restart,
   roundOf,
+  slowDisk,
   stepsWithin,
+  timeout,
   wait,
   write,
   type Scenario,
@@ -25,7 +28,7 @@ const scenario = (name: string, script: readonly ScriptStep[]): Scenario => ({
 });
 
 const muteS1: ScriptStep = { do: 'cut', links: ['S2', 'S3'].map((to) => ['S1', to] as const) };
-const startElection: ScriptStep = { do: 'timeout', node: 'S1', timer: 'election' };
+const startElection: ScriptStep = timeout('S1', 'election');
 const reboot: readonly ScriptStep[] = [wait(100), crash('S1'), restart('S1')];
 const deliver = (message: PrepareSlots | AcceptSlot): ScriptStep => ({ do: 'inject', from: 'S2', to: 'S1', message });
 const prepare = (round: number): ScriptStep => deliver({ type: 'prepare', n: roundOf(round, 'S2'), fromSlot: 1 });
@@ -39,7 +42,7 @@ export const acceptorCrashes = scenario(
 
 export const prepareDuringWrite = scenario('S1 has a slow disk, and gets an accept request and then a higher prepare', [
   muteS1,
-  { do: 'slow-disk', node: 'S1', byMs: 50 },
+  slowDisk('S1', 50),
   accept(1),
   wait(15),
   prepare(2),
@@ -59,14 +62,13 @@ export const leaderCrashes: Scenario = {
     startElection,
     until([{ node: 'S1', field: 'role', is: 'leader' }], 'S1 must become the leader', multiPaxosRules.leadership),
     muteS1,
-    asksFor('S1', write('a')),
+    ask('S1', { command: write('a') }),
     ...reboot,
-    {
-      do: 'expect',
-      all: [{ node: 'S1', field: 'accepted.1.v.value', is: 'a' }],
-      otherwise: 'The leader must vote for its own proposal, and that vote must survive a crash',
-      rule: multiPaxosRules.acceptance,
-    },
+    expect(
+      [{ node: 'S1', field: 'accepted.1.v.value', is: 'a' }],
+      'The leader must vote for its own proposal, and that vote must survive a crash',
+      multiPaxosRules.acceptance,
+    ),
   ]),
   tags: ['leader-crashes'],
 };

@@ -2,12 +2,14 @@
 // over. No message is lost, no other election begins, and no client sends a request twice to S2.
 
 import {
-  asksFor,
+  ask,
   crash,
+  LARGE_COUNTS,
   multiPaxosRules,
   multiPaxosSpace,
   replicasOf,
   replicasWithin,
+  requireProgress,
   restart,
   roundOf,
   say,
@@ -15,15 +17,16 @@ import {
   write,
   wrong,
   type Scenario,
+  type Size,
+  type SizeTable,
 } from '#harness/suite';
-import { MAGNITUDES, requireProgress, type Size, type SizeTable } from '#harness/unstable';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
 
 const axes = {
   // The lesson excludes a single server.
   servers: [2, 3, 4, 5, 6, 7],
   // How far S1 lags after its restart, and how many other requests precede a retry.
-  executedSlots: [0, ...MAGNITUDES],
+  executedSlots: [0, ...LARGE_COUNTS],
   // Each open slot needs its own messages, so 1,100 can't be built.
   openSlots: [1, 10, 130],
   // S2's votes in the open slots, compared with those of the other servers.
@@ -114,7 +117,7 @@ const takeOver = (size: TakeoverSize): Reactions =>
     const heartbeat = { type: 'heartbeat', n: lastBallot, knownUpTo: executedSlots };
     yield* say('S1', ['S2'], heartbeat);
     if (!(yield* requireExecuted(run, ['S2'], executedSlots))) return;
-    yield* [crash('S1'), restart('S1'), ...elect('S2'), ...requests.map((command) => asksFor('S2', command))];
+    yield* [crash('S1'), restart('S1'), ...elect('S2'), ...requests.map((command) => ask('S2', { command }))];
     // A retry may get its result without a slot.
     if (!(yield* requireExecuted(run, run.servers, chosenSlots + (traffic === 'a burst' ? BURST : 0)))) return;
     yield* requireReplies(run, chosenSlots + 2 + requests.length);

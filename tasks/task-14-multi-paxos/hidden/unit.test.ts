@@ -1,7 +1,9 @@
 import {
+  attributeToCall,
   ballotText,
   canonicalText,
   describeDifferences,
+  differingFieldPath,
   isEqual,
   multiPaxosRules,
   noop,
@@ -22,7 +24,6 @@ import {
   type Call,
   type CheckResult,
 } from '#harness/suite';
-import { differingField, inCallAt } from '#harness/unstable';
 import type {
   AcceptSlot,
   Ballot,
@@ -400,7 +401,7 @@ function rejectionRow(
         ? undefined
         : plainProblem(
             `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`,
-            wrong.result(...differingField(result, { n, promised })),
+            wrong.result(...differingFieldPath(result, { n, promised })),
           );
     },
   };
@@ -825,7 +826,7 @@ test("proposes the highest reported ballot's value in each open slot", async () 
       incorrect &&
       plainProblem(
         `it has proposed ${canonicalText(incorrect.message.v)} in slot ${incorrect.message.slot} under ballot ${ballotText(incorrect.message.n)}`,
-        wrong.effect(incorrect, differingField(incorrect.message, { n: attempt.n, v: a })[0], outcomes),
+        wrong.effect(incorrect, differingFieldPath(incorrect.message, { n: attempt.n, v: a })[0], outcomes),
       )
     );
   };
@@ -1035,7 +1036,7 @@ async function skipPhase1Row({
         if (matching.length === 0)
           return plainProblem(
             `it sent no accept request for ${canonicalText(v)}`,
-            inCallAt(before.length + 2 * i + 1, wrong.missing('send', { type: 'accept', slot })),
+            attributeToCall(before.length + 2 * i + 1, wrong.missing('send', { type: 'accept', slot })),
           );
         const incorrect = matching.find(
           ({ message }) => message.slot !== slot || canonicalText(message.n) !== canonicalText(n),
@@ -1384,7 +1385,7 @@ function seenBallotRows(tag: string, event: string, n: Ballot, callWith: (n: Bal
     tags: [tag],
     state: { role, ballot: own, promised: own },
     // A design may throw here, because it misses the private data that its startPrepare creates. Step 4 tests it then.
-    calls: [{ ...callWith(n), refused: true }],
+    calls: [{ ...callWith(n), catchesError: true }],
     ...(!isHigher && { leaves: { role, ballot: own, promised: own } }),
     check: ([outcome]) => {
       if (!isHigher || !outcome || outcome.result === 'refused') return undefined;
@@ -2079,7 +2080,10 @@ test('resends and announces only safe values with a heartbeat', async () => {
             const { n, slot, v } = sent.message;
             const difference = describeDifferences('request', { n, slot, v }, expected);
             if (difference !== '')
-              return plainProblem(difference, wrong.effect(sent, differingField(sent.message, expected)[0], outcomes));
+              return plainProblem(
+                difference,
+                wrong.effect(sent, differingFieldPath(sent.message, expected)[0], outcomes),
+              );
           }
           return undefined;
         },

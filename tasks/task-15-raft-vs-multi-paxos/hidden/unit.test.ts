@@ -1,5 +1,6 @@
 import { comparisonRules, entriesRow, sample, table, tagged, test } from '#harness/suite';
 import type { LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
+import { classifierTarget } from './fuzz.ts';
 import {
   attemptRow,
   changeMetrics,
@@ -12,7 +13,6 @@ import {
   steadyMetrics,
   type Fields,
 } from './rows.ts';
-import { classifierTarget } from './fuzz.ts';
 
 // Messages.
 

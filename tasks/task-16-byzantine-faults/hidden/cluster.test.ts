@@ -1,12 +1,13 @@
 import {
-  ballots,
-  expectViolation,
-  expectTolerance,
+  ask,
   connect,
+  expectTolerance,
+  expectViolation,
   faultsRules,
   invoke,
   loneAttack,
   onlyHears,
+  pbftMessages,
   propose,
   put,
   putOp,
@@ -14,10 +15,11 @@ import {
   sendsRow,
   table,
   test,
+  timeout,
   wait,
-  type ViolationCase,
-  type ToleranceCase,
   type ScriptStep,
+  type ToleranceCase,
+  type ViolationCase,
 } from '#harness/suite';
 import type { Behaviour, NodeId } from '#tasks/task-16-byzantine-faults';
 
@@ -32,33 +34,29 @@ test('breaks agreement in Paxos with one Byzantine server out of three', () =>
 
 // Reference nodes run inside the solution's Byzantine wrappers.
 
-const elect = (node: NodeId): readonly ScriptStep[] => [{ do: 'timeout', node, timer: 'election' }, wait(60)];
+const elect = (node: NodeId): readonly ScriptStep[] => [timeout(node, 'election'), wait(60)];
 
 const twoLeaders: readonly ScriptStep[] = [connect(['S1', 'S3'], ['S2', 'S3']), ...elect('S1'), ...elect('S2')];
 
 const lostEntry: readonly ScriptStep[] = [
   connect(['S1', 'S3'], ['S2']),
   ...elect('S1'),
-  { do: 'ask', node: 'S1', message: put('x') },
+  ask('S1', put('x')),
   wait(200),
   connect(['S1'], ['S2', 'S3']),
   ...elect('S2'),
   ...elect('S2'),
 ];
 
-const byzantineLeader: readonly ScriptStep[] = [
-  ...elect('S3'),
-  { do: 'ask', node: 'S3', message: put('x') },
-  wait(400),
-];
+const byzantineLeader: readonly ScriptStep[] = [...elect('S3'), ask('S3', put('x')), wait(400)];
 
 const twoValues: readonly ScriptStep[] = [
   onlyHears(['S1', 'S2', 'S3'], { C1: ['S1', 'S3'], C2: ['S2', 'S3'] }),
-  { do: 'ask', node: 'C1', message: propose('a') },
+  ask('C1', propose('a')),
   wait(60),
-  { do: 'ask', node: 'C2', message: propose('b') },
+  ask('C2', propose('b')),
   wait(60),
-  { do: 'timeout', node: 'C2', timer: 'retry' },
+  timeout('C2', 'retry'),
   wait(60),
 ];
 
@@ -137,7 +135,7 @@ test('cannot break agreement in PBFT with one faulty replica out of four', async
         protocol: 'pbft',
         behaviour: { do: 'equivocate', to: ['S2'] },
         to: 'S2',
-        message: ballots(requestOf('C1', 1, putOp('x', 'a'))).prepare('S4'),
+        message: pbftMessages(requestOf('C1', 1, putOp('x', 'a'))).prepare('S4'),
         leaves: 'a lie',
         because: 'S2 must receive a conflicting message with a valid signature.',
       }),

@@ -1,9 +1,9 @@
 import {
-  ballots,
   canonicalText,
   classRow,
   faultsRules,
   hearsRow,
+  pbftMessages,
   plainProblem,
   putOp,
   replicasOf,
@@ -21,7 +21,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Adversaries, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
-import { toleranceTarget, checksumTarget, wrapperTarget } from './fuzz.ts';
+import { checksumTarget, toleranceTarget, wrapperTarget } from './fuzz.ts';
 
 // Observations about S1.
 
@@ -593,7 +593,7 @@ test('knows which faults each protocol tolerates', async () => {
 
 // The output of the Byzantine wrappers.
 
-const [x, y] = [ballots(requestOf('C1', 1, putOp('x', 'a'))), ballots(requestOf('C2', 1, putOp('x', 'b')))];
+const [x, y] = [pbftMessages(requestOf('C1', 1, putOp('x', 'a'))), pbftMessages(requestOf('C2', 1, putOp('x', 'b')))];
 const append: Message & Record<string, unknown> = {
   type: 'AppendEntries',
   term: 2,

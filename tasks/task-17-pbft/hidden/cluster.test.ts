@@ -1,10 +1,11 @@
 import {
-  ballots,
+  ask,
+  expect,
+  hold,
   inOrder,
   invoke,
-  invokes,
-  hold,
   note,
+  pbftMessages,
   pbftRules,
   pbftSpace,
   putOp,
@@ -15,6 +16,8 @@ import {
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   stepsWithin,
   test,
   wait,
@@ -22,7 +25,6 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/task-17-pbft';
 import { sizes } from './sizes.ts';
 
@@ -97,16 +99,15 @@ const lastSequenceNumber: Scenario = {
   clients: 2,
   start: Object.fromEntries(allReplicas.map((node) => [node, { high: 1 }])),
   script: [
-    { do: 'slow-disk', node: 'S1', byMs: 30 },
-    invokes('C1', putOp('x', 1)),
-    invokes('C2', putOp('y', 2)),
+    slowDisk('S1', 30),
+    ask('C1', invoke(putOp('x', 1))),
+    ask('C2', invoke(putOp('y', 2))),
     wait(200),
-    {
-      do: 'expect',
-      all: [{ node: 'S1', field: 'seq', atMost: 1 }],
-      otherwise: 'S1 must not raise state.seq above the high watermark',
-      rule: pbftRules.requests,
-    },
+    expect(
+      [{ node: 'S1', field: 'seq', atMost: 1 }],
+      'S1 must not raise state.seq above the high watermark',
+      pbftRules.requests,
+    ),
   ],
 };
 
@@ -122,7 +123,7 @@ test('serves clients and executes the same requests on all replicas', async () =
         servers: 4,
         clients: 2,
         script: [
-          ...[1, 2, 3, 4, 5].flatMap((n) => [invokes(n % 2 === 0 ? 'C2' : 'C1', putOp('x', n)), wait(100)]),
+          ...[1, 2, 3, 4, 5].flatMap((n) => [ask(n % 2 === 0 ? 'C2' : 'C1', invoke(putOp('x', n))), wait(100)]),
           untilExecuted(allReplicas, 5),
         ],
       },
@@ -158,9 +159,9 @@ test('makes progress while a backup is silent or slow', () =>
         clients: 1,
         adversaries: { S4: { do: 'silent' } },
         script: [
-          invokes('C1', putOp('x', 1)),
+          ask('C1', invoke(putOp('x', 1))),
           wait(100),
-          invokes('C1', putOp('x', 2)),
+          ask('C1', invoke(putOp('x', 2))),
           untilExecuted(correctReplicas, 2),
         ],
       },
@@ -192,7 +193,7 @@ test('makes progress while a backup is Byzantine', () =>
 
 // Two requests for one sequence number. The primary is a puppet: it sends only scripted messages.
 
-const [x, y] = [ballots(requestOf('C1', 1, putOp('x', 'a'))), ballots(requestOf('C2', 1, putOp('x', 'b')))];
+const [x, y] = [pbftMessages(requestOf('C1', 1, putOp('x', 'a'))), pbftMessages(requestOf('C2', 1, putOp('x', 'b')))];
 const primary = 'S1';
 
 const puppetScenario = (name: string, script: readonly ScriptStep[]): Scenario => ({
@@ -200,7 +201,7 @@ const puppetScenario = (name: string, script: readonly ScriptStep[]): Scenario =
   servers: 4,
   clients: 2,
   adversaries: { S1: { do: 'puppet' } },
-  script: [invokes('C1', putOp('x', 'a')), invokes('C2', putOp('x', 'b')), wait(20), ...script, wait(200)],
+  script: [ask('C1', invoke(putOp('x', 'a'))), ask('C2', invoke(putOp('x', 'b'))), wait(20), ...script, wait(200)],
 });
 
 const splitProposals: Scenario = puppetScenario(
@@ -254,7 +255,7 @@ const twoSilentBackups: Scenario = {
   servers: 7,
   clients: 1,
   adversaries: { S6: { do: 'silent' }, S7: { do: 'silent' } },
-  script: [invokes('C1', putOp('x', 1)), untilExecuted([...allReplicas, 'S5'], 1)],
+  script: [ask('C1', invoke(putOp('x', 1))), untilExecuted([...allReplicas, 'S5'], 1)],
 };
 
 /** Only the last scenario requires progress, because a Byzantine primary can prevent it. */
@@ -305,7 +306,7 @@ const lateVotes: Scenario = {
   servers: 4,
   clients: 2,
   script: [
-    invokes('C1', putOp('x', 'a')),
+    ask('C1', invoke(putOp('x', 'a'))),
     wait(6),
     note('the messages of the others about number 1 reach S3 late'),
     until(
@@ -328,9 +329,9 @@ const reversedDelivery: Scenario = {
   clients: 2,
   script: [
     ...hold(['S1', 'S2', 'S4'], ['S3']),
-    invokes('C1', putOp('x', 'a')),
+    ask('C1', invoke(putOp('x', 'a'))),
     untilExecuted(['S1', 'S2', 'S4'], 1),
-    invokes('C2', putOp('x', 'b')),
+    ask('C2', invoke(putOp('x', 'b'))),
     untilExecuted(['S1', 'S2', 'S4'], 2),
     wait(30),
     note('what was sent last arrives first'),
@@ -355,12 +356,12 @@ const clientRetries: Scenario = {
   adversaries: {},
   script: [
     ...hold(['S2', 'S3'], allReplicas),
-    invokes('C1', putOp('x', 1)),
+    ask('C1', invoke(putOp('x', 1))),
     wait(1000),
     release,
     untilExecuted(allReplicas, 1),
-    invokes('C1', putOp('x', 2)),
-    invokes('C2', putOp('x', 3)),
+    ask('C1', invoke(putOp('x', 2))),
+    ask('C2', invoke(putOp('x', 3))),
     wait(300),
   ],
   ...mustComplete,
@@ -404,12 +405,12 @@ const forgedReplyFirst: Scenario = {
   adversaries: { S4: { do: 'forge-ack' } },
   script: [
     ...hold(['S1', 'S2', 'S3'], ['C1']),
-    invokes('C1', putOp('x', 1)),
+    ask('C1', invoke(putOp('x', 1))),
     wait(200),
     note('S4 has replied, nobody else'),
     release,
     wait(100),
-    invokes('C1', putOp('x', 2)),
+    ask('C1', invoke(putOp('x', 2))),
     wait(100),
   ],
   ...mustComplete,
@@ -432,13 +433,13 @@ const simultaneousReplies: Scenario = {
   clients: 1,
   script: [
     ...hold(allReplicas, ['C1']),
-    invokes('C1', putOp('x', 1)),
+    ask('C1', invoke(putOp('x', 1))),
     untilExecuted(allReplicas, 1),
     wait(30),
-    { do: 'slow-disk', node: 'C1', byMs: 20 },
+    slowDisk('C1', 20),
     release,
     wait(50),
-    invokes('C1', putOp('x', 2)),
+    ask('C1', invoke(putOp('x', 2))),
     wait(200),
   ],
 };

@@ -1,10 +1,11 @@
 import {
-  ballots,
+  attributeToCall,
   canonicalText,
   drawCounter,
   drawList,
   edgeValues,
   inSteps,
+  pbftMessages,
   pbftRules,
   pbftSpace,
   plainProblem,
@@ -21,7 +22,6 @@ import {
   type Random,
   type Row,
 } from '#harness/suite';
-import { inCallAt } from '#harness/unstable';
 import type { NodeId, PbftClientState, PbftReply, PbftRequest, PbftState, Plain, Signed } from '#tasks/task-17-pbft';
 import { createReplicaCheck, type Incoming, type Replica } from './replica-judge.ts';
 import { sizes } from './sizes.ts';
@@ -55,7 +55,7 @@ function drawByzantineMessage(random: Random, replica: Replica, request: Signed<
   const proposer = self === primary ? byzantineId : primary;
   const tampered = { ...request, op: putOp('x', 'forged') };
   const messagesFor = (clientRequest: Signed<PbftRequest>, overrides = {}) =>
-    ballots(clientRequest, { view, seq, ...overrides });
+    pbftMessages(clientRequest, { view, seq, ...overrides });
   const rivalMessages = (overrides = {}) => messagesFor(requestOf('C2', 1), overrides);
   const otherView = (): number => random.pick([view + 1, view + servers.length, Math.abs(view - 1)]);
   return random.pick<() => Incoming>([
@@ -83,7 +83,7 @@ function drawByzantineMessage(random: Random, replica: Replica, request: Signed<
 /** Draws the messages about one sequence number: the correct replicas' votes, duplicates and Byzantine messages. */
 function drawSlot(random: Random, replica: Replica, request: Signed<PbftRequest>, seq: number): readonly Incoming[] {
   const { self, servers, primary, view, byzantineIds, f } = replica;
-  const { prePrepare, prepare, commit } = ballots(request, { view, seq });
+  const { prePrepare, prepare, commit } = pbftMessages(request, { view, seq });
   const voters = servers.filter((id) => id !== self && !byzantineIds.includes(id));
   const correctMessages = [prePrepare(primary), ...voters.map(prepare), ...voters.map(commit)];
   const extras = drawList(random, 4 * f, () =>
@@ -111,7 +111,7 @@ function drawReplicaRow(random: Random, f: number): Row<PbftState> {
       self !== primary && i > 0 && random.chance(0.3) ? [{ ...random.pick(requests), timestamp: timestamp + 20 }] : [];
     requests.push(request);
     return [
-      ...forged.map((forgedRequest) => ballots(forgedRequest, { view, seq }).prePrepare(primary)),
+      ...forged.map((forgedRequest) => pbftMessages(forgedRequest, { view, seq }).prePrepare(primary)),
       ...drawSlot(random, replica, request, seq),
     ];
   });
@@ -184,7 +184,7 @@ function drawClientRow(random: Random): Row<PbftClientState> {
         return undefined;
       return plainProblem(
         `${resultIndex < 0 ? 'it returned no result' : `call ${resultIndex + 1} returned ${canonicalText(actual)}`}; expected ${canonicalText({ result })} from the last call only`,
-        inCallAt(resultIndex, resultIndex === replies.length - 1 ? wrong.result('result') : wrong.result()),
+        attributeToCall(resultIndex, resultIndex === replies.length - 1 ? wrong.result('result') : wrong.result()),
       );
     },
     because: `The client accepts a result once f + 1 = ${f + 1} different replicas have signed it for this client and timestamp.`,

@@ -1,5 +1,6 @@
 import {
   canonicalText,
+  differingFieldPath,
   digest,
   isSignedBy,
   plainProblem,
@@ -8,7 +9,6 @@ import {
   type CheckResult,
   type WrongFact,
 } from '#harness/suite';
-import { differingField } from '#harness/unstable';
 import type { NodeId, PbftCommit, PbftPrepare, PbftRequest, PbftState, PrePrepare, Signed } from '#tasks/task-17-pbft';
 
 export type Incoming = Signed<PbftRequest | PrePrepare | PbftPrepare | PbftCommit>;
@@ -213,7 +213,7 @@ function checkReplies({ self, view, sent, executed }: History): CheckResult {
       result,
     } = executed[expected.indexOf(missing)] as History['executed'][number];
 
-    const [field = 'to'] = differingField(unexpected?.message, { view, timestamp, client, replica: self, result });
+    const [field = 'to'] = differingFieldPath(unexpected?.message, { view, timestamp, client, replica: self, result });
     return plainProblem(
       `it should have sent ${missing}`,
       unexpected ? wrong.effect(unexpected, field) : wrong.missing('send', { type: 'reply', to: client, timestamp }),

@@ -2,19 +2,23 @@
 // gets a backlog of messages, for requests that the others have executed. They start from a checkpoint after those.
 
 import {
-  ballots,
+  ask,
+  expect,
   heal,
-  invokes,
+  invoke,
+  pbftMessages,
   pbftRules,
   putOp,
   replicasOf,
   requestOf,
+  requireProgress,
   say,
   wrong,
   type Scenario,
   type ScriptStep,
+  type Size,
+  type SizeTable,
 } from '#harness/suite';
-import { requireProgress, type Size, type SizeTable } from '#harness/unstable';
 import type { NodeId } from '#tasks/task-17-pbft';
 
 // Replicas never restart, so there are no states at a crash.
@@ -49,7 +53,7 @@ function deliverBacklog(size: PbftSize): readonly ScriptStep[] {
   const first = requestOf(`C${clients + 1}`, 1, putOp('x', 1));
   const messages = Array.from({ length: backlog }, (_, i) => i + 1).flatMap((seq) => {
     const request = seq === 1 || seq === backlog ? first : requestOf(`C${clients + 2}`, seq, putOp('x', seq));
-    const { prePrepare, prepare, commit } = ballots(request, { seq });
+    const { prePrepare, prepare, commit } = pbftMessages(request, { seq });
     // A solution may expect a prepare from the primary too.
     return [prePrepare(), ...voters.map(prepare), ...voters.map(commit)];
   });
@@ -128,13 +132,12 @@ export const sizes: SizeTable<typeof axes> = {
       *reactions(run) {
         if (!(yield* requireExecuted(run, [backup], backlog))) return;
         if (backlog > 0)
-          yield {
-            do: 'expect',
-            all: [{ node: backup, field: 'machine.x', is: backlog - 1 }],
-            otherwise: `${backup} must execute the requests in order, and skip number ${backlog}, which is a retry of number 1`,
-            rule: pbftRules.order,
-          };
-        yield* clients.map((id) => invokes(id, putOp('y', id)));
+          yield expect(
+            [{ node: backup, field: 'machine.x', is: backlog - 1 }],
+            `${backup} must execute the requests in order, and skip number ${backlog}, which is a retry of number 1`,
+            pbftRules.order,
+          );
+        yield* clients.map((id) => ask(id, invoke(putOp('y', id))));
         if (yield* requireExecuted(run, correctReplicasOf(size), backlog + clients.length))
           yield* requireResults(run, clients);
       },

@@ -1,9 +1,11 @@
 import {
-  ballots,
+  attributeToCall,
   canonicalText,
   describeDifferences,
+  differingFieldPath,
   digest,
   isSignedBy,
+  pbftMessages,
   pbftRules,
   plainProblem,
   putOp,
@@ -19,7 +21,6 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
-import { differingField, inCallAt } from '#harness/unstable';
 import type {
   NodeId,
   PbftClientState,
@@ -45,7 +46,7 @@ const clients: readonly NodeId[] = ['C1', 'C2'];
 
 /** Two competing requests for sequence number 1 of view 0. */
 const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)];
-const [a, b] = [ballots(requestA), ballots(requestB)];
+const [a, b] = [pbftMessages(requestA), pbftMessages(requestB)];
 
 // The size of a quorum is the subject of step 6. Earlier rules and rows hold for both a majority and 2f + 1.
 const preparedByQuorum = {
@@ -140,8 +141,8 @@ const [request9, request10] = [requestOf('C1', 9), requestOf('C1', 10)];
  */
 const backupVotes = (request: Signed<PbftRequest>): readonly Call[] =>
   ['S2', 'S3'].flatMap((id) => [
-    deliverPrepare(ballots(request).prepare(id)),
-    deliverCommit(ballots(request).commit(id)),
+    deliverPrepare(pbftMessages(request).prepare(id)),
+    deliverCommit(pbftMessages(request).commit(id)),
   ]);
 
 /** States why `peer` got no pre-prepare with this number. The request may have got another one. */
@@ -182,7 +183,7 @@ function assignmentRow(
           return {
             kind: actual.view === view ? 'pre-prepare-request' : 'pre-prepare-view',
             message: `the pre-prepare for number ${seq} must have view ${view}, and request ${request.timestamp} of ${request.client} unchanged with its digest:\n${describeDifferences('message', actual, required)}`,
-            wrong: wrong.effect(found, differingField(actual, required)[0], outcomes),
+            wrong: wrong.effect(found, differingFieldPath(actual, required)[0], outcomes),
           };
         if (!isSignedBy(self, message))
           return plainProblem(
@@ -395,13 +396,13 @@ function findMissingVote(
       Object.entries(expected).filter(([name, value]) => Reflect.get(message, name) !== value).length === 1,
   );
   return flawed
-    ? wrong.effect(flawed, differingField(flawed.message, expected)[0], outcomes)
+    ? wrong.effect(flawed, differingFieldPath(flawed.message, expected)[0], outcomes)
     : wrong.missing('send', { type, view, seq });
 }
 
 /** States that a vote has a wrong `replica` or signature. */
 const wrongSender = (sent: Sent, self: NodeId, outcomes: readonly Outcome[]): WrongFact =>
-  wrong.effect(sent, differingField(sent.message, { replica: self })[0] ?? 'signature', outcomes);
+  wrong.effect(sent, differingFieldPath(sent.message, { replica: self })[0] ?? 'signature', outcomes);
 
 function acceptsRow({ prePrepare, before = [], ...example }: PrePrepareExample): ReplicaRow {
   const { view, seq, digest: proposedDigest } = prePrepare as PrePrepare;
@@ -442,7 +443,7 @@ function rejectsRow({ prePrepare, before = [], ...example }: PrePrepareExample):
   });
 }
 
-const messagesAt = (seq: number, view = 0) => ballots(requestA, { seq, view });
+const messagesAt = (seq: number, view = 0) => pbftMessages(requestA, { seq, view });
 
 test('accepts a pre-prepare only if it passes every check', () =>
   table({
@@ -523,12 +524,12 @@ test('accepts a pre-prepare only if it passes every check', () =>
       }),
       rejectsRow({
         name: 'the client has not signed the request',
-        prePrepare: ballots(signedBy('C2', requestA)).prePrepare(),
+        prePrepare: pbftMessages(signedBy('C2', requestA)).prePrepare(),
         because: "A backup must check the client's signature, so that the primary can't invent requests.",
       }),
       rejectsRow({
         name: 'the request was changed after the client had signed it',
-        prePrepare: ballots({ ...requestA, op: putOp('x', 'other') }).prePrepare(),
+        prePrepare: pbftMessages({ ...requestA, op: putOp('x', 'other') }).prePrepare(),
         because: "A backup must check the client's signature, so that the primary can't change requests.",
       }),
       rejectsRow({
@@ -570,7 +571,7 @@ test('accepts only one pre-prepare per view and sequence number', () =>
       acceptsRow({
         name: 'a second request for the next sequence number',
         before: [deliverPrePrepare(a.prePrepare())],
-        prePrepare: ballots(requestB, { seq: 2 }).prePrepare(),
+        prePrepare: pbftMessages(requestB, { seq: 2 }).prePrepare(),
         because: 'Different sequence numbers may have different requests.',
       }),
       acceptsRow({
@@ -587,7 +588,7 @@ test('accepts only one pre-prepare per view and sequence number', () =>
       }),
       acceptsRow({
         name: 'a valid pre-prepare follows one with a forged request',
-        before: [deliverPrePrepare(ballots(signedBy('S1', requestB)).prePrepare())],
+        before: [deliverPrePrepare(pbftMessages(signedBy('S1', requestB)).prePrepare())],
         prePrepare: a.prePrepare(),
         because: 'The earlier pre-prepare is invalid, so it must leave this sequence number free.',
       }),
@@ -828,7 +829,7 @@ test('sends a commit as soon as a quorum has voted', () =>
   }));
 
 const preparesByAllPeers = (view: number, seq: number): readonly Call[] =>
-  ['S1', 'S3', 'S4'].map((id) => deliverPrepare(ballots(requestA, { view, seq }).prepare(id)));
+  ['S1', 'S3', 'S4'].map((id) => deliverPrepare(pbftMessages(requestA, { view, seq }).prepare(id)));
 
 const impersonatedVotes = (signer: NodeId, replica: NodeId) => ({
   prepare: deliverPrepare(signedBy(signer, { ...a.prepare(replica) })),
@@ -1029,7 +1030,7 @@ function executedRow(
 }
 
 const executedAtSeq1: readonly Executed[] = [{ seq: 1, request: requestA }];
-const bAtSeq2 = ballots(requestB, { seq: 2 });
+const bAtSeq2 = pbftMessages(requestB, { seq: 2 });
 
 test('executes a prepared request on a quorum of commits, in any order', async () => {
   await table({
@@ -1357,7 +1358,7 @@ test('counts only signed commits that match the pre-prepare', () =>
 
 /** Delivers all messages that S2 needs to prepare `request` at `seq`. S1 must be the view's primary. */
 function prepareCalls(request: Signed<PbftRequest>, seq: number, view = 0): readonly Call[] {
-  const messages = ballots(request, { seq, view });
+  const messages = pbftMessages(request, { seq, view });
   return [
     deliverPrePrepare(messages.prePrepare('S1')),
     ...['S1', 'S3'].map((id) => deliverPrepare(messages.prepare(id))),
@@ -1366,7 +1367,7 @@ function prepareCalls(request: Signed<PbftRequest>, seq: number, view = 0): read
 
 /** Delivers all messages that S2 needs to commit `request` at `seq`. */
 function commitCalls(request: Signed<PbftRequest>, seq: number, view = 0): readonly Call[] {
-  const messages = ballots(request, { seq, view });
+  const messages = pbftMessages(request, { seq, view });
   return [...prepareCalls(request, seq, view), ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messages.commit(id)))];
 }
 
@@ -1573,7 +1574,7 @@ const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
     message:
       describeDifferences('reply', Object.fromEntries(fields), expected) ||
       'its reply to C1 has no valid signature from S2',
-    wrong: wrong.effect(incorrect, differingField(incorrect.message, expected)[0] ?? 'signature', outcomes),
+    wrong: wrong.effect(incorrect, differingFieldPath(incorrect.message, expected)[0] ?? 'signature', outcomes),
   };
 };
 
@@ -1738,7 +1739,7 @@ function clientRow(
           kind: 'wrong-result',
           message: `it returned ${canonicalText(early)} before it had f + 1 valid matching replies; expected undefined`,
           callNumber: results.indexOf(early) + 1,
-          wrong: inCallAt(results.indexOf(early), wrong.result()),
+          wrong: attributeToCall(results.indexOf(early), wrong.result()),
         };
       if (expected === undefined)
         return actual === undefined

@@ -1,9 +1,9 @@
 import {
-  ballots,
+  ask,
   hold,
   inOrder,
   invoke,
-  invokes,
+  pbftMessages,
   pbftRules,
   putOp,
   release,
@@ -55,9 +55,9 @@ const untilEvidence = (nodes: readonly NodeId[], culprit: NodeId): ScriptStep =>
 
 const [opX, opY] = [putOp('x', 'a'), putOp('x', 'b')];
 const [requestX, requestY] = [requestOf('C1', 1, opX), requestOf('C2', 1, opY)];
-const [x, y] = [ballots(requestX), ballots(requestY)];
-const [x2, y2] = [ballots(requestX, { seq: 2 }), ballots(requestY, { seq: 2 })];
-const submitBoth = [invokes('C1', opX), invokes('C2', opY), wait(20)] as const;
+const [x, y] = [pbftMessages(requestX), pbftMessages(requestY)];
+const [x2, y2] = [pbftMessages(requestX, { seq: 2 }), pbftMessages(requestY, { seq: 2 })];
+const submitBoth = [ask('C1', invoke(opX)), ask('C2', invoke(opY)), wait(20)] as const;
 
 /**
  * Builds a scenario in which `node` sends only scripted messages. The requests are signed in advance, so no client has
@@ -94,7 +94,7 @@ test('accuses no replica unless one equivocates', () =>
         situations: [inOrder('S2 executed all three requests', { node: 'S2', after: { lastExecuted: 3 } })],
         servers: 7,
         clients: 1,
-        script: [1, 2, 3].flatMap((n) => [invokes('C1', putOp('x', n)), wait(100)]),
+        script: [1, 2, 3].flatMap((n) => [ask('C1', invoke(putOp('x', n))), wait(100)]),
       },
       realEquivocation,
     ],
@@ -178,8 +178,8 @@ test('detects a primary that sends conflicting pre-prepares to the backups', asy
         [
           ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare(), y2.prePrepare()),
           wait(1000),
-          ...say('S1', ['S2', 'S3'], ballots(requestX, { seq: 3 }).prePrepare()),
-          ...say('S1', ['S4'], ballots(requestY, { seq: 3 }).prePrepare()),
+          ...say('S1', ['S2', 'S3'], pbftMessages(requestX, { seq: 3 }).prePrepare()),
+          ...say('S1', ['S4'], pbftMessages(requestY, { seq: 3 }).prePrepare()),
           untilEvidence(['S2', 'S3', 'S4'], 'S1'),
         ],
       ),
@@ -187,7 +187,7 @@ test('detects a primary that sends conflicting pre-prepares to the backups', asy
         ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare()),
         wait(1000),
         ...say('S1', ['S2', 'S3'], y2.prePrepare()),
-        ...say('S1', ['S4'], ballots(requestOf('C1', 2), { seq: 2 }).prePrepare()),
+        ...say('S1', ['S4'], pbftMessages(requestOf('C1', 2), { seq: 2 }).prePrepare()),
         untilEvidence(['S2', 'S3', 'S4'], 'S1'),
       ]),
     ],
@@ -293,7 +293,7 @@ const falseEvidence = [
   [x.prepare('S2'), y.prepare('S4')],
   // These come after the forgeries, so that a solution that accepts everything is reported for accepting a forgery.
   [x.commit('S4'), y.prepare('S4')],
-  [x.commit('S4'), ballots(requestY, { view: 1 }).commit('S4')],
+  [x.commit('S4'), pbftMessages(requestY, { view: 1 }).commit('S4')],
 ].map(([first, second]) => ({ type: 'evidence', evidence: { first, second } }));
 
 const relayedForgeries: readonly { readonly type: string }[] = [
@@ -313,9 +313,9 @@ const relayedForgeries: readonly { readonly type: string }[] = [
 const framingScenario = (name: string, ...messages: readonly { readonly type: string }[]): Scenario =>
   puppetScenario('S4', name, [], {
     script: [
-      invokes('C1', opX),
+      ask('C1', invoke(opX)),
       wait(50),
-      invokes('C2', opY),
+      ask('C2', invoke(opY)),
       wait(50),
       ...say('S4', ['S1', 'S2', 'S3'], ...messages),
       wait(1000),
@@ -377,7 +377,7 @@ test('keeps agreement and makes progress while a replica equivocates', () =>
         servers: 7,
         clients: 1,
         adversaries: { S6: { do: 'double-vote' }, S7: { do: 'equivocate', to: ['S1', 'S2', 'S3'] } },
-        script: [invokes('C1', opX), wait(100), invokes('C1', opY), wait(100)],
+        script: [ask('C1', invoke(opX)), wait(100), ask('C1', invoke(opY)), wait(100)],
         ...mustComplete,
       },
       realEquivocation,

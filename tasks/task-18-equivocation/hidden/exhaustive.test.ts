@@ -1,10 +1,10 @@
-import { ballots, explore, liesOf, pbftRules, requestOf, say, test, type Explored } from '#harness/suite';
+import { explore, forgeriesOf, pbftMessages, pbftRules, requestOf, say, test, type Explored } from '#harness/suite';
 import type { NodeId } from '#tasks/task-18-equivocation';
 
 const checkers = ['NO-EQUIV', 'ACCURACY', 'PREP-AGREE', 'BFT-AGREE'] as const satisfies Explored['checkers'];
 
 /** Two requests for sequence number 1. The Byzantine primary may propose either to S2 or S3 at any time. */
-const [x, y] = [ballots(requestOf('C1', 1)), ballots(requestOf('C2', 1))];
+const [x, y] = [pbftMessages(requestOf('C1', 1)), pbftMessages(requestOf('C2', 1))];
 
 type Goal = NonNullable<Explored['goals']>[number];
 
@@ -32,7 +32,7 @@ test('tolerates and detects an equivocating primary, regardless of message order
     setup: [{ do: 'crash', node: 'S4' }, ...say('S1', ['S2', 'S3'], x.commit('S1')), { do: 'deliver' }],
     may: [],
     anyTimerBut: [],
-    lies: liesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
+    lies: forgeriesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
     goals: [canExecute('S2'), canExecute('S3'), canGetEvidence('S2'), canGetEvidence('S3')],
     checkers,
     statesMax: 200_000,

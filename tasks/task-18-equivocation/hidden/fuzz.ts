@@ -1,10 +1,11 @@
 import {
-  ballots,
+  attributeToCall,
   ballotsIn,
   canonicalText,
   drawList,
   inSteps,
   isSignedBy,
+  pbftMessages,
   pbftRules,
   pbftSpace,
   plainProblem,
@@ -27,7 +28,6 @@ import {
   type Random,
   type Row,
 } from '#harness/suite';
-import { inCallAt } from '#harness/unstable';
 import type {
   Candidate,
   Evidence,
@@ -81,7 +81,7 @@ function drawSlot(random: Random, { node: { state } }: Replica): Pick<Ballot, 'v
 function drawPair(random: Random, replica: Replica): readonly [Ballot, Ballot] {
   const [slot, kind] = [drawSlot(random, replica), random.pick(kinds)];
   const [byzantineId, peer] = [random.pick(replica.byzantineIds), random.pick(replica.peers)];
-  const [original, rival] = [ballots(requests[0], slot), ballots(random.pick(requests.slice(1)), slot)];
+  const [original, rival] = [pbftMessages(requests[0], slot), pbftMessages(random.pick(requests.slice(1)), slot)];
   const [byzantineBallot, peerBallot] = [original[kind](byzantineId), original[kind](peer)];
   return random.pick<() => readonly [Ballot, Ballot]>([
     () => [byzantineBallot, rival[kind](byzantineId)],
@@ -95,7 +95,7 @@ function drawPair(random: Random, replica: Replica): readonly [Ballot, Ballot] {
     ],
     () => [byzantineBallot, signedBy(byzantineId, { ...rival[kind](peer), digest: byzantineBallot.digest })],
     () => [byzantineBallot, rival[random.pick(kinds)](byzantineId)],
-    () => [byzantineBallot, ballots(requests[1], drawSlot(random, replica))[kind](byzantineId)],
+    () => [byzantineBallot, pbftMessages(requests[1], drawSlot(random, replica))[kind](byzantineId)],
     () => [peerBallot, reordered(peerBallot)],
     () => [peerBallot, signedBy(byzantineId, rival[kind](peer))],
     () => [peerBallot, { ...peerBallot, digest: rival.digest }],
@@ -181,7 +181,7 @@ function drawReportRow(random: Random, relayedMax = 3): Row<EvidenceState> {
     const [first, second] = drawPair(random, replica);
     const byzantineId = random.pick(replica.byzantineIds);
     const carrier = signedBy(byzantineId, {
-      ...ballots(requests[0], first).prepare(byzantineId),
+      ...pbftMessages(requests[0], first).prepare(byzantineId),
       embeds: [first, second],
     });
     return random.pick([
@@ -237,7 +237,7 @@ function drawCandidate(
   target: Pick<Candidate, 'phase' | 'seq'>,
 ) {
   const slot = { view: node.state.view, seq: target.seq };
-  const [original, rival] = [ballots(requests[0], slot), ballots(requests[1], slot)];
+  const [original, rival] = [pbftMessages(requests[0], slot), pbftMessages(requests[1], slot)];
   const primary = primaryOf(slot.view, node.servers.length);
   const order = [
     ...new Set([...(target.phase === 'prepared' ? [primary] : []), node.self, ...shuffled(node.servers, random)]),
@@ -263,7 +263,7 @@ function drawCertificateRow(random: Random): Row<EvidenceState> {
   const { view, lastExecuted } = replica.node.state;
   const accused = replica.byzantineIds.slice(0, random.between(0, replica.f));
   const conflictingCommits = accused.flatMap((id) =>
-    requests.slice(1).map((request) => ballots(request, { view, seq: lastExecuted + 3 }).commit(id)),
+    requests.slice(1).map((request) => pbftMessages(request, { view, seq: lastExecuted + 3 }).commit(id)),
   );
   const cases = [lastExecuted + 1, lastExecuted + 2].flatMap((seq) => {
     const prepared = drawCandidate(random, replica, accused, { phase: 'prepared', seq });
@@ -288,7 +288,7 @@ function drawCertificateRow(random: Random): Row<EvidenceState> {
         incorrect &&
         plainProblem(
           `it did not return ${incorrect.isCertified} for phase "${incorrect.candidate.phase}" of number ${incorrect.candidate.seq}, with ${incorrect.support} votes for the digest`,
-          inCallAt(conflictingCommits.length + cases.indexOf(incorrect), wrong.result()),
+          attributeToCall(conflictingCommits.length + cases.indexOf(incorrect), wrong.result()),
         )
       );
     },
@@ -310,7 +310,7 @@ function simulateDetection(random: Random): Promise<void> {
     random,
   ).slice(f - 1);
   const propose = (to: readonly NodeId[], client: NodeId, seq: number) => [
-    ...say(primary, to, ballots(requestOf(client, seq), { view, seq }).prePrepare(primary)),
+    ...say(primary, to, pbftMessages(requestOf(client, seq), { view, seq }).prePrepare(primary)),
     wait(random.pick([0, 5, 100, 6000])),
   ];
   const normalProposals = drawList(random, 4 - f, (i) => propose(correct, 'C1', low + i + 1));

@@ -1,7 +1,8 @@
 import {
-  ballots,
+  attributeToCall,
   ballotsIn,
   canonicalText,
+  pbftMessages,
   pbftRules,
   plainProblem,
   requestOf,
@@ -16,7 +17,6 @@ import {
   type CallOutcome,
   type Row,
 } from '#harness/suite';
-import { inCallAt } from '#harness/unstable';
 import type {
   Candidate,
   Evidence,
@@ -46,8 +46,8 @@ const tenReplicas: readonly NodeId[] = [...sevenReplicas, 'S8', 'S9', 'S10'];
 
 /** Competing requests for sequence number 1 of view 0. */
 const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)];
-const [a, b, c] = [ballots(requestA), ballots(requestB), ballots(requestOf('C3', 1))];
-const requestBAt = (position: { readonly view?: number; readonly seq?: number }) => ballots(requestB, position);
+const [a, b, c] = [pbftMessages(requestA), pbftMessages(requestB), pbftMessages(requestOf('C3', 1))];
+const requestBAt = (position: { readonly view?: number; readonly seq?: number }) => pbftMessages(requestB, position);
 
 const observeCall = (ballot: unknown): Call => ({ call: 'observe', with: ballot });
 
@@ -82,7 +82,7 @@ const noEvidenceRow = (name: string, received: readonly unknown[], because: stri
         kind: 'false-accusation',
         message: `it returned ${canonicalText(found)}; expected no evidence`,
         callNumber: resultsOf(outcomes).indexOf(found) + 1,
-        wrong: inCallAt(resultsOf(outcomes).indexOf(found), wrong.result()),
+        wrong: attributeToCall(resultsOf(outcomes).indexOf(found), wrong.result()),
       }
     );
   });
@@ -127,7 +127,7 @@ const forgedAfterConflictRows = (situation: string, exposing: readonly Call[]): 
           if (i < exposing.length || result === null || result === undefined) continue;
           // The earlier evidence against S4 is still valid.
           const problem = checkEvidence(result, 'S4');
-          if (problem) return { ...problem, wrong: inCallAt(i, problem.wrong ?? wrong.result()) };
+          if (problem) return { ...problem, wrong: attributeToCall(i, problem.wrong ?? wrong.result()) };
         }
         return undefined;
       },
@@ -333,7 +333,7 @@ test('returns evidence only for two digests of one signer, type and slot', () =>
         ),
         detectsRow(
           'a conflict at sequence number 7',
-          [ballots(requestA, { seq: 7 }).prepare('S4'), requestBAt({ seq: 7 }).prepare('S4')],
+          [pbftMessages(requestA, { seq: 7 }).prepare('S4'), requestBAt({ seq: 7 }).prepare('S4')],
           'S4',
           'Equivocation must be detected at every sequence number.',
         ),
@@ -389,7 +389,7 @@ test('returns evidence only for two digests of one signer, type and slot', () =>
         'different-slots',
         noEvidenceRow(
           'view 1, number 11, and view 11, number 1',
-          [ballots(requestA, { view: 1, seq: 11 }).prepare('S4'), requestBAt({ view: 11, seq: 1 }).prepare('S4')],
+          [pbftMessages(requestA, { view: 1, seq: 11 }).prepare('S4'), requestBAt({ view: 11, seq: 1 }).prepare('S4')],
           "These votes are for different views or sequence numbers, so they don't conflict.",
         ),
       ),
@@ -494,19 +494,19 @@ test("remembers a replica's first vote when other votes arrive", async () => {
     rows: [
       detectsRow(
         'a vote for another sequence number arrives between the conflicting votes',
-        [a.prepare('S4'), ballots(requestA, { seq: 2 }).prepare('S4'), b.prepare('S4')],
+        [a.prepare('S4'), pbftMessages(requestA, { seq: 2 }).prepare('S4'), b.prepare('S4')],
         'S4',
         "S4's first vote for number 1 must still be stored.",
       ),
       detectsRow(
         'a vote for another view arrives between the conflicting votes',
-        [a.prepare('S4'), ballots(requestA, { view: 1 }).prepare('S4'), b.prepare('S4')],
+        [a.prepare('S4'), pbftMessages(requestA, { view: 1 }).prepare('S4'), b.prepare('S4')],
         'S4',
         "S4's first vote for view 0 must still be stored.",
       ),
       detectsRow(
         'a vote for another view arrives before the conflicting votes',
-        [ballots(requestOf('C3', 1), { view: 1 }).prepare('S4'), a.prepare('S4'), b.prepare('S4')],
+        [pbftMessages(requestOf('C3', 1), { view: 1 }).prepare('S4'), a.prepare('S4'), b.prepare('S4')],
         'S4',
         "S4's votes for view 0 and view 1 must be stored separately.",
       ),
@@ -530,7 +530,7 @@ test("remembers a replica's first vote when other votes arrive", async () => {
       ),
       detectsRow(
         'a conflict at sequence number 1, after commits for 1 to 9',
-        [...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((seq) => ballots(requestA, { seq }).commit('S4')), b.commit('S4')],
+        [...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((seq) => pbftMessages(requestA, { seq }).commit('S4')), b.commit('S4')],
         'S4',
         "S4's first vote for number 1 must still be stored.",
       ),

@@ -1,8 +1,8 @@
 import {
-  ballots,
   configured,
   explore,
-  liesOf,
+  forgeriesOf,
+  pbftMessages,
   pbftRules,
   rangeRow,
   requestOf,
@@ -71,7 +71,7 @@ test('chooses a quorum that is safe against every attack by the primary', async 
     setup: [{ do: 'crash', node: 'S4' }],
     may: [],
     // A primary sends no prepares.
-    lies: liesOf('S1', [ballots(requestOf('C1', 1)), ballots(requestOf('C2', 1))], {
+    lies: forgeriesOf('S1', [pbftMessages(requestOf('C1', 1)), pbftMessages(requestOf('C2', 1))], {
       to: ['S2', 'S3'],
       kinds: ['pre-prepare', 'commit'],
     }),

@@ -1,5 +1,5 @@
 import { rangeRow, sample, table, tagged, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
-import { maxFaultsTarget, livenessTarget, safetyTarget } from './fuzz.ts';
+import { livenessTarget, maxFaultsTarget, safetyTarget } from './fuzz.ts';
 
 const maxFaultsRow = (n: number, f: number, because: string): Row => ({
   name: `n = ${n}`,

@@ -1,14 +1,20 @@
 import {
+  crash,
+  expect,
+  heal,
   hold,
   inOrder,
   note,
   outlastingRuns,
   release,
+  restart,
   sample,
   say,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
+  slowDisk,
   startWith,
   stepsWithin,
   tendermintRules,
@@ -23,7 +29,6 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { NodeId, Plain, Signed, Step, TendermintMessage } from '#tasks/task-20-tendermint';
 import {
   timeoutOnOwnVotesAfterRestart,
@@ -145,12 +150,11 @@ const timeoutGrows = (
       tendermintRules.waiting,
     ),
     wait(20),
-    {
-      do: 'expect',
-      all: [{ node: 'S7', field: 'step', is: waitingStep }],
-      otherwise: `S7 must still be in step ${waitingStep} of round 21 when S6's timeout for round 0 has expired. Timeouts must grow, or a slow network prevents every decision`,
-      rule: tendermintRules.patience,
-    },
+    expect(
+      [{ node: 'S7', field: 'step', is: waitingStep }],
+      `S7 must still be in step ${waitingStep} of round 21 when S6's timeout for round 0 has expired. Timeouts must grow, or a slow network prevents every decision`,
+      tendermintRules.patience,
+    ),
   ],
 });
 
@@ -177,13 +181,11 @@ const precommitTimeoutGrows: Scenario = {
       tendermintRules.waiting,
     ),
     wait(20),
-    {
-      do: 'expect',
-      all: [{ node: 'S7', field: 'round', is: 21 }],
-      otherwise:
-        "S7 must skip to round 21, and must still be there when S6's precommit timeout for round 0 has expired",
-      rule: tendermintRules.patience,
-    },
+    expect(
+      [{ node: 'S7', field: 'round', is: 21 }],
+      "S7 must skip to round 21, and must still be there when S6's precommit timeout for round 0 has expired",
+      tendermintRules.patience,
+    ),
   ],
 };
 
@@ -475,9 +477,9 @@ const lastToVote = amongPuppets('S2', {
  * unchanged.
  */
 const whileWriting = (node: NodeId, ...stepGroups: readonly (readonly ScriptStep[])[]): readonly ScriptStep[] => [
-  { do: 'slow-disk', node, byMs: 3000 },
+  slowDisk(node, 3000),
   ...stepGroups.flatMap((steps) => [...steps, wait(10)]),
-  { do: 'slow-disk', node, byMs: 0 },
+  slowDisk(node, 0),
   wait(4000),
 ];
 
@@ -530,12 +532,11 @@ const slowDiskScenarios: readonly Scenario[] = [
         precommitNilAtHeight2,
         deliver('S4', aAtHeight2.prevote('S2')),
       ),
-      {
-        do: 'expect',
-        all: [{ node: 'S4', field: 'height', atMost: 2 }],
-        otherwise: 'S4 must not go beyond height 2, because the others have precommitted only at height 1',
-        rule: tendermintRules.deciding,
-      },
+      expect(
+        [{ node: 'S4', field: 'height', atMost: 2 }],
+        'S4 must not go beyond height 2, because the others have precommitted only at height 1',
+        tendermintRules.deciding,
+      ),
     ],
   }),
   amongPuppets('S4', {
@@ -690,7 +691,7 @@ const twoOfThree: Scenario = {
   name: 'three validators, and one of them is down',
   situations: [inOrder("S1 got S2's prevote for its value", receives('S1', firstValueInRound0.prevote('S2')))],
   servers: 3,
-  script: [{ do: 'crash', node: 'S3' }, wait(2000)],
+  script: [crash('S3'), wait(2000)],
 };
 
 /**
@@ -804,12 +805,7 @@ test('starts timeouts that grow with the round, and decides in any round', async
 
 // Restarts.
 
-const crashAndRestart = (node: NodeId): readonly ScriptStep[] => [
-  { do: 'crash', node },
-  settle,
-  { do: 'restart', node },
-  settle,
-];
+const crashAndRestart = (node: NodeId): readonly ScriptStep[] => [crash(node), settle, restart(node), settle];
 
 const [aInRound0, bInRound0] = [votesOn('A', 0), votesOn('B', 0)];
 
@@ -1050,11 +1046,11 @@ const roundEndsDuringWrite = amongPuppets('S3', {
       nil(0).precommit('S4'),
     ),
     settle,
-    { do: 'slow-disk', node: 'S3', byMs: 50 },
+    slowDisk('S3', 50),
     ...deliver('S3', aInRound0.prevote('S2')),
     untilLocked('S3', 0),
     ...timeUp(['S3'], 'precommit', 0),
-    { do: 'slow-disk', node: 'S3', byMs: 0 },
+    slowDisk('S3', 0),
     settle,
     ...enterRound2,
     ...deliver('S3', ...['S1', 'S2', 'S4'].map(votesOn('A', 2).prevote)),
@@ -1101,12 +1097,12 @@ const crashBeforePrecommitIsPersisted = scripted(
     ...say('S2', ['S4'], firstValueInRound0.precommit('S2')),
     untilLocked('S1', 0),
     settle,
-    { do: 'slow-disk', node: 'S4', byMs: 1000 },
+    slowDisk('S4', 1000),
     ...say('S2', ['S4'], firstValueInRound0.prevote('S2')),
     settle,
-    { do: 'crash', node: 'S4' },
-    { do: 'slow-disk', node: 'S4', byMs: 0 },
-    { do: 'restart', node: 'S4' },
+    crash('S4'),
+    slowDisk('S4', 0),
+    restart('S4'),
     settle,
     release,
     // S4 lost this prevote in the crash, and needs three prevotes to start its timeout.
@@ -1152,10 +1148,10 @@ const powerFailure = (waitingFor: string, step: Step, setup: readonly ScriptStep
     script: [
       ...setup,
       settle,
-      ...correct.map((node): ScriptStep => ({ do: 'crash', node })),
+      ...correct.map((node): ScriptStep => crash(node)),
       settle,
       { do: 'free-timers' },
-      ...correct.map((node): ScriptStep => ({ do: 'restart', node })),
+      ...correct.map((node): ScriptStep => restart(node)),
     ],
   };
 };
@@ -1248,10 +1244,10 @@ const lostPrevote: Scenario = {
       tendermintRules.prevoting,
     ),
     settle,
-    { do: 'crash', node: 'S4' },
+    crash('S4'),
     settle,
-    { do: 'heal' },
-    { do: 'restart', node: 'S4' },
+    heal,
+    restart('S4'),
     until(
       [{ node: 'S1', field: 'decisions.1', is: newValueOf('S1', 0) }],
       "S1 must decide its value after S4 restarts. It needs S4's votes, so S4 must resend those that it signed before the crash",

@@ -4,6 +4,8 @@
 // and a solution may choose any durations, or start its timeouts early.
 
 import {
+  crash,
+  restart,
   stepsWithin,
   tendermintRules,
   timersOf,
@@ -247,7 +249,7 @@ export const timeoutsWithValidRound: readonly Scenario[] = [
   }),
 ];
 
-const reboot: Script = [{ do: 'crash', node: 'S4' }, { do: 'restart', node: 'S4' }, settle];
+const reboot: Script = [crash('S4'), restart('S4'), settle];
 const prevotedInRound2: Script = [...prevotes(split, 2), ...expire('propose', 2)];
 
 export const timeoutsAfterRestart: readonly Scenario[] = [

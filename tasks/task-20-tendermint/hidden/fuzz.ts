@@ -16,8 +16,8 @@ import {
   type Row,
 } from '#harness/suite';
 import type { NodeId, Plain, Step, ValidatorState } from '#tasks/task-20-tendermint';
-import { createValidatorCheck, exceedsThirds, proposerOf, type Input, type Validator } from './validator-judge.ts';
 import { sizes } from './sizes.ts';
+import { createValidatorCheck, exceedsThirds, proposerOf, type Input, type Validator } from './validator-judge.ts';
 
 /** The `peers` form a quorum by themselves, so the course of a height does not depend on the solution's votes. */
 interface Cluster extends Validator {

@@ -4,6 +4,8 @@
 // beginning, as the node's gossip would. The validator must send each due message, before the crash or after it.
 
 import {
+  crash,
+  crashesAfterWrites,
   simulateAll,
   tendermintRules,
   timersOf,
@@ -16,7 +18,6 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import { crashesAfterWrites } from '#harness/unstable';
 import type { NodeId, TendermintMessage } from '#tasks/task-20-tendermint';
 import { amongPuppets, deliver } from './puppets.ts';
 
@@ -95,7 +96,7 @@ const proposerStages: readonly Stage[] = [
   ...lockA('S2'),
   // Any write of `onStart` can be the last one too.
   {
-    steps: [{ do: 'crash', node: 'S2' }, { do: 'restart', node: 'S2' }, settle, ...deliver('S2', ...messagesLockingA)],
+    steps: [crash('S2'), { do: 'restart', node: 'S2' }, settle, ...deliver('S2', ...messagesLockingA)],
     due: [],
   },
   {

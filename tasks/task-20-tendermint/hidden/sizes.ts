@@ -1,8 +1,17 @@
 // The sizes at which a validator must decide without a timeout. The script sends it all messages at once, and each
 // quorum of precommits needs the validator's own.
 
-import { replicasOf, startWith, tendermintRules, timersOf, votesOn, wrong } from '#harness/suite';
-import { requireProgress, type Size, type SizeTable } from '#harness/unstable';
+import {
+  replicasOf,
+  requireProgress,
+  startWith,
+  tendermintRules,
+  timersOf,
+  votesOn,
+  wrong,
+  type Size,
+  type SizeTable,
+} from '#harness/suite';
 import type { NodeId, Signed, TendermintMessage } from '#tasks/task-20-tendermint';
 import { deliver } from './puppets.ts';
 

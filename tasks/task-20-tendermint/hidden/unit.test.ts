@@ -1,5 +1,7 @@
 import {
+  attributeToCall,
   canonicalText,
+  differingFieldPath,
   isEqual,
   isSignedBy,
   plainProblem,
@@ -17,7 +19,6 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
-import { differingField, inCallAt } from '#harness/unstable';
 import type { NodeId, Plain, Signed, TendermintMessage, ValidatorState } from '#tasks/task-20-tendermint';
 import { prevotesAfterDecision } from './late-events.ts';
 
@@ -162,7 +163,7 @@ function findMissingMessage(outcomes: readonly Outcome[], type: MessageType, rou
   const unsigned = outcomes
     .flatMap(({ effects }) => effects)
     .filter((effect) => effect.kind === 'send')
-    .find(({ message }) => differingField(message, { type, round, signer: undefined }).length === 0);
+    .find(({ message }) => differingFieldPath(message, { type, round, signer: undefined }).length === 0);
   return unsigned ? wrong.effect(unsigned, 'signature', outcomes) : wrong.missing('send', { type, round });
 }
 
@@ -241,7 +242,7 @@ const decisionsIn = (outcomes: readonly Outcome[]): readonly { readonly height: 
 function findWrongDecision(value: Plain, outcomes: readonly Outcome[]): WrongFact {
   const decision = decisionsIn(outcomes).find((one) => value === null || one.height !== 1 || one.value !== value);
   const index = outcomes.findIndex((outcome) => decisionsIn([outcome]).some((one) => one === decision));
-  return inCallAt(
+  return attributeToCall(
     index,
     wrong.action('decide', decision, value !== null && decision?.height === 1 ? 'value' : undefined),
   );
@@ -1929,7 +1930,7 @@ function persistsFirstRow(type: MessageType, testCase: TestCase): ValidatorRow {
             kind: 'send-before-write',
             message: `it sent its ${type} without first writing to disk`,
             details: { type },
-            wrong: inCallAt(i, wrong.disk('signed')),
+            wrong: attributeToCall(i, wrong.disk('signed')),
           };
       }
       // A write in one call does not cover the messages of the next call.

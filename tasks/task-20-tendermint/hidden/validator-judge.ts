@@ -1,5 +1,6 @@
 import {
   canonicalText,
+  differingFieldPath,
   digest,
   isSignedBy,
   plainProblem,
@@ -8,7 +9,6 @@ import {
   type Problem,
   type WrongFact,
 } from '#harness/suite';
-import { differingField } from '#harness/unstable';
 import type {
   NodeId,
   Plain,
@@ -163,7 +163,7 @@ function checkEffects(history: History, outcome: Outcome): Problem | undefined {
     return plainProblem(
       `it begins the new height with ${canonicalText({ lockedValue, lockedRound, validValue, validRound })}; expected null values and rounds of -1`,
       wrong.state(
-        ...differingField(outcome.state, { lockedValue: null, lockedRound: -1, validValue: null, validRound: -1 }),
+        ...differingFieldPath(outcome.state, { lockedValue: null, lockedRound: -1, validValue: null, validRound: -1 }),
       ),
     );
   return checkSent(history, outcome);

@@ -28,7 +28,7 @@ export interface SizeTable<A extends Axes = Axes> {
 
 export const CLUSTER_SIZES = [1, 2, 3, 4, 5, 6, 7] as const;
 /** Each exceeds a usual limit on a batch, window or cache: 8, 128 and 1,024. */
-export const MAGNITUDES = [10, 130, 1100] as const;
+export const LARGE_COUNTS = [10, 130, 1100] as const;
 
 /** Keeps only the values that a task can meet. */
 export function narrowSizes<A extends Axes>(

@@ -1,6 +1,6 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import type { Problem as RowProblem } from '../../../harness/suite/problem.ts';
-import { differingField } from '../../wrong-facts.ts';
+import { differingFieldPath } from '../../wrong-facts.ts';
 import { stacks, type RunSpec } from '../lab.ts';
 import type { ComparisonOptions, Report } from '../report.ts';
 import { specKey, type CompletedRuns } from './completed-runs.ts';
@@ -39,7 +39,7 @@ export function checkRuns(
       ) as [string, string];
       add(
         `n, workload and faults of ${stackNames[stack]}'s runs`,
-        [stack, 'runs', runs.indexOf(other), ...differingField(other, { n, workload, faults })],
+        [stack, 'runs', runs.indexOf(other), ...differingFieldPath(other, { n, workload, faults })],
         { kind: 'options-not-followed', message: got },
         expected,
         'Every run must use the n, workload and faults given in the options.',

@@ -4,7 +4,7 @@ import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { emissionOf } from '../../../harness/trace/typed-events.ts';
 import { replicasOf, type Attack, type AttackStep } from './attack.ts';
-import { ballots, invokes, put, requestOf } from '../script.ts';
+import { pbftMessages, invokes, put, requestOf } from '../script.ts';
 import { isLive, isSafe, describeMisjudgment, type Sizes } from './quorum-properties.ts';
 import { note, say, wait } from '../../../harness/suite/script.ts';
 import { plainProblem, type Problem } from '../../../harness/suite/problem.ts';
@@ -20,8 +20,8 @@ const kinds: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
 const operations = { x: put('k', 'x'), y: put('k', 'y') } as const;
 /** Message builders for the two client requests that compete for sequence number 1. */
 const contested = {
-  x: ballots(requestOf('C1', 1, operations.x)),
-  y: ballots(requestOf('C2', 1, operations.y)),
+  x: pbftMessages(requestOf('C1', 1, operations.x)),
+  y: pbftMessages(requestOf('C2', 1, operations.y)),
 } as const;
 
 /** Validates the result of `findAttack`. Returns a problem if it can't be run, or can't prove its claim. */

@@ -5,7 +5,7 @@ import { isLive, isSafe, describeMisjudgments, type Sizes } from './quorum-prope
 import type { Row } from '../../../harness/suite/row.ts';
 import { plainProblem, type CheckResult } from '../../../harness/suite/problem.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import { inCallAt } from '../../wrong-facts.ts';
+import { attributeToCall } from '../../wrong-facts.ts';
 
 /**
  * Options for task 19's table-test rows: `n` replicas, up to `f` of them faulty, and the explanation shown on failure.
@@ -124,7 +124,7 @@ export function verdictsRow({
       if (malformedIndex >= 0)
         return plainProblem(
           `for quorums of ${String(quorums[malformedIndex])} it returned ${canonicalText(verdicts[malformedIndex])}; expected an object with a boolean \`${looksAt}\``,
-          inCallAt(malformedIndex, wrong.result(looksAt)),
+          attributeToCall(malformedIndex, wrong.result(looksAt)),
         );
       const claimAt = (i: number): boolean => (verdicts[i] as Verdict)[looksAt] === true;
       const hasProperty = looksAt === 'safe' ? isSafe : isLive;
@@ -142,12 +142,12 @@ export function verdictsRow({
           message: `it ${problems.join(', and ')}`,
           details: wrongClaims,
           callNumber,
-          wrong: inCallAt(callNumber - 1, wrong.result(looksAt)),
+          wrong: attributeToCall(callNumber - 1, wrong.result(looksAt)),
         };
       const errors = quorums.map((quorum, i) => checkWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict));
       const index = errors.findIndex((text) => text !== undefined);
       const error = errors[index];
-      return error && plainProblem(error, inCallAt(index, wrong.result(witnessFields[looksAt])));
+      return error && plainProblem(error, attributeToCall(index, wrong.result(witnessFields[looksAt])));
     },
     because,
     explains: ['misjudged-quorums'],

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../harness/node/node.ts';
-import { ballots, invoke, put, requestOf } from '../../../protocols/pbft/script.ts';
+import { pbftMessages, invoke, put, requestOf } from '../../../protocols/pbft/script.ts';
 import type { PbftState } from '../../../protocols/pbft/state.ts';
 import { formatList } from '../../../harness/kernel/format-list.ts';
 import { clause, Script } from './script.ts';
@@ -7,7 +7,7 @@ import { clause, Script } from './script.ts';
 export class PbftScript extends Script<PbftState> {
   /** The Byzantine primary S1 supports a client's request at some backups, which hear only each other. */
   async equivocate(client: NodeId, backups: readonly NodeId[]): Promise<void> {
-    const messages = ballots(requestOf(client, 1));
+    const messages = pbftMessages(requestOf(client, 1));
     for (const to of backups)
       for (const message of [messages.prePrepare(), messages.commit('S1')]) await this.run.inject('S1', to, message);
     this.sentences.push(

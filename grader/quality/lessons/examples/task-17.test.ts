@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ballots, invoke, put, requestOf, signedBy } from '../../../protocols/pbft/script.ts';
+import { pbftMessages, invoke, put, requestOf, signedBy } from '../../../protocols/pbft/script.ts';
 import type { PbftState } from '../../../protocols/pbft/state.ts';
 import { initialCheckpoint, type Replica } from '../../../protocols/view-change/state.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
@@ -47,7 +47,7 @@ test('a request that only one replica has prepared can lose its number', async (
     adversaries: { S1: { do: 'puppet' } },
   });
   const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)];
-  const [a, b] = [ballots(requestA), ballots(requestB, { view: 1 })];
+  const [a, b] = [pbftMessages(requestA), pbftMessages(requestB, { view: 1 })];
   const connected = ['S2', 'S3'];
   run.startDrawing({
     columns: { S1: 'S1, Byzantine\nprimary', S2: 'S2, next\nprimary', S3: 'S3', S4: 'S4' },
@@ -87,8 +87,8 @@ test('a request that only one replica has prepared can lose its number', async (
 /** The Byzantine S1 supports A at three of six backups, and B at the others. Returns what each backup has seen. */
 async function splitBackups(quorum: number): Promise<readonly GridRow[]> {
   const sides = [
-    { name: 'A', fill: 1, backups: ['S2', 'S3', 'S4'], messages: ballots(requestOf('C1', 1)) },
-    { name: 'B', fill: 2, backups: ['S5', 'S6', 'S7'], messages: ballots(requestOf('C2', 1)) },
+    { name: 'A', fill: 1, backups: ['S2', 'S3', 'S4'], messages: pbftMessages(requestOf('C1', 1)) },
+    { name: 'B', fill: 2, backups: ['S5', 'S6', 'S7'], messages: pbftMessages(requestOf('C2', 1)) },
   ];
   const servers = ['S1', ...sides.flatMap(({ backups }) => backups)];
   const run = await LessonRun.start<PbftState>(TASK, {
@@ -135,7 +135,7 @@ test('a backup counts only matching prepares from different backups', async () =
     checkers: [],
     adversaries: { S1: { do: 'puppet' }, S4: { do: 'puppet' } },
   });
-  const [a, b] = [ballots(requestOf('C1', 1)), ballots(requestOf('C2', 1))];
+  const [a, b] = [pbftMessages(requestOf('C1', 1)), pbftMessages(requestOf('C2', 1))];
   const rows: GridRow[] = [];
   const counts: number[] = [];
   const record = (label: string, reason?: string) => {

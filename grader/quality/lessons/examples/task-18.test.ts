@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { EvidenceState } from '../../../protocols/pbft/evidence.ts';
 import type { PbftPrepare } from '../../../protocols/pbft/messages.ts';
-import { ballots, requestOf, signedBy } from '../../../protocols/pbft/script.ts';
+import { pbftMessages, requestOf, signedBy } from '../../../protocols/pbft/script.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
 import { LessonRun } from '../lesson-run.ts';
 
 const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)];
-const [a, b] = [ballots(requestA), ballots(requestB)];
+const [a, b] = [pbftMessages(requestA), pbftMessages(requestB)];
 const nameOf = (digest?: string) => (digest === a.digest ? 'A' : 'B');
 const accusedBy = ({ reported }: EvidenceState) => reported.map(({ first }) => first.signer);
 
@@ -62,7 +62,7 @@ test('an embedded pre-prepare exposes the primary', async () => {
 test('proposals in different views are no evidence', async () => {
   const run = await startWithPuppet('S1');
   await run.inject('S1', 'S2', a.prePrepare());
-  await run.inject('S1', 'S2', ballots(requestB, { view: 4 }).prePrepare());
+  await run.inject('S1', 'S2', pbftMessages(requestB, { view: 4 }).prePrepare());
 
   expect(accusedBy(run.state('S2'))).toEqual([]);
 });

@@ -6,7 +6,7 @@ import {
   verify,
 } from '../../../../solutions/task-19-fault-threshold/fault-threshold.ts';
 import type { PbftCommit } from '../../../protocols/pbft/messages.ts';
-import { ballots, put, requestOf } from '../../../protocols/pbft/script.ts';
+import { pbftMessages, put, requestOf } from '../../../protocols/pbft/script.ts';
 import type { PbftState } from '../../../protocols/pbft/state.ts';
 import { replicasOf } from '../../../protocols/pbft/threshold/attack.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
@@ -44,7 +44,7 @@ test('a Byzantine primary splits three replicas with quorums of two', async () =
     start: { S2: { config }, S3: { config } },
     checkers: ['BFT-AGREE'],
   });
-  const votes = { x: ballots(requestOf('C1', 1, put('x', 1))), y: ballots(requestOf('C2', 1, put('y', 1))) };
+  const votes = { x: pbftMessages(requestOf('C1', 1, put('x', 1))), y: pbftMessages(requestOf('C2', 1, put('y', 1))) };
   run.startDrawing({
     columns: { S2: 'S2', S1: 'S1, Byzantine primary', S3: 'S3' },
     label: ({ message }) => `${message.type} for ${(message as PbftCommit).digest === votes.x.digest ? 'x' : 'y'}`,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { planNewView } from '../../../../solutions/electives/view-change/view-change.ts';
 import { primaryOf } from '../../../protocols/pbft/assemble.ts';
-import { ballots, digest, requestOf, signedBy } from '../../../protocols/pbft/script.ts';
+import { pbftMessages, digest, requestOf, signedBy } from '../../../protocols/pbft/script.ts';
 import {
   isNewView,
   isViewChange,
@@ -43,10 +43,10 @@ test('the new primary keeps a request that it never saw', async () => {
       return node === primaryOf(view, 4) ? `joins, and starts view ${view}` : `enters view ${view}`;
     },
   });
-  for (const node of ['S3', 'S4']) await run.inject('S1', node, ballots(A).prePrepare());
+  for (const node of ['S3', 'S4']) await run.inject('S1', node, pbftMessages(A).prePrepare());
   await run.deliverAll({ among: ['S3', 'S4'] });
   run.note('S3 and S4 exchange prepares and commits for A', { fill: 1 });
-  await run.inject('S1', 'S4', ballots(A).commit('S1'));
+  await run.inject('S1', 'S4', pbftMessages(A).commit('S1'));
   await run.lose();
   for (const node of correct) await run.inject('C2', node, B);
   expect(correct.map((node) => run.state(node).lastExecuted)).toEqual([0, 0, 1]);

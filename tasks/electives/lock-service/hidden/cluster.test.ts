@@ -1,4 +1,5 @@
 import {
+  ask,
   crash,
   hold,
   increment,
@@ -12,6 +13,7 @@ import {
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
   stepsWithin,
   test,
   wait,
@@ -19,13 +21,12 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/lock-service';
 import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(5000);
 
-const startIncrement = (node: NodeId): ScriptStep => ({ do: 'ask', node, message: increment('a') });
+const startIncrement = (node: NodeId): ScriptStep => ask(node, increment('a'));
 
 const untilPhase = (node: NodeId, phase: string): ScriptStep =>
   until(

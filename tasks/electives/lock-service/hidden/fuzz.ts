@@ -11,8 +11,8 @@ import {
 } from '#harness/suite';
 import type { LockRequest } from '#tasks/electives/lock-service';
 import { LogHistory } from './log-history.ts';
-import { read, storageRow, write, type StorageEvent } from './storage-rows.ts';
 import { sizes } from './sizes.ts';
+import { read, storageRow, write, type StorageEvent } from './storage-rows.ts';
 
 const drawLock = (random: Random): string => random.pick(['a', 'a', 'a', 'b']);
 const drawClient = (random: Random): string => random.pick(['C1', 'C2', 'C3']);

@@ -1,7 +1,15 @@
 // Runs in which each disk write for one StorageWrite is the last before a crash. A row's restart follows all of them.
 
-import { lockRules, simulateAll, traces, wait, wrong, type Scenario, type ScriptStep } from '#harness/suite';
-import { crashesAfterWrites } from '#harness/unstable';
+import {
+  crashesAfterWrites,
+  lockRules,
+  simulateAll,
+  traces,
+  wait,
+  wrong,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 import type { NodeId, Plain, StorageState } from '#tasks/electives/lock-service';
 import { write } from './storage-rows.ts';
 

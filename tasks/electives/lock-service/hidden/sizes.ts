@@ -1,8 +1,15 @@
 // The sizes at which abandoned leases must end, although no client sends anything. The replicas start with a log in
 // which the first request is retried last.
 
-import { lockRules, replicasOf, stepsWithin } from '#harness/suite';
-import { MAGNITUDES, requireProgress, type Size, type SizeTable } from '#harness/unstable';
+import {
+  LARGE_COUNTS,
+  lockRules,
+  replicasOf,
+  requireProgress,
+  stepsWithin,
+  type Size,
+  type SizeTable,
+} from '#harness/suite';
 import type { LockRequest } from '#tasks/electives/lock-service';
 
 // Raft replicates the log and restores it after a crash, so the solution meets no lag and no other shape of log.
@@ -10,7 +17,7 @@ const axes = {
   // The solution never sees how many replicas there are, only whether another one must agree with it.
   replicas: [1, 3],
   // Each comes from another client.
-  requestsBeforeRetry: MAGNITUDES,
+  requestsBeforeRetry: LARGE_COUNTS,
   // The leader writes its log once for each expiry, so 1,100 are too slow.
   leases: [1, 10, 130],
 } as const;

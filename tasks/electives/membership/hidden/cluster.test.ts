@@ -2,6 +2,7 @@ import {
   addServer,
   connect,
   crash,
+  expect,
   foundedBy,
   heal,
   idleRuns,
@@ -18,6 +19,7 @@ import {
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
   stepsWithin,
   test,
   wait,
@@ -25,7 +27,6 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/membership';
 import { anyChanges } from './fuzz.ts';
 import { formatSet, ids } from './query-rows.ts';
@@ -185,12 +186,11 @@ test('denies votes to a removed server, but votes for a new member', () =>
           heal,
           { do: 'free-timers' },
           wait(700),
-          {
-            do: 'expect',
-            all: [{ node: 'S1', field: 'currentTerm', is: 1 }],
-            otherwise: 'S1 must stay in term 1, even if the removed server S4 requests votes',
-            rule: membershipRules.disruption,
-          },
+          expect(
+            [{ node: 'S1', field: 'currentTerm', is: 1 }],
+            'S1 must stay in term 1, even if the removed server S4 requests votes',
+            membershipRules.disruption,
+          ),
         ]),
         situations: [
           inOrder('S4 requested a vote', { node: 'S2', event: { from: 'S4', message: { type: 'RequestVote' } } }),

@@ -12,12 +12,12 @@ import {
 import type { MembershipState } from '#tasks/electives/membership';
 import { LeaderHistory } from './leader-history.ts';
 import {
+  allServers,
   drawCampaignRow,
   drawCurrentRow,
   drawQuorumRow,
   drawSnapshotRow,
   drawVoteRow,
-  allServers,
 } from './query-rows.ts';
 import { sizes } from './sizes.ts';
 

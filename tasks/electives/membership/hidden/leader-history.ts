@@ -1,7 +1,7 @@
 import { addServer, inSteps, put, removeServer, type Call, type Row } from '#harness/suite';
 import type { ChangeRequest, Index, MembershipState, NodeId } from '#tasks/electives/membership';
 import { sharedReasons, toSteps, type Expectation, type ReplyKind, type Stage } from './judge-stage.ts';
-import { formatSet, initialConfiguration, allServers } from './query-rows.ts';
+import { allServers, formatSet, initialConfiguration } from './query-rows.ts';
 
 /** One more than the highest limit on catch-up rounds that the lesson allows. */
 const ROUNDS = 21;

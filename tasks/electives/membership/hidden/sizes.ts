@@ -1,5 +1,6 @@
 import {
   addServer,
+  ask,
   crash,
   foundedBy,
   membershipInvariants,
@@ -8,10 +9,13 @@ import {
   removeServer,
   replicasOf,
   stepsWithin,
+  timeout,
   wait,
   type Scenario,
+  type Size,
+  type SizeTable,
 } from '#harness/suite';
-import { CLUSTER_SIZES, type Size, type SizeTable } from '#harness/unstable';
+import { CLUSTER_SIZES } from '#harness/unstable';
 import { formatSet } from './query-rows.ts';
 
 /*
@@ -85,14 +89,14 @@ function scenarioAt(size: MembershipSize): Scenario {
     script: [
       ...down.map(crash),
       wait(200),
-      { do: 'timeout', node: 'S1', timer: 'election' },
+      timeout('S1', 'election'),
       until(
         [{ node: 'S1', field: 'lastApplied', atLeast: entries + 1 }],
         'S1 must win an election, and commit its no-op',
         membershipRules.progress,
       ),
-      { do: 'ask', node: 'S1', message: isAdding ? addServer(server) : removeServer(server) },
-      ...Array.from({ length: commands }, (_, i) => ({ do: 'ask', node: 'S1', message: put(`x${i}`) }) as const),
+      ask('S1', isAdding ? addServer(server) : removeServer(server)),
+      ...Array.from({ length: commands }, (_, i) => ask('S1', put(`x${i}`))),
     ],
     *reactions(run) {
       yield* expectSuccess(run);

@@ -1,4 +1,5 @@
 import {
+  ask,
   foundedBy,
   isEqual,
   membershipInvariants,
@@ -9,6 +10,7 @@ import {
   stepsWithin,
   table,
   test,
+  timeout,
   wait,
   wrong,
   type Scenario,
@@ -171,14 +173,14 @@ const removalIsWritten: Scenario = {
   manualTimers: ['election'],
   script: [
     wait(200),
-    { do: 'timeout', node: 'S1', timer: 'election' },
+    timeout('S1', 'election'),
     until(
       [{ node: 'S1', field: 'commitIndex', atLeast: 1 }],
       'S1 must win its election and commit its no-op',
       membershipRules.progress,
     ),
     wait(60),
-    { do: 'ask', node: 'S1', message: removeServer('S3') },
+    ask('S1', removeServer('S3')),
   ],
   *reactions(run) {
     const isWritten = (): boolean => isEqual(run.disk('S1')['log'], run.state('S1')?.['log']);

@@ -1,16 +1,19 @@
 import {
-  ballots,
+  ask,
   connect,
+  expect,
   heal,
   inOrder,
-  invokes,
+  invoke,
   note,
   outlastingRuns,
+  pbftMessages,
   putOp,
   say,
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
   stepsWithin,
   test,
   viewChangeInvariants,
@@ -21,7 +24,6 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/view-change';
 import { A, B, four } from './messages.ts';
 import { sizes } from './sizes.ts';
@@ -52,7 +54,7 @@ function scripted(name: string, faulty: NodeId, script: readonly ScriptStep[]): 
     clients: 2,
     adversaries: { [faulty]: puppet },
     manualTimers: ['view'],
-    script: [invokes('C1', A.op), wait(15), invokes('C2', B.op), wait(60), ...script],
+    script: [ask('C1', invoke(A.op)), wait(15), ask('C2', invoke(B.op)), wait(60), ...script],
   };
 }
 
@@ -86,8 +88,8 @@ test('carries committed requests into the new view', () =>
     seeds: 1,
     scenarios: [
       scripted('the faulty primary lets only S4 commit a request, and omits that request from its VIEW-CHANGE', 'S1', [
-        ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
-        ...say('S1', ['S4'], ballots(B).commit('S1')),
+        ...say('S1', ['S3', 'S4'], pbftMessages(B).prePrepare()),
+        ...say('S1', ['S4'], pbftMessages(B).commit('S1')),
         untilExecuted('S4', 1),
         ...say('S1', ['S2'], four.viewChange('S1', 1)),
         ...timeout('S4'),
@@ -102,14 +104,19 @@ test('carries committed requests into the new view', () =>
       scripted('the faulty replica supports different requests for one sequence number in views 0 and 1', 'S1', [
         note("C2's request prepares at S3 alone"),
         { do: 'cut', links: [['S3', 'S4']] },
-        ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
+        ...say('S1', ['S3', 'S4'], pbftMessages(B).prePrepare()),
         wait(30),
         connect(['S1', 'S2', 'S4']),
         note("view 1 starts without S3, and commits C1's request"),
         ...say('S1', ['S2', 'S4'], four.viewChange('S1', 1)),
         ...timeout('S4'),
         wait(40),
-        ...say('S1', ['S2', 'S4'], ballots(A, { view: 1 }).prepare('S1'), ballots(A, { view: 1 }).commit('S1')),
+        ...say(
+          'S1',
+          ['S2', 'S4'],
+          pbftMessages(A, { view: 1 }).prepare('S1'),
+          pbftMessages(A, { view: 1 }).commit('S1'),
+        ),
         untilExecuted('S4', 1),
         wait(20),
         heal,
@@ -126,9 +133,9 @@ test('carries committed requests into the new view', () =>
         manualTimers: ['view'],
         script: [
           connect(['S1', 'S3', 'S4']),
-          ...[1, 2, 3, 4, 5].flatMap((value) => [invokes('C1', putOp('x', value)), wait(60)]),
+          ...[1, 2, 3, 4, 5].flatMap((value) => [ask('C1', invoke(putOp('x', value))), wait(60)]),
           connect(['S2', 'S3', 'S4']),
-          invokes('C1', putOp('x', 6)),
+          ask('C1', invoke(putOp('x', 6))),
           wait(20),
           ...timeout('S3', 'S4'),
           untilExecuted('S2', 6),
@@ -165,12 +172,11 @@ test('does not let one faulty replica force or forge a view change', () => {
       scripted('S2 demands one view change after another', 'S2', [
         ...say('S2', others, viewChangeOfS2, viewChangeOfS2, four.viewChange('S2', 2), four.viewChange('S2', 5)),
         wait(50),
-        {
-          do: 'expect',
-          all: others.map((node) => ({ node, field: 'view', is: 0 })),
-          otherwise: 'S1, S3 and S4 must stay in view 0, because only one replica asks for a view change',
-          rule: viewChangeRules.leaving,
-        },
+        expect(
+          others.map((node) => ({ node, field: 'view', is: 0 })),
+          'S1, S3 and S4 must stay in view 0, because only one replica asks for a view change',
+          viewChangeRules.leaving,
+        ),
       ]),
       scripted('S1 proposes nothing, and demands the next view in which it is the primary', 'S1', [
         ...say('S1', ['S2', 'S3', 'S4'], four.viewChange('S1', 4)),

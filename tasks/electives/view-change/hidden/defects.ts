@@ -7,7 +7,7 @@ import type {
   ViewChange,
   ViewPrePrepare,
 } from '#tasks/electives/view-change';
-import { changeAndSign, forged, type Cluster } from './messages.ts';
+import { changeAndSign, Cluster, forged } from './messages.ts';
 
 /** A change that makes a valid message invalid in exactly one way. */
 export type Defect<T extends object> = readonly [

@@ -10,7 +10,7 @@ import {
 } from '#harness/suite';
 import type { Signed, ViewChange } from '#tasks/electives/view-change';
 import { proofDefects, proposalDefects, viewChangeDefects } from './defects.ts';
-import { planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
+import { makeViewChangeRow, planRow, validityRow } from './message-rows.ts';
 import { Cluster } from './messages.ts';
 import { ReplicaHistory } from './replica-history.ts';
 import { sizes } from './sizes.ts';

@@ -11,7 +11,7 @@ import {
 } from '#harness/suite';
 import type { Assignment, NewView, NodeId, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import type { Defect } from './defects.ts';
-import { expectedPlan, formatCertificates, formatPlan, formatViewChange, type Cluster } from './messages.ts';
+import { Cluster, expectedPlan, formatCertificates, formatPlan, formatViewChange } from './messages.ts';
 
 // Rows for the functions that build or check one message.
 

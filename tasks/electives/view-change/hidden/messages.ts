@@ -26,7 +26,7 @@ type Request = Assignment['request'];
 
 export const [A, B, C] = [requestOf('C1', 1), requestOf('C2', 1), requestOf('C3', 1)];
 
-export function nameOf(request: unknown): string {
+function nameOf(request: unknown): string {
   if (request === null || request === undefined) return String(request);
   return Object.entries({ A, B, C }).find(([, known]) => isEqual(known, request))?.[0] ?? 'an unknown request';
 }

@@ -1,4 +1,5 @@
 import {
+  differingFieldPath,
   initialCheckpoint,
   inSteps,
   isEqual,
@@ -11,10 +12,9 @@ import {
   type StepOutcome,
   type WrongFact,
 } from '#harness/suite';
-import { differingField } from '#harness/unstable';
 import type { NodeId, PreparedCertificate, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import { checkOwnViewChange } from './message-rows.ts';
-import { A, changeAndSign, B, C, forged, formatPlan, type Cluster } from './messages.ts';
+import { A, B, C, changeAndSign, Cluster, forged, formatPlan } from './messages.ts';
 
 type Outcome = StepOutcome<ViewChangeState>;
 /** The fixture counts how often the timer was started, and how often `ctx.enterView` was called. */
@@ -292,7 +292,7 @@ export class ReplicaHistory {
         kind: 'no-new-view',
         message: `${this.#self} did not send a signed NEW-VIEW for view ${view} to all others`,
         wrong: message
-          ? wrong.action('send', message, differingField(message, { view })[0] ?? 'signature')
+          ? wrong.action('send', message, differingFieldPath(message, { view })[0] ?? 'signature')
           : this.#missingBroadcast(outcome, 'new-view', view),
       };
     const isGenuine = (viewChange: Signed<ViewChange>): boolean =>

@@ -1,16 +1,19 @@
 // The sizes at which a faulty primary must be replaced, and each request answered, although no client retries.
 
 import {
-  invokes,
+  ask,
+  invoke,
   primaryOf,
   replicasOf,
   requestOf,
+  requireProgress,
   say,
   viewChangeInvariants,
   viewChangeRules,
   wait,
+  type Size,
+  type SizeTable,
 } from '#harness/suite';
-import { requireProgress, type Size, type SizeTable } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/view-change';
 import { A, Cluster } from './messages.ts';
 
@@ -64,7 +67,7 @@ export const sizes: SizeTable<typeof axes> = {
       start: Object.fromEntries(correct.map((id) => [id, id === laggingReplicaOf(size) ? {} : { view }])),
       manualTimers: ['retry'],
       script: [
-        ...clients.map((id) => invokes(id, requestOf(id, 1).op)),
+        ...clients.map((id) => ask(id, invoke(requestOf(id, 1).op))),
         wait(15),
         ...(size.primary === 'is silent' ? [] : say(cluster.primary(view), correct, cluster.prePrepare(view, 10, A))),
       ],

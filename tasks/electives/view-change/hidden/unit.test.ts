@@ -9,7 +9,7 @@ import type {
 } from '#tasks/electives/view-change';
 import { proofDefects, proposalDefects, viewChangeDefects } from './defects.ts';
 import { anyEvents, anyMoves, anyNewView, anyPlan, anyTimedMoves, anyViewChange } from './fuzz.ts';
-import { defectAfterValidRow, planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
+import { defectAfterValidRow, makeViewChangeRow, planRow, validityRow } from './message-rows.ts';
 import { A, B, C, four, seven } from './messages.ts';
 import { ReplicaHistory } from './replica-history.ts';
 

@@ -8,13 +8,13 @@ import {
   simulate,
   simulateAll,
   simulationOf,
+  sizedRuns,
   test,
   vrSpace,
   wait,
   type Configuration,
   type ScriptStep,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/viewstamped';
 import { ask, checkers, partitionedViewChanges, scripted, timeout, untilCommitted, untilNormal } from './scenarios.ts';
 import { sizes } from './sizes.ts';

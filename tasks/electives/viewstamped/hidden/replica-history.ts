@@ -2,9 +2,9 @@ import { inSteps, primaryOf, replicasOf, type Call, type Row } from '#harness/su
 import type { Command, DoViewChange, NodeId, RecoveryResponse, VrMessage, VrState } from '#tasks/electives/viewstamped';
 import {
   checkStep,
-  formatValue,
   formatFields,
   formatMessage,
+  formatValue,
   type ExpectedState,
   type Send,
   type Step,

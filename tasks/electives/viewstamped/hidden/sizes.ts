@@ -1,14 +1,25 @@
 // The sizes at which all replicas must reach one view and execute the log, although no client sends anything.
 
-import { crash, replicasOf, restart, vrRules, vrSpace, type Scenario, type ScriptStep } from '#harness/suite';
-import { MAGNITUDES, requireProgress, type Size, type SizeTable } from '#harness/unstable';
+import {
+  crash,
+  LARGE_COUNTS,
+  replicasOf,
+  requireProgress,
+  restart,
+  vrRules,
+  vrSpace,
+  type Scenario,
+  type ScriptStep,
+  type Size,
+  type SizeTable,
+} from '#harness/suite';
 import type { NodeId, VrState } from '#tasks/electives/viewstamped';
 
 // The node handles requests and their retries, so the solution doesn't meet any traffic.
 const axes = {
   // The lesson has 2f + 1 replicas, and a single one never changes its view.
   servers: [3, 5, 7],
-  operations: MAGNITUDES,
+  operations: LARGE_COUNTS,
   // S2's log, compared with the others'. S2 is the next primary.
   log: ['matching', 'short', 'longer', 'conflicting'],
   event: ['S1 crashes', 'S2 restarts', 'nothing happens'],

@@ -1,10 +1,11 @@
-/** Runs in which many entries lie between two servers, or between a request and its retry. */
 import { connect, heal, note, raftRules, shuffled, wait, wrong, type Scenario } from '#harness/suite';
 import type { KvRequest, NodeId } from '#tasks/electives/whole-raft';
-import { BURST_MAX, bulkScenario, type BulkLoad } from './bulk-load.ts';
-import type { Driver, Steps } from './driver.ts';
+import { BulkLoad, bulkScenario, BURST_MAX } from './bulk-load.ts';
+import { Driver, type Steps } from './driver.ts';
 import { ANSWER_MS, fastCluster } from './gate.ts';
 import { cas, read, write } from './scenario.ts';
+
+/** Runs in which many entries lie between two servers, or between a request and its retry. */
 
 interface LoadSize {
   readonly servers: number;

@@ -1,7 +1,6 @@
-import { connect, raftRules, wait, wrong, type Scenario } from '#harness/suite';
-import { isResultCode } from '#harness/unstable';
+import { ask, connect, isResultCode, raftRules, wait, wrong, type Scenario } from '#harness/suite';
 import type { KvOperation, KvReply, KvRequest, NodeId } from '#tasks/electives/whole-raft';
-import { CLIENT_TIMEOUT_MS, ELECTION_MS, MS_PER_REQUEST, type Driver, type Steps } from './driver.ts';
+import { CLIENT_TIMEOUT_MS, Driver, ELECTION_MS, MS_PER_REQUEST, type Steps } from './driver.ts';
 import { fastCluster } from './gate.ts';
 import { scripted, write } from './scenario.ts';
 import { orderByDuty } from './stalls.ts';
@@ -123,7 +122,7 @@ export class BulkLoad {
     this.#requestCount += requests.length;
     for (const request of requests) {
       this.#unanswered.set(keyOf(request), request);
-      yield { do: 'ask', node: server, message: request };
+      yield ask(server, request);
     }
   }
 

@@ -1,5 +1,6 @@
+import { ask } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import type { Driver, Steps } from './driver.ts';
+import { Driver, type Steps } from './driver.ts';
 import { cas, largeValue } from './scenario.ts';
 
 /**
@@ -23,7 +24,6 @@ export class CheckedLoad {
 
   *submit(server: NodeId, count = 1): Steps {
     const value = this.#valueOf(this.#count);
-    for (let i = 0; i < count; i++)
-      yield { do: 'ask', node: server, message: this.#driver.newRequest(cas(value, value, 'z')) };
+    for (let i = 0; i < count; i++) yield ask(server, this.#driver.newRequest(cas(value, value, 'z')));
   }
 }

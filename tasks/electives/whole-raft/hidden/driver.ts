@@ -1,4 +1,4 @@
-import { canonicalText, connect, raftRules, wait, type Scenario, type WrongFact } from '#harness/suite';
+import { ask, canonicalText, connect, raftRules, wait, type Scenario, type WrongFact } from '#harness/suite';
 import type { KvOperation, KvOutcome, KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
 import {
   connectedServers,
@@ -306,7 +306,7 @@ export class Driver {
         event.departure.kind === 'answer' &&
         clientIds.has((event.departure.request as KvRequest).clientId) &&
         (event.departure.reply as KvReply | null)?.type === 'write_ok';
-      yield { do: 'ask', node: leader, message: request };
+      yield ask(leader, request);
       if (this.run.events.slice(firstNew).some(isAcknowledgement)) return leader;
       const isAcknowledged = yield* this.waitForEvent((event) => {
         if (isAcknowledgement(event)) return true;
@@ -338,7 +338,7 @@ export class Driver {
 
   *begin(client: NodeId, operation: AddressedOperation): Steps {
     this.#begunCount++;
-    yield { do: 'ask', node: client, message: operation };
+    yield ask(client, operation);
   }
 
   waitForOutcome(client: NodeId, withinMs: number): Steps<KvOutcome | undefined> {
@@ -360,7 +360,7 @@ export class Driver {
   *submit(server: NodeId, count = 1, valueOf: (n: number) => number | string = (n) => n): Steps {
     for (let i = 0; i < count; i++) {
       const value = valueOf(this.#submittedCount + 1);
-      yield { do: 'ask', node: server, message: this.newRequest({ type: 'write', key: 'z', value }) };
+      yield ask(server, this.newRequest({ type: 'write', key: 'z', value }));
     }
   }
 

@@ -1,12 +1,13 @@
+import { connect, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#tasks/electives/whole-raft';
+import { Driver, ELECTION_MS, type Steps } from './driver.ts';
+import { ANSWER_MS, fastCluster, Gate } from './gate.ts';
+import { scripted } from './scenario.ts';
+
 /**
  * A leader that commits too early is usually saved by its next message, which is already on its way. Here the follower
  * that it needs gets one message at a time, and the leader is replaced as soon as it applies an entry.
  */
-import { connect, wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/whole-raft';
-import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
-import { ANSWER_MS, fastCluster, Gate } from './gate.ts';
-import { scripted } from './scenario.ts';
 
 /** Longer than the time between two heartbeats. */
 const SILENCE_MS = 1000;

@@ -4,9 +4,9 @@ import { ELECTION_MS } from './driver.ts';
 import { keptVotes } from './kept-votes.ts';
 import { crossingRequests, voteAfterSecondPreVote } from './late-votes.ts';
 import { runAll, runConfigurations, scripted } from './scenario.ts';
+import { runFocusedSearch, runSearches } from './search.ts';
 import { electionSpace } from './spaces.ts';
 import { twoCandidates, waitForWin } from './votes.ts';
-import { runFocusedSearch, runSearches } from './search.ts';
 
 const constantDelays = { network: { delayMsMin: 5, delayMsMax: 5 } };
 

@@ -1,9 +1,9 @@
 import { swarm, type FuzzTarget, type Random } from '#harness/suite';
 import { changingMajorities, unevenFollowers } from './majorities.ts';
 import { runAll } from './scenario.ts';
+import { runFocusedSearch, runSearches, type Feature } from './search.ts';
 import { recoverySizes, replicationSizes, retrySizes, snapshotSizes } from './sizes.ts';
 import { electionSpace, requestSpace, snapshotSpace } from './spaces.ts';
-import { runFocusedSearch, runSearches, type Feature } from './search.ts';
 
 function checkMajorities(random: Random): Promise<void> {
   const servers = random.pick([3, 3, 3, 4, 5]);

@@ -1,13 +1,14 @@
+import { wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#tasks/electives/whole-raft';
+import { Driver, type Steps } from './driver.ts';
+import { ANSWER_MS, fastCluster, Gate, TIMEOUT_MS, type Envelope } from './gate.ts';
+import { largeValue, scripted, WRITES_PER_SNAPSHOT } from './scenario.ts';
+
 /**
  * A vote lasts for its whole term, whatever happens to the voter. Two things usually hide a forgotten vote: the winner's
  * no-op makes the voter's log too new for a rival, and the rival soon leaves the term. So here the voters lag too far
  * behind to accept the no-op, and the rival is paused just before its candidacy. Only the checkers judge the votes.
  */
-import { wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/whole-raft';
-import type { Driver, Steps } from './driver.ts';
-import { ANSWER_MS, fastCluster, Gate, TIMEOUT_MS, type Envelope } from './gate.ts';
-import { largeValue, scripted, WRITES_PER_SNAPSHOT } from './scenario.ts';
 
 const VOTERS: readonly NodeId[] = ['S4', 'S5'];
 /** A leader with CheckQuorum usually steps down within this time. */

@@ -1,9 +1,10 @@
-/** Runs in which a snapshot arrives when it is outdated, or ends in an earlier term than the one in which it is taken. */
 import { canonicalText, connect, heal, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
+import { Driver, ELECTION_MS, type Steps } from './driver.ts';
 import { ANSWER_MS, CONTACT_MS, fastCluster, Gate, type Envelope } from './gate.ts';
 import { clientsWith, largeValue, read, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
+
+/** Runs in which a snapshot arrives when it is outdated, or ends in an earlier term than the one in which it is taken. */
 
 /** Part of the first value. A later message that has it carries a snapshot. */
 const MARKER = 'banana';

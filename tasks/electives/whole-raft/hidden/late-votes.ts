@@ -1,9 +1,10 @@
-/** Runs in which a vote, or a request for one, is delayed. Only the checkers judge the elections. */
 import { note, wait } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import type { Driver, Steps } from './driver.ts';
+import { Driver, type Steps } from './driver.ts';
 import { ANSWER_MS, fastCluster, Gate, TIMEOUT_MS, type Envelope } from './gate.ts';
 import { scripted } from './scenario.ts';
+
+/** Runs in which a vote, or a request for one, is delayed. Only the checkers judge the elections. */
 
 /** Delivers the candidate's next requests, and returns the voter's answers. The voter runs only meanwhile. */
 function* collectAnswers(d: Driver, gate: Gate, candidate: NodeId, voter: NodeId): Steps<Envelope[]> {

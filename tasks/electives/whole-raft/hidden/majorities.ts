@@ -1,13 +1,14 @@
+import { connect, note, shuffled, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#tasks/electives/whole-raft';
+import { CheckedLoad } from './checked-load.ts';
+import { Driver, type Steps } from './driver.ts';
+import { recover, waitForMoment } from './nemesis.ts';
+import { finalPhase, scripted } from './scenario.ts';
+
 /**
  * Generated runs in which a bare majority must make progress. No third server then hides a follower that is stuck, or
  * replaces an entry that a server has lost.
  */
-import { connect, note, shuffled, wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/whole-raft';
-import { CheckedLoad } from './checked-load.ts';
-import type { Driver, Steps } from './driver.ts';
-import { recover, waitForMoment } from './nemesis.ts';
-import { finalPhase, scripted } from './scenario.ts';
 
 /** The latest feature that a run asks for. Each includes the earlier ones. */
 type Level = 'partitions' | 'crashes' | 'snapshots';

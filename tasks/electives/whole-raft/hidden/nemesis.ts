@@ -1,6 +1,6 @@
 import { connect, heal, isEqual, shuffled, wait } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import type { Driver, Steps } from './driver.ts';
+import { Driver, type Steps } from './driver.ts';
 
 export interface NemesisOptions {
   readonly forMs: number;

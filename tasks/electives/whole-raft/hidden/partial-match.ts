@@ -1,12 +1,13 @@
+import { ask, connect, note, wait } from '#harness/suite';
+import type { NodeId } from '#tasks/electives/whole-raft';
+import { Driver, ELECTION_MS, PROGRESS_MS, type Steps } from './driver.ts';
+import { ANSWER_MS, CONTACT_MS, fastCluster } from './gate.ts';
+import { largeValue, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
+
 /**
  * A message proves only that the follower's log matches up to the message's last entry. Here a leader backs up too far,
  * and sends a full message that ends before the follower's conflicting entries, although it has committed beyond them.
  */
-import { connect, note, wait } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/whole-raft';
-import { ELECTION_MS, PROGRESS_MS, type Driver, type Steps } from './driver.ts';
-import { ANSWER_MS, CONTACT_MS, fastCluster } from './gate.ts';
-import { largeValue, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
 
 /** More than the entries in a message of any usual design. */
 const SHARED_MAX = 130;
@@ -24,7 +25,7 @@ function* measureLogCapacity(d: Driver, leader: NodeId, server: NodeId): Steps<n
     const largeCount = Math.max(0, seq - WRITES_PER_SNAPSHOT);
     // With a single client, the snapshot is smaller than its entries.
     const message = { ...write(largeCount > 0 ? largeValue(seq) : seq, 'z'), clientId: 'W1', seq };
-    yield { do: 'ask', node: leader, message };
+    yield ask(leader, message);
     yield* d.waitForApply(leader, CONTACT_MS);
     yield* d.waitFor(hasCaughtUp, CONTACT_MS);
     // A status may be ahead of the disk.

@@ -1,14 +1,24 @@
-import { connect, idleRuns, note, outlastingRuns, simulateAll, test, wait, type Scenario } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
+import {
+  connect,
+  idleRuns,
+  note,
+  outlastingRuns,
+  simulateAll,
+  sizedRuns,
+  slowDisk,
+  test,
+  wait,
+  type Scenario,
+} from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { keptVotes } from './kept-votes.ts';
 import { changingMajorities } from './majorities.ts';
 import { outlastedAcknowledgement } from './outlasted.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
-import { recoverySizes } from './sizes.ts';
-import { LEADER_FAULTS, SENDER_REBOOTS, recoverySpace } from './spaces.ts';
-import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
 import { runFocusedSearch, runSearches } from './search.ts';
+import { recoverySizes } from './sizes.ts';
+import { LEADER_FAULTS, recoverySpace, SENDER_REBOOTS } from './spaces.ts';
+import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
 
 function powerCuts(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server crashes and restarts' : `all ${servers} servers crash and restart`}, twice`;
@@ -105,11 +115,11 @@ function survivor(role: 'leader' | 'follower'): Scenario {
     yield* d.requireCaughtUp();
     yield* d.inject('crash', [absent]);
     const returning = role === 'leader' ? leader : follower;
-    yield { do: 'slow-disk', node: returning, byMs: 40 };
+    yield slowDisk(returning, 40);
     yield* d.submit(leader);
     d.assume('the leader applied the entry', yield* d.waitForApply(leader, 1000));
     yield* d.inject('crash', [follower, leader]);
-    yield { do: 'slow-disk', node: returning, byMs: 0 };
+    yield slowDisk(returning, 0);
     yield* d.inject('restart', [returning, absent]);
     yield* d.requireWrites('C2');
   });

@@ -1,16 +1,27 @@
-import { connect, heal, hold, note, raftRules, simulateAll, test, wait, wrong, type Scenario } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
+import {
+  connect,
+  heal,
+  hold,
+  note,
+  raftRules,
+  simulateAll,
+  sizedRuns,
+  test,
+  wait,
+  wrong,
+  type Scenario,
+} from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
+import { Driver, ELECTION_MS, type Steps } from './driver.ts';
 import { conflictAfterSharedEntries, conflictTwoTermsAgo, figure8Singly } from './early-commits.ts';
 import { ANSWER_MS, CONTACT_MS, fastCluster, Gate } from './gate.ts';
 import { requestOfEarlierTerm } from './late-votes.ts';
 import { changingMajorities } from './majorities.ts';
 import { partialMatch } from './partial-match.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
+import { runFocusedSearch, runSearches } from './search.ts';
 import { replicationSizes } from './sizes.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
-import { runFocusedSearch, runSearches } from './search.ts';
 
 function operations(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server executes' : `${servers} servers execute`} reads, writes and compare-and-sets`;

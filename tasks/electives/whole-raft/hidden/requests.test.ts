@@ -6,11 +6,11 @@ import {
   outlastingRuns,
   release,
   simulateAll,
+  sizedRuns,
   test,
   wait,
   type Scenario,
 } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { lostReplies } from './retries.ts';
 import {
@@ -25,9 +25,9 @@ import {
   write,
   type ClientSettings,
 } from './scenario.ts';
+import { runFollowerReadSearch, runSearches } from './search.ts';
 import { retrySizes } from './sizes.ts';
 import { LEADER_FAULTS, requestSpace } from './spaces.ts';
-import { runFollowerReadSearch, runSearches } from './search.ts';
 import { readsAfterElection, readsAroundWrite, readsAtLaggingFollower, readsInMinority } from './stale-reads.ts';
 
 const retryWhilePending = scripted(

@@ -1,6 +1,6 @@
 import { connect, note, type Scenario } from '#harness/suite';
 import type { KvOperation } from '#tasks/electives/whole-raft';
-import type { Driver, Steps } from './driver.ts';
+import { Driver, type Steps } from './driver.ts';
 import { cas, read, scripted, withRetries, write } from './scenario.ts';
 
 /** C1's operations take effect, but their replies are lost. C1 retries them only after the interlude. */

@@ -7,7 +7,7 @@ import {
   type Scenario,
 } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
-import { driven, PROGRESS_MS, type Driver, type Steps, type TraceEvent } from './driver.ts';
+import { driven, Driver, PROGRESS_MS, type Steps, type TraceEvent } from './driver.ts';
 
 /** Raft's invariants come first, because a violation of one of them is the root cause. */
 export const checkers = [

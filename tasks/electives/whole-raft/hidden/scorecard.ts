@@ -1,8 +1,9 @@
-/** The scorecard's runs. The lesson's section "The scorecard" states their conditions and what each row means. */
-import { connect, heal, note, raftRules, simulate, wait } from '#harness/suite';
+import { ask, connect, heal, note, raftRules, simulate, wait } from '#harness/suite';
 import type { KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
-import { ELECTION_MS, PROGRESS_MS, type Driver, type Steps, type TraceEvent } from './driver.ts';
+import { Driver, ELECTION_MS, PROGRESS_MS, type Steps, type TraceEvent } from './driver.ts';
 import { scripted } from './scenario.ts';
+
+/** The scorecard's runs. The lesson's section "The scorecard" states their conditions and what each row means. */
 
 type Trace = readonly TraceEvent[];
 type Measures = NonNullable<Parameters<typeof simulate>[0]['measures']>;
@@ -23,7 +24,7 @@ const [PERIOD_BEGINS, PERIOD_ENDS] = ['a measurement begins', 'the measurement e
 // Scripts. A requirement that fails here costs no points, and only leaves a dash.
 
 function* submit(server: NodeId, clientId: string, seq: number): Steps {
-  yield { do: 'ask', node: server, message: { type: 'write', key: 'x', value: seq, clientId, seq } };
+  yield ask(server, { type: 'write', key: 'x', value: seq, clientId, seq });
 }
 
 /** Returns the request, if the event is a server's reply that a write has succeeded. */

@@ -1,9 +1,10 @@
-/** Connects the harness's search by phases to a server of any design. */
 import { simulateAll, type Random, type Scenario } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
 import { Driver, type Steps } from './driver.ts';
 import { cas, checkers, checkersWithDisks, clientsWith, largeValue, read, write } from './scenario.ts';
 import { statusIn } from './stalls.ts';
+
+/** Connects the harness's search by phases to a server of any design. */
 
 /** What each lesson step adds. A search asks for nothing that a later step adds. */
 const FEATURES = ['elections', 'replication', 'crashes', 'retries', 'snapshots'] as const;

@@ -1,3 +1,10 @@
+import { LARGE_COUNTS, narrowSizes, type SizeTable } from '#harness/suite';
+import { CLUSTER_SIZES } from '#harness/unstable';
+import { distantRetry, laggingMinority } from './backlogs.ts';
+import { BURST_MAX } from './bulk-load.ts';
+import { crashAfterEachKindOfWrite, LOG_SHAPES } from './last-writes.ts';
+import { checkers } from './scenario.ts';
+
 /**
  * The sizes at which a server must work. Each lesson step has a table of its own, which asks for nothing that a later
  * step adds.
@@ -6,11 +13,6 @@
  * entries only in the smallest cluster that can show their effect. Likewise, 130 requests that each cause their own
  * messages go to at most three servers, which leaves out no pair of values.
  */
-import { CLUSTER_SIZES, MAGNITUDES, narrowSizes, type SizeTable } from '#harness/unstable';
-import { distantRetry, laggingMinority } from './backlogs.ts';
-import { BURST_MAX } from './bulk-load.ts';
-import { crashAfterEachKindOfWrite, LOG_SHAPES } from './last-writes.ts';
-import { checkers } from './scenario.ts';
 
 const CLIENTS = ['many', 'one'] as const;
 
@@ -19,7 +21,7 @@ const earlyCheckers = checkers.filter((name) => name !== 'SAME-RESULT');
 
 const replicationAxes = {
   servers: CLUSTER_SIZES,
-  lag: MAGNITUDES,
+  lag: LARGE_COUNTS,
   clients: CLIENTS,
   /** What arrives while the lagging servers catch up. */
   traffic: ['none', 'burst'],
@@ -52,7 +54,7 @@ const retryAxes = {
   /** Sessions work alike in every cluster that has followers. */
   servers: [1, 3],
   /** The writes between a request and its retry. With many clients, each opens a session. */
-  writes: MAGNITUDES,
+  writes: LARGE_COUNTS,
   clients: CLIENTS,
 } as const;
 

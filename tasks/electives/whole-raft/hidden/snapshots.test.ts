@@ -1,7 +1,18 @@
-import { connect, heal, hold, note, release, simulateAll, test, wait, wrong, type Scenario } from '#harness/suite';
-import { sizedRuns } from '#harness/unstable';
+import {
+  connect,
+  heal,
+  hold,
+  note,
+  release,
+  simulateAll,
+  sizedRuns,
+  test,
+  wait,
+  wrong,
+  type Scenario,
+} from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import type { Driver, Steps } from './driver.ts';
+import { Driver, type Steps } from './driver.ts';
 import { ANSWER_MS } from './gate.ts';
 import { keptVotes } from './kept-votes.ts';
 import { snapshotBehindLog, snapshotInLaterTerm, snapshotOfEarlierTerm } from './late-snapshots.ts';
@@ -19,6 +30,7 @@ import {
   WRITES_PER_SNAPSHOT,
 } from './scenario.ts';
 import { measureScorecard } from './scorecard.ts';
+import { runSearches } from './search.ts';
 import { snapshotSizes } from './sizes.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './spaces.ts';
 import {
@@ -30,7 +42,6 @@ import {
   retryAtSingleServer,
   singleServer,
 } from './transfers.ts';
-import { runSearches } from './search.ts';
 
 /** The lesson states this limit. It holds the state machine and about thirty entries. */
 const DISK_SIZE_MAX = 40_000;

@@ -1,10 +1,11 @@
-/** The generated configurations of each step. A step's space asks for nothing that a later step adds. */
 import { commonDimensions, heal, raftRules, raftSpace, type ConfigurationSpace, type Dimension } from '#harness/suite';
 import type { KvOperation, KvReply } from '#tasks/electives/whole-raft';
 import { driven } from './driver.ts';
 import { interruptLeaders, rebootSenders, type NemesisOptions } from './nemesis.ts';
 import { cas, checkers, checkersWithDisks, clientsWith, finalPhase, largeValue, read, write } from './scenario.ts';
 import { statusIn } from './stalls.ts';
+
+/** The generated configurations of each step. A step's space asks for nothing that a later step adds. */
 
 const { links, disks, clocks, length, faultRate, load } = commonDimensions;
 

@@ -1,9 +1,10 @@
-/** Runs in which some servers lack an acknowledged write. A design may serve reads anywhere, so every server is asked. */
 import { canonicalText, connect, hold, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import type { Driver, Steps } from './driver.ts';
+import { Driver, type Steps } from './driver.ts';
 import { ANSWER_MS, CONTACT_MS, fastCluster, Gate } from './gate.ts';
 import { clientsWith, read, scripted, write } from './scenario.ts';
+
+/** Runs in which some servers lack an acknowledged write. A design may serve reads anywhere, so every server is asked. */
 
 /** Long enough for a follower to ask its leader, and for the leader to ask a majority. */
 const READ_MS = 3 * ANSWER_MS;

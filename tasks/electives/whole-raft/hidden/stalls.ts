@@ -1,6 +1,7 @@
-/** Explains a missed deadline from the run's statuses and deliveries. The first of `nodes` is the server that ought to act. */
 import { wrong, type Scenario, type WrongFact } from '#harness/suite';
 import type { NodeId, Status } from '#tasks/electives/whole-raft';
+
+/** Explains a missed deadline from the run's statuses and deliveries. The first of `nodes` is the server that ought to act. */
 
 type ObservedRun = Parameters<NonNullable<Scenario['reactions']>>[0];
 
@@ -11,7 +12,7 @@ interface Observer {
   status(server: NodeId): Status;
 }
 
-export interface Stall {
+interface Stall {
   readonly nodes: readonly NodeId[];
   readonly summary: string;
   /** Absent if the protocol's explanation of a stall can tell. */

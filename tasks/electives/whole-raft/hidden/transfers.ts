@@ -1,11 +1,12 @@
-/** Scenarios in which the servers' snapshots differ, or a snapshot is only partly transferred. */
-import { connect, heal, hold, note, wait, type Scenario } from '#harness/suite';
+import { ask, connect, heal, hold, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { CheckedLoad } from './checked-load.ts';
-import type { Driver, Steps } from './driver.ts';
+import { Driver, type Steps } from './driver.ts';
 import { ANSWER_MS } from './gate.ts';
 import { lostReplies } from './retries.ts';
 import { cas, finalPhase, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
+
+/** Scenarios in which the servers' snapshots differ, or a snapshot is only partly transferred. */
 
 /** The lesson allows this long for a snapshot. */
 const COMPACTION_MS = 2000;
@@ -168,7 +169,7 @@ export function interruptedTransfer(fault: 'is cut off' | 'loses its leader', pa
     if (fault === 'loses its leader') yield* d.reboot([leader]);
     leader = yield* load.requireCommit(others);
     const retried = d.newRequest(cas(1, 0, 'y'));
-    for (const message of [d.newRequest(write(1, 'y')), retried]) yield { do: 'ask', node: leader, message };
+    for (const message of [d.newRequest(write(1, 'y')), retried]) yield ask(leader, message);
     yield* fillUntilSnapshot(d, load, leader, 6);
     yield* d.allowOnly([follower, leader]);
     yield* d.deliverHeld('oldest-first');
@@ -176,7 +177,7 @@ export function interruptedTransfer(fault: 'is cut off' | 'loses its leader', pa
     yield connect(pair);
     leader = (yield* d.waitFor(() => d.settledLeaderOf(pair), TRANSFER_MS)) ?? leader;
     yield* load.submit(leader);
-    for (const message of [retried, d.newRequest(cas(0, '', 'y'))]) yield { do: 'ask', node: leader, message };
+    for (const message of [retried, d.newRequest(cas(0, '', 'y'))]) yield ask(leader, message);
     yield* load.requireCommit(pair);
   });
 }

@@ -1,6 +1,6 @@
 import { connect, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import type { Driver, Steps } from './driver.ts';
+import { Driver, type Steps } from './driver.ts';
 import { scripted } from './scenario.ts';
 
 /** What happens between a voter's first vote and the other candidate's request. */
