@@ -1,19 +1,20 @@
-import { explore, logOf, put, raftRules, staleFields, test } from '#harness/suite';
+// Tries every order of events in small clusters. No order may commit an entry too early or lose a committed one, and
+// some order must reach each model's goal, so that code that never commits fails too.
 
-/** S1 leads term 1 and is the only server that has persisted entry 1. */
-const entry1OnS1 = [
-  { do: 'fire', node: 'S1', timer: 'election' },
-  { do: 'deliver' },
-  { do: 'ask', node: 'S1', message: put('x') },
-  { do: 'deliver', among: ['S1'] },
-] as const;
+import { explore, logOf, put, raftRules, staleFields, test } from '#harness/suite';
 
 test('never loses a committed entry, even if messages are lost', () =>
   explore({
     name: 'S1 or S2 may become leader; up to four terms and two commands; each message arrives immediately or is lost',
     servers: 3,
     network: 'immediate',
-    setup: entry1OnS1,
+    // S1 leads term 1, and is the only server that has persisted entry 1.
+    setup: [
+      { do: 'fire', node: 'S1', timer: 'election' },
+      { do: 'deliver' },
+      { do: 'ask', node: 'S1', message: put('x') },
+      { do: 'deliver', among: ['S1'] },
+    ],
     may: [
       { do: 'fire', nodes: ['S1', 'S2'], timer: 'election', when: [{ field: 'currentTerm', atMost: 3 }] },
       { do: 'ask', message: put('y'), when: [{ field: 'role', is: 'leader' }], times: 1 },
@@ -32,6 +33,8 @@ test('never loses a committed entry, even if messages are lost', () =>
   }));
 
 test('commits an entry exactly when a majority has stored it', async () => {
+  // With S3 down, the majority of three includes the leader. With four servers, half is not enough.
+  // The indices pass from 9 to 10, where their order as strings differs.
   for (const servers of [3, 4]) {
     await explore({
       name: `${servers} servers start with nine entries, and two more commands arrive`,

@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   drawCluster,
   drawCounter,
@@ -52,7 +54,7 @@ function tagsOf(view: QuorumView, lastIndex: number): readonly string[] {
   return majorityOf({ ...view, lastDurableSelf: lastIndex }).index > majorityOf(view).index ? ['leader-disk-lags'] : [];
 }
 
-function quorumRow(random: Random): Row {
+function drawQuorumRow(random: Random): Row {
   const lastIndex = random.chance(0.003) ? LARGE_INDEX : random.pick([3, 0, 1, 6, 11, 30, 101, 257, 1001]);
   const view = drawView(random, lastIndex);
   const { index, because } = majorityOf(view);
@@ -65,7 +67,7 @@ function quorumRow(random: Random): Row {
   };
 }
 
-function commitRow(random: Random): Row {
+function drawCommitRow(random: Random): Row {
   let currentTerm = drawCounter(random);
   const drawEntryTerms = (): Term[] => {
     currentTerm = drawLaterTerm(random, currentTerm);
@@ -89,8 +91,8 @@ function commitRow(random: Random): Row {
   };
 }
 
-export const quorums: FuzzTarget = property({ rule: raftRules.commitment, row: quorumRow, weight: 100 });
-export const commits: FuzzTarget = property({ rule: raftRules.commitmentInOwnTerm, row: commitRow, weight: 200 });
+export const quorums: FuzzTarget = property({ rule: raftRules.commitment, row: drawQuorumRow, weight: 100 });
+export const commits: FuzzTarget = property({ rule: raftRules.commitmentInOwnTerm, row: drawCommitRow, weight: 200 });
 
 export const space: ConfigurationSpace = raftCoreSpace([]);
 

@@ -1,4 +1,4 @@
-import { narrowSizes, raftSizes } from '#harness/unstable';
+import { narrowSizes, raftSizes } from '#harness/suite';
 
 /** The commit rule sees only the leader's log and matchIndex. To it, a follower under repair is like one that is down. */
 export const sizes = narrowSizes(raftSizes(['MAJORITY', 'COMMIT-MONO']), {
