@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { bindTo } from '../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../testing/harness/reference-parts.ts';
 import * as suite from './suite.ts';
+import * as unstable from './unstable.ts';
 
 const { raftRules, tagged } = suite;
 const rule = raftRules.commitment;
@@ -15,6 +16,23 @@ test.each([
   const bound = bind();
   expect(bound[alias]).toBe(bound[verb]);
   expect(suite[alias]).toBe(suite[verb]);
+});
+
+test('#harness/unstable keeps the names that the suites of version 1.3.0 imported', () => {
+  expect(Object.keys(unstable).toSorted()).toEqual(
+    `CLUSTER_SIZES MAGNITUDES checkFields checkPersisted crashesAfterWrites differingField findAcceptorProblem
+    findCommonWait inCallAt isResultCode narrowSizes paxosSizes raftSizes requireLearning requireProgress sizedRuns`.split(
+      /\s+/,
+    ),
+  );
+});
+
+test('sentBy lists the sent messages of all calls in order, and no replies', () => {
+  const send = (to: string, type: string) => ({ kind: 'send', to, message: { type }, id: 1 }) as const;
+  const reply = { kind: 'reply', to: 'S4', request: { type: 'prepare' }, reply: {}, id: 2 } as const;
+  const outcomes = [{ effects: [send('S3', 'prepare'), reply] }, { effects: [send('S2', 'accept')] }];
+  expect(suite.sentBy(outcomes).map(({ to }) => to)).toEqual(['S3', 'S2']);
+  expect(suite.sentBy(outcomes, 'prepare')).toEqual([{ to: 'S3', message: { type: 'prepare' } }]);
 });
 
 test('failed rows carry their tags, inputs and mismatch as bounded JSON', async () => {

@@ -43,7 +43,12 @@ test.each<[keyof typeof verbSchemas, string, unknown]>([
   ['table', 'has no expectation', withRow({ returns: undefined, steps: [{ calls: [{ call: 'any' }] }] })],
   ['table', "don't match its `calls`", withRow({ steps: () => [] })],
   ['table', 'matches anything', withRow({ returns: { term: undefined }, leaves: {} })],
-  ['table', "add `returns: 'refused'`", withRow({ returns: undefined, calls: [{ call: 'echo', catchesError: true }] })],
+  ['table', "add `returns: 'refused'`", withRow({ returns: undefined, calls: [{ call: 'echo', refused: true }] })],
+  [
+    'table',
+    '`catchesError` only catches',
+    withRow({ returns: undefined, calls: [{ call: 'echo', catchesError: true }] }),
+  ],
   ['simulate', 'seeds must be a number', { ...simulation, seeds: 0 }],
   ['simulate', 'has no expectation', { ...simulation, checkers: [] }],
   ['simulate', 'Did you mean `MAJORITY`?', { ...simulation, checkers: ['MAJORTY'] }],
