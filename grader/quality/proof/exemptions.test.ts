@@ -14,7 +14,7 @@ test('splits survivors into exempt ones and gaps, and reports stale exemptions',
     { at: 'return a > b;', change: 'a > b → a >= b', why: 'never equal' },
     { at: 'gone', why: 'old' },
   ];
-  writeFileSync(join(root, 'solutions/task-01-t/survivors.json'), JSON.stringify(exemptions));
+  writeFileSync(join(root, 'solutions/task-01-t/equivalent-mutations.json'), JSON.stringify(exemptions));
   const other = { ...survivor, change: 'a > b → true' };
   const survivors = [survivor, other, { ...other, in: 'first' }];
   const { exempt, unexplained } = classifyMutations(root, 'task-01-t', { killed: [], survivors });
@@ -23,7 +23,7 @@ test('splits survivors into exempt ones and gaps, and reports stale exemptions',
   expect(findStaleExemptions(root, 'task-01-t', survivors)).toEqual([{ at: 'gone', why: 'old' }]);
   // A mutation that is harmless in one design may be a bug in another.
   writeFileSync(
-    join(root, 'solutions/task-01-t/survivors.json'),
+    join(root, 'solutions/task-01-t/equivalent-mutations.json'),
     JSON.stringify([{ design: 'reference', change: survivor.change, why: 'never equal' }]),
   );
   expect(
@@ -40,7 +40,7 @@ test('disputes a killed mutation only if an exemption names that exact edit', ()
     { in: 'last', why: 'about what survives here' },
     { design: 'reference', change: survivor.change, why: 'never equal' },
   ];
-  writeFileSync(join(root, 'solutions/task-01-t/survivors.json'), JSON.stringify(exemptions));
+  writeFileSync(join(root, 'solutions/task-01-t/equivalent-mutations.json'), JSON.stringify(exemptions));
   const killed = [survivor, { ...survivor, design: 'sorted' }, { ...survivor, change: 'a > b → true' }];
   expect(classifyMutations(root, 'task-01-t', { killed, survivors: [] })).toEqual({
     exempt: [],
@@ -53,8 +53,20 @@ test('explains a known bug without exempting it', () => {
   const root = scratchFolder();
   mkdirSync(join(root, 'solutions/task-01-t'), { recursive: true });
   const entry = { change: survivor.change, why: 'No test has equal values.', isBug: true };
-  writeFileSync(join(root, 'solutions/task-01-t/survivors.json'), JSON.stringify([entry]));
+  writeFileSync(join(root, 'solutions/task-01-t/equivalent-mutations.json'), JSON.stringify([entry]));
   const { counts, findings } = tallyMutations(root, 'task-01-t', { killed: [], survivors: [survivor] });
   expect(counts).toEqual({ killed: 0, exempt: 0, unexplained: 1 });
   expect(findings.join()).toContain('is a bug that the tests miss. No test has equal values.');
+});
+
+test('reads a file with the deprecated name, alone or beside the current one', () => {
+  const root = scratchFolder();
+  mkdirSync(join(root, 'solutions/task-01-t'), { recursive: true });
+  const results = { killed: [], survivors: [survivor, { ...survivor, in: 'first' }] };
+  const reasonsAfterAdding = (name: string, entry: object): readonly string[] => {
+    writeFileSync(join(root, 'solutions/task-01-t', name), JSON.stringify([entry]));
+    return classifyMutations(root, 'task-01-t', results).exempt.map(({ why }) => why);
+  };
+  expect(reasonsAfterAdding('survivors.json', { in: 'last', why: 'ours' })).toEqual(['ours']);
+  expect(reasonsAfterAdding('equivalent-mutations.json', { in: 'first', why: 'shipped' })).toEqual(['ours', 'shipped']);
 });

@@ -4,10 +4,14 @@ import type { DesignMutation, MutationResults } from './suites.ts';
 import type { Tally } from './measurement.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 
+export const EXEMPTIONS_FILE = 'equivalent-mutations.json';
+/** A course may still have a file of this name, also beside the other one. */
+const DEPRECATED_FILE = 'survivors.json';
+
 /**
- * An entry of `solutions/<task>/survivors.json`, explaining why some mutations leave the program correct. It can cover
- * one edit (`change`), a line (`at`) or a function (`in`), in one solution (`design`) or all. It matches by text, so
- * edits elsewhere in the file don't invalidate it.
+ * An entry of `solutions/<task>/equivalent-mutations.json`, explaining why some mutations leave the program correct. It
+ * can cover one edit (`change`), a line (`at`) or a function (`in`), in one solution (`design`) or all. It matches by
+ * text, so edits elsewhere in the file don't invalidate it.
  *
  * The usual entry is `{ at, change, why }`, with the texts that `npm run proof` prints. The mutation then counts as a
  * correct design, and the command reports any test that rejects it.
@@ -59,7 +63,9 @@ export function tallyMutations(root: string, task: string, results: MutationResu
       ...unexplained.map((survivor) => {
         const { design, line, at, change } = survivor;
         const knownBug = knownBugs.find((entry) => covers(entry, survivor));
-        const verdict = knownBug ? `is a bug that the tests miss. ${knownBug.why}` : 'survives without an exemption.';
+        const verdict = knownBug
+          ? `is a bug that the tests miss. ${knownBug.why}`
+          : `survives. Add a test that rejects it, or list it in ${EXEMPTIONS_FILE} if it is still correct.`;
         return `${design}, line ${line}: the change \`\` ${change} \`\` at \`\` ${at} \`\` ${verdict}`;
       }),
       ...disputed.map(
@@ -96,7 +102,10 @@ function covers({ design, in: name, at, change }: Exemption, candidate: DesignMu
 }
 
 function readExemptions(root: string, task: string): readonly Exemption[] {
-  const file = join(root, solutionFolder(task), 'survivors.json');
+  return [EXEMPTIONS_FILE, DEPRECATED_FILE].flatMap((name) => readEntries(join(root, solutionFolder(task), name)));
+}
+
+function readEntries(file: string): readonly Exemption[] {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as readonly Exemption[];
   } catch (error) {

@@ -5,7 +5,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { printCommandCosts } from '../bench/commands.ts';
 import { parseArguments, USAGE, type Step } from './arguments.ts';
 import { listDiagnoses } from './diagnoses.ts';
-import { findStaleExemptions } from './exemptions.ts';
+import { EXEMPTIONS_FILE, findStaleExemptions } from './exemptions.ts';
 import { findLateFailures } from './late-failures.ts';
 import { drawSample, sumCounts, type MeasurementContext, type Tally } from './measurement.ts';
 import { measurements } from './measurements.ts';
@@ -56,7 +56,9 @@ async function printStaleExemptions(context: MeasurementContext): Promise<void> 
   const results = [await gradeStrykerMutations(context), await gradeSemanticMutations(context)];
   const survivors = results.flatMap((result) => result.survivors);
   for (const exemption of findStaleExemptions(root, task.id, survivors))
-    console.log(`${shortId(task.id)}: no survivor matches this entry of survivors.json: ${JSON.stringify(exemption)}`);
+    console.log(
+      `${shortId(task.id)}: no passing mutation matches this entry of ${EXEMPTIONS_FILE}, so remove it: ${JSON.stringify(exemption)}`,
+    );
 }
 
 try {
