@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { ChainFacts } from '../harness/localize/path/call-path.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
@@ -37,6 +37,15 @@ test('does not name a mistake that only another row or test shows', () => {
   const tests = [table(1, 'first', 'second'), table(2, 'later')];
   expect(named(tests, mistakes)).toEqual([]);
   expect(named(tests, mistakes, true)).toEqual(['ROW', 'TEST']);
+});
+
+test('a signal that throws does not match', () => {
+  vi.stubEnv('GRADE_STRICT', '0');
+  const seen = (): boolean => {
+    throw new Error('A typo.');
+  };
+  const broken: Mistake = { ...mistake('BROKEN', {}), signals: [{ kind: 'test', weight: 4, says: '', seen }] };
+  expect(named([table(1, 'first')], [broken, mistake('A', { first: 3 })])).toEqual(['A']);
 });
 
 test('counts the rows of the same table that fail in the same way', () => {

@@ -79,7 +79,9 @@ function idsFitting(mistakes: readonly Mistake[], evidenceFor: EvidenceFor): rea
   const fits = (mistake: Mistake): boolean => {
     const evidence = evidenceFor(mistake);
     const { signals = [] } = mistake;
-    return signals.some((signal) => evidence && signal.kind !== 'code' && signal.weight >= 0 && signal.seen(evidence));
+    return signals.some(
+      (signal) => evidence && signal.kind !== 'code' && signal.weight >= 0 && attempt(() => signal.seen(evidence)),
+    );
   };
   return mistakes.filter(fits).map(({ id }) => id);
 }
