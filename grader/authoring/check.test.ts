@@ -145,6 +145,17 @@ test('requires a mutant to be killed, and diagnosed with and without the syntax 
   expect(problems(reference, mutant(['timeout', 'not-run'], 'X'))).toEqual([]);
 });
 
+test('names, once, the signals with which another mistake wins', () => {
+  const stolen = mutant(['fail', 'pass'], 'Y');
+  const signs = ['one', 'two'].map((says) => ({ kind: 'test' as const, says }));
+  const result = { ...stolen.result, diagnoses: [{ mistake: 'Y', title: '', signs }] };
+  expect(problems(reference, { ...stolen, result })).toEqual([
+    expect.stringContaining(
+      "as Y. Narrow Y's signals “one” and “two” to exclude this code, or give X a stronger signal.",
+    ),
+  ]);
+});
+
 test('reports grader errors and variants that fail to load', () => {
   expect(problems(reference, mutant(['fail', 'grader-error'], 'X'))).toEqual([
     expect.stringContaining('“test 1” gave no verdict'),

@@ -2,6 +2,7 @@ import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { checkpointProblems, doNothingProblems, ownStepProblems, pointProblems } from './checkpoints/step-problems.ts';
+import { diagnosisAdvice } from './diagnosis-advice.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 import { isFailed } from '../results/current-step.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
@@ -224,27 +225,30 @@ function replacedPartProblems(name: string, { standIns = [] }: TaskResult): read
   );
 }
 
-function survivalProblems(name: string, { variant: { step, killedBy }, result }: GradedVariant): readonly string[] {
+function survivalProblems(
+  name: string,
+  { variant: { step, killedBy, task }, result }: GradedVariant,
+): readonly string[] {
   if (result.tests.some((test) => isFailed(test) && (step === undefined || test.step === step))) return [];
   const outcome = killedBy
     ? `it passes ${killedBy.map((test) => `“${test}”`).join(' and ')}`
     : `no test${step === undefined ? '' : ` of step ${step}`} fails`;
-  return [`${name} survives: ${outcome}. Add a row or scenario that detects it.`];
+  const problem = `${name} survives: ${outcome}. Add a row or scenario that detects it`;
+  if (step === undefined) return [`${problem}.`];
+  // Added tests don't run in a checkpoint.
+  const ifAdded = task.manifest.tests.some(({ added }) => added)
+    ? ' If only a test of your course detects it, remove `step` from your mutant and your mistake.'
+    : '';
+  return [`${problem}, or correct the \`step\` of the mutant or its mistake.${ifAdded}`];
 }
 
-function diagnosisProblems(name: string, { variant, alone, withCode }: GradedVariant): readonly string[] {
+function diagnosisProblems(name: string, graded: GradedVariant): readonly string[] {
+  const { variant, result, alone, withCode } = graded;
   const mistake = variant.planted?.mistake;
-  if (mistake === undefined) return [];
-  const modes = [
-    ['', withCode],
-    [' without the syntax tree', alone],
-  ] as const;
-  return modes
-    .filter(([, diagnosed]) => diagnosed !== mistake)
-    .map(
-      ([mode, diagnosed]) =>
-        `${name} is diagnosed${mode} as ${diagnosed ?? 'nothing'}: refine the signals of ${diagnosed ?? mistake}.`,
-    );
+  const [mode, diagnosed] = withCode === mistake ? [' without the syntax tree', alone] : ['', withCode];
+  if (mistake === undefined || diagnosed === mistake) return [];
+  const rival = result.diagnoses?.find((one) => one.mistake === diagnosed);
+  return [`${name} is diagnosed${mode} as ${diagnosed ?? 'nothing'}. ${diagnosisAdvice(graded, rival)}`];
 }
 
 export function describeVariant({ kind, design, planted, about, task }: Variant): string {

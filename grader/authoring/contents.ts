@@ -137,7 +137,7 @@ export function missingMutantProblems(
     return kinds.length === 0
       ? []
       : [
-          `${file} has no ${kinds.join(' and no ')} mutant: add one for ${id} to mutants.ts or <name>.mutants.ts, so that its signals are tested.`,
+          `${file} has no ${kinds.join(' and no ')} mutant: add one for ${id} to mutants.ts or <name>.mutants.ts, so that its signals are tested. A second mutant has \`second: true\`, and a first one doesn't.`,
         ];
   });
 }

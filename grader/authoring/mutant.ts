@@ -10,8 +10,8 @@ interface MutantBase {
   /** A suite that kills the mutant. Where `--brief` stops at the first failure, it runs this suite first. */
   readonly firstSuite?: string;
   /**
-   * In a task with checkpoints: the step by which the bug must show. Later steps' tests don't run. In `mutants.ts`, it
-   * defaults to the mistake's step, unless that mistake is shared.
+   * In a task with checkpoints: the step by which the bug must show. Later steps' tests don't run. It defaults to
+   * the mistake's step, with the exceptions that `inheritedStep` in `variants.ts` describes.
    */
   readonly step?: number;
   readonly edits: readonly Edit[];

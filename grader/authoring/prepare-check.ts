@@ -20,7 +20,7 @@ import { buildMixes } from './mixes.ts';
 import { readMutantFiles, type MutantFile } from './mutant-files.ts';
 import { buildVariants } from './variants.ts';
 import { SOLUTION_FOLDERS } from '../workbook/task-folders.ts';
-import { mistakeStepProblems } from './checkpoints/step-problems.ts';
+import { missingCheckpointMutantProblems, plannedMistakeProblems } from './checkpoints/step-problems.ts';
 import type { Variant } from './variant.ts';
 
 /** The inputs of `grade dev check`, collected before any test runs. */
@@ -83,7 +83,9 @@ export async function prepareMistakeCheck(
   const labels =
     mistake.task === null ? await readAllMutantLabels(root) : built.flatMap(({ files }) => files.flatMap(labelsOf));
   const problems = [
-    ...built.flatMap((one) => one.problems),
+    ...built.flatMap((one) =>
+      one.problems.length > 0 ? one.problems : missingCheckpointMutantProblems(one.task, [mistake], one.variants),
+    ),
     ...missingMutantProblems([mistake], labels),
     ...candidates.flatMap(({ manifest }) =>
       mistake.task === null ? [] : affectsProblems([mistake], manifest.exports),
@@ -123,7 +125,9 @@ async function prepareTask(
   const taskMistakes = mistakes.filter((mistake) => mistake.task === task.id);
   const mutantProblems = [
     ...missingMutantProblems(taskMistakes, files.flatMap(labelsOf)),
-    ...(built.problems.length === 0 ? mistakeStepProblems(task, mistakes, built.variants) : []),
+    ...(built.problems.length === 0
+      ? [...missingCheckpointMutantProblems(task, mistakes, built.variants), ...plannedMistakeProblems(task, mistakes)]
+      : []),
     ...affectsProblems(taskMistakes, task.manifest.exports),
     ...files.flatMap((one) => unknownMistakeProblems(mistakes, one.file, labelsOf(one))),
   ];

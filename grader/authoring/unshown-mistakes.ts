@@ -3,7 +3,8 @@ import type { GradedVariant } from './variant.ts';
 
 /**
  * Warns of each mistake whose mutants are diagnosed correctly from all their failures, but never in a learner's report.
- * Skips shared mistakes, which may be shown in a task that wasn't checked.
+ * Skips shared mistakes, which may be shown in a task that wasn't checked, and those with a mutant in their checkpoint,
+ * for which this is an error.
  */
 export function unshownMistakeWarnings(
   mistakes: readonly Pick<LoadedMistake, 'id' | 'task'>[],
@@ -13,7 +14,8 @@ export function unshownMistakeWarnings(
     const mutants = graded.filter(({ variant }) => variant.planted?.mistake === id);
     const isUnshown = ({ withCode, reported }: GradedVariant): boolean =>
       withCode === id && reported !== undefined && !reported.diagnoses?.some(({ mistake }) => mistake === id);
-    if (task === null || mutants.length === 0 || !mutants.every(isUnshown)) return [];
+    const isError = mutants.some(({ variant }) => variant.isInCheckpoint && !variant.isEarly);
+    if (task === null || isError || mutants.length === 0 || !mutants.every(isUnshown)) return [];
     const tests = new Set(mutants.map(({ reported }) => `“${reported?.counterexample ?? ''}”`));
     return `${task}: a learner's report names ${id} for none of its mutants. It shows the failure of ${[...tests].join(' or ')}, which matches none of the mistake's signals. Add a signal for that failure; weight 0 is enough.`;
   });

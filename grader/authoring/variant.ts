@@ -1,3 +1,4 @@
+import type { Mistake } from '../diagnosis/mistake.ts';
 import type { Task, TaskResult } from '../results/model.ts';
 
 /**
@@ -26,6 +27,8 @@ export interface Variant {
   readonly design: string;
   /** For a mutant: the injected mistake's id, and whether it is a second mutant (see `Mutant.second`). */
   readonly planted?: { readonly mistake: string; readonly second: boolean };
+  /** For a mutant: the fields of its mistake that can rule it out, whatever its signals say. */
+  readonly mistakeScope?: Pick<Mistake, 'step' | 'affects'> | undefined;
   /** For an unnamed mutant: a description of the bug. */
   readonly about?: string;
   /** Marks a mutant that is graded only up to its first failing test, and not diagnosed. */

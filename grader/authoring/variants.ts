@@ -53,6 +53,7 @@ export async function buildVariants(
     designs,
     checkpoints: checkpoints?.sources ?? [],
     mistakes: mistakes ?? [],
+    files,
   };
   const mutants = await Promise.all(
     files.flatMap(({ file, mutants }) =>
@@ -106,11 +107,12 @@ interface MutantContext {
   /** Empty if the task has none. */
   readonly checkpoints: readonly string[];
   readonly mistakes: readonly LoadedMistake[];
+  readonly files: readonly MutantFile[];
 }
 
 /** Returns a mutant in its design and, if it fits, in its step's checkpoint. A string is a problem. */
 async function mutantVariants(
-  { root, tests, designs, checkpoints, mistakes }: MutantContext,
+  { root, tests, designs, checkpoints, mistakes, files }: MutantContext,
   file: string,
   mutant: Mutant | UnnamedMutant,
 ): Promise<readonly (DraftVariant | string)[]> {
@@ -129,19 +131,23 @@ async function mutantVariants(
     'about' in mutant
       ? { kind: 'unnamed-mutant', about: mutant.about }
       : { kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
-  const { step: mistakeStep = 1 } = mistakes.find(({ id }) => id === label.planted?.mistake) ?? {};
-  const isEarly = (mutant.step ?? Infinity) < mistakeStep;
-  const finished = { ...label, design, firstSuite, code: mutated.code, ...(isEarly && { isEarly }) };
-  // A course's own file may have mutants of a shipped mistake that only a later step or the course's tests detect.
-  // A shared mistake can occur in any step.
-  const inherited =
-    basename(file) === 'mutants.ts'
-      ? mistakes.find(({ id, task }) => id === label.planted?.mistake && task !== null)
-      : undefined;
-  const step = mutant.step ?? inherited?.step;
+  const mistake = mistakes.find(({ id }) => id === label.planted?.mistake);
+  const isEarly = (mutant.step ?? Infinity) < (mistake?.step ?? 1);
+  const finished = {
+    ...label,
+    design,
+    firstSuite,
+    mistakeScope: mistake,
+    code: mutated.code,
+    ...(isEarly && { isEarly }),
+  };
+  const step = mutant.step ?? (mistake && inheritedStep(mistake, file, files));
   if (step === undefined || checkpoints.length === 0) return [finished];
   const checkpoint = checkpoints[step];
-  if (checkpoint === undefined) return [`${file}: ${mutantName(mutant)}: there is no step ${step}.`];
+  if (checkpoint === undefined)
+    return [
+      `${file}: ${mutantName(mutant)}: there is no step ${step}. Correct the \`step\` of the mutant or its mistake.`,
+    ];
   if (design !== REFERENCE) return [{ ...finished, step }];
   if (step === checkpoints.length - 1) return [{ ...finished, step, isInCheckpoint: true }];
   const unfinished = await mutateCheckpoint(checkpoint, mutant);
@@ -151,4 +157,24 @@ async function mutantVariants(
     { ...finished, step },
     { ...finished, ...unfinished, step, design: `checkpoint ${step}`, isInCheckpoint: true },
   ];
+}
+
+/**
+ * Returns the step that the mutants in `file` take from their mistake. A `<name>.mutants.ts` takes none if a mutant of
+ * the reference already has it, because a course may add mutants that only a later step or its own tests detect.
+ */
+function inheritedStep(
+  { id, task, step }: LoadedMistake,
+  file: string,
+  files: readonly MutantFile[],
+): number | undefined {
+  // A shared mistake can occur in any step.
+  if (task === null) return undefined;
+  const isMain = (path: string): boolean => basename(path) === 'mutants.ts';
+  const isStepTested = files.some((other) =>
+    other.mutants
+      .filter((mutant) => 'mistake' in mutant && mutant.mistake === id && (mutant.design ?? REFERENCE) === REFERENCE)
+      .some((mutant) => (mutant.step === undefined ? isMain(other.file) : mutant.step === step)),
+  );
+  return isMain(file) || !isStepTested ? step : undefined;
 }

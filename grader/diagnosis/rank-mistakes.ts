@@ -5,7 +5,7 @@ import type { Evidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 
 /** A mistake is suggested if the weights of its matching signals (diagnostic predicates) sum to at least this. */
-const SCORE_MIN = 3;
+export const SCORE_MIN = 3;
 
 /** Returns the evidence that a mistake's signals may see, if there is any. */
 export type EvidenceFor = (mistake: Mistake) => Evidence | undefined;

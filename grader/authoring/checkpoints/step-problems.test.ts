@@ -1,14 +1,19 @@
 import { expect, test } from 'vitest';
-import type { TaskResult } from '../../results/model.ts';
+import type { Diagnosis, TaskResult } from '../../results/model.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { withRecorded } from '../../testing/recorded-result.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { checkTask } from '../check.ts';
+import { unshownMistakeWarnings } from '../unshown-mistakes.ts';
 import type { Variant } from '../variant.ts';
 
-function problemsOf(fields: Omit<Variant, 'task' | 'design'>, result: TaskResult): string {
+function problemsOf(
+  fields: Omit<Variant, 'task' | 'design'> & Partial<Variant>,
+  result: TaskResult,
+  reported: TaskResult = result,
+): string {
   const variant = { design: 'it', task: fakeTask(result.task), ...fields };
-  const graded = [{ variant, result, reported: result, alone: 'BUG', withCode: 'BUG' }];
+  const graded = [{ variant, result, reported, alone: 'BUG', withCode: 'BUG' }];
   return checkTask({ task: result.task, title: '', host: 'realm', reaches: [], graded }).problems.join('\n');
 }
 
@@ -48,6 +53,67 @@ test.each([
 ])('checks a mistake in its step (case %#)', (result, expected) => {
   const planted = { mistake: 'BUG', second: false };
   expect(problemsOf({ kind: 'mutant', step: 2, isInCheckpoint: true, planted }, result)).toMatch(expected);
+});
+
+const inStep2 = { kind: 'mutant', step: 2, isInCheckpoint: true, planted: { mistake: 'BUG', second: false } } as const;
+const broad: readonly Diagnosis[] = [{ mistake: 'NEW', title: '', signs: [{ kind: 'test', says: 'a test fails' }] }];
+const NARROW = "Narrow NEW's signal “a test fails” to exclude this code";
+
+/** A result whose only failure is in step 2. */
+function failingWith(fields: object): TaskResult {
+  const result = steppedResult('+ -');
+  const tests = result.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, ...fields } } : one));
+  return { ...result, tests };
+}
+
+test("names the signal of another mistake that matches a mutant, even if the report doesn't name that mistake", () => {
+  const unnamed = steppedResult('+ -');
+  const stolen = { ...unnamed, diagnoses: broad };
+  expect(problemsOf(inStep2, stolen)).toContain(NARROW);
+  expect(problemsOf(inStep2, stolen, unnamed)).toContain(NARROW);
+  expect(problemsOf(inStep2, unnamed, { ...unnamed, unconfirmedMistakes: broad })).toContain(NARROW);
+});
+
+test("names the signal of an unplanned mistake that matches a checkpoint's failure", () => {
+  const result = { ...steppedResult('+ + + -'), diagnoses: broad };
+  expect(problemsOf({ kind: 'checkpoint', step: 3 }, result)).toContain(NARROW);
+});
+
+test('lists the tags and inputs of a row that no signal matches', () => {
+  const result = failingWith({ rows: [{ name: 'a row', tags: ['quorum'], inputs: { held: [1, 2] } }] });
+  expect(problemsOf(inStep2, result)).toMatch(
+    /Give BUG a signal.* tags \["quorum"\] and the inputs \{"held":\[1,2\]\}/,
+  );
+});
+
+test('points at `step` or `affects` if no signal could help', () => {
+  const late = { ...inStep2, step: 3, design: 'reference', isInCheckpoint: false, mistakeScope: { step: 3 } };
+  expect(problemsOf(late, steppedResult('+ - -'))).toContain("Set BUG's `step` to 2");
+  expect(problemsOf(inStep2, steppedResult('- -'))).toContain('Correct the `step` of the mutant or its mistake');
+  const result = failingWith({ cause: { function: 'first' } });
+  expect(problemsOf({ ...inStep2, mistakeScope: { affects: ['second'] } }, result)).toContain(
+    "Add first to BUG's `affects`",
+  );
+});
+
+test("says what to do with a course's mutant that no shipped test detects, or that isn't recorded", () => {
+  const task = fakeTask('task-01-a');
+  const tests = [{ name: 'ours', suite: 'ours', points: 1, source: '', added: true as const }];
+  const extended = { ...inStep2, task: { ...task, manifest: { ...task.manifest, tests } } };
+  expect(problemsOf(extended, steppedResult('+ +'))).toContain('remove `step` from your mutant and your mistake');
+  expect(problemsOf(inStep2, steppedResult('+ +'))).toMatch(/or correct the `step` of the mutant or its mistake\.$/);
+  const { diagnoses = [], ...result } = steppedResult('+ -', 'BUG');
+  expect(problemsOf(inStep2, { ...result, unconfirmedMistakes: diagnoses })).toMatch(/--mutants`.* never recorded/);
+});
+
+test('an unnamed mistake in its checkpoint gets no warning besides the error', () => {
+  const result = steppedResult('+ -');
+  const warningsOf = (isInCheckpoint: boolean): readonly string[] => {
+    const variant = { ...inStep2, isInCheckpoint, design: 'it', task: fakeTask(result.task) };
+    const graded = { variant, result, reported: result, alone: 'BUG', withCode: 'BUG' };
+    return unshownMistakeWarnings([{ id: 'BUG', task: result.task }], [graded]);
+  };
+  expect([warningsOf(true).length, warningsOf(false).length]).toEqual([0, 1]);
 });
 
 test("a mutant may fail an earlier step's test if the report blames its own step", () => {

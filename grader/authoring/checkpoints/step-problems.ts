@@ -9,6 +9,7 @@ import type { Task, TaskResult } from '../../results/model.ts';
 import { mayBePlannedFailure } from '../../results/planned-failure.ts';
 import { mutantOutcomesFile } from '../../workbook/task-folders.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { diagnosisAdvice, narrowingAdvice } from '../diagnosis-advice.ts';
 import type { GradedVariant, Variant } from '../variant.ts';
 import { outcomeProblems } from './record-outcomes.ts';
 
@@ -32,10 +33,13 @@ export function checkpointProblems(
   if (outdated.length > 0) return outdated;
   const shown = counterexampleOf(reported);
   const isTrap = result.steps?.[step]?.question !== undefined;
-  if ((shown || isTrap) && !mayBePlannedFailure(reported))
+  if ((shown || isTrap) && !mayBePlannedFailure(reported)) {
+    const [first] = reported.diagnoses ?? [];
+    const isUnplanned = first && !result.steps?.[step]?.plannedMistakes?.includes(first.mistake);
     return [
-      `${name} is correct so far, but its report doesn't introduce step ${step + 1}. It shows ${shown ? `“${shown.name}” (${shown.verdict})` : 'a stub'} and names ${reported.diagnoses?.[0]?.mistake ?? 'no mistake'}. Check that step's functions, example and plannedMistakes in task.json.`,
+      `${name} is correct so far, but its report doesn't introduce step ${step + 1}. It shows ${shown ? `“${shown.name}” (${shown.verdict})` : 'a stub'} and names ${first?.mistake ?? 'no mistake'}. ${isUnplanned ? `${narrowingAdvice(first)}, or check` : 'Check'} that step's functions, example and plannedMistakes in task.json.`,
     ];
+  }
   const screen = screenOf({ ...reported, ...(shown && { isPlannedFailure: true }) });
   return [new RegExp(`Step ${step + 1} of `), ...shows]
     .filter((pattern) => !pattern.test(screen))
@@ -62,7 +66,8 @@ export function doNothingProblems(name: string, { tests }: TaskResult): readonly
  * In its checkpoint, a mutant fails no earlier step, unless the report blames its own step for that. There and in the
  * reference, the report names its mistake, unless that belongs to a later step.
  */
-export function ownStepProblems(name: string, { variant, result, reported }: GradedVariant): readonly string[] {
+export function ownStepProblems(name: string, graded: GradedVariant): readonly string[] {
+  const { variant, result, reported } = graded;
   const { step, isInCheckpoint, isEarly, design, planted } = variant;
   const shown = counterexampleOf(reported ?? result);
   if (step === undefined) return [];
@@ -70,23 +75,26 @@ export function ownStepProblems(name: string, { variant, result, reported }: Gra
   const { blamedStep } = reported ?? withBlamedStep(result, []);
   if (isInCheckpoint && (blamedStep ?? shown?.step) !== step)
     return [
-      `${name} belongs to step ${step}, but its report shows ${shown ? `“${shown.name}” of step ${shown.step}` : 'only a stub'}.`,
+      `${name} belongs to step ${step}, but its report shows ${shown ? `“${shown.name}” of step ${shown.step}` : 'only a stub'}. Correct the \`step\` of the mutant or its mistake, or change the mutant so that it first fails in step ${step}.`,
     ];
   if (!planted || !reported || isEarly || !(isInCheckpoint || design === 'reference')) return [];
   if (reported.unconfirmedMistakes?.some(({ mistake }) => mistake === planted.mistake))
     return [
-      `${name} doesn't fail as ${mutantOutcomesFile(result.task)} says, so a learner's report doesn't name it. If you have changed a test or a mutant, run \`npx grade dev outcomes ${shortId(result.task)} --mutants\`.`,
+      `${name} doesn't fail as ${mutantOutcomesFile(result.task)} says, so a learner's report doesn't name it. If you have changed a test or a mutant, run \`npx grade dev outcomes ${shortId(result.task)} --mutants\`. If the mutant is in a <name>.mutants.ts, which is never recorded, remove its \`step\` instead.`,
     ];
   const [first] = reported.diagnoses ?? [];
-  return first?.mistake === planted.mistake && screenOf(reported).includes('Most likely: ')
-    ? []
-    : [
-        `${name} is named ${first?.mistake ?? 'nothing'} in a learner's report, which shows “${shown?.failure.during ?? ''}” of “${shown?.name ?? ''}”. Add a signal for that failure.`,
-      ];
+  if (first?.mistake === planted.mistake && screenOf(reported).includes('Most likely: ')) return [];
+  // The best match hides the others, even if the report then doesn't name it.
+  const rival = [first, reported.unconfirmedMistakes?.[0], result.diagnoses?.[0]].find(
+    (one) => one && one.mistake !== planted.mistake,
+  );
+  return [
+    `${name} is named ${first?.mistake ?? 'nothing'} in a learner's report, which shows “${shown?.failure.during ?? ''}” of “${shown?.name ?? ''}”. ${diagnosisAdvice(graded, rival)}`,
+  ];
 }
 
-/** Checks how a task's mistakes and steps refer to each other. */
-export function mistakeStepProblems(
+/** Reports those of the task's own mistakes that have a step, but no mutant in that step's checkpoint. */
+export function missingCheckpointMutantProblems(
   { id, manifest }: Task,
   mistakes: readonly LoadedMistake[],
   variants: readonly Variant[],
@@ -96,18 +104,20 @@ export function mistakeStepProblems(
     variants.some(
       ({ planted, step, isInCheckpoint }) => isInCheckpoint && planted?.mistake === mistake.id && step === mistake.step,
     );
-  return [
-    ...mistakes
-      .filter((mistake) => mistake.task === id && mistake.step !== undefined && !isTested(mistake))
-      .map(
-        ({ file, step }) =>
-          `${file}: none of its mutants fits checkpoint ${step}. Add \`checkpointEdits\` to one of its mutants of the reference.`,
-      ),
-    ...(manifest.steps ?? [])
-      .flatMap(({ plannedMistakes = [] }) => plannedMistakes)
-      .filter((planned) => !mistakes.some((mistake) => mistake.id === planned))
-      .map((planned) => `${id}: task.json lists ${planned} under plannedMistakes, but there is no such mistake.`),
-  ];
+  return mistakes
+    .filter((mistake) => mistake.task === id && mistake.step !== undefined && !isTested(mistake))
+    .map(
+      ({ file, step }) =>
+        `${file}: none of its mutants fits checkpoint ${step}. It needs one with \`step: ${step}\` and no \`design\`. If that mutant's \`edits\` need a later step's code, add \`checkpointEdits\`.`,
+    );
+}
+
+export function plannedMistakeProblems({ id, manifest }: Task, mistakes: readonly LoadedMistake[]): readonly string[] {
+  if (!manifest.checkpoints) return [];
+  return (manifest.steps ?? [])
+    .flatMap(({ plannedMistakes = [] }) => plannedMistakes)
+    .filter((planned) => !mistakes.some((mistake) => mistake.id === planned))
+    .map((planned) => `${id}: task.json lists ${planned} under plannedMistakes, but there is no such mistake.`);
 }
 
 function screenOf(result: TaskResult): string {

@@ -37,8 +37,8 @@ export interface DiagnosedMutant extends Pick<MutantCheck, 'mistake' | 'design' 
   readonly diagnoses: readonly Diagnosis[];
 }
 
-/** Formats the report: a table per task, then the problems and totals. */
-export function checkLines(report: CheckReport, options: ReportOptions): readonly string[] {
+/** Formats the report: a table per task, then the problems and totals. `isOneMistake` is set by `--mistake`. */
+export function checkLines(report: CheckReport, options: ReportOptions, isOneMistake: boolean): readonly string[] {
   if (report.interrupted) return ['Interrupted: the check is incomplete.'];
   const problems = [
     ...(report.graderError === undefined ? [] : [report.graderError]),
@@ -55,6 +55,18 @@ export function checkLines(report: CheckReport, options: ReportOptions): readonl
     ...problems.flatMap((text) => problemLines(text, options)),
     ...(problems.length > 0 ? [''] : []),
     ...(report.variants > 0 ? totalLines(report) : []),
+    ...(isOneMistake && report.tasks.length > 0 ? ['', ...uncheckedLines(report, options)] : []),
+  ];
+}
+
+function uncheckedLines({ tasks }: CheckReport, { width }: ReportOptions): readonly string[] {
+  const ids = [...new Set(tasks.map(({ task }) => shortId(task)))];
+  return [
+    ...wrap(
+      "Not checked: whether this mistake's signals also match the checkpoints or other mistakes' mutants. For that, run:",
+      width,
+    ),
+    `  npx grade dev check ${ids.join(' ')}`,
   ];
 }
 

@@ -168,6 +168,7 @@ test("--mistake grades only the reference and that mistake's mutants", async () 
   writeTemporarily(OUR_MUTANTS, `export const mutants = [{ about: 'the same', ${SURVIVING} }];`);
   const { code, out } = await grade('dev', 'check', '--mistake', 'l41-half');
   expect(out).toMatch(/2 mutants: 2 killed, 2 diagnosed correctly[^]*\n3 variants/);
+  expect(out).toMatch(/\nNot checked: [^]*\n {2}npx grade dev check task-41\n$/);
   expect(code).toBe(0);
   expect(await grade('dev', 'check', '--mistake', 'L41-HALT')).toMatchObject({
     code: 2,
@@ -265,6 +266,7 @@ test('reports every problem of a broken task', async () => {
     'mutants.ts refers to L6-NONE, and no file',
     'there is no design gone',
     'l41-half.ts has no second mutant',
+    'A second mutant has `second: true`',
     'never reaches “elections won”',
     '3 mutants: 2 killed, 2 diagnosed correctly (0 of 0 second mutants).',
     '2 correct designs: 1 rejected.',

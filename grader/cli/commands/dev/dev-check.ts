@@ -145,7 +145,7 @@ async function check(
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
   if (args.json) terminal.printRaw(checkJson(report, code));
-  else terminal.print(checkLines(report, reportOptions(root, terminal)));
+  else terminal.print(checkLines(report, reportOptions(root, terminal), mistake !== undefined));
   return code;
 }
 
