@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
-import { emptyWorkbook } from '../testing/workbook.ts';
+import { emptyWorkbook, type FixtureWorkbook } from '../testing/workbook.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 const task = 'tasks/task-03-commitment';
@@ -16,7 +16,8 @@ const STEP =
   /`(?<path>(?:tasks|solutions)\/[^`]+\.\w+)`.*\n\n```\w+\n(?<text>[^]*?)^```|^ {4}npx grade (?<command>[^#\n]+)(?:# fails: (?<failure>.+))?/gm;
 
 const tutorial = readFileSync(join(repository, 'grader/docs/AUTHORING.md'), 'utf8');
-const [, extending = '', ...creating] = tutorial.split(/^## /m);
+const [, ...sections] = tutorial.split(/^## /m);
+const [extending = '', addingMistake = '', ...creating] = sections;
 
 function stepsOf(section: string): readonly TutorialStep[] {
   return [...section.matchAll(STEP)].map(({ groups = {} }) => {
@@ -27,21 +28,21 @@ function stepsOf(section: string): readonly TutorialStep[] {
 
 test('every command and code block of the tutorial is a step that these tests run', () => {
   const count = (pattern: RegExp) => tutorial.match(pattern)?.length ?? 0;
-  expect([extending, ...creating].flatMap(stepsOf)).toHaveLength(count(/^ +npx /gm) + count(/^```\w/gm));
+  expect(sections.flatMap(stepsOf)).toHaveLength(count(/^ +npx /gm) + count(/^```\w/gm));
 });
 
 test("the tutorial's code passes the format check", () => {
-  for (const step of [extending, ...creating].flatMap(stepsOf)) {
+  for (const step of sections.flatMap(stepsOf)) {
     if (!('path' in step) || !step.path.endsWith('.ts')) continue;
     const args = ['node_modules/oxfmt/bin/oxfmt', '--stdin-filepath', step.path];
     expect(execFileSync(process.execPath, args, { cwd: repository, input: step.text }).toString()).toBe(step.text);
   }
 });
 
-test('the tutorial creates a task and an elective', async () => {
-  const book = emptyWorkbook();
+/** Writes the steps' files, and expects each command to end as the tutorial says. */
+async function follow(book: FixtureWorkbook, steps: readonly TutorialStep[]): Promise<void> {
   const { grade } = gradeIn(book);
-  for (const step of creating.flatMap(stepsOf)) {
+  for (const step of steps) {
     if ('path' in step) {
       book.write(step.path, step.text);
       continue;
@@ -51,7 +52,25 @@ test('the tutorial creates a task and an elective', async () => {
     expect([code, withoutProgress], `${step.args.join(' ')}\n${out}`).toEqual([step.failure ? 1 : 0, '']);
     expect(out.toLowerCase()).toContain(step.failure ?? '');
   }
-});
+}
+
+test('the tutorial creates a task and an elective', () => follow(emptyWorkbook(), creating.flatMap(stepsOf)));
+
+/** Adds the entries that the tutorial shows for a `mutants.ts` to those of the shipped file. */
+function withShippedMutants(step: TutorialStep): TutorialStep {
+  if (!('path' in step) || !step.path.endsWith('/mutants.ts')) return step;
+  const entries = step.text.match(/^ .*\n/gm)?.join('') ?? '';
+  const shipped = readFileSync(join(repository, step.path), 'utf8');
+  return { ...step, text: shipped.replace(/^export const mutants\b.*\[\n/m, (start) => start + entries) };
+}
+
+test("the tutorial adds a mistake to a shipped task's catalogue", async () => {
+  const book = emptyWorkbook();
+  cpSync(join(repository, 'tasks'), join(book.root, 'tasks'), { recursive: true });
+  await follow(book, stepsOf(addingMistake).map(withShippedMutants));
+  const outcomes = readFileSync(join(book.root, 'solutions/task-03-commitment/mutant-outcomes.json'), 'utf8');
+  expect(JSON.parse(outcomes)).toHaveProperty('L3-UNANIMOUS');
+}, 600_000);
 
 test('the tutorial adds a test and a mistake to a shipped task', async () => {
   const book = emptyWorkbook();

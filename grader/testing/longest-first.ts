@@ -19,6 +19,7 @@ const LONG_TESTS: readonly string[] = [
   'grader/web/build/site/journey.slow.test.ts',
   'grader/runner/scorecard.slow.test.ts',
   'grader/runner/cores.slow.test.ts',
+  'grader/authoring/tutorial.slow.test.ts',
 ];
 
 /** Without earlier timings, Vitest starts the smallest files last. A long one among them leaves the other cores idle. */
