@@ -2,7 +2,7 @@ import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { checkpointProblems, doNothingProblems, ownStepProblems, pointProblems } from './checkpoints/step-problems.ts';
-import { diagnosisAdvice } from './diagnosis-advice.ts';
+import { addedTestAdvice, diagnosisAdvice } from './diagnosis-advice.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 import { isFailed } from '../results/current-step.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
@@ -225,21 +225,14 @@ function replacedPartProblems(name: string, { standIns = [] }: TaskResult): read
   );
 }
 
-function survivalProblems(
-  name: string,
-  { variant: { step, killedBy, task }, result }: GradedVariant,
-): readonly string[] {
+function survivalProblems(name: string, { variant, result }: GradedVariant): readonly string[] {
+  const { step, killedBy } = variant;
   if (result.tests.some((test) => isFailed(test) && (step === undefined || test.step === step))) return [];
   const outcome = killedBy
     ? `it passes ${killedBy.map((test) => `“${test}”`).join(' and ')}`
     : `no test${step === undefined ? '' : ` of step ${step}`} fails`;
-  const problem = `${name} survives: ${outcome}. Add a row or scenario that detects it`;
-  if (step === undefined) return [`${problem}.`];
-  // Added tests don't run in a checkpoint.
-  const ifAdded = task.manifest.tests.some(({ added }) => added)
-    ? ' If only a test of your course detects it, remove `step` from your mutant and your mistake.'
-    : '';
-  return [`${problem}, or correct the \`step\` of the mutant or its mistake.${ifAdded}`];
+  const orStep = step === undefined ? '' : ', or correct the `step` of the mutant or its mistake';
+  return [`${name} survives: ${outcome}. Add a row or scenario that detects it${orStep}.${addedTestAdvice(variant)}`];
 }
 
 function diagnosisProblems(name: string, graded: GradedVariant): readonly string[] {

@@ -1,7 +1,7 @@
 import { SCORE_MIN } from '../diagnosis/rank-mistakes.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { Diagnosis } from '../results/model.ts';
-import type { GradedVariant } from './variant.ts';
+import type { GradedVariant, Variant } from './variant.ts';
 
 /** Tells the author how to get a mutant diagnosed as its own mistake. `rival` is the mistake that was preferred. */
 export function diagnosisAdvice({ variant, result, reported }: GradedVariant, rival: Diagnosis | undefined): string {
@@ -12,16 +12,23 @@ export function diagnosisAdvice({ variant, result, reported }: GradedVariant, ri
     return `Set ${id}'s \`step\` to ${shownStep}, or change the mutant so that it passes that step.`;
   const faulty = failure?.cause?.function;
   if (faulty !== undefined && affects?.includes(faulty) === false) return `Add ${faulty} to ${id}'s \`affects\`.`;
-  if (rival) return `${narrowingAdvice(rival)}, or give ${id} a stronger signal.`;
+  if (rival) return `${narrowingAdvice(rival)}, or give ${id} a stronger signal.${addedTestAdvice(variant)}`;
   const [row] = failure?.rows ?? [];
   const facts = row
     ? ` The row has the tags ${JSON.stringify(row.tags ?? [])} and the inputs ${JSON.stringify(row.inputs ?? {})}.`
     : '';
-  return `Give ${id} a signal for this failure, and matching signals whose weights add up to at least ${SCORE_MIN}.${facts}`;
+  return `Give ${id} a signal for this failure, and matching signals whose weights add up to at least ${SCORE_MIN}.${facts}${addedTestAdvice(variant)}`;
 }
 
 /** Names the signals that match code without their mistake. The caller ends the sentence. */
 export function narrowingAdvice({ mistake, signs }: Diagnosis): string {
   const signals = signs.map(({ says }) => `“${says}”`).join(' and ');
   return `Narrow ${mistake}'s ${signs.length === 1 ? 'signal' : 'signals'} ${signals} to exclude this code`;
+}
+
+/** A sentence to append, or nothing. A mutant with a step may skip the tests that a course adds. */
+export function addedTestAdvice({ step, task }: Variant): string {
+  return step !== undefined && task.manifest.tests.some(({ added }) => added)
+    ? " If this takes one of your course's own tests, remove `step` from your mutant and your mistake."
+    : '';
 }

@@ -96,11 +96,12 @@ test('points at `step` or `affects` if no signal could help', () => {
   );
 });
 
-test("says what to do with a course's mutant that no shipped test detects, or that isn't recorded", () => {
+test("says what to do with a course's mutant that needs an added test, or that isn't recorded", () => {
   const task = fakeTask('task-01-a');
   const tests = [{ name: 'ours', suite: 'ours', points: 1, source: '', added: true as const }];
   const extended = { ...inStep2, task: { ...task, manifest: { ...task.manifest, tests } } };
-  expect(problemsOf(extended, steppedResult('+ +'))).toContain('remove `step` from your mutant and your mistake');
+  for (const survivingOrUnnamed of [steppedResult('+ +'), steppedResult('+ -')])
+    expect(problemsOf(extended, survivingOrUnnamed)).toContain('remove `step` from your mutant and your mistake');
   expect(problemsOf(inStep2, steppedResult('+ +'))).toMatch(/or correct the `step` of the mutant or its mistake\.$/);
   const { diagnoses = [], ...result } = steppedResult('+ -', 'BUG');
   expect(problemsOf(inStep2, { ...result, unconfirmedMistakes: diagnoses })).toMatch(/--mutants`.* never recorded/);
