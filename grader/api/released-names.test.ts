@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { commandWords } from '../workbook/command-words.ts';
 import { entryPointFiles, exportedNames, taskNames, type TaskNames } from '../quality/release/current-names.ts';
 import { discover } from '../workbook/discover.ts';
+import { REWORDED_TESTS } from '../workbook/reworded-tests.ts';
 
 // released-names.yaml is not a snapshot, so that `vitest --update` can't accept a removal.
 
@@ -39,8 +40,19 @@ const { tasks } = await discover(root);
 test.each(Object.entries(released.tasks))('%s keeps its file, designs and tests', (id, listed) => {
   const task = tasks.find((one) => one.id === id);
   if (!task) throw new Error(`${id} is missing.`);
-  const { file, designs, tests } = taskNames(root, task);
+  const { file, designs } = taskNames(root, task);
   expect(file).toBe(listed.file);
   expect(listed.designs.filter((name) => !designs.includes(name))).toEqual([]);
-  expect(listed.tests.filter((name) => !tests.includes(name))).toEqual([]);
+  const names = new Set([...(listed.tests ?? []), ...Object.keys(REWORDED_TESTS[id] ?? {})]);
+  const edits = [...names]
+    .filter((name) => !task.manifest.tests.some((one) => one.name === name))
+    .map(
+      (name) =>
+        `task.json has no test “${REWORDED_TESTS[id]?.[name] ?? name}”. If you have reworded it, write "${name}": "<its new name>" under ${id} in grader/workbook/reworded-tests.ts, then run: npm run update -- outcomes gallery`,
+    );
+  expect(edits, edits.join('\n')).toEqual([]);
+});
+
+test('the reworded tests belong to released tasks', () => {
+  expect(Object.keys(released.tasks)).toEqual(expect.arrayContaining(Object.keys(REWORDED_TESTS)));
 });

@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import glob from 'fast-glob';
 import { unknownFields } from '../api/validation/schema.ts';
 import type { ManifestTest, Task } from '../results/model.ts';
+import { titleOf } from '../results/test-title.ts';
 import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';
 import { pathIn } from '../support/path-in.ts';
 import { unlistedSuiteProblems } from '../workbook/unlisted-suites.ts';
@@ -43,7 +44,11 @@ export async function contentProblems(root: string, task: Task): Promise<readonl
 function testListProblems({ manifest }: Task, folder: string): readonly string[] {
   const allowed: readonly (keyof ManifestTest)[] = ['name', 'title', 'step', 'points', 'source', 'openRows'];
   return manifest.tests.flatMap(({ suite, added, beforeStep: _recorded, ...test }) =>
-    unknownFields(test, allowed, `${folder}/${added ? `hidden/${suite}.json` : 'task.json'}: the test “${test.name}”`),
+    unknownFields(
+      test,
+      allowed,
+      `${folder}/${added ? `hidden/${suite}.json` : 'task.json'}: the test “${titleOf(test)}”`,
+    ),
   );
 }
 
@@ -53,7 +58,7 @@ function pointProblems({ manifest }: Task, folder: string): readonly string[] {
   const zeroPointTests = builtIn.filter(({ points }) => points === 0);
   const sum = builtIn.reduce((total, { points }) => total + points, 0);
   return [
-    ...zeroPointTests.map(({ name }) => `${folder}/task.json: the test “${name}” has no points.`),
+    ...zeroPointTests.map((test) => `${folder}/task.json: the test “${titleOf(test)}” has no points.`),
     ...(sum === POINTS_PER_TASK ? [] : [`${folder}/task.json: the points sum to ${sum}, not to ${POINTS_PER_TASK}.`]),
   ];
 }

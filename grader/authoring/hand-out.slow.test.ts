@@ -17,6 +17,8 @@ import { scratchFolder } from '../testing/scratch.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { findFileLinks } from './contents.ts';
 import { availableCommands } from '../workbook/command-words.ts';
+import type { Task } from '../results/model.ts';
+import { discover } from '../workbook/discover.ts';
 import { TASK_FOLDERS } from '../workbook/task-folders.ts';
 
 /** The fixture is an instructor's full workbook, with private notes, a stored result and one solved task. */
@@ -24,7 +26,7 @@ const repository = fileURLToPath(new URL('../..', import.meta.url));
 const book = emptyWorkbook();
 for (const path of ['tasks', 'README.md', 'package-lock.json', 'LICENSE', '.gitignore', '.gitattributes', '.vscode'])
   cpSync(join(repository, path), join(book.root, path), { recursive: true });
-copyTask(book, 'task-03-commitment', /by counting its copies|Figure 8 when the old/);
+copyTask(book, 'task-03-commitment', /by counting its copies|a later leader replaces/);
 const NOTE = 'Nobody else is to read this.';
 for (const path of [
   'notes.md',
@@ -244,6 +246,14 @@ test('recommends only commands that the edition can run, and says which tests it
     expect(readFileSync(join(folder, page), 'utf8'), page).not.toMatch(unavailable);
   expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('README.md): `npx grade task-02`');
   expect(readFileSync(join(folder, 'tasks/interview-route.md'), 'utf8')).toContain('npx grade interview core 1-2');
+  // Its task.json has one name per test, and its grader has the released names of only the public tests.
+  const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
+  const [{ id, manifest }] = (await discover(repository)).tasks as [Task];
+  for (const { name, title = name, suite } of manifest.tests) {
+    const listed = [name, title].filter((text) => read(`tasks/${id}/task.json`).includes(JSON.stringify(text)));
+    expect(listed).toEqual(suite === 'unit' ? [title] : []);
+    expect(read('grader/workbook/reworded-tests.ts').includes(name), name).toBe(suite === 'unit');
+  }
   const help = await grade('play', '--help');
   expect(help.out).toContain('grade play task-01');
   expect(help.out).not.toMatch(/task-(?:05|20)/);

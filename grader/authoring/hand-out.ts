@@ -4,7 +4,7 @@ import { dirname, join, posix } from 'node:path';
 import { isInstalledPackage } from '../bin/locate.js';
 import { PACKED_SOURCES } from '../bin/packed-sources.js';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
-import { publicSuitesOf } from '../workbook/manifest.ts';
+import { publicSuitesOf, withoutReleasedNames } from '../workbook/manifest.ts';
 import type { Task } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import { packArchive, ARCHIVE_PATH, unpackArchive } from '../workbook/archive.ts';
@@ -32,6 +32,7 @@ import { buildArchive } from './build-archive.ts';
 import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
 import { PAGES_FOLDER } from '../workbook/pages-folder.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
+import { REWORDED_TESTS } from '../workbook/reworded-tests.ts';
 import { countedTasks, shortId } from '../workbook/task-id.ts';
 
 const MAINTAINER_FILES = ['grader/{quality,testing}/**', 'grader/vitest/plugin.ts', 'templates/{new-task,hand-out}/**'];
@@ -185,6 +186,17 @@ export function withPointsWithheld(task: Task, withheldPoints: number): Task {
   return withheldPoints > 0 ? { ...task, manifest: { ...task.manifest, withheldPoints } } : task;
 }
 
+/** Reduces the source of `REWORDED_TESTS` to these tasks' tests, because it would reveal the names of withheld ones. */
+function withRewordedTestsOf(tasks: readonly Task[], source: string): string {
+  const table = tasks.map(({ id, manifest: { tests } }) => {
+    const entries = Object.entries(REWORDED_TESTS[id] ?? {}).filter(([name]) =>
+      tests.some((test) => test.name === name),
+    );
+    return [id, Object.fromEntries(entries)] as const;
+  });
+  return source.replace(/= \{.*/s, () => `= ${JSON.stringify(Object.fromEntries(table), null, 2)};\n`);
+}
+
 /** Returns the contents of the handout's plain files (those outside the archive), by path. */
 async function collectPlainFiles(
   root: string,
@@ -228,8 +240,10 @@ async function collectPlainFiles(
   });
   for (const page of LEARNER_MANUALS)
     await edit(page, (text) => adaptPage(hasAllTasks ? text : withTaskList(text, tasks)));
+  await edit('grader/workbook/reworded-tests.ts', (text) => withRewordedTestsOf(publishedTasks, text));
   for (const [i, { id, manifest }] of publishedTasks.entries()) {
-    files.set(`${taskFolder(id)}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
+    const written = withoutReleasedNames(manifest, REWORDED_TESTS[id] ?? {});
+    files.set(`${taskFolder(id)}/task.json`, `${JSON.stringify(written, null, 2)}\n`);
     await edit(
       `${taskFolder(id)}/README.md`,
       createStatementAdapter({

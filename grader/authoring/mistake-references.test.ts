@@ -44,5 +44,9 @@ test("accepts a test's title in a query, but not in a comparison with its name",
   expect(check("rows({ test: 'elects correctly', tag: 'even' })", titled)).toEqual([
     expect.stringContaining('unknown row tag'),
   ]);
-  expect(check("row.test === 'elects correctly'", titled)).toEqual([expect.stringContaining('unknown test')]);
+  expect(check("row.test === 'elects correctly'", titled)).toEqual([expect.stringMatching(/unknown test.*`inTest`/)]);
+  expect(check("reads.some(inTest('elects correctly'))", titled)).toEqual([]);
+  expect(check("reads.some(inTest('elects corectly'))", titled)).toEqual([
+    expect.stringContaining('Did you mean `elects correctly`?'),
+  ]);
 });

@@ -2,6 +2,7 @@ import { ts } from 'ts-morph';
 import { OVERLAP_TAG } from '../harness/suite/row.ts';
 import { suggestion } from '../api/validation/schema.ts';
 import type { TestResult } from '../results/model.ts';
+import { titleOf } from '../results/test-title.ts';
 
 /**
  * A name that the definition of a learner mistake uses to select test results, and that the hidden suites must
@@ -29,6 +30,7 @@ const FILTER_KEYS = new Map<string, Reference['kind']>([
 const FUNCTIONS = new Map<string, Reference['kind']>([
   ['failed', 'test'],
   ['passed', 'test'],
+  ['inTest', 'test'],
   ['failedScenario', 'scenario tag'],
 ]);
 
@@ -86,13 +88,19 @@ export function checkReferences(
     const { kind, name, line } = reference;
     const known = knownNames(reference, tests);
     if (!known || known.some((one) => (kind === 'row title' ? one.includes(name) : one === name))) return [];
-    const advice =
-      kind === 'row title' || known.length === 0
-        ? 'Add a tag in the suite and select by that.'
-        : suggestion(name, [...new Set(known)]);
-    return [`${file}:${line}: unknown ${kind} “${name}”. ${advice}`];
+    return [`${file}:${line}: unknown ${kind} “${name}”. ${adviceFor(reference, known, tests)}`];
   });
   return [...new Set(problems)];
+}
+
+function adviceFor({ kind, name }: Reference, known: readonly string[], tests: readonly KnownTest[]): string {
+  if (kind === 'test')
+    return tests.some(({ title }) => title === name)
+      ? 'Use `inTest` instead of comparing `test`, which may hold an earlier name.'
+      : suggestion(name, [...new Set(tests.map(titleOf))]);
+  return kind === 'row title' || known.length === 0
+    ? 'Add a tag in the suite and select by that.'
+    : suggestion(name, [...new Set(known)]);
 }
 
 /** Returns the valid names for a reference, or undefined if they can't be determined. */

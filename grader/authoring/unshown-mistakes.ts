@@ -1,5 +1,6 @@
 import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import type { GradedVariant } from './variant.ts';
+import { titleNamed } from '../results/test-title.ts';
 
 /**
  * Warns of each mistake whose mutants are diagnosed correctly from all their failures, but never in a learner's report.
@@ -16,7 +17,9 @@ export function unshownMistakeWarnings(
       withCode === id && reported !== undefined && !reported.diagnoses?.some(({ mistake }) => mistake === id);
     const isError = mutants.some(({ variant }) => variant.isInCheckpoint && !variant.isEarly);
     if (task === null || isError || mutants.length === 0 || !mutants.every(isUnshown)) return [];
-    const tests = new Set(mutants.map(({ reported }) => `“${reported?.counterexample ?? ''}”`));
+    const tests = new Set(
+      mutants.map(({ reported }) => `“${titleNamed(reported?.counterexample ?? '', reported?.tests ?? [])}”`),
+    );
     return `${task}: a learner's report names ${id} for none of its mutants. It shows the failure of ${[...tests].join(' or ')}, which matches none of the mistake's signals. Add a signal for that failure; weight 0 is enough.`;
   });
 }

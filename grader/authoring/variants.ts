@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { ManifestTest, Task } from '../results/model.ts';
+import { nameOfTest } from '../results/test-title.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { pathIn } from '../support/path-in.ts';
 import { mutantName, type Mutant, type UnnamedMutant } from './mutant.ts';
@@ -122,7 +123,7 @@ async function mutantVariants(
   const mutated = await mutateDesign(root, source, mutant);
   if ('problem' in mutated) return [`${file}, in its edit of ${pathIn(root, source)}: ${mutated.problem}.`];
   if ('about' in mutant && mutant.killedBy) {
-    const { about, killedBy } = mutant;
+    const [about, killedBy] = [mutant.about, mutant.killedBy.map((key) => nameOfTest(key, tests))];
     const unknown = killedBy.find((name) => !tests.some((test) => test.name === name));
     if (unknown !== undefined) return [`${file}: ${about}: there is no test “${unknown}”. Use its name in task.json.`];
     return [{ kind: 'unnamed-mutant', about, design, code: mutated.code, killedBy, isKillOnly: true }];

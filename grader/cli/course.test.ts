@@ -10,7 +10,7 @@ import { gradeIn } from './testing/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-copyTask(book, 'task-03-commitment', /^finds the highest|^commits nothing of an earlier term/);
+copyTask(book, 'task-03-commitment', /^finds the highest|by counting its copies/);
 const reference = readFileSync(join(book.root, 'solutions/task-03-commitment/commitment.ts'), 'utf8');
 const sandbox = await sandboxForTests(book.toolkit.host);
 

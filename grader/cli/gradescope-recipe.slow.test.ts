@@ -15,7 +15,7 @@ interface GradescopeResults {
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-copyTask(book, 'task-03-commitment', /by counting its copies|Figure 8 when the old/);
+copyTask(book, 'task-03-commitment', /by counting its copies|a later leader replaces/);
 const FILE = 'tasks/task-03-commitment/commitment.ts';
 const read = (path: string) => readFileSync(join(book.root, path), 'utf8');
 const reference = read('solutions/task-03-commitment/commitment.ts');

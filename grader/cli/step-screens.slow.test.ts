@@ -18,7 +18,7 @@ const TASK = 'task-07-apply-channel';
 const book = emptyWorkbook();
 const { root } = book;
 const { grade } = gradeIn(book);
-copyTask(book, TASK, /^applies what|^confirms|^tells|^executes a|^knows a retry/);
+copyTask(book, TASK, /^applies (each committed|slow)|waiting client|^executes a request|^detects a retry/);
 const task = (await discover(root)).tasks[0] as Task;
 const [, step1 = '', step2 = ''] = await checkpointSources(root, task);
 

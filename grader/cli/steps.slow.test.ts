@@ -9,7 +9,7 @@ import { gradeIn } from './testing/grade-in.ts';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
 const FILE = 'task-01-log-replication/log-replication.ts';
-copyTask(book, 'task-01-log-replication', /^starts each|^stamps|^names the|^looks further|^heeds/);
+copyTask(book, 'task-01-log-replication', /^resets nextIndex|^appends a client|^builds|^advances after|^steps down/);
 const reference = readFileSync(join(book.root, 'solutions', FILE), 'utf8');
 
 test('a new learner is sent to the introduction and to step 1', async () => {

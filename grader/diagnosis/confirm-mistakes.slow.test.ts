@@ -15,7 +15,7 @@ const TITLE = 'prevLogIndex and prevLogTerm describe the wrong entry';
 
 function createWorkbook(): FixtureWorkbook {
   const book = emptyWorkbook();
-  copyTask(book, TASK, /^starts each|^names the entry/);
+  copyTask(book, TASK, /^resets nextIndex|^builds/);
   return book;
 }
 

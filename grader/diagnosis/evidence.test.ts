@@ -175,4 +175,5 @@ test.each([
   expect([evidence?.failed(failed), evidence?.passed(passed), evidence?.failed(passed)]).toEqual([true, true, false]);
   expect(evidence?.rows({ test: failed })).toMatchObject([{ test: 'a' }]);
   expect(evidence?.rows({ test: passed })).toEqual([]);
+  expect([failed, passed].map((name) => evidence?.rows().some(evidence.inTest(name)))).toEqual([true, false]);
 });

@@ -29,11 +29,13 @@ export interface Evidence extends Observations {
   /** The failed table-test rows that match every field of the filter. */
   readonly rows: (where?: RowFilter) => readonly WrongRow[];
   /**
-   * Whether the test with this title or name ended with a wrong result or an error in the graded code.
+   * Whether the test with this name ended with a wrong result or an error in the graded code.
    * Timeouts and crashes don't count.
    */
   readonly failed: (test: string) => boolean;
   readonly passed: (test: string) => boolean;
+  /** Selects the rows or observations that come from this test, as in `restarts.some(inTest('recovers'))`. */
+  readonly inTest: (test: string) => (observed: { readonly test: string }) => boolean;
   /** Whether any test failed by violating the rule with this id, such as `LC` (Leader Completeness). */
   readonly broke: (rule: string) => boolean;
   /** Whether a simulation failed in a scenario with this tag. */
@@ -50,7 +52,7 @@ export interface Evidence extends Observations {
 
 /** A row must meet every given condition. A list means "any of these". */
 export interface RowFilter extends TextFilter {
-  /** The exact title or name of a test. A row's own `test` is always the name. */
+  /** The exact name of a test. A row's own `test` may be an earlier name, so compare that with `inTest`. */
   readonly test?: string;
   readonly tag?: string | readonly string[];
   readonly withoutTag?: string | readonly string[];
@@ -100,6 +102,7 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
       rows.filter((row) => matchesAny(test, (one) => nameOf(one) === row.test) && matchesFilter(row, where)),
     failed: (test) => failures.some((one) => one.test === nameOf(test)),
     passed: (test) => tests.some(({ name, verdict }) => name === nameOf(test) && verdict === 'pass'),
+    inTest: (test) => (observed) => observed.test === nameOf(test),
     broke: (rule) => failures.some(({ failure }) => failure.rule?.id === rule),
     failedScenario: (tag) => failures.some(({ failure }) => failure.tags?.includes(tag)),
     errors: thrown.flatMap(({ error }) => error ?? []),

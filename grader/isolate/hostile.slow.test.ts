@@ -14,6 +14,7 @@ import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../results/model.ts';
 import { parseManifest } from '../workbook/manifest.ts';
+import { REWORDED_TESTS } from '../workbook/reworded-tests.ts';
 import { escapeText } from '../support/escape.ts';
 import { jsonReport } from '../report/json.ts';
 import { plain } from '../report/terminal/paint.ts';
@@ -106,7 +107,7 @@ function submit({ of, text = '', put }: Pick<SubmissionCase, 'of' | 'text' | 'pu
   if (put) put(submission);
   else writeFileSync(submission, text);
   const taskFolder = join(repository, 'tasks', taskOf[of]);
-  const manifest = parseManifest(readFileSync(join(taskFolder, 'task.json'), 'utf8'));
+  const manifest = parseManifest(readFileSync(join(taskFolder, 'task.json'), 'utf8'), REWORDED_TESTS[taskOf[of]]);
   if (!('title' in manifest)) throw new Error("A task.json can't be used.");
   return { id: taskOf[of], folder: taskFolder, manifest, submission };
 }

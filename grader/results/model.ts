@@ -76,9 +76,12 @@ export interface TaskStep {
 }
 
 export interface ManifestTest {
-  /** The test's stable identifier, which machine formats use. */
+  /**
+   * In `task.json`, the test's one name. Once loaded, its stable identifier, which machine formats use: a shipped test
+   * that was reworded has its released name here (`workbook/reworded-tests.ts`).
+   */
   readonly name: string;
-  /** What people see instead of the name. */
+  /** What people see instead of `name`. The loader sets it for a reworded test. A course may also write it. */
   readonly title?: string;
   /** The 1-based number of the step that the test checks. */
   readonly step?: number;

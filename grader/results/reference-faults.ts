@@ -7,6 +7,7 @@ export interface ReferenceFault {
   readonly task: string;
   /** Null if the fault affects all the task's tests, for example because the reference doesn't load. */
   readonly test: string | null;
+  readonly title?: string;
   readonly failure: Failure;
   /** The tests gave no verdict. */
   readonly isGraderError: boolean;
@@ -16,9 +17,10 @@ export interface ReferenceFault {
 export function findReferenceFaults({ tasks, graderError }: RunResult): readonly ReferenceFault[] {
   return tasks.flatMap(({ task, problem, tests }): readonly ReferenceFault[] => {
     if (problem) return [{ task, test: null, failure: { summary: problem.message }, isGraderError: false }];
-    const faults = tests.filter(hasFailed).map(({ name, verdict, failure }) => ({
+    const faults = tests.filter(hasFailed).map(({ name, title, verdict, failure }) => ({
       task,
       test: name,
+      ...(title !== undefined && { title }),
       failure: failure ?? { summary: 'The test ended without a verdict.' },
       isGraderError: verdict === 'grader-error',
     }));

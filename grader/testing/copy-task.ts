@@ -28,7 +28,7 @@ export function copyTask({ root, write }: FixtureWorkbook, id: string, only?: Re
   write(`${folder}/${manifest.file}`, makeStarter({ id, manifest, contract, reference }));
   if (!only) return;
 
-  const tests = manifest.tests.filter(({ name }) => only.test(name));
+  const tests = manifest.tests.filter((test) => only.test(titleOf(test)));
   if (tests.length === 0) throw new Error(`No test of ${id} matches ${String(only)}.`);
   write(`${folder}/task.json`, JSON.stringify({ ...manifest, tests }));
   // The grader rejects a suite that registers a test which task.json doesn't list.

@@ -40,7 +40,7 @@ export async function outcomeVariants(
 export async function writeOutcomes(root: string, task: string, graded: readonly GradedVariant[]): Promise<string> {
   const lines = graded
     .flatMap(({ variant, result }) => testsToRecord(result, variant.step ?? 0))
-    .map((test) => `  ${JSON.stringify(test.name)}: ${JSON.stringify(outcomeOf(test))}`);
+    .map((test) => `  ${JSON.stringify(test.title ?? test.name)}: ${JSON.stringify(outcomeOf(test))}`);
   const file = outcomesFile(task);
   await mkdir(dirname(join(root, file)), { recursive: true });
   await writeFile(join(root, file), `{\n${lines.join(',\n')}\n}\n`);

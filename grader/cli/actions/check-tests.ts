@@ -65,10 +65,10 @@ export async function confirmFailures(
   };
 }
 
-export function describeFault({ task, test, isGraderError }: ReferenceFault): string {
+export function describeFault({ task, test, title, isGraderError }: ReferenceFault): string {
   const reference = `The reference solution of ${shortId(task)}`;
   if (test === null) return `${reference} can't be graded.`;
-  return `${reference} ${isGraderError ? 'gets no verdict from' : 'fails'} the test "${test}".`;
+  return `${reference} ${isGraderError ? 'gets no verdict from' : 'fails'} the test "${title ?? test}".`;
 }
 
 /** The command that shows the faults in full. */

@@ -14,7 +14,7 @@ const repository = join(import.meta.dirname, '../../..');
 const book = emptyWorkbook();
 for (const path of ['tasks', 'README.md', 'package-lock.json'])
   cpSync(join(repository, path), join(book.root, path), { recursive: true });
-copyTask(book, 'task-03-commitment', /Figure 8 when the old/);
+copyTask(book, 'task-03-commitment', /a later leader replaces/);
 const { grade } = gradeIn(book);
 const reportIn = (root: string): string => join(root, '.grade/report.html');
 

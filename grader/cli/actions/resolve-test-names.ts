@@ -2,7 +2,7 @@ import { nearest } from '../../harness/kernel/nearest.ts';
 import { FUZZ_TEST, hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { findTests, titleOf } from '../../results/test-title.ts';
+import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
 import { shortId } from '../../workbook/task-id.ts';
 
 /**
@@ -23,7 +23,7 @@ export function resolveTestNames(task: Task, query: string | undefined): readonl
     query,
     tests.flatMap((test) => [titleOf(test), test.name]),
   );
-  const advice = suggestion === null ? '' : ` Did you mean “${suggestion}”?`;
+  const advice = suggestion === null ? '' : ` Did you mean “${titleNamed(suggestion, tests)}”?`;
   const withheld = describeWithheldTests(task);
   throw new UsageError(
     withheld === null

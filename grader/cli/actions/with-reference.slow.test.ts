@@ -9,7 +9,7 @@ import { gradeIn } from '../testing/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-copyTask(book, 'task-03-commitment', /^finds the highest|^survives Figure 8 when the old/);
+copyTask(book, 'task-03-commitment', /^finds the highest|a later leader replaces/);
 copyTask(book, 'task-11-paxos-prepare');
 const REFERENCE = 'solutions/task-03-commitment/commitment.ts';
 const correct = readFileSync(join(book.root, REFERENCE), 'utf8');

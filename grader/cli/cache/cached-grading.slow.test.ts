@@ -9,7 +9,7 @@ import { gradeIn } from '../testing/grade-in.ts';
 const task = 'task-03-commitment';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-copyTask(book, task, /Figure 8 when the old/);
+copyTask(book, task, /a later leader replaces/);
 const read = (path: string): string => readFileSync(join(book.root, path), 'utf8');
 const reference = read(`solutions/${task}/commitment.ts`);
 const gradeTask = (...flags: string[]) => grade('3', '--seeds', '1', ...flags);

@@ -22,7 +22,7 @@ const task = 'task-03-commitment';
 const file = `tasks/${task}/commitment.ts`;
 const book = emptyWorkbook();
 const { grade, start, finish } = gradeIn(book);
-copyTask(book, task, /Figure 8|by counting its copies|no sooner and no later/);
+copyTask(book, task, /an older entry|by counting its copies|exactly when a majority/);
 const starter = readFileSync(join(book.root, file), 'utf8');
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 /** A faulty solution that commits entries of earlier terms by counting replicas. */

@@ -42,7 +42,7 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
         .option('test', {
           type: 'string',
           requiresArg: true,
-          describe: 'Test title or name, or a unique part of it',
+          describe: 'Test name, or a unique part of it',
         })
         .option('schedule', {
           type: 'string',

@@ -20,7 +20,7 @@ const { grade } = gradeIn(book);
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 for (const file of ['README.md', 'package-lock.json', 'tasks/tsconfig.json'])
   cpSync(join(repository, file), join(book.root, file));
-copyTask(book, TASK, /highest ballot it is told of/);
+copyTask(book, TASK, /highest ballot reported/);
 book.write(
   LESSON,
   read(book.root, LESSON).replaceAll('Walkthrough</summary>\n', `$&\n${SENTENCE}. ![](../figures/step.svg)\n`),

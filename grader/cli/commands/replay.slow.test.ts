@@ -8,7 +8,7 @@ import { gradeIn, type CommandOutcome } from '../testing/grade-in.ts';
 const task = 'task-03-commitment';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-copyTask(book, task, /Figure 8/);
+copyTask(book, task, /an older entry/);
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 
 /** Writes the learner's file: either correct, or committing entries of earlier terms by counting replicas. */

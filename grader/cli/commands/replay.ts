@@ -64,7 +64,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
         .option('test', {
           type: 'string',
           requiresArg: true,
-          describe: 'Test title or name, or a unique part of it',
+          describe: 'Test name, or a unique part of it',
         })
         .option('whole', {
           type: 'boolean',

@@ -101,7 +101,7 @@ test('clears the screen and regrades on each save', async () => {
 
 test('offers the hint key for an unwritten step that has a walkthrough', async () => {
   const paxos = emptyWorkbook();
-  copyTask(paxos, 'task-12-paxos-accept', /highest ballot it is told of/);
+  copyTask(paxos, 'task-12-paxos-accept', /highest ballot reported/);
   const { waitForText, press, resize } = await startWatchIn(paxos);
   await waitForText(/Next, write chooseValue[^]*h hint/);
   resize({ columns: 80, rows: 24 });

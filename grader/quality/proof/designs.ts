@@ -80,12 +80,12 @@ export async function gradeDesigns(
 
 /** Describes each failed test, and each scenario in which the reference also fails. */
 function describeFalseFailures(tests: readonly DesignTest[]): readonly string[] {
-  return tests.flatMap(({ design, name, verdict, failure, suiteFaults = [] }) => [
+  return tests.flatMap(({ design, name, title = name, verdict, failure, suiteFaults = [] }) => [
     ...(verdict === 'pass'
       ? []
-      : [`${design}, “${name}”: ${verdict}${failure?.seed === undefined ? '' : ` with seed ${failure.seed}`}`]),
+      : [`${design}, “${title}”: ${verdict}${failure?.seed === undefined ? '' : ` with seed ${failure.seed}`}`]),
     ...suiteFaults.map(
-      ({ during, seed }) => `${design}, “${name}”: the reference fails in “${during}” too, with seed ${seed}`,
+      ({ during, seed }) => `${design}, “${title}”: the reference fails in “${during}” too, with seed ${seed}`,
     ),
   ]);
 }

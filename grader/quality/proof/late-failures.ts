@@ -87,7 +87,7 @@ async function firstFailures(
   return results.map(({ tests, problem }) => (problem ? tests[0] : tests.find(isFailed)));
 }
 
-function describeLateFailure(mutation: StepMutation, { name, step, failure }: TestResult): string {
+function describeLateFailure(mutation: StepMutation, { name, title = name, step, failure }: TestResult): string {
   const bug = `step ${mutation.step}, ${mutation.in}, \`${mutation.at}\`: ${mutation.change}`;
-  return `${bug}\n    fails in step ${step ?? '?'}: “${failure?.during ?? name}”`;
+  return `${bug}\n    fails in step ${step ?? '?'}: “${failure?.during ?? title}”`;
 }

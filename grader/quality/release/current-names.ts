@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { ts } from 'ts-morph';
 import type { Task } from '../../results/model.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
+import { REWORDED_TESTS } from '../../workbook/reworded-tests.ts';
 
 // These functions collect from the code the kinds of names that `grader/api/released-names.yaml` lists.
 
@@ -11,14 +12,16 @@ export type NameLists = Readonly<Record<string, readonly string[]>>;
 export interface TaskNames {
   readonly file: string;
   readonly designs: readonly string[];
-  readonly tests: readonly string[];
+  /** Without those in `REWORDED_TESTS`. Absent if that leaves none. */
+  readonly tests?: readonly string[];
 }
 
 export function taskNames(root: string, { id, manifest }: Task): TaskNames {
+  const tests = manifest.tests.map(({ name }) => name).filter((name) => REWORDED_TESTS[id]?.[name] === undefined);
   return {
     file: manifest.file,
     designs: [...(designsIn(root, id)?.keys() ?? [])],
-    tests: manifest.tests.map(({ name }) => name),
+    ...(tests.length > 0 && { tests }),
   };
 }
 

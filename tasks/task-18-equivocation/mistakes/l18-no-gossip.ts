@@ -1,13 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const gossipTest = 'tells everybody what one replica has found out';
+const gossipTest = 'spreads evidence to all correct replicas';
 
 /**
  * Whether some replica never obtains the evidence, although a replica that receives both
  * conflicting votes does accuse their signer.
  */
-const failsToSpreadEvidence = ({ broke, passed, pbft }: Evidence): boolean =>
-  broke('DETECTION') && (passed(gossipTest) || pbft.accusations.some(({ test }) => test === gossipTest));
+const failsToSpreadEvidence = ({ broke, passed, inTest, pbft }: Evidence): boolean =>
+  broke('DETECTION') && (passed(gossipTest) || pbft.accusations.some(inTest(gossipTest)));
 
 export const mistake: Mistake = {
   id: 'L18-NO-GOSSIP',

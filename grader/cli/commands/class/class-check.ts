@@ -8,6 +8,7 @@ import { failureView } from '../../../report/views/failure-view.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import type { RunResult } from '../../../results/model.ts';
 import { findReferenceFaults, type ReferenceFault } from '../../../results/reference-faults.ts';
+import { titleNamed } from '../../../results/test-title.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { plural } from '../../../support/plural.ts';
 import { shortId } from '../../../workbook/task-id.ts';
@@ -94,7 +95,7 @@ function describeDiscardedRuns({ tasks }: RunResult): readonly string[] {
   return tasks.flatMap(({ task, tests }) =>
     tests.flatMap(({ name, verdict, suiteFaults = [] }) =>
       verdict === 'pass' && suiteFaults.length > 0
-        ? `Check: The reference solution of ${shortId(task)} fails ${plural(suiteFaults.length, 'run')} of the test "${name}". Such runs cost nobody points. To find the cause, run npx grade dev check ${shortId(task)}.`
+        ? `Check: The reference solution of ${shortId(task)} fails ${plural(suiteFaults.length, 'run')} of the test "${titleNamed(name, tests)}". Such runs cost nobody points. To find the cause, run npx grade dev check ${shortId(task)}.`
         : [],
     ),
   );

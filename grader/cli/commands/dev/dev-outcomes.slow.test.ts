@@ -12,10 +12,10 @@ import { outcomesFile } from '../../../workbook/task-folders.ts';
 import { gradeIn } from '../../testing/grade-in.ts';
 
 const TASK = 'task-01-log-replication';
-const EXAMPLE = 'does not count what it appended after it had asked';
+const EXAMPLE = 'does not count entries appended after the request was sent';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-copyTask(book, TASK, /^starts each|^counts what|^does not count/);
+copyTask(book, TASK, /^resets nextIndex|^sets matchIndex|^does not count/);
 const loadTask = async () => (await discover(book.root)).tasks[0] as Task;
 const readOutcomes = () => JSON.parse(readFileSync(join(book.root, outcomesFile(TASK)), 'utf8')) as object;
 const shipped = readOutcomes();

@@ -29,9 +29,8 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a retry got its original reply before a restart, but another retry did not afterwards',
       // Only `distantRetry` reports SESSIONS. It retries one request, restarts every server, and then retries another.
-      seen: ({ broke, restarts }) =>
-        broke('SESSIONS') &&
-        restarts.some(({ test }) => test === 'stays linearizable with retries under crashes and partitions'),
+      seen: ({ broke, restarts, inTest }) =>
+        broke('SESSIONS') && restarts.some(inTest('stays linearizable with retries under crashes and partitions')),
     },
     {
       kind: 'test',
