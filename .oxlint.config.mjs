@@ -253,13 +253,16 @@ export default defineConfig({
     // A handler that may return a value may also be declared `void`.
     { files: ['tasks/**/contract.ts'], rules: { 'typescript/no-invalid-void-type': 'off' } },
     {
-      files: ['tasks/**/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'],
+      files: ['tasks/**/mistakes/*.ts', 'tasks/shared-mistakes/*.ts', 'solutions/**/*mutants.ts'],
       rules: {
         'no-restricted-imports': [
           'error',
           {
             patterns: [
-              { regex: '^([^#]|#harness|#tasks/)', message: 'A mistake imports types of #mistake, nothing else.' },
+              {
+                regex: '^([^#]|#harness|#tasks/)',
+                message: 'Mistakes and mutants import types of #mistake, nothing else.',
+              },
               {
                 regex: '^#mistake$',
                 allowTypeImports: true,

@@ -626,6 +626,7 @@ entryPoints:
     - EvidenceSignal
     - Expression
     - Mistake
+    - Mutants
     - Place
     - RowFilter
     - Weight

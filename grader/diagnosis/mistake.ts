@@ -3,6 +3,7 @@ import type { Code, Place } from './syntax/code.ts';
 import type { Evidence } from './evidence.ts';
 
 export type { WrongRow } from '../harness/protocol/observations.ts';
+export type { Mutants } from '../workbook/mutant-types.ts';
 export type { Checklist, ChecklistItem } from './checklist.ts';
 export type { Evidence, RowFilter } from './evidence.ts';
 

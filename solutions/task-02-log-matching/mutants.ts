@@ -1,3 +1,5 @@
+import type { Mutants } from '#mistake';
+
 const mergeEntries = `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
   if (firstNew >= 0) {
     const index = prevLogIndex + 1 + firstNew;
@@ -10,7 +12,7 @@ const accept = 'return { term: state.currentTerm, success: true };';
 const persistAndAccept = `if (mustPersist) void ctx.persist();\n  ${accept}`;
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
-export const mutants = [
+export const mutants: Mutants = [
   {
     mistake: 'L2-TRUNC-STALE',
     step: 2,

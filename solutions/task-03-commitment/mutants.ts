@@ -1,3 +1,5 @@
+import type { Mutants } from '#mistake';
+
 const majority = 'const majority = Math.floor(voters.length / 2) + 1;';
 const indices = 'voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0)))';
 const commitRule = `if (quorumIndex <= commitIndex) return commitIndex;
@@ -5,7 +7,7 @@ const commitRule = `if (quorumIndex <= commitIndex) return commitIndex;
   return quorumIndex;`;
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
-export const mutants = [
+export const mutants: Mutants = [
   {
     mistake: 'L3-OLD-TERM',
     puzzle: {

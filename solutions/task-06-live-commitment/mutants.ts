@@ -1,5 +1,7 @@
+import type { Mutants } from '#mistake';
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
-export const mutants = [
+export const mutants: Mutants = [
   {
     mistake: 'L6-SEQ-AWAIT',
     edits: [

@@ -1,10 +1,12 @@
+import type { Mutants } from '#mistake';
+
 const guard = '  if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;\n';
 const append = "  ctx.log.append(state, { term: state.currentTerm, command: { op: 'noop' } });\n";
 const persist = '  void ctx.persist();\n';
 const read = "return state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm;";
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
-export const mutants = [
+export const mutants: Mutants = [
   { mistake: 'L8-NONE', edits: [{ find: `${append}${persist}`, replace: '' }] },
   {
     mistake: 'L8-NONE',

@@ -1,3 +1,5 @@
+import type { Mutants } from '#mistake';
+
 /** Edits that make the reference serve a read without the log, once `confirm` has run without returning. */
 const readsWithoutLog = (confirm: string, declarations = '') => [
   { find: '  RpcTimeout,\n', replace: '  nextMessageFor,\n  RpcTimeout,\n' },
@@ -36,7 +38,7 @@ const timesOutAfter = (ms: number) => ({
 const VOTE_GUARD = 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
-export const mutants = [
+export const mutants: Mutants = [
   {
     mistake: 'L10-LOCAL-READ',
     step: 3,

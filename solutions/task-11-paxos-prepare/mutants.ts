@@ -1,5 +1,7 @@
+import type { Mutants } from '#mistake';
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
-export const mutants = [
+export const mutants: Mutants = [
   // L11-COLLIDE
   {
     mistake: 'L11-COLLIDE',

@@ -1,8 +1,10 @@
+import type { Mutants } from '#mistake';
+
 /** The reference also takes snapshots in step 2's runs, so some bugs of step 5 already fail there. */
 const breaksReplication = { step: 2, checkpointEdits: [] };
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
-export const mutants = [
+export const mutants: Mutants = [
   {
     mistake: 'WR-DEPOSED-TIMER',
     edits: [

@@ -3,6 +3,8 @@
  * message. Whether a bug shows often depends on both, so a run that finds it in one design may miss it in the next.
  */
 
+import type { Mutants } from '#mistake';
+
 type Design = 'reference' | 'handlers' | 'pre-vote' | 'ticks' | 'rpc-loops' | 'follower-reads';
 
 /** Snippets and their replacements, alternating. */
@@ -993,4 +995,4 @@ export const variants = rules.flatMap(({ about, edits, harmless, ...rule }) =>
     })),
 );
 
-export const mutants = variants.filter(({ isHarmless }) => !isHarmless);
+export const mutants: Mutants = variants.filter(({ isHarmless }) => !isHarmless);

@@ -244,7 +244,7 @@ test('reports every problem of a broken task', async () => {
   book.write(`${solution}/accepted/wrong.ts`, read(`${solution}/one.ts`).replace(' + 1', ''));
   edit(
     `${solution}/mutants.ts`,
-    'export const mutants = [',
+    'export const mutants: Mutants = [',
     `export const mutants = [
     { mistake: 'L6-NONE', edits: [{ find: 'Math.floor(', replace: 'Math.trunc(' }] },
     { mistake: 'L41-HALF', edits: [{ find: 'not there', replace: '' }] },
