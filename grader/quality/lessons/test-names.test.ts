@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { ts } from 'ts-morph';
 import { expect, test } from 'vitest';
 import { globWorkbook } from '../../workbook/archive.ts';
@@ -25,11 +25,16 @@ test.each(releasedTasks)('$id calls each test by one name', ({ id }) => {
   const { tests } = JSON.parse(read(`${taskFolder(id)}/task.json`)) as { tests: readonly object[] };
   expect(tests.filter((one) => 'title' in one)).toEqual([]);
   const earlier = Object.entries(REWORDED_TESTS[id] ?? {}).filter(([released, current]) => released !== current);
+  // A course's own mistakes, whose mutants are in other files, may use either name.
+  const shipped = ['CHECKLIST', ...stringsIn(`${solutionFolder(id)}/mutants.ts`)];
+  const mistakes = globWorkbook(root, `${taskFolder(id)}/mistakes/*.ts`).filter((file) =>
+    shipped.includes(basename(file, '.ts').toUpperCase()),
+  );
   const files = [
     `${taskFolder(id)}/task.json`,
-    `${taskFolder(id)}/mistakes/*.ts`,
+    ...mistakes,
     'tasks/shared-mistakes/*.ts',
-    `${solutionFolder(id)}/*mutants.ts`,
+    `${solutionFolder(id)}/{,paper-rules.}mutants.ts`,
     `${solutionFolder(id)}/steps/*`,
   ].flatMap((pattern) => globWorkbook(root, pattern));
   const edits = files.flatMap((file) => {
