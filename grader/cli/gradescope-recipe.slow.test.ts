@@ -54,7 +54,7 @@ test("diagnoses the submitted file, not the workbook's starter", async () => {
   copyTask(
     book,
     'task-03-commitment',
-    /^finds the highest|^compares|^counts|^never takes|^commits earlier|by counting/,
+    /^finds the highest|^compares|^counts|never lowers|^commits earlier|by counting/,
   );
   const { out } = await grade('3', '--submission', 'submission', '--isolated', '--unsafe', '--seeds', '1', '--json');
   const { tasks } = JSON.parse(out) as { tasks: [TaskResult] };

@@ -20,8 +20,7 @@ function copyWithoutCheckpoints(id: string, only: RegExp): void {
   book.write(`tasks/${id}/task.json`, read(`tasks/${id}/task.json`).replace(/"checkpoints": ?true,/, ''));
 }
 
-const copyTwoTests = () =>
-  copyWithoutCheckpoints('task-01-log-replication', /^starts each leadership|^stamps a client/);
+const copyTwoTests = () => copyWithoutCheckpoints('task-01-log-replication', /^resets nextIndex|^appends a/);
 
 beforeAll(copyTwoTests);
 
@@ -40,7 +39,7 @@ test.each([[[]], [['--isolated', '--unsafe']]])(
 );
 
 test('names a missing field before the next stub', async () => {
-  copyWithoutCheckpoints('task-01-log-replication', /^starts each leadership|^stamps a client|^heeds/);
+  copyWithoutCheckpoints('task-01-log-replication', /^resets nextIndex|^appends a|^steps down/);
   onTestFinished(copyTwoTests);
   const source = withStubs(reference, ['onAppendEntriesReply']).replace(/leaderCommit: [^,]*,/, '');
   const out = await gradeSource(source);

@@ -11,11 +11,7 @@ import { emptyWorkbook } from '../testing/workbook.ts';
 
 const book = emptyWorkbook();
 const { grade, finish } = gradeIn(book);
-copyTask(
-  book,
-  'task-03-commitment',
-  /^finds the highest|^commits nothing of an earlier|^survives Figure 8 when the old/,
-);
+copyTask(book, 'task-03-commitment', /^finds the highest|by counting its copies|a later leader replaces/);
 copyFileSync(join(import.meta.dirname, '../../vitest.config.ts'), join(book.root, 'vitest.config.ts'));
 const FILE = 'tasks/task-03-commitment/commitment.ts';
 const read = (path: string) => readFileSync(join(book.root, path), 'utf8');

@@ -19,7 +19,7 @@ describe.each([
   { kind: 'example', tests: /by counting its copies/, publicSuites: ['cluster'], input: /lastDurableSelf\s3/ },
   {
     kind: 'run',
-    tests: /^finds the highest|Figure 8 when the old/,
+    tests: /^finds the highest|a later leader replaces/,
     publicSuites: ['unit'],
     input: /RequestVote\(term \d/,
   },
