@@ -6,6 +6,7 @@ import { addedTestAdvice, diagnosisAdvice } from './diagnosis-advice.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 import { isFailed } from '../results/current-step.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
+import { titleNamed, titleOf } from '../results/test-title.ts';
 
 /** Names of the workbook's built-in test suites. */
 export const builtInSuites = ['unit', 'cluster', 'exhaustive'] as const;
@@ -135,7 +136,7 @@ function variantProblems(graded: GradedVariant): readonly string[] {
     case 'starter':
       return result.tests
         .filter((test) => !isNotWritten(test))
-        .map((test) => `The starter should fail “${test.name}” as not written; it ${describeVerdict(test)}.`);
+        .map((test) => `The starter should fail “${titleOf(test)}” as not written; it ${describeVerdict(test)}.`);
     case 'mutant':
     case 'unnamed-mutant':
       return (
@@ -165,9 +166,9 @@ function truncateProblems(problems: readonly string[]): readonly string[] {
 function suiteProblemsIn(graded: readonly GradedVariant[]): readonly string[] {
   return graded.filter(isDesign).flatMap(({ variant, result }) => {
     const design = variant.kind === 'reference' ? '' : `, with ${variant.design}`;
-    return result.tests.flatMap(({ name, suite, suiteProblems = [] }) =>
+    return result.tests.flatMap(({ name, title = name, suite, suiteProblems = [] }) =>
       truncateProblems([...new Set(suiteProblems)]).map(
-        (problem) => `${taskFolder(variant.task.id)}/hidden/${suite}.test.ts, test “${name}”${design}: ${problem}`,
+        (problem) => `${taskFolder(variant.task.id)}/hidden/${suite}.test.ts, test “${title}”${design}: ${problem}`,
       ),
     );
   });
@@ -182,8 +183,8 @@ function suiteErrorsIn(reference: GradedVariant | undefined): readonly string[] 
     .map((test) => describeGraderError(describeVariant(reference.variant), test));
 }
 
-function describeGraderError(variantName: string, { name, failure }: TestResult): string {
-  return `${variantName}: the test “${name}” gave no verdict. ${failure?.summary ?? ''}`.trimEnd();
+function describeGraderError(variantName: string, { name, title = name, failure }: TestResult): string {
+  return `${variantName}: the test “${title}” gave no verdict. ${failure?.summary ?? ''}`.trimEnd();
 }
 
 function isGraderError({ verdict }: TestResult): boolean {
@@ -195,10 +196,10 @@ function isGraderError({ verdict }: TestResult): boolean {
  */
 function suiteFaultsIn(graded: readonly GradedVariant[]): readonly string[] {
   const faults = graded.flatMap(({ variant, result }) =>
-    result.tests.flatMap(({ name, suiteFaults = [] }) =>
+    result.tests.flatMap(({ name, title = name, suiteFaults = [] }) =>
       suiteFaults.map(
         ({ during, seed, summary }) =>
-          `${variant.task.id}: the scenario “${during}” of “${name}” is faulty, because the reference also fails it with seed ${seed}: ${summary}. Make its script wait for the conditions that it assumes.`,
+          `${variant.task.id}: the scenario “${during}” of “${title}” is faulty, because the reference also fails it with seed ${seed}: ${summary}. Make its script wait for the conditions that it assumes.`,
       ),
     ),
   );
@@ -208,7 +209,7 @@ function suiteFaultsIn(graded: readonly GradedVariant[]): readonly string[] {
 function failedTestProblems(name: string, { tests }: TaskResult): readonly string[] {
   return tests
     .filter(({ verdict }) => verdict !== 'pass')
-    .map((test) => `${name} is correct and must pass “${test.name}”; it ${describeVerdict(test)}`);
+    .map((test) => `${name} is correct and must pass “${titleOf(test)}”; it ${describeVerdict(test)}`);
 }
 
 /**
@@ -217,11 +218,11 @@ function failedTestProblems(name: string, { tests }: TaskResult): readonly strin
  * Lack of progress is exempt: task 15's simulated network never stops losing messages, and correct code may wait so
  * long for each one that its followers start elections.
  */
-function replacedPartProblems(name: string, { standIns = [] }: TaskResult): readonly string[] {
+function replacedPartProblems(name: string, { standIns = [], tests }: TaskResult): readonly string[] {
   const faults = standIns.filter(({ fails }) => fails?.finding !== 'NO-PROGRESS');
   return faults.map(
     ({ task, fails, problem }) =>
-      `${name} is correct, but ${task} had to be replaced${fails ? ` for “${fails.test}”` : ''}: ${fails?.summary ?? problem?.message ?? 'it is not written'}`,
+      `${name} is correct, but ${task} had to be replaced${fails ? ` for “${titleNamed(fails.test, tests)}”` : ''}: ${fails?.summary ?? problem?.message ?? 'it is not written'}`,
   );
 }
 
@@ -229,7 +230,7 @@ function survivalProblems(name: string, { variant, result }: GradedVariant): rea
   const { step, killedBy } = variant;
   if (result.tests.some((test) => isFailed(test) && (step === undefined || test.step === step))) return [];
   const outcome = killedBy
-    ? `it passes ${killedBy.map((test) => `“${test}”`).join(' and ')}`
+    ? `it passes ${killedBy.map((test) => `“${titleNamed(test, result.tests)}”`).join(' and ')}`
     : `no test${step === undefined ? '' : ` of step ${step}`} fails`;
   const orStep = step === undefined ? '' : ', or correct the `step` of the mutant or its mistake';
   return [`${name} survives: ${outcome}. Add a row or scenario that detects it${orStep}.${addedTestAdvice(variant)}`];
@@ -316,8 +317,8 @@ export function findHostDifferences(one: readonly GradedVariant[], other: readon
       (test, j) => test.verdict !== tests[j]?.verdict || test.hash !== tests[j].hash,
     );
     return differing.map(
-      ({ name }) =>
-        `${describeVariant(variant)}: “${name}” has different results in the two code hosts: compare --host realm with --host isolated.`,
+      (test) =>
+        `${describeVariant(variant)}: “${titleOf(test)}” has different results in the two code hosts: compare --host realm with --host isolated.`,
     );
   });
 }

@@ -55,7 +55,7 @@ export function outcomeProblems(name: string, result: TaskResult, checkpoint: nu
     .filter((test) => !test.beforeStep || unlike.includes(test))
     .map(
       (test) =>
-        `${name} ends “${test.name}” with ${JSON.stringify(outcomeOf(test))}, but ${outcomesFile(result.task)} has ${test.beforeStep ? JSON.stringify(test.beforeStep) : 'no entry'}. If you have changed the test or the checkpoint, run \`grade dev outcomes ${shortId(result.task)}\`.`,
+        `${name} ends “${test.title ?? test.name}” with ${JSON.stringify(outcomeOf(test))}, but ${outcomesFile(result.task)} has ${test.beforeStep ? JSON.stringify(test.beforeStep) : 'no entry'}. If you have changed the test or the checkpoint, run \`grade dev outcomes ${shortId(result.task)}\`.`,
     );
 }
 

@@ -7,6 +7,7 @@ import { counterexampleOf } from '../../results/counterexample.ts';
 import { firstOpenStep } from '../../results/current-step.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { mayBePlannedFailure } from '../../results/planned-failure.ts';
+import { titleOf } from '../../results/test-title.ts';
 import { mutantOutcomesFile } from '../../workbook/task-folders.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { diagnosisAdvice, narrowingAdvice } from '../diagnosis-advice.ts';
@@ -24,7 +25,7 @@ export function checkpointProblems(
   );
   if (failed.length > 0)
     return failed.map(
-      ({ name: test, failure }) =>
+      ({ name: key, title: test = key, failure }) =>
         `${name} must pass “${test}” without the later steps, but fails in “${failure?.during ?? test}”: ${failure?.got ?? failure?.summary ?? ''}`,
     );
   if (firstOpenStep(result) !== step + 1)
@@ -37,7 +38,7 @@ export function checkpointProblems(
     const [first] = reported.diagnoses ?? [];
     const isUnplanned = first && !result.steps?.[step]?.plannedMistakes?.includes(first.mistake);
     return [
-      `${name} is correct so far, but its report doesn't introduce step ${step + 1}. It shows ${shown ? `“${shown.name}” (${shown.verdict})` : 'a stub'} and names ${first?.mistake ?? 'no mistake'}. ${isUnplanned ? `${narrowingAdvice(first)}, or check` : 'Check'} that step's functions, example and plannedMistakes in task.json.`,
+      `${name} is correct so far, but its report doesn't introduce step ${step + 1}. It shows ${shown ? `“${titleOf(shown)}” (${shown.verdict})` : 'a stub'} and names ${first?.mistake ?? 'no mistake'}. ${isUnplanned ? `${narrowingAdvice(first)}, or check` : 'Check'} that step's functions, example and plannedMistakes in task.json.`,
     ];
   }
   const screen = screenOf({ ...reported, ...(shown && { isPlannedFailure: true }) });
@@ -58,7 +59,8 @@ export function doNothingProblems(name: string, { tests }: TaskResult): readonly
   return tests
     .filter(({ verdict }) => verdict === 'pass')
     .map(
-      (test) => `${name} does nothing, but passes “${test.name}”. Make that test also require the matching good case.`,
+      (test) =>
+        `${name} does nothing, but passes “${titleOf(test)}”. Make that test also require the matching good case.`,
     );
 }
 
@@ -75,7 +77,7 @@ export function ownStepProblems(name: string, graded: GradedVariant): readonly s
   const { blamedStep } = reported ?? withBlamedStep(result, []);
   if (isInCheckpoint && (blamedStep ?? shown?.step) !== step)
     return [
-      `${name} belongs to step ${step}, but its report shows ${shown ? `“${shown.name}” of step ${shown.step}` : 'only a stub'}. Correct the \`step\` of the mutant or its mistake, or change the mutant so that it first fails in step ${step}.`,
+      `${name} belongs to step ${step}, but its report shows ${shown ? `“${titleOf(shown)}” of step ${shown.step}` : 'only a stub'}. Correct the \`step\` of the mutant or its mistake, or change the mutant so that it first fails in step ${step}.`,
     ];
   if (!planted || !reported || isEarly || !(isInCheckpoint || design === 'reference')) return [];
   if (reported.unconfirmedMistakes?.some(({ mistake }) => mistake === planted.mistake))
@@ -89,7 +91,7 @@ export function ownStepProblems(name: string, graded: GradedVariant): readonly s
     (one) => one && one.mistake !== planted.mistake,
   );
   return [
-    `${name} is named ${first?.mistake ?? 'nothing'} in a learner's report, which shows “${shown?.failure.during ?? ''}” of “${shown?.name ?? ''}”. ${diagnosisAdvice(graded, rival)}`,
+    `${name} is named ${first?.mistake ?? 'nothing'} in a learner's report, which shows “${shown?.failure.during ?? ''}” of “${shown ? titleOf(shown) : ''}”. ${diagnosisAdvice(graded, rival)}`,
   ];
 }
 
