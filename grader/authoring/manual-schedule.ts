@@ -7,7 +7,7 @@ import type { NodeId } from '../harness/node/node.ts';
 import { manualRunNodes, openManualRun, initialSchedule } from '../harness/protocol/manual-run.ts';
 import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
 import { shrinkList } from '../harness/trace/shrink.ts';
-import type { PuzzlePlan } from './mutant.ts';
+import type { PuzzlePlan } from '../workbook/mutant-types.ts';
 
 /**
  * The cluster of a puzzle, in which a player chooses steps by hand until deliberately buggy code violates the invariant

@@ -1,7 +1,7 @@
 import { messageOf } from '../support/message-of.ts';
 import { globWorkbook } from '../workbook/archive.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
-import type { Mutant, UnnamedMutant } from './mutant.ts';
+import type { Mutant, UnnamedMutant } from '../workbook/mutant-types.ts';
 import { importDataFile } from './import-data-file.ts';
 
 /** A `mutants.ts` or `<name>.mutants.ts`. */

@@ -1,8 +1,6 @@
 import type { Mutant, UnnamedMutant } from '../workbook/mutant-types.ts';
 import { replaceSnippet } from './snippet.ts';
 
-export type { Edit, Mutant, PuzzlePlan, UnnamedMutant } from '../workbook/mutant-types.ts';
-
 /** The mutated source, or a message that says why the edits don't apply. */
 export type Mutated = { readonly code: string } | { readonly problem: string };
 

@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { parse } from 'acorn';
 import { full } from 'acorn-walk';
-import { applyMutant, type Mutant, type Mutated, type UnnamedMutant } from './mutant.ts';
+import { applyMutant, type Mutated } from './mutant.ts';
+import type { Mutant, UnnamedMutant } from '../workbook/mutant-types.ts';
 import { releasedVersionsOf } from '../workbook/released-designs.ts';
 
 const UNDECLARED_MARKER = '__undeclared__';

@@ -5,7 +5,7 @@ import { loadMistakes } from '../diagnosis/load-mistakes.ts';
 import type { Puzzle, PuzzleSolution } from '../workbook/puzzle.ts';
 import { loadArchive } from '../workbook/archive.ts';
 import { codeDiff } from './code-diff.ts';
-import type { PuzzlePlan } from './mutant.ts';
+import type { PuzzlePlan } from '../workbook/mutant-types.ts';
 import { mutateDesign } from './mutate-design.ts';
 import { readMutants } from './mutant-files.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';

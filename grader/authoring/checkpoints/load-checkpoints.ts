@@ -7,7 +7,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { importDataFile } from '../import-data-file.ts';
-import type { Edit } from '../mutant.ts';
+import type { Edit } from '../../workbook/mutant-types.ts';
 import { replaceSnippet } from '../snippet.ts';
 import type { CheckpointPlan } from './plan.ts';
 import { withStubs } from './rewrite-source.ts';

@@ -1,4 +1,4 @@
-import type { Edit } from '../mutant.ts';
+import type { Edit } from '../../workbook/mutant-types.ts';
 
 /** The exports of `solutions/<task>/steps/checkpoints.ts`. */
 export interface CheckpointPlan {

@@ -1,4 +1,5 @@
-import { applyMutant, mutantName, type Mutant, type Mutated, type UnnamedMutant } from '../mutant.ts';
+import { applyMutant, mutantName, type Mutated } from '../mutant.ts';
+import type { Mutant, UnnamedMutant } from '../../workbook/mutant-types.ts';
 import { fits } from '../mutate-design.ts';
 import type { Checkpoints } from './load-checkpoints.ts';
 import { withBodies } from './rewrite-source.ts';

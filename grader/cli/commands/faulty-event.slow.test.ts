@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { applyMutant, type Mutant } from '../../authoring/mutant.ts';
+import { applyMutant } from '../../authoring/mutant.ts';
+import type { Mutant } from '../../workbook/mutant-types.ts';
 import { readLastRun } from '../../progress/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import type { Diagram, NamedDiagram } from '../../harness/diagram/diagram.ts';

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { importDataFile } from '../../authoring/import-data-file.ts';
-import { applyMutant, type UnnamedMutant } from '../../authoring/mutant.ts';
+import { applyMutant } from '../../authoring/mutant.ts';
+import type { UnnamedMutant } from '../../workbook/mutant-types.ts';
 import { gradeVariants } from '../../quality/proof/grade-variants.ts';
 import { root } from '../../testing/grade-code.ts';
 import { sample } from '../../testing/sample.ts';

@@ -1,4 +1,4 @@
-import type { Edit } from '../../authoring/mutant.ts';
+import type { Edit } from '../../workbook/mutant-types.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { CodeChange } from '../../workbook/code-change.ts';
 import type { LessonRun, LessonSetup } from '../lessons/lesson-run.ts';

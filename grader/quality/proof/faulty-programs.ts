@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
 import { fits } from '../../authoring/mutate-design.ts';
-import { applyMutant, type Mutant } from '../../authoring/mutant.ts';
+import { applyMutant } from '../../authoring/mutant.ts';
+import type { Mutant } from '../../workbook/mutant-types.ts';
 import { readMutants } from '../../authoring/mutant-files.ts';
 import { loadMistakes } from '../../diagnosis/load-mistakes.ts';
 import { REFERENCE } from '../../workbook/designs-in.ts';

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { applyMutant, type UnnamedMutant } from '../../authoring/mutant.ts';
+import { applyMutant } from '../../authoring/mutant.ts';
+import type { UnnamedMutant } from '../../workbook/mutant-types.ts';
 import type { TaskResult } from '../../results/model.ts';
 import type { Variant } from '../../testing/harness/variants.ts';
 import { gradeVariants } from './grade-variants.ts';

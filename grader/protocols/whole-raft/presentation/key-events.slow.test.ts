@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { applyMutant, type Edit } from '../../../authoring/mutant.ts';
+import { applyMutant } from '../../../authoring/mutant.ts';
+import type { Edit } from '../../../workbook/mutant-types.ts';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
 
 const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
