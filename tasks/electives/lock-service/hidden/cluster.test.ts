@@ -1,11 +1,12 @@
+// Runs the lock service on the reference's Raft, with clients that increment a counter on the storage server. Results
+// must follow from the log (LOCK-RESULTS), no lease may end early (FULL-LEASE), the storage server must reject outdated
+// tokens (FENCING), and no increment may be lost (NO-LOST-UPDATE). `lockInvariants` lists these four.
+
 import {
-  ask,
   crash,
   hold,
-  increment,
   inOrder,
   lockInvariants,
-  lockRules,
   lockSpace,
   note,
   release,
@@ -14,40 +15,15 @@ import {
   simulateAll,
   simulationOf,
   sizedRuns,
-  stepsWithin,
   test,
   wait,
-  type Configuration,
-  type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/lock-service';
+import { ledByS1, startIncrement, untilPhase } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
-const { until, elect } = stepsWithin(5000);
-
-const startIncrement = (node: NodeId): ScriptStep => ask(node, increment('a'));
-
-const untilPhase = (node: NodeId, phase: string): ScriptStep =>
-  until(
-    [{ node, field: 'lockPhase', is: phase }],
-    `${node} must ${phase === 'idle' ? 'finish its increment' : `reach its ${phase} step`}`,
-    lockRules.progress,
-  );
-
-/** Builds a scenario with three replicas, led by S1, and the storage server S4. */
-function scripted(name: string, script: readonly ScriptStep[]): Scenario {
-  return {
-    name,
-    servers: 4,
-    clients: 2,
-    script: [...elect('S1', 1), wait(30), ...script],
-    settleWithinMs: 10_000,
-    mustAnswer: true,
-  };
-}
-
 test('loses no update when a lock holder pauses', () => {
+  // C1 has read the counter when it is paused. C2 gets the lock once the lease has expired.
   const pauseHolder: ScriptStep[] = [
     startIncrement('C1'),
     untilPhase('C1', 'renew'),
@@ -61,9 +37,12 @@ test('loses no update when a lock holder pauses', () => {
     checkers: ['NO-LOST-UPDATE'],
     seeds: 1,
     scenarios: [
-      scripted('C1 writes after C2 has finished', [...pauseHolder, untilPhase('C2', 'idle'), ...resumeHolder]),
-      scripted("C1 writes between C2's read and write", [...pauseHolder, untilPhase('C2', 'renew'), ...resumeHolder]),
-      scripted('the storage server restarts before C1 writes', [
+      // The storage server has the new token from C2's write.
+      ledByS1('C1 writes after C2 has finished', [...pauseHolder, untilPhase('C2', 'idle'), ...resumeHolder]),
+      // It has the new token only from C2's read.
+      ledByS1("C1 writes between C2's read and write", [...pauseHolder, untilPhase('C2', 'renew'), ...resumeHolder]),
+      // The token of that read must also be on its disk.
+      ledByS1('the storage server restarts before C1 writes', [
         ...pauseHolder,
         untilPhase('C2', 'renew'),
         crash('S4'),
@@ -80,8 +59,9 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
     checkers: lockInvariants,
     seeds: 1,
     scenarios: [
+      // The retry must get the original grant, and C1 must finish although it hears of that grant 600 ms late.
       {
-        ...scripted('C1 retries its acquire, and renews too late', [
+        ...ledByS1('C1 retries its acquire, and renews too late', [
           ...hold(['S1'], ['C1']),
           startIncrement('C1'),
           wait(600),
@@ -97,7 +77,8 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
           ),
         ],
       },
-      scripted('the holder and the leader crash', [
+      // The next leader must expire a lease that began under its predecessor.
+      ledByS1('the holder and the leader crash', [
         startIncrement('C1'),
         untilPhase('C1', 'read'),
         crash('C1'),
@@ -105,7 +86,8 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
         startIncrement('C2'),
         untilPhase('C2', 'idle'),
       ]),
-      scripted("all replicas restart from a snapshot that contains a crashed client's lease", [
+      // The restarted replicas must know the lease, and must expire it so that C2 can finish.
+      ledByS1("all replicas restart from a snapshot that contains a crashed client's lease", [
         startIncrement('C2'),
         untilPhase('C2', 'idle'),
         startIncrement('C1'),
@@ -121,13 +103,30 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
   });
 });
 
-const configurations: readonly Configuration[] = [
-  { servers: 4, faults: ['isolate', 'crash', 'client-crash'], levels: ['drifting clocks', 'two locks'] },
-  { servers: 4, faults: ['pause', 'reboot', 'retry'], levels: ['very late messages'] },
-  { servers: 2, faults: ['power-cut', 'random-links'], levels: ['four clients', 'slow disks'] },
-];
-
 test('keeps the lock service correct under random faults', async () => {
-  for (const configuration of configurations) await simulate({ ...simulationOf(lockSpace, configuration), seeds: 3 });
+  // Three replicas with drifting clocks serve two locks. Servers are cut off, and both servers and clients crash.
+  await simulate({
+    ...simulationOf(lockSpace, {
+      servers: 4,
+      faults: ['isolate', 'crash', 'client-crash'],
+      levels: ['drifting clocks', 'two locks'],
+    }),
+    seeds: 3,
+  });
+  // Three replicas, with pauses, restarts, retried requests and very late messages.
+  await simulate({
+    ...simulationOf(lockSpace, { servers: 4, faults: ['pause', 'reboot', 'retry'], levels: ['very late messages'] }),
+    seeds: 3,
+  });
+  // Four clients share a single replica, with slow disks, power cuts and links that fail at random.
+  await simulate({
+    ...simulationOf(lockSpace, {
+      servers: 2,
+      faults: ['power-cut', 'random-links'],
+      levels: ['four clients', 'slow disks'],
+    }),
+    seeds: 3,
+  });
+  // A retry after up to 1,100 other requests, and up to 130 leases that must end although no client sends anything.
   await simulateAll(sizedRuns(sizes));
 });

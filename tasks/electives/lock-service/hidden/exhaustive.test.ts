@@ -1,3 +1,7 @@
+// Tries every order of events around one late write. No order may give a result that the log doesn't justify
+// (LOCK-RESULTS) or lose an increment (NO-LOST-UPDATE). Some order must reach each goal, so that code that never
+// expires a lease or rejects every write fails too.
+
 import { explore, increment, lockRules, test } from '#harness/suite';
 
 test('loses no update in any order of an expiry, a late write and a crash', () =>
@@ -6,6 +10,7 @@ test('loses no update in any order of an expiry, a late write and a crash', () =
     servers: 2,
     clients: 2,
     network: 'immediate',
+    // S1 is the only replica. C1 holds the lock, and has reached its write, which has not arrived.
     setup: [
       { do: 'fire', node: 'S1', timer: 'election' },
       { do: 'ask', node: 'C1', message: increment('a') },

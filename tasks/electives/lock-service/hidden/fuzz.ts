@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   drawCounter,
   drawList,
@@ -10,9 +12,9 @@ import {
   type Random,
 } from '#harness/suite';
 import type { LockRequest } from '#tasks/electives/lock-service';
-import { LogHistory } from './log-history.ts';
+import { LogHistory, readWith, writeWith, type StorageEvent } from './calls.ts';
+import { historyRow, storageRow } from './rows.ts';
 import { sizes } from './sizes.ts';
-import { read, storageRow, write, type StorageEvent } from './storage-rows.ts';
 
 const drawLock = (random: Random): string => random.pick(['a', 'a', 'a', 'b']);
 const drawClient = (random: Random): string => random.pick(['C1', 'C2', 'C3']);
@@ -43,11 +45,12 @@ export const anyLog = property({
       if (random.chance(0.3)) history.wait(random.pick([50, 350, 450, 2500]));
       return random.chance(0.35) ? history.poll() : drawCommand(random, history);
     });
-    return history.row(
-      'generated',
-      'a generated log',
-      "Results depend only on the entries, and each lease lasts its ttlMs on this server's clock.",
-    );
+    return historyRow({
+      name: 'a generated log',
+      tags: ['generated'],
+      history,
+      because: "Results depend only on the entries, and each lease lasts its ttlMs on this server's clock.",
+    });
   },
 });
 
@@ -60,14 +63,16 @@ export const anyAccesses = property({
     const drawEvent = (): StorageEvent => {
       const token = base + random.between(0, 4);
       if (random.chance(0.2)) return 'restart';
-      return random.chance(0.5) ? write(token, random.pick(values), drawLock(random)) : read(token, drawLock(random));
+      return random.chance(0.5)
+        ? writeWith(token, random.pick(values), drawLock(random))
+        : readWith(token, drawLock(random));
     };
-    return storageRow(
-      'generated',
-      'generated accesses',
-      [...drawList(random, 12, drawEvent), read(base + 4)],
-      'The storage server rejects only tokens below the highest one for that lock, also after a restart.',
-    );
+    return storageRow({
+      name: 'generated accesses',
+      tags: ['generated'],
+      events: [...drawList(random, 12, drawEvent), readWith(base + 4)],
+      because: 'The storage server rejects only tokens below the highest one for that lock, also after a restart.',
+    });
   },
 });
 

@@ -11,15 +11,15 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { NodeId, Plain, StorageState } from '#tasks/electives/lock-service';
-import { write } from './storage-rows.ts';
+import { writeWith } from './calls.ts';
 
 const sendWrite = (from: NodeId, token: number, value: Plain): readonly ScriptStep[] => [
-  { do: 'inject', from, to: 'S2', message: write(token, value) },
+  { do: 'inject', from, to: 'S2', message: writeWith(token, value) },
   wait(50),
 ];
 
 /** The clients are paused, so that they get no replies to requests that they didn't send. */
-const scenario: Scenario = {
+const oneWrite: Scenario = {
   name: 'the storage server S2 gets a write with token 2',
   servers: 2,
   clients: 2,
@@ -45,9 +45,10 @@ const expectFence: NonNullable<Scenario['reactions']> = function* (run) {
     };
 };
 
+/** Runs `oneWrite` to find the disk writes of S2, and then once more for each of them, with a crash after it. */
 export async function crashAfterEachWrite(): Promise<void> {
   const checkers = ['FENCING'];
-  const runs = await traces({ scenario, checkers, seeds: 1 });
-  const scenarios = crashesAfterWrites(scenario, runs, { node: 'S2', recovery: expectFence });
+  const runs = await traces({ scenario: oneWrite, checkers, seeds: 1 });
+  const scenarios = crashesAfterWrites(oneWrite, runs, { node: 'S2', recovery: expectFence });
   await simulateAll({ scenarios, checkers, seeds: 1 });
 }
