@@ -1,5 +1,10 @@
+// Runs the learner's membership changes in a Raft cluster whose other parts are the references. `membershipInvariants`
+// has the lesson's rules and Raft's safety properties. Among those, a committed entry must be in the log of every later
+// leader (LC), and no two servers may apply different entries at one index (SMS).
+
 import {
   addServer,
+  ask,
   connect,
   crash,
   expect,
@@ -20,73 +25,21 @@ import {
   simulateAll,
   simulationOf,
   sizedRuns,
-  stepsWithin,
   test,
+  timeout,
   wait,
-  type Configuration,
-  type Scenario,
-  type ScriptStep,
 } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/membership';
+import { ids } from './calls.ts';
 import { anyChanges } from './fuzz.ts';
-import { formatSet, ids } from './query-rows.ts';
+import { ledByS1, puts, untilCommitted, untilConfiguration, untilSteppedDown, waitAndElect } from './scenarios.ts';
 import { sizes } from './sizes.ts';
-
-const { until } = stepsWithin(3000);
-const checkers = membershipInvariants;
-
-const ask = (node: NodeId, message: object): ScriptStep => ({ do: 'ask', node, message });
-
-const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
-
-/** Elects `node`. Waits first, because a server ignores vote requests shortly after it has heard from a leader. */
-const elect = (node: NodeId): readonly ScriptStep[] => [
-  wait(200),
-  timeout(node),
-  until([{ node, field: 'role', is: 'leader' }], `${node} must start an election and win it`, membershipRules.progress),
-];
-
-const untilCommitted = (node: NodeId, index: number): ScriptStep =>
-  until(
-    [{ node, field: 'commitIndex', atLeast: index }],
-    `${node} must commit the entries up to ${index}`,
-    membershipRules.progress,
-  );
-
-const untilConfiguration = (nodes: readonly NodeId[], members: readonly NodeId[]): ScriptStep =>
-  until(
-    nodes.map((node) => ({ node, field: 'configuration.servers', is: members })),
-    `${nodes.join(', ')} must use the configuration ${formatSet(members)}`,
-    membershipRules.progress,
-  );
-
-const untilSteppedDown = (node: NodeId): ScriptStep =>
-  until(
-    [{ node, field: 'role', is: 'follower' }],
-    `${node} must commit its own removal, and then step down`,
-    membershipRules.removedServer,
-  );
-
-const puts = (node: NodeId, count: number): ScriptStep[] =>
-  Array.from({ length: count }, (_, i) => ask(node, put(`x${i}`)));
-
-/** Builds a scenario in which S1 leads term 1 and has committed entry 1. The script controls all elections. */
-function ledByS1(name: string, cluster: ReturnType<typeof foundedBy>, script: readonly ScriptStep[]): Scenario {
-  return {
-    name,
-    ...cluster,
-    manualTimers: ['election'],
-    script: [...elect('S1'), untilCommitted('S1', 1), wait(60), ...script, { do: 'free-timers' }],
-    settleWithinMs: 10_000,
-    mustAnswer: true,
-  };
-}
 
 test('grows a one-server cluster and removes the original server', () =>
   simulateAll({
-    checkers,
+    checkers: membershipInvariants,
     seeds: 3,
     scenarios: [
+      // S2 catches up from the log, and S3 from a snapshot. In the end, the two must commit without the founder.
       {
         ...ledByS1('S1 adds S2 and S3, then removes itself', foundedBy(1, 2), [
           ask('S1', addServer('S2')),
@@ -99,12 +52,13 @@ test('grows a one-server cluster and removes the original server', () =>
           ask('S1', removeServer('S1')),
           untilSteppedDown('S1'),
           crash('S1'),
-          ...elect('S3'),
+          ...waitAndElect('S3'),
           untilCommitted('S3', 11),
           untilConfiguration(ids(2, 3), ids(2, 3)),
         ]),
         situations: [inOrder('S3 got a snapshot', { node: 'S3', event: { message: { type: 'InstallSnapshot' } } })],
       },
+      // If S4 became a member before it had caught up, S1 and S2 would no longer be a majority.
       ledByS1('S3 has failed, and the server to be added is unreachable', foundedBy(3, 1), [
         connect(ids(1, 2)),
         ask('S1', addServer('S4')),
@@ -118,6 +72,7 @@ test('grows a one-server cluster and removes the original server', () =>
         ask('S1', removeServer('S3')),
         untilCommitted('S1', 4),
       ]),
+      // S2 can't win without the entry, so S1 must campaign although it is no longer a member.
       {
         ...ledByS1('S1 removes itself from a two-server cluster, and restarts before S2 has the entry', foundedBy(2), [
           connect(ids(1)),
@@ -126,9 +81,9 @@ test('grows a one-server cluster and removes the original server', () =>
           crash('S1'),
           restart('S1'),
           heal,
-          ...elect('S1'),
+          ...waitAndElect('S1'),
           untilSteppedDown('S1'),
-          ...elect('S2'),
+          ...waitAndElect('S2'),
         ]),
         situations: [
           inOrder(
@@ -143,18 +98,20 @@ test('grows a one-server cluster and removes the original server', () =>
 
 test('keeps the right configuration after truncation, snapshots and restarts', () =>
   simulateAll({
-    checkers,
+    checkers: membershipInvariants,
     seeds: 3,
     scenarios: [
+      // S1 must return to the earlier configuration when its uncommitted entry is deleted.
       ledByS1('a new leader overwrites a configuration', foundedBy(3), [
         connect(ids(1), ids(2, 3)),
         ask('S1', removeServer('S3')),
         untilConfiguration(ids(1), ids(1, 2)),
-        ...elect('S2'),
+        ...waitAndElect('S2'),
         untilCommitted('S2', 2),
         heal,
         untilConfiguration(ids(1), ids(1, 2, 3)),
       ]),
+      // The entry is discarded, so the configuration must come from the snapshot.
       {
         ...ledByS1('a change reaches S3 only in a snapshot, then all restart', foundedBy(4), [
           crash('S3'),
@@ -174,9 +131,10 @@ test('keeps the right configuration after truncation, snapshots and restarts', (
 
 test('denies votes to a removed server, but votes for a new member', () =>
   simulateAll({
-    checkers,
+    checkers: membershipInvariants,
     seeds: 3,
     scenarios: [
+      // S4 gets no heartbeats and starts elections, which must not depose the leader.
       {
         ...ledByS1('S4 never learns that it was removed', foundedBy(4), [
           connect(ids(1, 2, 3)),
@@ -196,19 +154,21 @@ test('denies votes to a removed server, but votes for a new member', () =>
           inOrder('S4 requested a vote', { node: 'S2', event: { from: 'S4', message: { type: 'RequestVote' } } }),
         ],
       },
+      // Voters that refuse every non-member would leave this cluster without a leader.
       ledByS1("only the new member S4 can win, and the voters don't know that it is a member", foundedBy(3, 1), [
         connect(ids(1, 4), ids(2, 3)),
         ask('S1', addServer('S4')),
         untilConfiguration(ids(4), ids(1, 2, 3, 4)),
         crash('S1'),
         heal,
-        ...elect('S4'),
+        ...waitAndElect('S4'),
         untilCommitted('S4', 3),
       ]),
     ],
   }));
 
 test('loses no committed entry when two leaders start different changes', async () => {
+  // If S2 may start its change before it commits in its own term, {S2 S4} and {S1 S3} are both majorities.
   await simulate({
     // Check only for lost entries, so that a failing run continues until it shows the bug's consequence.
     checkers: ['LC', 'SMS'],
@@ -220,20 +180,20 @@ test('loses no committed entry when two leaders start different changes', async 
         wait(20),
         crash('S1'),
         restart('S1'),
-        ...elect('S2'),
+        ...waitAndElect('S2'),
         note("S2 reaches only S4, so it can't commit its no-op on three of four"),
         connect(ids(1, 3), ids(2, 4)),
         ask('S2', removeServer('S1')),
         wait(200),
-        timeout('S1'),
-        ...elect('S1'),
+        timeout('S1', 'election'),
+        ...waitAndElect('S1'),
       ]),
       disk: { writeMsMin: 2, writeMsMax: 2 },
     },
   });
   // Code that rejects every change loses no entry either.
   await simulate({
-    checkers,
+    checkers: membershipInvariants,
     seeds: 1,
     scenario: ledByS1('S1 removes S3 without a rival', foundedBy(3), [
       ask('S1', removeServer('S3')),
@@ -242,23 +202,48 @@ test('loses no committed entry when two leaders start different changes', async 
   });
 });
 
-const configurations: readonly Configuration[] = [
-  { servers: 4, faults: ['crash', 'reboot', 'isolate'] },
-  { servers: 5, faults: ['split', 'election'], levels: ['only changes', 'unreliable links'], variant: 1 },
-  { servers: 3, faults: ['power-cut', 'pause'], levels: ['a single founder', 'heavy load'], variant: 2 },
-  {
-    servers: 5,
-    faults: ['one-way', 'reboot'],
-    levels: ['a shrinking cluster', 'slow disks', 'bursts of requests'],
-    variant: 3,
-  },
-];
-
 test('stays correct under random membership changes and faults', async () => {
-  for (const configuration of configurations)
-    await simulate({ ...simulationOf(membershipSpace, configuration), seeds: 2 });
+  // Changes and commands on four servers, which crash, restart and are cut off.
+  await simulate({
+    ...simulationOf(membershipSpace, { servers: 4, faults: ['crash', 'reboot', 'isolate'] }),
+    seeds: 2,
+  });
+  // Nothing but changes on five servers, with partitions, forced elections and unreliable links.
+  await simulate({
+    ...simulationOf(membershipSpace, {
+      servers: 5,
+      faults: ['split', 'election'],
+      levels: ['only changes', 'unreliable links'],
+      variant: 1,
+    }),
+    seeds: 2,
+  });
+  // A single founder and two spare servers get changes and commands under a heavy load, with power cuts and pauses.
+  await simulate({
+    ...simulationOf(membershipSpace, {
+      servers: 3,
+      faults: ['power-cut', 'pause'],
+      levels: ['a single founder', 'heavy load'],
+      variant: 2,
+    }),
+    seeds: 2,
+  });
+  // Removals and commands arrive in bursts, with slow disks, one-way links and restarts.
+  await simulate({
+    ...simulationOf(membershipSpace, {
+      servers: 5,
+      faults: ['one-way', 'reboot'],
+      levels: ['a shrinking cluster', 'slow disks', 'bursts of requests'],
+      variant: 3,
+    }),
+    seeds: 2,
+  });
+  // Every member must learn of the last commit, although no further command arrives.
   await simulateAll(idleRuns(membershipSpace, { servers: 4 }));
+  // Random series of changes at one leader, with catch-ups, rejected requests and lost leadership.
   await sample(anyChanges, 12);
+  // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(membershipSpace, { servers: 4 }));
+  // Each kind of change in clusters of one to seven members, after up to 130 entries, also with a minority down.
   await simulateAll(sizedRuns(sizes));
 });

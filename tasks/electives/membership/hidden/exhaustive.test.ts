@@ -1,3 +1,6 @@
+// Tries every order of events in small clusters. No order may break the lesson's rules or Raft's safety properties
+// (`membershipInvariants`). Some order must reach each model's goal, so that code that rejects every change fails too.
+
 import {
   addServer,
   explore,
@@ -10,6 +13,7 @@ import {
 } from '#harness/suite';
 
 test('stays safe in every event order when configuration changes compete', async () => {
+  // Two leaders' changes may compete, as in the bug published in 2015.
   await explore({
     name: 'S1 has an uncommitted change, and S2 is asked for another; messages arrive at once or are lost',
     ...foundedBy(4),
@@ -39,6 +43,7 @@ test('stays safe in every event order when configuration changes compete', async
     checkers: membershipInvariants,
     statesMax: 100_000,
   });
+  // One leader gets two requests in either order, and must carry them out one at a time.
   await explore({
     name: 'S1 is asked to add S3 and to remove itself; messages may be reordered, duplicated or lost',
     ...foundedBy(2, 1),

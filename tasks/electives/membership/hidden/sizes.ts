@@ -15,15 +15,14 @@ import {
   type Size,
   type SizeTable,
 } from '#harness/suite';
-import { CLUSTER_SIZES } from '#harness/unstable';
-import { formatSet } from './query-rows.ts';
+import { formatSet } from './calls.ts';
 
 /*
  * Raft's table has no changes of membership. Its shapes of logs and its retries are missing here, because the reference
  * solutions repair the logs, and a change is requested only once.
  */
 const axes = {
-  members: CLUSTER_SIZES,
+  members: [1, 2, 3, 4, 5, 6, 7],
   change: ['adds a server', 'removes a follower', 'removes itself'],
   /** The entries before the change, which a new server lacks. Each member would have to apply 1,100, which is slow. */
   entries: [10, 130],

@@ -1,3 +1,7 @@
+// Calls the learner's functions directly. Each query must answer from the right configuration in the log. A leader must
+// carry out one change at a time, only after a commit in its own term, and add a server only once that has caught up
+// (Raft thesis §4.1, §4.2). In `entries`, a list of servers is a configuration, and null is an ordinary command.
+
 import {
   ask,
   foundedBy,
@@ -7,414 +11,371 @@ import {
   removeServer,
   sample,
   simulate,
-  stepsWithin,
   table,
   test,
   timeout,
   wait,
   wrong,
-  type Scenario,
 } from '#harness/suite';
+import { emptyConfiguration, ids, initialConfiguration } from './calls.ts';
 import { anyCampaign, anyLog, anyQuorum, anySnapshot, anyVote } from './fuzz.ts';
-import { LeaderHistory } from './leader-history.ts';
-import {
-  campaignRow,
-  currentRow,
-  emptyConfiguration,
-  ids,
-  initialConfiguration,
-  quorumRow,
-  snapshotRow,
-  voteRow,
-} from './query-rows.ts';
+import { LeaderHistory, leaderOf } from './leader-calls.ts';
+import { campaignRow, currentRow, historyRow, quorumRow, snapshotRow, voteRow } from './rows.ts';
+import { until } from './scenarios.ts';
 
 const [three, four, five] = [ids(1, 2, 3), ids(1, 2, 3, 4), ids(1, 2, 3, 4, 5)];
 const base = initialConfiguration(three);
 const afterSnapshot = { base: { index: 4, servers: four }, discarded: 6 };
-
-/** Returns a history in which the leader has committed its no-op. */
-const leaderOf = (members = three): LeaderHistory => new LeaderHistory(members).commit();
+const stepDownReason = 'A deposed leader replies unknown and forgets the change.';
 
 test('uses the latest configuration in the log', async () => {
+  // Some rows leave an outdated state.configuration behind, as a truncation, a restart or a snapshot does.
   await table({
     rule: membershipRules.latest,
     rows: [
-      currentRow('no configuration in the log', { base, entries: [null, null] }),
-      currentRow('a committed configuration', { base, entries: [null, four, null], committed: 3 }),
-      currentRow('an uncommitted configuration', { base, entries: [null, four], committed: 1 }),
-      currentRow('two configurations', { base, entries: [null, four, five, null], committed: 2 }),
-      currentRow(
-        'the only configuration was overwritten',
-        { base, entries: [null, null] },
-        { index: 2, servers: four },
-      ),
-      currentRow(
-        'the second configuration was deleted',
-        { base, entries: [null, four, null], committed: 2 },
-        { index: 5, servers: five },
-      ),
-      currentRow(
-        'a different configuration replaced the entry',
-        { base, entries: [null, null, ids(1, 2)] },
-        { index: 3, servers: four },
-      ),
-      currentRow('the first start', { base }, emptyConfiguration),
-      currentRow('a restart', { base, entries: [null, four, null] }, emptyConfiguration),
-      currentRow('a restart from a snapshot', { ...afterSnapshot, entries: [null] }, emptyConfiguration),
-      currentRow('a snapshot was installed', afterSnapshot, base),
-      currentRow('a configuration follows the snapshot', { ...afterSnapshot, entries: [five, null] }),
+      currentRow({ name: 'no configuration in the log', base, entries: [null, null] }),
+      currentRow({ name: 'a committed configuration', base, entries: [null, four, null], committed: 3 }),
+      currentRow({ name: 'an uncommitted configuration', base, entries: [null, four], committed: 1 }),
+      currentRow({ name: 'two configurations', base, entries: [null, four, five, null], committed: 2 }),
+      currentRow({
+        name: 'the only configuration was overwritten',
+        base,
+        entries: [null, null],
+        previous: { index: 2, servers: four },
+      }),
+      currentRow({
+        name: 'the second configuration was deleted',
+        base,
+        entries: [null, four, null],
+        committed: 2,
+        previous: { index: 5, servers: five },
+      }),
+      currentRow({
+        name: 'a different configuration replaced the entry',
+        base,
+        entries: [null, null, ids(1, 2)],
+        previous: { index: 3, servers: four },
+      }),
+      currentRow({ name: 'the first start', base, previous: emptyConfiguration }),
+      currentRow({ name: 'a restart', base, entries: [null, four, null], previous: emptyConfiguration }),
+      currentRow({
+        name: 'a restart from a snapshot',
+        ...afterSnapshot,
+        entries: [null],
+        previous: emptyConfiguration,
+      }),
+      currentRow({ name: 'a snapshot was installed', ...afterSnapshot, previous: base }),
+      currentRow({ name: 'a configuration follows the snapshot', ...afterSnapshot, entries: [five, null] }),
     ],
   });
+  // Random logs, with or without a snapshot, and a state.configuration that may be outdated.
   await sample(anyLog, 30);
 });
 
 test('gives a snapshot the configuration as of its last included entry', async () => {
+  // The log may go on beyond lastApplied, and a configuration there must stay out of the snapshot.
   await table({
     rule: membershipRules.snapshot,
     rows: [
-      snapshotRow('the snapshot covers a configuration', {
+      snapshotRow({
+        name: 'the snapshot covers a configuration',
         base,
         entries: [null, four, null, null, null],
         committed: 5,
       }),
-      snapshotRow("the snapshot's last entry is a configuration", {
+      snapshotRow({
+        name: "the snapshot's last entry is a configuration",
         base,
         entries: [null, four, null, null, five],
         committed: 5,
       }),
-      snapshotRow('an uncommitted configuration follows the snapshot', {
+      snapshotRow({
+        name: 'an uncommitted configuration follows the snapshot',
         base,
         entries: [null, four, null, null, null, five],
         committed: 5,
       }),
-      snapshotRow('a configuration is committed but not applied', {
+      snapshotRow({
+        name: 'a configuration is committed but not applied',
         base,
         entries: [null, null, null, null, null, four],
         committed: 6,
         applied: 5,
       }),
-      snapshotRow('no change was applied since the last snapshot', {
+      snapshotRow({
+        name: 'no change was applied since the last snapshot',
         ...afterSnapshot,
         entries: [null, null, null, null, null, five],
         committed: 11,
       }),
-      snapshotRow('a change since the last snapshot', {
+      snapshotRow({
+        name: 'a change since the last snapshot',
         ...afterSnapshot,
         entries: [five, null, null, null, null],
         committed: 11,
       }),
     ],
   });
+  // Random logs in which lastApplied may be behind commitIndex.
   await sample(anySnapshot, 20);
 });
 
 test('counts only members towards a majority', async () => {
+  // Odd and even sizes first, then supporters that are not members. S1 itself may be one of those.
   await table({
     rule: membershipRules.quorum,
     rows: [
-      quorumRow(three, ids(1, 2)),
-      quorumRow(three, ids(1)),
-      quorumRow(three, ids(2, 3)),
-      quorumRow(three, ids(2)),
-      quorumRow(four, ids(1, 2)),
-      quorumRow(four, ids(1, 2, 4)),
-      quorumRow(ids(1), ids(1)),
-      quorumRow(three, ids(1, 4)),
-      quorumRow(three, ids(1, 2, 4)),
-      quorumRow(ids(2, 3), ids(1, 2)),
-      quorumRow(ids(2, 3), ids(1, 2, 3)),
-      quorumRow(ids(2), ids(1), 'candidate'),
+      quorumRow({ members: three, supporters: ids(1, 2) }),
+      quorumRow({ members: three, supporters: ids(1) }),
+      quorumRow({ members: three, supporters: ids(2, 3) }),
+      quorumRow({ members: three, supporters: ids(2) }),
+      quorumRow({ members: four, supporters: ids(1, 2) }),
+      quorumRow({ members: four, supporters: ids(1, 2, 4) }),
+      quorumRow({ members: ids(1), supporters: ids(1) }),
+      quorumRow({ members: three, supporters: ids(1, 4) }),
+      quorumRow({ members: three, supporters: ids(1, 2, 4) }),
+      quorumRow({ members: ids(2, 3), supporters: ids(1, 2) }),
+      quorumRow({ members: ids(2, 3), supporters: ids(1, 2, 3) }),
+      quorumRow({ role: 'candidate', members: ids(2), supporters: ids(1) }),
     ],
   });
+  // Random members in any order, and random supporters.
   await sample(anyQuorum, 30);
 });
 
 test('lets a removed server campaign only until the removal is committed', async () => {
   const removal = { base, entries: [null, ids(2, 3), null] };
+  // S1 is a member or a non-member, by a configuration that is committed or not.
   await table({
     rule: membershipRules.removedServer,
     rows: [
-      campaignRow('a member of the initial configuration', { base }),
-      campaignRow('a server that was never a member', { base: initialConfiguration(ids(2, 3)) }),
-      campaignRow("the server's addition is not committed", {
+      campaignRow({ name: 'a member of the initial configuration', base }),
+      campaignRow({ name: 'a server that was never a member', base: initialConfiguration(ids(2, 3)) }),
+      campaignRow({
+        name: "the server's addition is not committed",
         base: initialConfiguration(ids(2, 3)),
         entries: [null, three],
         committed: 1,
       }),
-      campaignRow("the server's removal is not committed", { ...removal, committed: 1 }),
-      campaignRow("the server's removal is committed", { ...removal, committed: 2 }),
-      campaignRow("the server's removal is in the snapshot", { base: { index: 2, servers: ids(2, 3) }, discarded: 5 }),
+      campaignRow({ name: "the server's removal is not committed", ...removal, committed: 1 }),
+      campaignRow({ name: "the server's removal is committed", ...removal, committed: 2 }),
+      campaignRow({
+        name: "the server's removal is in the snapshot",
+        base: { index: 2, servers: ids(2, 3) },
+        discarded: 5,
+      }),
     ],
   });
+  // Random logs, whose changes may add or remove S1.
   await sample(anyCampaign, 20);
 });
 
 test('ignores vote requests only while a leader is active', async () => {
+  // S3 is a member and S4 is not, which must make no difference.
   await table({
     rule: membershipRules.disruption,
     rows: [
+      // Times on both sides of the minimum election timeout, 150 ms.
       ...[20, 149, 151, 1000].flatMap((sinceLeaderContactMs) =>
         ids(4, 3).map((candidate) => voteRow({ sinceLeaderContactMs, candidate })),
       ),
+      // A leader refuses, however long ago it heard from another leader.
       ...ids(4, 3).map((candidate) => voteRow({ sinceLeaderContactMs: 5000, candidate, role: 'leader' })),
       voteRow({ sinceLeaderContactMs: 200, candidate: 'S3', role: 'candidate' }),
       voteRow({ sinceLeaderContactMs: 200, candidate: 'S3', members: ids(2, 3) }),
     ],
   });
+  // Random roles, times and terms.
   await sample(anyVote, 20);
 });
 
-const { until } = stepsWithin(3000);
-
-/** A row sees that the leader writes, but not what the write contains. */
-const removalIsWritten: Scenario = {
-  name: 'S1 removes S3, and no other request follows',
-  ...foundedBy(3),
-  manualTimers: ['election'],
-  script: [
-    wait(200),
-    timeout('S1', 'election'),
-    until(
-      [{ node: 'S1', field: 'commitIndex', atLeast: 1 }],
-      'S1 must win its election and commit its no-op',
-      membershipRules.progress,
-    ),
-    wait(60),
-    ask('S1', removeServer('S3')),
-  ],
-  *reactions(run) {
-    const isWritten = (): boolean => isEqual(run.disk('S1')['log'], run.state('S1')?.['log']);
-    yield { do: 'await', isReached: isWritten, withinMs: 1000 };
-    if (!isWritten())
-      yield {
-        do: 'fail',
-        rule: membershipRules.completion,
-        summary: 'S1 has appended the new configuration, but has not written it to disk',
-        expected: 'a call of ctx.persist() after the entry is appended',
-        nodes: ['S1'],
-        wrong: wrong.disk('log'),
-      };
-  },
-};
-
 test('removes a server and replies once the change is committed', async () => {
+  // The reply must come once, when the configuration's own entry is committed.
   await table({
     rule: membershipRules.completion,
     rows: [
-      leaderOf()
-        .remove('S3')
-        .commit()
-        .row('one removal', 'The leader appends and persists the entry at once, and replies when it is committed.'),
-      leaderOf()
-        .commands(2)
-        .remove('S2')
-        .commitEarlierEntries()
-        .commands(1)
-        .commitConfiguration()
-        .row(
-          'commands before and after the removal',
-          'The change is complete when the configuration entry is committed, regardless of other entries.',
-        ),
-      leaderOf()
-        .remove('S3')
-        .commands(2)
-        .commit()
-        .row(
-          'commitIndex jumps past the configuration entry',
-          'Committing a later entry also commits the configuration.',
-        ),
-      leaderOf()
-        .remove('S3')
-        .wait(60_000)
-        .commit()
-        .row(
-          'a slow commit',
+      historyRow({
+        name: 'one removal',
+        history: leaderOf().remove('S3').commit(),
+        because: 'The leader appends and persists the entry at once, and replies when it is committed.',
+      }),
+      historyRow({
+        name: 'commands before and after the removal',
+        history: leaderOf().commands(2).remove('S2').commitEarlierEntries().commands(1).commitConfiguration(),
+        because: 'The change is complete when the configuration entry is committed, regardless of other entries.',
+      }),
+      historyRow({
+        name: 'commitIndex jumps past the configuration entry',
+        history: leaderOf().remove('S3').commands(2).commit(),
+        because: 'Committing a later entry also commits the configuration.',
+      }),
+      historyRow({
+        name: 'a slow commit',
+        history: leaderOf().remove('S3').wait(60_000).commit(),
+        because:
           'The entry is in the log and can still be committed, so the leader must keep waiting instead of reporting an error.',
-        ),
-      leaderOf(five)
-        .remove('S5')
-        .commit()
-        .remove('S2')
-        .commit()
-        .compact()
-        .remove('S4')
-        .commit()
-        .row('three removals and a snapshot', 'Each change builds on the previous configuration.'),
-      leaderOf()
-        .remove('S4')
-        .add('S2')
-        .add('S1')
-        .remove('S2')
-        .commit()
-        .row('requests that change nothing', 'These requests are invalid, and must not start a change.'),
-      leaderOf(ids(1)).remove('S1').row('the last member', 'A cluster without members could never commit again.'),
-      leaderOf()
-        .commands(6)
-        .commit()
-        .remove('S3')
-        .commands(4)
-        .commit()
-        .row(
-          'a removal is committed together with later entries',
-          'The removal is committed once commitIndex has reached or passed its index.',
-        ),
-      leaderOf(ids(1, 2))
-        .remove('S2')
-        .commit()
-        .remove('S1')
-        .row(
-          'the cluster shrinks to its leader',
+      }),
+      historyRow({
+        name: 'three removals and a snapshot',
+        history: leaderOf(five).remove('S5').commit().remove('S2').commit().compact().remove('S4').commit(),
+        because: 'Each change builds on the previous configuration.',
+      }),
+      historyRow({
+        name: 'requests that change nothing',
+        history: leaderOf().remove('S4').add('S2').add('S1').remove('S2').commit(),
+        because: 'These requests are invalid, and must not start a change.',
+      }),
+      historyRow({
+        name: 'the last member',
+        history: leaderOf(ids(1)).remove('S1'),
+        because: 'A cluster without members could never commit again.',
+      }),
+      historyRow({
+        name: 'a removal is committed together with later entries',
+        history: leaderOf().commands(6).commit().remove('S3').commands(4).commit(),
+        because: 'The removal is committed once commitIndex has reached or passed its index.',
+      }),
+      historyRow({
+        name: 'the cluster shrinks to its leader',
+        history: leaderOf(ids(1, 2)).remove('S2').commit().remove('S1'),
+        because:
           "The leader's own write commits this removal, without any follower. The leader replies then and not before, and stays as the last member.",
-        ),
+      }),
     ],
   });
-  await simulate({ scenario: removalIsWritten, checkers: membershipInvariants, seeds: 1 });
+  // A row sees that the leader writes, but not what the write contains.
+  await simulate({
+    scenario: {
+      name: 'S1 removes S3, and no other request follows',
+      ...foundedBy(3),
+      manualTimers: ['election'],
+      script: [
+        wait(200),
+        timeout('S1', 'election'),
+        until(
+          [{ node: 'S1', field: 'commitIndex', atLeast: 1 }],
+          'S1 must win its election and commit its no-op',
+          membershipRules.progress,
+        ),
+        wait(60),
+        ask('S1', removeServer('S3')),
+      ],
+      *reactions(run) {
+        const isWritten = (): boolean => isEqual(run.disk('S1')['log'], run.state('S1')?.['log']);
+        yield { do: 'await', isReached: isWritten, withinMs: 1000 };
+        if (!isWritten())
+          yield {
+            do: 'fail',
+            rule: membershipRules.completion,
+            summary: 'S1 has appended the new configuration, but has not written it to disk',
+            expected: 'a call of ctx.persist() after the entry is appended',
+            nodes: ['S1'],
+            wrong: wrong.disk('log'),
+          };
+      },
+    },
+    checkers: membershipInvariants,
+    seeds: 1,
+  });
 });
 
 test('adds a server only after it has caught up', () =>
   table({
     rule: membershipRules.catchUp,
     rows: [
-      leaderOf()
-        .commands(3)
-        .add('S4')
-        .almostCatchUp()
-        .catchUp()
-        .wait(60_000)
-        .commit()
-        .row(
-          'a quick catch-up',
+      historyRow({
+        name: 'a quick catch-up',
+        history: leaderOf().commands(3).add('S4').almostCatchUp().catchUp().wait(60_000).commit(),
+        because:
           'The leader replicates to a new server, adds it once it has caught up, and replies when the new configuration is committed.',
-        ),
-      leaderOf()
-        .commands(4)
-        .commit()
-        .compact()
-        .add('S4')
-        .almostCatchUp()
-        .catchUp()
-        .commit()
-        .row('a catch-up after a snapshot', 'The new server also needs the entries that the snapshot covers.'),
-      leaderOf()
-        .add('S4')
-        .keepUp()
-        .commit()
-        .row('the log keeps growing', "A round's target is fixed when the round begins."),
-      leaderOf()
-        .commands(10)
-        .add('S4')
-        .slowRound(10)
-        .catchUp()
-        .commit()
-        .row(
-          'a slow round, then a quick one',
-          'After a slow round, the leader starts another round. It adds the server only after a quick round.',
-        ),
-      leaderOf()
-        .add('S4')
-        .wait(280)
-        .stall()
-        .add('S4')
-        .catchUp()
-        .commit()
-        .row(
-          'the new server is down at first',
+      }),
+      historyRow({
+        name: 'a catch-up after a snapshot',
+        history: leaderOf().commands(4).commit().compact().add('S4').almostCatchUp().catchUp().commit(),
+        because: 'The new server also needs the entries that the snapshot covers.',
+      }),
+      historyRow({
+        name: 'the log keeps growing',
+        history: leaderOf().add('S4').keepUp().commit(),
+        because: "A round's target is fixed when the round begins.",
+      }),
+      historyRow({
+        name: 'a slow round, then a quick one',
+        history: leaderOf().commands(10).add('S4').slowRound(10).catchUp().commit(),
+        because: 'After a slow round, the leader starts another round. It adds the server only after a quick round.',
+      }),
+      historyRow({
+        name: 'the new server is down at first',
+        history: leaderOf().add('S4').wait(280).stall().add('S4').catchUp().commit(),
+        because:
           'If the new server makes no progress, the leader gives up after 300 to 2,000 ms. The leader then accepts another request.',
-        ),
-      leaderOf()
-        .commands(3)
-        .add('S4')
-        .almostCatchUp()
-        .stall()
-        .row('the new server fails while catching up', 'The leader gives up when matchIndex stops growing.'),
-      leaderOf()
-        .commands(2)
-        .add('S4')
-        .slowRound(2)
-        .staySlow()
-        .row(
-          'every round is slow',
-          "A server that can't keep up would delay commits, so the leader gives up within 20 rounds.",
-        ),
-      leaderOf()
-        .commands(2)
-        .add('S4')
-        .slowIdleRound(3)
-        .commit()
-        .row(
-          'a slow round on an idle cluster',
+      }),
+      historyRow({
+        name: 'the new server fails while catching up',
+        history: leaderOf().commands(3).add('S4').almostCatchUp().stall(),
+        because: 'The leader gives up when matchIndex stops growing.',
+      }),
+      historyRow({
+        name: 'every round is slow',
+        history: leaderOf().commands(2).add('S4').slowRound(2).staySlow(),
+        because: "A server that can't keep up would delay commits, so the leader gives up within 20 rounds.",
+      }),
+      historyRow({
+        name: 'a slow round on an idle cluster',
+        history: leaderOf().commands(2).add('S4').slowIdleRound(3).commit(),
+        because:
           "The server already has the next round's target, so that round is short. The leader must add the server, although neither the log nor matchIndex grows again.",
-        ),
-      leaderOf()
-        .commands(3)
-        .add('S4')
-        .almostCatchUp()
-        .stall()
-        .addCaughtUp('S4')
-        .commit()
-        .row(
-          'the new server already has the whole log',
-          'A round ends as soon as the server has its target, even if it had that entry before the round began.',
-        ),
-      leaderOf(ids(1))
-        .commands(3)
-        .commit()
-        .add('S2')
-        .almostCatchUp()
-        .catchUp()
-        .commit()
-        .row(
-          'a single member adds a second one',
-          'Two members can commit only together, so the new server must catch up before it becomes a member.',
-        ),
+      }),
+      historyRow({
+        name: 'the new server already has the whole log',
+        history: leaderOf().commands(3).add('S4').almostCatchUp().stall().addCaughtUp('S4').commit(),
+        because: 'A round ends as soon as the server has its target, even if it had that entry before the round began.',
+      }),
+      historyRow({
+        name: 'a single member adds a second one',
+        history: leaderOf(ids(1)).commands(3).commit().add('S2').almostCatchUp().catchUp().commit(),
+        because: 'Two members can commit only together, so the new server must catch up before it becomes a member.',
+      }),
     ],
   }));
 
-const stepDownReason = 'A deposed leader replies unknown and forgets the change.';
-
 test('carries out one change at a time', async () => {
   const overlapReason = 'Two overlapping changes can create majorities with no server in common.';
+  // Further requests arrive in each phase of a change, and the leader must reject them.
   await table({
     rule: membershipRules.oneChange,
     rows: [
-      leaderOf(five).remove('S5').remove('S4').add('S6').commit().row('requests during a removal', overlapReason),
-      leaderOf()
-        .add('S4')
-        .add('S5')
-        .remove('S3')
-        .add('S4')
-        .catchUp()
-        .commit()
-        .row('requests during a catch-up', overlapReason),
-      leaderOf()
-        .add('S4')
-        .catchUp()
-        .remove('S3')
-        .add('S5')
-        .commit()
-        .remove('S3')
-        .commit()
-        .row('requests before an addition is committed', overlapReason),
-      leaderOf(five)
-        .remove('S5')
-        .depose()
-        .elect()
-        .remove('S4')
-        .row('a request while a removal from an earlier term is uncommitted', overlapReason),
+      historyRow({
+        name: 'requests during a removal',
+        history: leaderOf(five).remove('S5').remove('S4').add('S6').commit(),
+        because: overlapReason,
+      }),
+      historyRow({
+        name: 'requests during a catch-up',
+        history: leaderOf().add('S4').add('S5').remove('S3').add('S4').catchUp().commit(),
+        because: overlapReason,
+      }),
+      historyRow({
+        name: 'requests before an addition is committed',
+        history: leaderOf().add('S4').catchUp().remove('S3').add('S5').commit().remove('S3').commit(),
+        because: overlapReason,
+      }),
+      historyRow({
+        name: 'a request while a removal from an earlier term is uncommitted',
+        history: leaderOf(five).remove('S5').depose().elect().remove('S4'),
+        because: overlapReason,
+      }),
     ],
   });
+  // A catch-up from an earlier term must not block the next change.
   await table({
     rule: membershipRules.completion,
     rows: [
-      leaderOf()
-        .add('S4')
-        .depose()
-        .elect()
-        .commit()
-        .add('S5')
-        .catchUp()
-        .commit()
-        .row('the leader steps down during a catch-up', stepDownReason),
+      historyRow({
+        name: 'the leader steps down during a catch-up',
+        history: leaderOf().add('S4').depose().elect().commit().add('S5').catchUp().commit(),
+        because: stepDownReason,
+      }),
     ],
   });
 });
@@ -424,69 +385,76 @@ test('rejects changes until it has committed an entry in its own term', () => {
   return table({
     rule: membershipRules.ownTerm,
     rows: [
-      new LeaderHistory(four).remove('S2').row('a removal right after the election', because),
-      new LeaderHistory(four).add('S5').row('an addition right after the election', because),
-      leaderOf(four)
-        .depose()
-        .elect()
-        .remove('S2')
-        .add('S5')
-        .commit()
-        .remove('S2')
-        .row('all entries of earlier terms are committed', because),
-      leaderOf(four)
-        .remove('S4')
-        .commit()
-        .compact()
-        .depose()
-        .elect()
-        .remove('S2')
-        .row('the leader completed a change in an earlier term', because),
+      historyRow({
+        name: 'a removal right after the election',
+        history: new LeaderHistory(four).remove('S2'),
+        because,
+      }),
+      historyRow({ name: 'an addition right after the election', history: new LeaderHistory(four).add('S5'), because }),
+      historyRow({
+        name: 'all entries of earlier terms are committed',
+        history: leaderOf(four).depose().elect().remove('S2').add('S5').commit().remove('S2'),
+        because,
+      }),
+      historyRow({
+        name: 'the leader completed a change in an earlier term',
+        history: leaderOf(four).remove('S4').commit().compact().depose().elect().remove('S2'),
+        because,
+      }),
     ],
   });
 });
 
 test('ends a change when deposed, and leads until its own removal is committed', async () => {
+  // A deposed leader owes a reply only if a request is unfinished.
   await table({
     rule: membershipRules.completion,
     rows: [
-      leaderOf()
-        .remove('S3')
-        .depose()
-        .elect()
-        .commit()
-        .remove('S2')
-        .commit()
-        .row('the leader steps down during a removal', stepDownReason),
-      leaderOf()
-        .depose()
-        .row(
-          'the leader steps down with no change in progress',
-          'No request is unfinished, so there is no reply to send.',
-        ),
+      historyRow({
+        name: 'the leader steps down during a removal',
+        history: leaderOf().remove('S3').depose().elect().commit().remove('S2').commit(),
+        because: stepDownReason,
+      }),
+      historyRow({
+        name: 'the leader steps down with no change in progress',
+        history: leaderOf().depose(),
+        because: 'No request is unfinished, so there is no reply to send.',
+      }),
     ],
   });
   const because =
     'The other servers may need this leader until its removal is committed. Then the leader must step down, so that a member can take over.';
   const bothReason =
     "The commit of the leader's own removal has two effects: the leader replies ok, and it steps down.";
+  // S1 removes itself, and must step down exactly when that entry is committed.
   await table({
     rule: membershipRules.removedServer,
     rows: [
-      leaderOf().commands(1).remove('S1').commitEarlierEntries().commit().row('the leader removes itself', because),
-      leaderOf().remove('S1').commands(2).commitConfiguration().row('clients keep writing', because),
-      leaderOf(ids(1, 2))
-        .remove('S1')
-        .depose()
-        .elect()
-        .commit()
-        .row('the leader is elected again before its removal is committed', because),
-      leaderOf(ids(1, 2)).remove('S1').commit().row('the leader removes itself, and one member remains', bothReason),
-      leaderOf()
-        .remove('S1')
-        .commands(2)
-        .commit()
-        .row("the leader's removal is committed together with later entries", bothReason),
+      historyRow({
+        name: 'the leader removes itself',
+        history: leaderOf().commands(1).remove('S1').commitEarlierEntries().commit(),
+        because,
+      }),
+      historyRow({
+        name: 'clients keep writing',
+        history: leaderOf().remove('S1').commands(2).commitConfiguration(),
+        because,
+      }),
+      historyRow({
+        name: 'the leader is elected again before its removal is committed',
+        history: leaderOf(ids(1, 2)).remove('S1').depose().elect().commit(),
+        because,
+      }),
+      historyRow({
+        name: 'the leader removes itself, and one member remains',
+        history: leaderOf(ids(1, 2)).remove('S1').commit(),
+        because: bothReason,
+      }),
+      historyRow({
+        name: "the leader's removal is committed together with later entries",
+        history: leaderOf().remove('S1').commands(2).commit(),
+        because: bothReason,
+      }),
     ],
   });
 });

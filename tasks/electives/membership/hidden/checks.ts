@@ -4,12 +4,36 @@ import {
   wrong,
   type Call,
   type CallOutcome,
+  type Check,
   type Problem,
   type RowStep,
   type WrongFact,
 } from '#harness/suite';
-import type { ChangeReply, MembershipEntry, MembershipState, NodeId } from '#tasks/electives/membership';
-import { formatSet } from './query-rows.ts';
+import type { ChangeReply, Configuration, MembershipEntry, MembershipState, NodeId } from '#tasks/electives/membership';
+import { formatConfiguration, formatSet } from './calls.ts';
+
+/** Checks a returned configuration. If it is wrong, the problem's details say which of the `alternatives` it equals. */
+export function returnsConfiguration(
+  expected: Configuration,
+  alternatives: Readonly<Record<string, Configuration>>,
+): Check<MembershipState> {
+  return ([outcome]) => {
+    const result = outcome?.result as Partial<Configuration> | null | undefined;
+    const matches = ({ index, servers }: Configuration): boolean =>
+      result?.index === index && isSameMembership(result.servers, servers);
+    if (matches(expected)) return undefined;
+    const details = Object.fromEntries(Object.entries(alternatives).map(([name, other]) => [name, matches(other)]));
+    return {
+      kind: 'configuration',
+      message: `it returned ${canonicalText(result)}; expected ${formatConfiguration(expected)}`,
+      details: {
+        ...details,
+        hasRightServers: isSameMembership(result?.servers, expected.servers),
+      },
+      wrong: wrong.result(isSameMembership(result?.servers, expected.servers) ? 'index' : 'servers'),
+    };
+  };
+}
 
 type Outcome = CallOutcome<MembershipState>;
 
@@ -49,8 +73,8 @@ export interface Stage extends Expectation {
   readonly targets?: { readonly required: readonly NodeId[]; readonly optional: readonly NodeId[] };
 }
 
-/** Converts each stage to a step of a row. */
-export function toSteps(stages: readonly Stage[]): RowStep<MembershipState>[] {
+/** Converts each stage to a step of a row, which checks the leader's log, replies, role and replication targets. */
+export function stageSteps(stages: readonly Stage[]): RowStep<MembershipState>[] {
   const calls = stages.flatMap((stage) => stage.calls);
   // The fixture numbers the calls from 1, and reports every returned value as an `answer` effect. Only the effects for
   // `onChangeRequest` calls are replies.

@@ -1,7 +1,7 @@
-import { addServer, inSteps, put, removeServer, type Call, type Row } from '#harness/suite';
+import { addServer, put, removeServer, type Call } from '#harness/suite';
 import type { ChangeRequest, Index, MembershipState, NodeId } from '#tasks/electives/membership';
-import { sharedReasons, toSteps, type Expectation, type ReplyKind, type Stage } from './judge-stage.ts';
-import { allServers, formatSet, initialConfiguration } from './query-rows.ts';
+import { allServers, ids } from './calls.ts';
+import type { Expectation, ReplyKind, Stage } from './checks.ts';
 
 /** One more than the highest limit on catch-up rounds that the lesson allows. */
 const ROUNDS = 21;
@@ -9,14 +9,14 @@ const ROUNDS = 21;
 const repeat = (times: number, calls: () => readonly Call[]): Call[] => Array.from({ length: times }, calls).flat();
 
 /**
- * Builds a row that takes S1 through elections and membership changes. The builder makes the calls that the Raft node
- * would make, and tracks the state that every correct solution must be in. The lesson lets the learner choose some
- * timeouts from a range, so the row avoids durations within those ranges.
+ * Builds the calls that take S1 through elections and membership changes, as the Raft node would make them, and tracks
+ * the state that every correct solution must be in. The lesson lets the learner choose some timeouts from a range, so
+ * a history avoids durations within those ranges.
  */
 export class LeaderHistory {
   members: readonly NodeId[];
-  readonly #initialMembers: readonly NodeId[];
-  readonly #stages: Stage[] = [];
+  readonly initialMembers: readonly NodeId[];
+  readonly stages: Stage[] = [];
   #nowMs = 5000;
   #term = 0;
   #lastIndex: Index = 0;
@@ -30,7 +30,7 @@ export class LeaderHistory {
   #leaving: NodeId[] = [];
 
   constructor(initialMembers: readonly NodeId[]) {
-    this.#initialMembers = this.members = initialMembers;
+    this.initialMembers = this.members = initialMembers;
     this.elect();
   }
 
@@ -204,33 +204,13 @@ export class LeaderHistory {
     );
   }
 
-  row(name: string, because: string): Row<MembershipState> {
-    const stages = [...this.#stages];
-    return {
-      name,
-      because,
-      reasons: sharedReasons,
-      tags: ['history'],
-      servers: allServers,
-      state: {
-        baseConfiguration: initialConfiguration(this.#initialMembers),
-        configuration: initialConfiguration(this.#initialMembers),
-      },
-      ...inSteps(toSteps(stages)),
-      shown: [
-        `the members are ${formatSet(this.#initialMembers)}; advanceChange runs after each event`,
-        ...stages.map(({ text }, i) => `${i + 1}. ${text}`),
-      ],
-    };
-  }
-
   get #joiningServer(): NodeId {
     return this.#joining[0] ?? '';
   }
 
   /** The fixture uses a call's number as its request id. */
   get #nextCallNumber(): number {
-    return this.#stages.flatMap((stage) => stage.calls).length + 1;
+    return this.stages.flatMap((stage) => stage.calls).length + 1;
   }
 
   /** Enough events for a solution that ends only one round in each. */
@@ -312,7 +292,7 @@ export class LeaderHistory {
   ): this {
     const stage = { id, text, calls, request: this.#acceptedRequest, ...expectation };
     const targets = { required: [...this.members, ...this.#joining], optional: this.#leaving };
-    this.#stages.push(
+    this.stages.push(
       expectation.stepsDown
         ? stage
         : { ...stage, targets, calls: [...calls, { call: 'replicationTargets', atMs: this.#nowMs }] },
@@ -320,3 +300,6 @@ export class LeaderHistory {
     return this;
   }
 }
+
+/** Returns a history in which the leader has committed its no-op. */
+export const leaderOf = (members = ids(1, 2, 3)): LeaderHistory => new LeaderHistory(members).commit();
