@@ -1,3 +1,7 @@
+// Runs the learner's view change in a PBFT cluster with faulty replicas. `viewChangeInvariants` demands that no correct
+// replica equivocates (NO-EQUIV), that a committed request keeps its number (COMMIT-KEPT), that correct replicas
+// execute the same requests (BFT-AGREE), and that clients accept only their results (BFT-RESULT).
+
 import {
   ask,
   connect,
@@ -14,56 +18,26 @@ import {
   simulateAll,
   simulationOf,
   sizedRuns,
-  stepsWithin,
   test,
   viewChangeInvariants,
   viewChangeRules,
   viewChangeSpace,
   wait,
-  type Configuration,
-  type Scenario,
-  type ScriptStep,
 } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/view-change';
-import { A, B, four } from './messages.ts';
+import { A, B, four } from './calls.ts';
+import { mustComplete, untilExecuted, viewTimeouts, withTwoRequests } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
-const checkers = viewChangeInvariants;
-const { until } = stepsWithin(10_000);
-const mustComplete = { settleWithinMs: 30_000, mustAnswer: true };
-const [silent, puppet] = [{ do: 'silent' }, { do: 'puppet' }] as const;
-
-const timeout = (...nodes: readonly NodeId[]): ScriptStep[] =>
-  nodes.map((node) => ({ do: 'timeout', node, timer: 'view' }));
-
-const untilExecuted = (node: NodeId, seq: number): ScriptStep =>
-  until(
-    [{ node, field: 'lastExecuted', atLeast: seq }],
-    `${node} must execute the requests up to sequence number ${seq}`,
-    viewChangeRules.progress,
-  );
-
-/**
- * Builds a scenario in which C1 has sent request A, and C2 has sent request B. The script sends the faulty replica's
- * messages and fires the view timers.
- */
-function scripted(name: string, faulty: NodeId, script: readonly ScriptStep[]): Scenario {
-  return {
-    name,
-    servers: 4,
-    clients: 2,
-    adversaries: { [faulty]: puppet },
-    manualTimers: ['view'],
-    script: [ask('C1', invoke(A.op)), wait(15), ask('C2', invoke(B.op)), wait(60), ...script],
-  };
-}
+const silent = { do: 'silent' } as const;
 
 test('replaces faulty primaries, even two in a row', () =>
   simulateAll({
-    checkers,
+    checkers: viewChangeInvariants,
     seeds: 1,
     scenarios: [
+      // The simplest view change.
       { name: 'the primary is silent', servers: 4, clients: 1, adversaries: { S1: silent }, ...mustComplete },
+      // View 1 never starts, so the timer must also run during a view change.
       {
         name: 'the primaries of views 0 and 1 are silent',
         servers: 7,
@@ -71,6 +45,7 @@ test('replaces faulty primaries, even two in a row', () =>
         adversaries: { S1: silent, S2: silent },
         ...mustComplete,
       },
+      // No view lasts long enough until the timeout has grown.
       {
         name: 'the primary is silent, and messages take longer than the timeout',
         servers: 4,
@@ -84,24 +59,31 @@ test('replaces faulty primaries, even two in a row', () =>
 
 test('carries committed requests into the new view', () =>
   simulateAll({
-    checkers,
+    checkers: viewChangeInvariants,
     seeds: 1,
     scenarios: [
-      scripted('the faulty primary lets only S4 commit a request, and omits that request from its VIEW-CHANGE', 'S1', [
-        ...say('S1', ['S3', 'S4'], pbftMessages(B).prePrepare()),
-        ...say('S1', ['S4'], pbftMessages(B).commit('S1')),
-        untilExecuted('S4', 1),
-        ...say('S1', ['S2'], four.viewChange('S1', 1)),
-        ...timeout('S4'),
-        untilExecuted('S2', 2),
-      ]),
-      scripted('the faulty primary skips sequence numbers', 'S1', [
+      // The new primary S2 never saw the pre-prepare, and must learn of it from the others' certificates.
+      withTwoRequests(
+        'the faulty primary lets only S4 commit a request, and omits that request from its VIEW-CHANGE',
+        'S1',
+        [
+          ...say('S1', ['S3', 'S4'], pbftMessages(B).prePrepare()),
+          ...say('S1', ['S4'], pbftMessages(B).commit('S1')),
+          untilExecuted('S4', 1),
+          ...say('S1', ['S2'], four.viewChange('S1', 1)),
+          ...viewTimeouts('S4'),
+          untilExecuted('S2', 2),
+        ],
+      ),
+      // Numbers 1 and 2 need null requests, or number 3 can never be executed.
+      withTwoRequests('the faulty primary skips sequence numbers', 'S1', [
         ...say('S1', ['S2', 'S3', 'S4'], four.prePrepare(0, 3, B)),
         wait(30),
-        ...timeout('S3', 'S4'),
+        ...viewTimeouts('S3', 'S4'),
         untilExecuted('S3', 4),
       ]),
-      scripted('the faulty replica supports different requests for one sequence number in views 0 and 1', 'S1', [
+      // View 2 gets two certificates for number 1, and must choose the one from view 1, whose request was committed.
+      withTwoRequests('the faulty replica supports different requests for one sequence number in views 0 and 1', 'S1', [
         note("C2's request prepares at S3 alone"),
         { do: 'cut', links: [['S3', 'S4']] },
         ...say('S1', ['S3', 'S4'], pbftMessages(B).prePrepare()),
@@ -109,7 +91,7 @@ test('carries committed requests into the new view', () =>
         connect(['S1', 'S2', 'S4']),
         note("view 1 starts without S3, and commits C1's request"),
         ...say('S1', ['S2', 'S4'], four.viewChange('S1', 1)),
-        ...timeout('S4'),
+        ...viewTimeouts('S4'),
         wait(40),
         ...say(
           'S1',
@@ -120,9 +102,10 @@ test('carries committed requests into the new view', () =>
         untilExecuted('S4', 1),
         wait(20),
         heal,
-        ...timeout('S2', 'S4'),
+        ...viewTimeouts('S2', 'S4'),
         untilExecuted('S3', 2),
       ]),
+      // S2 has seen none of the requests, so it must start from the checkpoint in the others' VIEW-CHANGEs.
       {
         name: 'the new primary has missed a checkpoint',
         situations: [
@@ -137,7 +120,7 @@ test('carries committed requests into the new view', () =>
           connect(['S2', 'S3', 'S4']),
           ask('C1', invoke(putOp('x', 6))),
           wait(20),
-          ...timeout('S3', 'S4'),
+          ...viewTimeouts('S3', 'S4'),
           untilExecuted('S2', 6),
         ],
       },
@@ -148,11 +131,12 @@ test('does not let one faulty replica force or forge a view change', () => {
   const others = ['S1', 'S3', 'S4'];
   const viewChangeOfS2 = four.viewChange('S2', 1);
   return simulateAll({
-    checkers,
+    checkers: viewChangeInvariants,
     seeds: 1,
     scenarios: [
+      // Its quorum is three copies of its own VIEW-CHANGE. A backup that accepts it would give number 1 to B.
       {
-        ...scripted('S2 invents a NEW-VIEW that swaps two requests', 'S2', [
+        ...withTwoRequests('S2 invents a NEW-VIEW that swaps two requests', 'S2', [
           ...say(
             'S2',
             others,
@@ -169,7 +153,8 @@ test('does not let one faulty replica force or forge a view change', () => {
           }),
         ],
       },
-      scripted('S2 demands one view change after another', 'S2', [
+      // However many VIEW-CHANGEs one replica sends, it counts once.
+      withTwoRequests('S2 demands one view change after another', 'S2', [
         ...say('S2', others, viewChangeOfS2, viewChangeOfS2, four.viewChange('S2', 2), four.viewChange('S2', 5)),
         wait(50),
         expect(
@@ -178,27 +163,41 @@ test('does not let one faulty replica force or forge a view change', () => {
           viewChangeRules.leaving,
         ),
       ]),
-      scripted('S1 proposes nothing, and demands the next view in which it is the primary', 'S1', [
+      // S1 and S4 are f + 1 replicas that have left view 0, but only S1 asks for view 4, in which it would lead again.
+      withTwoRequests('S1 proposes nothing, and demands the next view in which it is the primary', 'S1', [
         ...say('S1', ['S2', 'S3', 'S4'], four.viewChange('S1', 4)),
-        ...timeout('S4'),
+        ...viewTimeouts('S4'),
         untilExecuted('S2', 2),
       ]),
     ],
   });
 });
 
-const configurations: readonly Configuration[] = [
-  { servers: 4, levels: ['delays near the timeout'] },
-  { servers: 4, faults: ['pause'], levels: ['very late messages', 'lying primaries'], variant: 1 },
-  { servers: 4, levels: ['lost messages', 'lying successors', 'four clients'], variant: 2 },
-];
-
 test('keeps agreement despite random delays and Byzantine replicas', async () => {
-  for (const configuration of configurations)
-    await simulate({ ...simulationOf(viewChangeSpace, configuration), seeds: 2 });
+  // No replica is faulty, but messages take up to 150 ms, which is close to the timeout.
+  await simulate({ ...simulationOf(viewChangeSpace, { servers: 4, levels: ['delays near the timeout'] }), seeds: 2 });
+  // The first primary is Byzantine, replicas pause, and some messages arrive very late.
+  await simulate({
+    ...simulationOf(viewChangeSpace, {
+      servers: 4,
+      faults: ['pause'],
+      levels: ['very late messages', 'lying primaries'],
+      variant: 1,
+    }),
+    seeds: 2,
+  });
+  // The primary of view 1 is Byzantine, and messages are lost, so this run requires only safety.
+  await simulate({
+    ...simulationOf(viewChangeSpace, {
+      servers: 4,
+      levels: ['lost messages', 'lying successors', 'four clients'],
+      variant: 2,
+    }),
+    seeds: 2,
+  });
   // The runs above may finish without any view change.
   await simulate({
-    checkers,
+    checkers: viewChangeInvariants,
     seeds: 1,
     scenario: {
       name: 'the primary is silent, and delays vary widely',
@@ -209,6 +208,8 @@ test('keeps agreement despite random delays and Byzantine replicas', async () =>
       ...mustComplete,
     },
   });
+  // A message or a timer is delayed until a later view.
   await simulateAll(outlastingRuns(viewChangeSpace, { servers: 4 }));
+  // Four and seven replicas, of which one lags by up to 130 views, with up to four clients that never retry.
   await simulateAll(sizedRuns(sizes));
 });

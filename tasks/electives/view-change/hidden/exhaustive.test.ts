@@ -1,5 +1,9 @@
+// Tries every order in which two backups can get a Byzantine primary's messages. No correct replica may equivocate
+// (NO-EQUIV), a committed request must keep its number (COMMIT-KEPT), and the replicas must execute the same requests
+// (BFT-AGREE). Some order must reach each goal, so that code that rejects every NEW-VIEW fails too.
+
 import { explore, say, test, viewChangeRules } from '#harness/suite';
-import { A, B, four } from './messages.ts';
+import { A, B, four } from './calls.ts';
 
 test('tolerates a Byzantine new primary, regardless of message order', () => {
   const backups = ['S3', 'S4'];
@@ -8,6 +12,7 @@ test('tolerates a Byzantine new primary, regardless of message order', () => {
   const viewChangeOfS2 = four.viewChange('S2', 1);
   const unprovenViewChange = four.viewChange('S2', 1, [four.certificate(0, 1, B, 0)]);
   const planWithB = [{ seq: 1, request: B }];
+  // Only the first NEW-VIEW is valid. The others give A's number to B, or rest on a single replica's VIEW-CHANGE.
   const byzantineMessages = [
     viewChangeOfS2,
     four.viewChange('S2', 2),

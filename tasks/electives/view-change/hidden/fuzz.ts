@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   drawList,
   property,
@@ -9,10 +11,10 @@ import {
   type Random,
 } from '#harness/suite';
 import type { Signed, ViewChange } from '#tasks/electives/view-change';
-import { proofDefects, proposalDefects, viewChangeDefects } from './defects.ts';
-import { makeViewChangeRow, planRow, validityRow } from './message-rows.ts';
-import { Cluster } from './messages.ts';
-import { ReplicaHistory } from './replica-history.ts';
+import { Cluster } from './calls.ts';
+import { proofDefects, proposalDefects, viewChangeDefects } from './defect-calls.ts';
+import { ReplicaHistory } from './replica-calls.ts';
+import { acceptedRow, historyRow, makeViewChangeRow, planRow, rejectedRow } from './rows.ts';
 import { sizes } from './sizes.ts';
 
 const drawReplicas = (random: Random): Cluster => new Cluster(random.pick([1, 1, 1, 2, 2, 3]));
@@ -29,12 +31,12 @@ function drawQuorum(random: Random): {
   return { cluster, view, viewChanges, last: viewChanges.at(-1) as Signed<ViewChange> };
 }
 
-export const anyReport = property({
+const anyReport = property({
   rule: viewChangeRules.report,
   weight: 1,
   row: (random) => {
     const { cluster, last } = drawQuorum(random);
-    return makeViewChangeRow('generated certificates', cluster, last);
+    return makeViewChangeRow({ name: 'generated certificates', cluster, returns: last });
   },
 });
 
@@ -43,14 +45,21 @@ export const anyViewChange = property({
   weight: 3,
   row: (random) => {
     const { cluster, last } = drawQuorum(random);
-    return validityRow(cluster, last, random.chance(0.6) ? random.pick(viewChangeDefects) : undefined);
+    return random.chance(0.6)
+      ? rejectedRow({ cluster, valid: last, defect: random.pick(viewChangeDefects) })
+      : acceptedRow({ cluster, message: last });
   },
 });
 
 export const anyPlan = property({
   rule: viewChangeRules.plan,
   weight: 3,
-  row: (random) => planRow('generated certificates', shuffled(drawQuorum(random).viewChanges, random)),
+  row: (random) =>
+    planRow({
+      name: 'generated certificates',
+      tags: ['generated'],
+      viewChanges: shuffled(drawQuorum(random).viewChanges, random),
+    }),
 });
 
 export const anyNewView = property({
@@ -58,11 +67,10 @@ export const anyNewView = property({
   weight: 3,
   row: (random) => {
     const { cluster, view, viewChanges } = drawQuorum(random);
-    return validityRow(
-      cluster,
-      cluster.newView(view, viewChanges),
-      random.chance(0.6) ? random.pick([...proofDefects, ...proposalDefects]) : undefined,
-    );
+    const message = cluster.newView(view, viewChanges);
+    return random.chance(0.6)
+      ? rejectedRow({ cluster, valid: message, defect: random.pick([...proofDefects, ...proposalDefects]) })
+      : acceptedRow({ cluster, message });
   },
 });
 
@@ -88,38 +96,38 @@ export const anyEvents = property({
   rule: viewChangeRules.leaving,
   weight: 6,
   row: (random) =>
-    drawHistory(random, { hasNewViews: true }).row(
-      'generated',
-      'a generated series of events',
-      'A replica joins a view change after VIEW-CHANGEs from f + 1 others. It starts the timer or the view after 2f + 1 VIEW-CHANGEs, including its own. It enters each view at most once, and only with a valid NEW-VIEW.',
-    ),
+    historyRow({
+      name: 'a generated series of events',
+      tags: ['generated'],
+      history: drawHistory(random, { hasNewViews: true }),
+      because:
+        'A replica joins a view change after VIEW-CHANGEs from f + 1 others. It starts the timer or the view after 2f + 1 VIEW-CHANGEs, including its own. It enters each view at most once, and only with a valid NEW-VIEW.',
+    }),
 });
 
 /** The part of `anyEvents` that needs only step 4. */
 export const anyMoves = property({
   rule: viewChangeRules.leaving,
   row: (random) =>
-    drawHistory(random, { hasNewViews: false })
-      .untilEntry()
-      .ignoringTimer()
-      .row(
-        'generated',
-        'a generated series of events',
-        'A replica leaves its view on a timeout, or after VIEW-CHANGEs from f + 1 others.',
-      ),
+    historyRow({
+      name: 'a generated series of events',
+      tags: ['generated'],
+      history: drawHistory(random, { hasNewViews: false }).untilEntry().ignoringTimer(),
+      because: 'A replica leaves its view on a timeout, or after VIEW-CHANGEs from f + 1 others.',
+    }),
 });
 
 /** The part of `anyEvents` that needs only steps 4 and 5. */
 export const anyTimedMoves = property({
   rule: viewChangeRules.timer,
   row: (random) =>
-    drawHistory(random, { hasNewViews: false })
-      .untilEntry()
-      .row(
-        'generated',
-        'a generated series of events',
+    historyRow({
+      name: 'a generated series of events',
+      tags: ['generated'],
+      history: drawHistory(random, { hasNewViews: false }).untilEntry(),
+      because:
         'A replica joins a view change after VIEW-CHANGEs from f + 1 others. It starts the timer after 2f + 1 VIEW-CHANGEs, including its own.',
-      ),
+    }),
 });
 
 export const targets: readonly FuzzTarget[] = [

@@ -15,7 +15,7 @@ import {
   type SizeTable,
 } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/view-change';
-import { A, Cluster } from './messages.ts';
+import { A, Cluster } from './calls.ts';
 
 // Replicas never restart, and the node skips retries. Its watermarks allow only 12 open sequence numbers.
 const axes = {

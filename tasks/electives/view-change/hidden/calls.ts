@@ -24,9 +24,10 @@ import type {
 
 type Request = Assignment['request'];
 
+/** The first requests of three clients. */
 export const [A, B, C] = [requestOf('C1', 1), requestOf('C2', 1), requestOf('C3', 1)];
 
-function nameOf(request: unknown): string {
+function requestName(request: unknown): string {
   if (request === null || request === undefined) return String(request);
   return Object.entries({ A, B, C }).find(([, known]) => isEqual(known, request))?.[0] ?? 'an unknown request';
 }
@@ -127,6 +128,16 @@ export class Cluster {
 
 export const [four, seven] = [new Cluster(1), new Cluster(2)];
 
+/** `certificate(view, seq, request)` builds a prepared certificate in the cluster of four. */
+export const certificate = four.certificate.bind(four);
+
+/** Returns the VIEW-CHANGEs of S3, S4 and S1 for view 2, each with its own certificates and checkpoint. */
+export const quorumWith = (
+  prepared: readonly (readonly PreparedCertificate[])[],
+  checkpoints: readonly number[] = [],
+) => four.quorumOf(2).map((id, i) => four.viewChange(id, 2, prepared[i], checkpoints[i]));
+
+/** Returns what a correct primary proposes after these VIEW-CHANGEs. */
 export function expectedPlan(viewChanges: readonly ViewChange[]): Assignment[] {
   const newestFirst = viewChanges
     .flatMap(({ prepared }) => prepared.map(({ prePrepare }) => prePrepare))
@@ -140,10 +151,10 @@ export function expectedPlan(viewChanges: readonly ViewChange[]): Assignment[] {
 }
 
 export const formatPlan = (plan: readonly (Partial<Assignment> | null)[]): string =>
-  `[${plan.map((assignment) => `${assignment?.seq}: ${nameOf(assignment?.request)}`).join(', ')}]`;
+  `[${plan.map((assignment) => `${assignment?.seq}: ${requestName(assignment?.request)}`).join(', ')}]`;
 
 export const formatCertificates = (prepared: readonly PreparedCertificate[]): string =>
-  `[${prepared.map(({ prePrepare: { seq, request, view } }) => `${seq}: ${nameOf(request)} in view ${view}`).join(', ')}]`;
+  `[${prepared.map(({ prePrepare: { seq, request, view } }) => `${seq}: ${requestName(request)} in view ${view}`).join(', ')}]`;
 
 export const formatViewChange = ({ signer, view, checkpoint, prepared }: Signed<ViewChange>): string =>
   `${signer} for view ${view}: checkpoint ${checkpoint.seq}, prepared ${formatCertificates(prepared)}`;

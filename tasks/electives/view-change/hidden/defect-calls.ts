@@ -1,3 +1,5 @@
+// Ways to make a valid VIEW-CHANGE or NEW-VIEW invalid. Each becomes a row in which the replica must reject it.
+
 import { digest, requestOf } from '#harness/suite';
 import type {
   NewView,
@@ -7,7 +9,7 @@ import type {
   ViewChange,
   ViewPrePrepare,
 } from '#tasks/electives/view-change';
-import { changeAndSign, Cluster, forged } from './messages.ts';
+import { changeAndSign, Cluster, forged } from './calls.ts';
 
 /** A change that makes a valid message invalid in exactly one way. */
 export type Defect<T extends object> = readonly [
