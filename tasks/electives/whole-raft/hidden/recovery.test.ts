@@ -1,89 +1,54 @@
-import {
-  connect,
-  idleRuns,
-  note,
-  outlastingRuns,
-  simulateAll,
-  sizedRuns,
-  slowDisk,
-  test,
-  wait,
-  type Scenario,
-} from '#harness/suite';
+// Step 3: crashes and restarts the learner's server. A term must still have at most one leader (REPORTED-ES), and no
+// applied entry may be replaced (REPORTED-SMS). The random configurations and the searches also require that a
+// committed entry is on a majority of the disks (REPORTED-DISKS, REPORTED-STORED).
+
+import { connect, idleRuns, note, outlastingRuns, simulateAll, sizedRuns, slowDisk, test, wait } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { keptVotes } from './kept-votes.ts';
-import { changingMajorities } from './majorities.ts';
-import { outlastedAcknowledgement } from './outlasted.ts';
-import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
-import { runFocusedSearch, runSearches } from './search.ts';
+import { casOp, readOp, writeOp } from './calls.ts';
+import { LEADER_FAULTS, recoverySpace, SENDER_REBOOTS } from './fuzz.ts';
+import { keptVotes } from './kept-vote-scenarios.ts';
+import { outlastedAcknowledgement } from './late-reply-scenarios.ts';
+import { changingMajorities } from './random-fault-scenarios.ts';
+import { runAll, runConfigurations, scripted, withoutRetries } from './scenarios.ts';
+import { runFocusedSearch, runSearches } from './search-scenarios.ts';
 import { recoverySizes } from './sizes.ts';
-import { LEADER_FAULTS, recoverySpace, SENDER_REBOOTS } from './spaces.ts';
-import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
-
-function powerCuts(servers: number): Scenario {
-  const name = `${servers === 1 ? 'a single server crashes and restarts' : `all ${servers} servers crash and restart`}, twice`;
-  return scripted(name, { ...withoutRetries, servers, tags: ['power-cut'] }, function* (d) {
-    yield* d.requireStableLeader();
-    for (const round of [1, 2]) {
-      for (const operation of [write(round), cas(round, 10 * round)]) yield* d.requireResult('C1', operation);
-      yield* d.reboot(d.servers);
-      yield* d.requireStableLeader();
-      yield* d.requireResult('C2', read());
-      yield* d.requireCaughtUp();
-    }
-  });
-}
-
-const oneAtATime = scripted('each server crashes, misses a write and restarts', withoutRetries, function* (d) {
-  for (const server of d.servers) {
-    yield* d.inject('crash', [server]);
-    yield* d.requireWrites('C1');
-    yield* d.inject('restart', [server]);
-    yield* d.requireCaughtUp();
-  }
-});
+import { twoCandidates, voterKnowsTerm, waitForWin } from './vote-scenarios.ts';
 
 test('recovers its data after a restart', async () => {
-  await runAll(1, powerCuts(3), powerCuts(1), oneAtATime);
+  await runAll(
+    1,
+    // Nothing but the disks survives, so the read shows whether the data was saved and applied again.
+    ...[3, 1].map((servers) => {
+      const name = `${servers === 1 ? 'a single server crashes and restarts' : `all ${servers} servers crash and restart`}, twice`;
+      return scripted(name, { ...withoutRetries, servers, tags: ['power-cut'] }, function* (d) {
+        yield* d.requireStableLeader();
+        for (const round of [1, 2]) {
+          for (const operation of [writeOp(round), casOp(round, 10 * round)]) yield* d.requireResult('C1', operation);
+          yield* d.reboot(d.servers);
+          yield* d.requireStableLeader();
+          yield* d.requireResult('C2', readOp());
+          yield* d.requireCaughtUp();
+        }
+      });
+    }),
+    // A restarted server must catch up with a cluster that has gone on without it.
+    scripted('each server crashes, misses a write and restarts', withoutRetries, function* (d) {
+      for (const server of d.servers) {
+        yield* d.inject('crash', [server]);
+        yield* d.requireWrites('C1');
+        yield* d.inject('restart', [server]);
+        yield* d.requireCaughtUp();
+      }
+    }),
+  );
+  // Every server must learn of the last commit, although no further request arrives.
   await simulateAll(idleRuns(recoverySpace));
 });
-
-const formerLeader = scripted(
-  'a follower restarts, and then hears from the leader of an earlier term',
-  { ...withoutRetries, tags: ['forgotten-term'] },
-  function* (d) {
-    const old = yield* d.requireStableLeader();
-    yield* d.requireWrites('C1');
-    yield* d.requireCaughtUp();
-    yield connect(d.except(old));
-    yield* d.inject('pause', [old]);
-    const second = yield* d.requireStableLeader(d.except(old));
-    const [follower] = d.except(old, second) as [NodeId];
-    yield* d.submit(second);
-    d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
-    yield connect([old, follower]);
-    yield* d.reboot([follower]);
-    yield* d.inject('resume', [old]);
-    yield* d.submit(old, 2);
-    yield wait(200);
-    d.assume('the old leader reached the follower', d.hasHeard(follower, old, d.run.now() - 200));
-  },
-);
-
-const winnerRestarts = twoCandidates(
-  'a candidate wins and restarts, and then a second candidate of that term asks for its vote',
-  'restart-after-vote',
-  function* (d, winner, voter) {
-    yield* waitForWin(d, winner, voter);
-    yield wait(10);
-    yield* d.reboot([winner]);
-  },
-  'rival',
-);
 
 test('remembers its term and its vote', async () => {
   await runAll(
     10,
+    // The vote must be on disk, or the restarted voter gives a second one.
     twoCandidates(
       'a voter restarts, and a second candidate asks in the same term',
       'restart-after-vote',
@@ -93,78 +58,127 @@ test('remembers its term and its vote', async () => {
         yield* d.reboot([voter, winner]);
       },
     ),
+    // It must be there before the reply leaves.
     twoCandidates('a voter crashes just after it has sent its vote', 'crash-after-vote', function* (d, winner, voter) {
       yield* d.reboot([voter]);
       yield* waitForWin(d, winner, voter);
     }),
   );
+  // A server that writes only when its term changes would lose this vote.
   await runAll(8, voterKnowsTerm);
-  await runAll(2, formerLeader);
-  await runAll(8, winnerRestarts);
+  await runAll(
+    2,
+    // A follower that has forgotten its term would accept the former leader's entries.
+    scripted(
+      'a follower restarts, and then hears from the leader of an earlier term',
+      { ...withoutRetries, tags: ['forgotten-term'] },
+      function* (d) {
+        const old = yield* d.requireStableLeader();
+        yield* d.requireWrites('C1');
+        yield* d.requireCaughtUp();
+        yield connect(d.except(old));
+        yield* d.inject('pause', [old]);
+        const second = yield* d.requireStableLeader(d.except(old));
+        const [follower] = d.except(old, second) as [NodeId];
+        yield* d.submit(second);
+        d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
+        yield connect([old, follower]);
+        yield* d.reboot([follower]);
+        yield* d.inject('resume', [old]);
+        yield* d.submit(old, 2);
+        yield wait(200);
+        d.assume('the old leader reached the follower', d.hasHeard(follower, old, d.run.now() - 200));
+      },
+    ),
+  );
+  await runAll(
+    8,
+    // A candidate's vote for itself must be on disk, too.
+    twoCandidates(
+      'a candidate wins and restarts, and then a second candidate of that term asks for its vote',
+      'restart-after-vote',
+      function* (d, winner, voter) {
+        yield* waitForWin(d, winner, voter);
+        yield wait(10);
+        yield* d.reboot([winner]);
+      },
+      'rival',
+    ),
+  );
+  // The voters restart while they lag behind, so that only their saved votes keep them from electing the rival.
   await runAll(2, keptVotes('restart'), keptVotes('restart', 'hear from the winner', 'restart'));
 });
 
-/** An entry is committed on two of three servers. After a power cut, only one of those two returns. */
-function survivor(role: 'leader' | 'follower'): Scenario {
-  const name = `all servers crash when the leader applies an entry, and only the ${role} returns with it`;
-  const options = { ...withoutRetries, tags: [`${role}-returns`] };
-  return scripted(name, options, function* (d) {
-    const leader = yield* d.requireStableLeader();
-    const [follower, absent] = d.except(leader) as [NodeId, NodeId];
-    yield* d.requireWrites('C1');
-    yield* d.requireCaughtUp();
-    yield* d.inject('crash', [absent]);
-    const returning = role === 'leader' ? leader : follower;
-    yield slowDisk(returning, 40);
-    yield* d.submit(leader);
-    d.assume('the leader applied the entry', yield* d.waitForApply(leader, 1000));
-    yield* d.inject('crash', [follower, leader]);
-    yield slowDisk(returning, 0);
-    yield* d.inject('restart', [returning, absent]);
-    yield* d.requireWrites('C2');
-  });
-}
-
-const overwrittenEntries = scripted(
-  'a follower replaces conflicting entries, and crashes when the leader commits the new ones',
-  { ...withoutRetries, tags: ['crash-after-truncation'] },
-  function* (d) {
-    const old = yield* d.requireStableLeader();
-    yield* d.requireWrites('C1');
-    yield connect(d.except(old));
-    yield* d.submit(old, 3);
-    const second = yield* d.requireLeader(d.except(old));
-    const [absent] = d.except(old, second) as [NodeId];
-    yield note(`${second} can commit only with ${old}`);
-    yield connect([old, second]);
-    yield* d.submit(second);
-    d.assume(
-      'the second leader applied an entry',
-      yield* d.waitFor(() => d.status(second).lastApplied > d.status(old).lastApplied, 1000),
-    );
-    yield connect([old, absent]);
-    yield* d.reboot([old]);
-    yield* d.requireWrites('C2');
-  },
-);
-
 test('keeps every entry that it has acknowledged', async () => {
-  await runAll(2, survivor('follower'), survivor('leader'), overwrittenEntries);
+  await runAll(
+    2,
+    // An entry is committed on two of three servers. After a power cut, only the one with the slow disk returns.
+    ...(['follower', 'leader'] as const).map((role) => {
+      const name = `all servers crash when the leader applies an entry, and only the ${role} returns with it`;
+      const options = { ...withoutRetries, tags: [`${role}-returns`] };
+      return scripted(name, options, function* (d) {
+        const leader = yield* d.requireStableLeader();
+        const [follower, absent] = d.except(leader) as [NodeId, NodeId];
+        yield* d.requireWrites('C1');
+        yield* d.requireCaughtUp();
+        yield* d.inject('crash', [absent]);
+        const returning = role === 'leader' ? leader : follower;
+        yield slowDisk(returning, 40);
+        yield* d.submit(leader);
+        d.assume('the leader applied the entry', yield* d.waitForApply(leader, 1000));
+        yield* d.inject('crash', [follower, leader]);
+        yield slowDisk(returning, 0);
+        yield* d.inject('restart', [returning, absent]);
+        yield* d.requireWrites('C2');
+      });
+    }),
+    // Entries that replace others must be saved before they are acknowledged, like any new entry.
+    scripted(
+      'a follower replaces conflicting entries, and crashes when the leader commits the new ones',
+      { ...withoutRetries, tags: ['crash-after-truncation'] },
+      function* (d) {
+        const old = yield* d.requireStableLeader();
+        yield* d.requireWrites('C1');
+        yield connect(d.except(old));
+        yield* d.submit(old, 3);
+        const second = yield* d.requireLeader(d.except(old));
+        const [absent] = d.except(old, second) as [NodeId];
+        yield note(`${second} can commit only with ${old}`);
+        yield connect([old, second]);
+        yield* d.submit(second);
+        d.assume(
+          'the second leader applied an entry',
+          yield* d.waitFor(() => d.status(second).lastApplied > d.status(old).lastApplied, 1000),
+        );
+        yield connect([old, absent]);
+        yield* d.reboot([old]);
+        yield* d.requireWrites('C2');
+      },
+    ),
+  );
+  // An acknowledgement waits for a write or a timer until a later term, and must not count there.
   await runAll(1, outlastedAcknowledgement('write'), outlastedAcknowledgement('timer'));
+  // In clusters of one to seven, a server with a matching, short, longer or conflicting log crashes after its writes.
   await simulateAll(sizedRuns(recoverySizes));
 });
 
 test('applies the same entries everywhere under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
+  // Frequent random crashes, faults aimed at each new leader, and restarts just after a send, mostly with slow disks.
   await runConfigurations(recoverySpace, 1, [
     { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
     { servers: 3, levels: [LEADER_FAULTS, 'slow disks'] },
     { servers: 3, faults: ['isolate'], levels: [SENDER_REBOOTS, 'slow disks'] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
+  // One bare majority after another. This run is retired from the default grading, because the searches cover it.
   await runAll(1, changingMajorities(3, 'crashes'));
+  // Generated runs of three servers in changing groups, with old messages and restarts.
   await runSearches('crashes', [3], 9);
+  // Generated runs in which a majority restarts after a commit, and another takes over.
   await runFocusedSearch('crashes', 'disk', 10);
+  // The changing groups again, with five servers.
   await runSearches('crashes', [5], 3);
+  // A write or a message is delayed until a later term.
   await simulateAll({ ...outlastingRuns(recoverySpace), seeds: 4 });
 });

@@ -1,20 +1,17 @@
+// The sizes at which a server must work. Each lesson step has a table of its own, which asks for nothing that a later
+// step adds.
+//
+// No test knows the format of the learner's state, so every entry must be simulated. That is affordable for 1,100
+// entries only in the smallest cluster that can show their effect. Likewise, 130 requests that each cause their own
+// messages go to at most three servers, which leaves out no pair of values.
+
 import { LARGE_COUNTS, narrowSizes, type SizeTable } from '#harness/suite';
-import { CLUSTER_SIZES } from '#harness/unstable';
-import { distantRetry, laggingMinority } from './backlogs.ts';
-import { BURST_MAX } from './bulk-load.ts';
-import { crashAfterEachKindOfWrite, LOG_SHAPES } from './last-writes.ts';
-import { checkers } from './scenario.ts';
+import { BURST_MAX, distantRetry, laggingMinority } from './backlog-scenarios.ts';
+import { checkers } from './checks.ts';
+import { crashAfterEachKindOfWrite, LOG_SHAPES } from './last-write-scenarios.ts';
 
-/**
- * The sizes at which a server must work. Each lesson step has a table of its own, which asks for nothing that a later
- * step adds.
- *
- * No test knows the format of the learner's state, so every entry must be simulated. That is affordable for 1,100
- * entries only in the smallest cluster that can show their effect. Likewise, 130 requests that each cause their own
- * messages go to at most three servers, which leaves out no pair of values.
- */
-
-const CLIENTS = ['many', 'one'] as const;
+const CLUSTER_SIZES = [1, 2, 3, 4, 5, 6, 7] as const;
+const CLIENT_KINDS = ['many', 'one'] as const;
 
 /** Results mostly differ after a faulty snapshot, which an earlier step should not be blamed for. */
 const earlyCheckers = checkers.filter((name) => name !== 'SAME-RESULT');
@@ -22,7 +19,7 @@ const earlyCheckers = checkers.filter((name) => name !== 'SAME-RESULT');
 const replicationAxes = {
   servers: CLUSTER_SIZES,
   lag: LARGE_COUNTS,
-  clients: CLIENTS,
+  clients: CLIENT_KINDS,
   /** What arrives while the lagging servers catch up. */
   traffic: ['none', 'burst'],
 } as const;
@@ -55,7 +52,7 @@ const retryAxes = {
   servers: [1, 3],
   /** The writes between a request and its retry. With many clients, each opens a session. */
   writes: LARGE_COUNTS,
-  clients: CLIENTS,
+  clients: CLIENT_KINDS,
 } as const;
 
 export const retrySizes: SizeTable<typeof retryAxes> = {

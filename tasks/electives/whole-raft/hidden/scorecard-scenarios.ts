@@ -1,9 +1,9 @@
+// The scorecard's runs. The lesson's section "The scorecard" states their conditions and what each row means.
+
 import { ask, connect, heal, note, raftRules, simulate, wait } from '#harness/suite';
 import type { KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
-import { Driver, ELECTION_MS, PROGRESS_MS, type Steps, type TraceEvent } from './driver.ts';
-import { scripted } from './scenario.ts';
-
-/** The scorecard's runs. The lesson's section "The scorecard" states their conditions and what each row means. */
+import { Driver, ELECTION_MS, PROGRESS_MS, type Steps, type TraceEvent } from './driver-scenarios.ts';
+import { scripted } from './scenarios.ts';
 
 type Trace = readonly TraceEvent[];
 type Measures = NonNullable<Parameters<typeof simulate>[0]['measures']>;

@@ -1,17 +1,20 @@
+// Runs in which a server restarts from its snapshot, the servers' snapshots differ, or one is only partly transferred.
+
 import { ask, connect, heal, hold, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { CheckedLoad } from './checked-load.ts';
-import { Driver, type Steps } from './driver.ts';
-import { ANSWER_MS } from './gate.ts';
-import { lostReplies } from './retries.ts';
-import { cas, finalPhase, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
-
-/** Scenarios in which the servers' snapshots differ, or a snapshot is only partly transferred. */
+import { casOp, largeValue, writeOp, WRITES_PER_SNAPSHOT } from './calls.ts';
+import { lostReplies } from './client-scenarios.ts';
+import { Driver, type Steps } from './driver-scenarios.ts';
+import { ANSWER_MS, CheckedLoad, finalPhase, scripted } from './scenarios.ts';
 
 /** The lesson allows this long for a snapshot. */
 const COMPACTION_MS = 2000;
 /** How long a script waits for the leader to contact a follower that has returned. */
 const TRANSFER_MS = 3000;
+
+/** Requires enough large writes to x that every design takes a snapshot. */
+export const requireLargeWrites = (d: Driver, client = 'C1'): Steps =>
+  d.requireWrites(client, WRITES_PER_SNAPSHOT, largeValue);
 
 /** Submits `batchSize` entries at a time, and returns at the moment when the leader has saved a snapshot. */
 function* fillUntilSnapshot(d: Driver, load: CheckedLoad, leader: NodeId, batchSize: number): Steps {
@@ -22,15 +25,19 @@ function* fillUntilSnapshot(d: Driver, load: CheckedLoad, leader: NodeId, batchS
   d.assume('the leader took a snapshot', yield* d.waitForCompaction(leader, COMPACTION_MS));
 }
 
-export const singleServer = scripted('a single server restarts from its snapshot', { servers: 1 }, function* (d) {
-  const load = new CheckedLoad(d, 'large');
-  const server = yield* load.requireCommit(d.servers);
-  yield* fillUntilSnapshot(d, load, server, 4);
-  yield* load.submit(server);
-  yield wait(30);
-  yield* d.reboot([server]);
-  yield* load.requireCommit(d.servers);
-});
+export const restartAtSingleServer = scripted(
+  'a single server restarts from its snapshot',
+  { servers: 1 },
+  function* (d) {
+    const load = new CheckedLoad(d, 'large');
+    const server = yield* load.requireCommit(d.servers);
+    yield* fillUntilSnapshot(d, load, server, 4);
+    yield* load.submit(server);
+    yield wait(30);
+    yield* d.reboot([server]);
+    yield* load.requireCommit(d.servers);
+  },
+);
 
 /** The retry waits for the election, because a client gives up if that takes long. */
 export const retryAtSingleServer: Scenario = {
@@ -168,8 +175,8 @@ export function interruptedTransfer(fault: 'is cut off' | 'loses its leader', pa
     yield connect(others);
     if (fault === 'loses its leader') yield* d.reboot([leader]);
     leader = yield* load.requireCommit(others);
-    const retried = d.newRequest(cas(1, 0, 'y'));
-    for (const message of [d.newRequest(write(1, 'y')), retried]) yield ask(leader, message);
+    const retried = d.newRequest(casOp(1, 0, 'y'));
+    for (const message of [d.newRequest(writeOp(1, 'y')), retried]) yield ask(leader, message);
     yield* fillUntilSnapshot(d, load, leader, 6);
     yield* d.allowOnly([follower, leader]);
     yield* d.deliverHeld('oldest-first');
@@ -177,7 +184,7 @@ export function interruptedTransfer(fault: 'is cut off' | 'loses its leader', pa
     yield connect(pair);
     leader = (yield* d.waitFor(() => d.settledLeaderOf(pair), TRANSFER_MS)) ?? leader;
     yield* load.submit(leader);
-    for (const message of [retried, d.newRequest(cas(0, '', 'y'))]) yield ask(leader, message);
+    for (const message of [retried, d.newRequest(casOp(0, '', 'y'))]) yield ask(leader, message);
     yield* load.requireCommit(pair);
   });
 }

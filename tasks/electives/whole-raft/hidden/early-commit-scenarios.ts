@@ -1,13 +1,10 @@
+// A leader that commits too early is usually saved by its next message, which is already on its way. Here the follower
+// that it needs gets one message at a time, and the leader is replaced as soon as it applies an entry.
+
 import { connect, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { Driver, ELECTION_MS, type Steps } from './driver.ts';
-import { ANSWER_MS, fastCluster, Gate } from './gate.ts';
-import { scripted } from './scenario.ts';
-
-/**
- * A leader that commits too early is usually saved by its next message, which is already on its way. Here the follower
- * that it needs gets one message at a time, and the leader is replaced as soon as it applies an entry.
- */
+import { Driver, ELECTION_MS, type Steps } from './driver-scenarios.ts';
+import { ANSWER_MS, fastCluster, Gate, scripted } from './scenarios.ts';
 
 /** Longer than the time between two heartbeats. */
 const SILENCE_MS = 1000;
@@ -37,7 +34,10 @@ function* replicateSingly(d: Driver, leader: NodeId, follower: NodeId, pauseMs =
   yield* gate.admit(() => true);
 }
 
-/** Lets another majority fill the indices that the leader has applied. It requires no progress, because the logs are long. */
+/**
+ * Lets another majority fill the indices that the leader has applied. It requires no progress, because the logs are
+ * long.
+ */
 function* takeOver(d: Driver, leader: NodeId, group: readonly NodeId[]): Steps {
   const { lastApplied } = d.status(leader);
   yield connect(group);
@@ -53,7 +53,10 @@ function* takeOver(d: Driver, leader: NodeId, group: readonly NodeId[]): Steps {
 /** Five servers, of which only `leader` and `witness` run. */
 type Roles = Readonly<Record<'old' | 'leader' | 'witness' | 'voter' | 'absent', NodeId>>;
 
-/** A new leader and its witness get `count` uncommitted entries of the old leader, and then one that conflicts with its next. */
+/**
+ * A new leader and its witness get `count` uncommitted entries of the old leader, and then one that conflicts with its
+ * next.
+ */
 function* shareEntries(d: Driver, count: number): Steps<Roles | undefined> {
   const old = yield* d.requireCommit(d.servers, 0);
   const [leader, witness, voter, absent] = d.except(old) as [NodeId, NodeId, NodeId, NodeId];

@@ -1,10 +1,11 @@
+// Runs in which some servers lack an acknowledged write. A design may serve reads anywhere, so every server is asked.
+
 import { canonicalText, connect, hold, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { Driver, type Steps } from './driver.ts';
-import { ANSWER_MS, CONTACT_MS, fastCluster, Gate } from './gate.ts';
-import { clientsWith, read, scripted, write } from './scenario.ts';
-
-/** Runs in which some servers lack an acknowledged write. A design may serve reads anywhere, so every server is asked. */
+import { readOp, writeOp } from './calls.ts';
+import { clientOf, withClientPerServer } from './client-scenarios.ts';
+import { Driver, type Steps } from './driver-scenarios.ts';
+import { ANSWER_MS, clientsWith, CONTACT_MS, fastCluster, Gate, scripted } from './scenarios.ts';
 
 /** Long enough for a follower to ask its leader, and for the leader to ask a majority. */
 const READ_MS = 3 * ANSWER_MS;
@@ -23,7 +24,7 @@ function readScenario(
 ): Scenario {
   const options = { ...fastCluster, ...clientsWith(servers + 2, { attemptsMax: 1 }), servers, tags: [tag] };
   return scripted(name, options, function* (d) {
-    yield* requireWrite(d, yield* d.requireStableLeader(), OLD_VALUE);
+    yield* requireWriteAt(d, yield* d.requireStableLeader(), OLD_VALUE);
     yield* d.requireCaughtUp();
     yield* script(d, yield* d.requireLeader());
   });
@@ -32,12 +33,12 @@ function readScenario(
 const readerAt = (d: Driver, server: NodeId): NodeId => `C${d.servers.indexOf(server) + 2}`;
 const spareReader = (d: Driver): NodeId => `C${d.servers.length + 2}`;
 
-function requireWrite(d: Driver, firstServer: NodeId, value: string): Steps {
-  return d.requireResult(WRITER, { ...write(value), firstServer });
+function requireWriteAt(d: Driver, firstServer: NodeId, value: string): Steps {
+  return d.requireResult(WRITER, { ...writeOp(value), firstServer });
 }
 
 function* readAt(d: Driver, servers: readonly NodeId[]): Steps {
-  for (const firstServer of servers) yield* d.begin(readerAt(d, firstServer), { ...read(), firstServer });
+  for (const firstServer of servers) yield* d.begin(readerAt(d, firstServer), { ...readOp(), firstServer });
 }
 
 function* waitForReaders(d: Driver): Steps {
@@ -57,7 +58,7 @@ export const readsAfterElection = readScenario(
     const [next, behind] = d.except(old) as [NodeId, NodeId];
     const gate = new Gate();
     yield connect([old, next]);
-    yield* d.begin(WRITER, { ...write(NEW_VALUE), firstServer: old });
+    yield* d.begin(WRITER, { ...writeOp(NEW_VALUE), firstServer: old });
     d.assume('the old leader applied the write', yield* d.waitForApply(old, CONTACT_MS));
     yield connect([next, behind]);
     yield* withholdNewValue(gate, behind);
@@ -81,7 +82,7 @@ export const readsAtLaggingFollower = readScenario(
   function* (d, leader) {
     const [behind] = d.except(leader) as [NodeId];
     yield* withholdNewValue(new Gate(), behind);
-    yield* requireWrite(d, leader, NEW_VALUE);
+    yield* requireWriteAt(d, leader, NEW_VALUE);
     d.assume('the follower lacked the write', d.status(behind).lastApplied < d.status(leader).lastApplied);
     yield* readAt(d, d.servers);
     yield wait(READ_MS);
@@ -102,10 +103,10 @@ export const readsAroundWrite = readScenario(
       CONTACT_MS,
     );
     yield* gate.admit((from, to) => from !== leader || to !== follower);
-    yield* d.begin(spareReader(d), { ...read(), firstServer: follower });
+    yield* d.begin(spareReader(d), { ...readOp(), firstServer: follower });
     yield wait(2 * ANSWER_MS);
     const delayed = yield* gate.take(leader, [follower]);
-    yield* requireWrite(d, leader, NEW_VALUE);
+    yield* requireWriteAt(d, leader, NEW_VALUE);
     yield* readAt(d, [follower]);
     yield wait(ANSWER_MS);
     yield* gate.deliver(delayed);
@@ -123,7 +124,7 @@ export function readsInMinority(fault: 'cut off' | 'paused'): Scenario {
     yield wait(ANSWER_MS);
     yield connect(minority, majority);
     if (fault === 'paused') yield* d.inject('pause', minority);
-    yield* requireWrite(d, yield* d.requireLeader(majority), NEW_VALUE);
+    yield* requireWriteAt(d, yield* d.requireLeader(majority), NEW_VALUE);
     yield* d.keepDuplicates([partner], [old]);
     yield* readAt(d, d.servers);
     yield wait(fastCluster.network.delayMsMax);
@@ -133,5 +134,31 @@ export function readsInMinority(fault: 'cut off' | 'paused'): Scenario {
     yield* d.allowOnly([old, partner], ...d.except(old).map((server) => [server, old] as const));
     yield* d.deliverHeld('oldest-first');
     yield wait(READ_MS);
+  });
+}
+
+/** Only the former leader is asked here. S1's clock is slow, and its followers' last replies arrive after the read. */
+export function readAtReplacedLeader(fault: 'cut off' | 'paused'): Scenario {
+  const options = { ...withClientPerServer(), tags: ['stale-read'], clockRates: { S1: 0.8, S2: 1.2, S3: 1.2 } };
+  return scripted(`a client reads from a leader that was ${fault} and replaced`, options, function* (d) {
+    yield* d.requireStableLeader();
+    yield* d.promote('S1', d.servers, 2);
+    yield* d.requireResult('C1', writeOp(1));
+    const old = yield* d.requireLeader();
+    const others = d.except(old);
+    yield note(`the last replies to ${old} arrive only after the read`);
+    yield* hold(others, [old]);
+    d.assume('a follower replied', yield* d.waitForSender((server) => server !== old, 200));
+    yield connect(others);
+    if (fault === 'paused') yield* d.inject('pause', [old]);
+    yield* d.requireResult(clientOf(yield* d.requireLeader(others)), writeOp(2));
+    yield* d.begin(clientOf(old), readOp());
+    yield wait(10);
+    yield* d.inject('resume', [old]);
+    yield* d.allowOnly(...others.map((server) => [server, old] as const));
+    yield* d.deliverHeld('oldest-first');
+    yield connect(others);
+    yield* d.waitFor(() => d.run.isFree(clientOf(old)), 500);
+    d.assume('the old leader got the read', d.hasHeard(old, clientOf(old)));
   });
 }

@@ -1,15 +1,24 @@
-import { canonicalText, connect, heal, note, wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/whole-raft';
-import { Driver, ELECTION_MS, type Steps } from './driver.ts';
-import { ANSWER_MS, CONTACT_MS, fastCluster, Gate, type Envelope } from './gate.ts';
-import { clientsWith, largeValue, read, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
+// Runs in which a snapshot arrives when it is outdated, or ends in an earlier term than the one in which it is taken.
 
-/** Runs in which a snapshot arrives when it is outdated, or ends in an earlier term than the one in which it is taken. */
+import { canonicalText, connect, heal, hold, note, release, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#tasks/electives/whole-raft';
+import { largeValue, readOp, writeOp, WRITES_PER_SNAPSHOT } from './calls.ts';
+import { Driver, ELECTION_MS, type Steps } from './driver-scenarios.ts';
+import {
+  ANSWER_MS,
+  clientsWith,
+  CONTACT_MS,
+  fastCluster,
+  Gate,
+  scripted,
+  withRetries,
+  type Envelope,
+} from './scenarios.ts';
 
 /** Part of the first value. A later message that has it carries a snapshot. */
 const MARKER = 'banana';
 /** Long enough to send `WRITES_PER_SNAPSHOT` entries, one per tick. */
-const BACKLOG_MS = 1000;
+const LARGE_BACKLOG_MS = 1000;
 /** How many entries a follower's snapshot should have beyond the leader's. */
 const GAP = 3;
 /** A disk of this size has a snapshot, and hardly any large entries after it. */
@@ -19,7 +28,7 @@ const isSnapshot = ({ message }: Envelope): boolean => canonicalText(message).in
 
 /** Returns the leader, once the group has applied the marked value. */
 function* commitMarker(d: Driver, group: readonly NodeId[]): Steps<NodeId> {
-  const request = () => d.newRequest(write(MARKER + largeValue(0).slice(MARKER.length), 'm'));
+  const request = () => d.newRequest(writeOp(MARKER + largeValue(0).slice(MARKER.length), 'm'));
   yield* d.requireAcknowledgement(group, 'a write', request);
   yield* d.requireCaughtUp(group);
   return yield* d.requireLeader(group);
@@ -41,7 +50,9 @@ function* untilSnapshot(d: Driver, round: () => Steps<boolean>): Steps<boolean> 
   return d.assume('the leader took a snapshot right after a commit', false);
 }
 
-/** Connects and resumes the group, which must commit a write. The checkers notice if that replaces a committed entry. */
+/**
+ * Connects and resumes the group, which must commit a write. The checkers notice if that replaces a committed entry.
+ */
 function* requireCommitIn(d: Driver, group: readonly NodeId[]): Steps {
   yield connect(group);
   yield* d.inject('resume', group);
@@ -49,8 +60,8 @@ function* requireCommitIn(d: Driver, group: readonly NodeId[]): Steps {
 }
 
 /**
- * Of five servers, the follower stores many entries before they are committed, and hears nothing new afterwards. It will
- * later apply them all at once, and take its snapshot at the last one. The leader commits the last few separately.
+ * Of five servers, the follower stores many entries before they are committed, and hears nothing new afterwards. It
+ * will later apply them all at once, and take its snapshot at the last one. The leader commits the last few separately.
  * Returns the last message that the follower got.
  */
 function* commitAheadOfFollower(d: Driver, gate: Gate, leader: NodeId, follower: NodeId): Steps<readonly Envelope[]> {
@@ -59,7 +70,7 @@ function* commitAheadOfFollower(d: Driver, gate: Gate, leader: NodeId, follower:
   yield* gate.admit((from) => !others.includes(from));
   yield* d.submit(leader, WRITES_PER_SNAPSHOT, largeValue);
   const hasStored = (): boolean => d.diskSize(follower) > WRITES_PER_SNAPSHOT * largeValue(0).length;
-  for (let ms = 0; ms < BACKLOG_MS && !hasStored(); ms += ANSWER_MS) yield wait(ANSWER_MS);
+  for (let ms = 0; ms < LARGE_BACKLOG_MS && !hasStored(); ms += ANSWER_MS) yield wait(ANSWER_MS);
   yield wait(ANSWER_MS);
   let oldMessages: readonly Envelope[] = [];
   yield* gate.admit((from, to, envelope) => {
@@ -72,7 +83,7 @@ function* commitAheadOfFollower(d: Driver, gate: Gate, leader: NodeId, follower:
   yield* gate.admit((_from, to) => to !== follower);
   for (const other of others) yield* gate.deliver(yield* gate.take(other, [leader]), 0);
   // An old message keeps the follower from beginning an election.
-  for (let ms = 0; ms < BACKLOG_MS && d.status(leader).lastApplied < index; ms += ANSWER_MS)
+  for (let ms = 0; ms < LARGE_BACKLOG_MS && d.status(leader).lastApplied < index; ms += ANSWER_MS)
     yield* gate.deliver(oldMessages);
   yield* gate.deliver(oldMessages);
   d.assume('the leader committed the entries', d.status(leader).lastApplied >= index);
@@ -101,7 +112,7 @@ export function snapshotBehindLog(lag: 1 | 2): Scenario {
     }
     yield* gate.take(leader, [follower]);
     yield* gate.admit(() => true);
-    yield* d.waitFor(() => d.status(follower).lastApplied >= d.status(leader).lastApplied, BACKLOG_MS);
+    yield* d.waitFor(() => d.status(follower).lastApplied >= d.status(leader).lastApplied, LARGE_BACKLOG_MS);
     yield* gate.admit((_from, to) => to !== follower);
     const rounds: Envelope[][] = [];
     const hasSnapshot = yield* untilSnapshot(d, function* () {
@@ -130,7 +141,10 @@ export function snapshotBehindLog(lag: 1 | 2): Scenario {
   });
 }
 
-/** A leader that accepts a snapshot of an earlier term becomes a follower, and may then give its waiting client a wrong reply. */
+/**
+ * A leader that accepts a snapshot of an earlier term becomes a follower, and may then give its waiting client a wrong
+ * reply.
+ */
 export const snapshotOfEarlierTerm = scripted(
   'a follower restarts with a snapshot, which arrives again when it has a later one, and once more when it leads',
   { ...fastCluster, ...clientsWith(2, { attemptsMax: 1, timeoutMs: 3000 }), tags: ['late-snapshot'] },
@@ -163,16 +177,16 @@ export const snapshotOfEarlierTerm = scripted(
     yield* d.allowOnly([old, follower]);
     // The next leader's no-op will replace this entry, so a write with a result replaces the client's.
     yield* d.submit(follower);
-    yield* d.begin('C2', { ...write(2), firstServer: follower });
+    yield* d.begin('C2', { ...writeOp(2), firstServer: follower });
     yield wait(ANSWER_MS);
     yield* gate.deliver(snapshots);
     yield connect(others);
     yield* d.inject('resume', [old]);
     const next = yield* d.requireLeader(others);
-    for (const value of [1, 2]) yield* d.requireResult('C1', { ...write(value, 'y'), firstServer: next });
+    for (const value of [1, 2]) yield* d.requireResult('C1', { ...writeOp(value, 'y'), firstServer: next });
     yield heal;
     yield* d.requireCaughtUp();
-    yield* d.requireResult('C1', read());
+    yield* d.requireResult('C1', readOp());
   },
 );
 
@@ -216,3 +230,35 @@ export const snapshotInLaterTerm = scripted(
     if (yield* d.elect(empty, [first, voter], 4 * CONTACT_MS)) yield* requireCommitIn(d, [empty, first, voter]);
   },
 );
+
+/** A design takes its snapshot at an index of its own choosing, so the script is tried with several lengths. */
+export function lateSnapshot(entries: number): Scenario {
+  const name = `a snapshot of ${entries} entries arrives just after the follower has acknowledged later ones`;
+  const options = { ...withRetries, tags: ['late-snapshot'], network: { delayMsMin: 1, delayMsMax: 2 } };
+  return scripted(name, options, function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [other, follower] = d.except(leader) as [NodeId, NodeId];
+    function* waitForLeader(): Steps {
+      yield* d.waitForSender((server) => server === leader, 110);
+      yield wait(3);
+    }
+    yield* d.requireWrites('C1');
+    yield* waitForLeader();
+    yield* hold([leader], [follower]);
+    yield* hold([other], [leader]);
+    yield* d.submit(leader, entries, largeValue);
+    yield wait(15 + entries);
+    yield* d.allowOnly([leader, follower], [follower, leader], [other, leader]);
+    yield* d.submit(leader, 2);
+    yield* waitForLeader();
+    const { lastApplied } = d.status(leader);
+    yield* d.deliverHeld('oldest-first', other);
+    yield* d.waitForApply(leader, 20);
+    d.assume('the leader applied the first entries', d.status(leader).lastApplied > lastApplied);
+    yield* waitForLeader();
+    yield release;
+    d.assume('the follower acknowledged the later entries', yield* d.waitForApply(leader, 30));
+    yield connect([other, follower]);
+    yield* d.requireWrites('C2');
+  });
+}

@@ -1,10 +1,12 @@
+// Connects the harness's search by phases to a server of any design.
+
 import { simulateAll, type Random, type Scenario } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
-import { Driver, type Steps } from './driver.ts';
-import { cas, checkers, checkersWithDisks, clientsWith, largeValue, read, write } from './scenario.ts';
-import { statusIn } from './stalls.ts';
-
-/** Connects the harness's search by phases to a server of any design. */
+import { casOp, largeValue, readOp, writeOp } from './calls.ts';
+import { checkers, checkersWithDisks } from './checks.ts';
+import { Driver, type Steps } from './driver-scenarios.ts';
+import { clientsWith } from './scenarios.ts';
+import { statusIn } from './stall-checks.ts';
 
 /** What each lesson step adds. A search asks for nothing that a later step adds. */
 const FEATURES = ['elections', 'replication', 'crashes', 'retries', 'snapshots'] as const;
@@ -90,11 +92,11 @@ function searchUpTo(latest: Feature, servers: number, focus?: Focus): Scenario &
       // An entry's write also saves the term and the vote, so some runs with crashes have no requests.
       if (!has('replication') || (latest === 'crashes' && focus !== 'disk' && run.seed % 3 === 0))
         return { ...common, requireProgress: (members) => driver.requireStableLeader(members) };
-      const load = new Load(driver, has('snapshots'));
+      const load = new SearchLoad(driver, has('snapshots'));
       return {
         ...common,
         submit: (server, random) => load.submit(server, random),
-        read: (server) => load.begin(server, read()),
+        read: (server) => load.begin(server, readOp()),
         isRepeatable: ({ type }) => type === 'read',
         requireProgress: (members) => load.requireProgress(members),
       };
@@ -103,7 +105,7 @@ function searchUpTo(latest: Feature, servers: number, focus?: Focus): Scenario &
 }
 
 /** Clients' operations on x, whose history is checked, and bursts of requests that fill the log. */
-class Load {
+class SearchLoad {
   readonly #driver: Driver;
   readonly #burstSizes: readonly number[];
   readonly #fillerOf: (n: number) => number | string;
@@ -122,12 +124,12 @@ class Load {
 
   *submit(server: NodeId, random: Random): Steps {
     const value = ++this.#value;
-    yield* this.begin(server, random.chance(0.65) ? write(value) : cas(value - 1, value));
+    yield* this.begin(server, random.chance(0.65) ? writeOp(value) : casOp(value - 1, value));
     yield* this.#driver.submit(server, random.pick(this.#burstSizes), this.#fillerOf);
   }
 
   *requireProgress(members: readonly NodeId[]): Steps {
-    yield* this.begin(yield* this.#driver.requireCommit(members, 0), read());
+    yield* this.begin(yield* this.#driver.requireCommit(members, 0), readOp());
     yield* this.#driver.requireCaughtUp(members);
   }
 }

@@ -1,14 +1,13 @@
+// A vote lasts for its whole term, whatever happens to the voter. Two things usually hide a forgotten vote: the
+// winner's no-op makes the voter's log too new for a rival, and the rival soon leaves the term. So here the voters lag
+// too far behind to accept the no-op, and the rival is paused just before its candidacy. Only the checkers judge the
+// votes.
+
 import { wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { Driver, type Steps } from './driver.ts';
-import { ANSWER_MS, fastCluster, Gate, TIMEOUT_MS, type Envelope } from './gate.ts';
-import { largeValue, scripted, WRITES_PER_SNAPSHOT } from './scenario.ts';
-
-/**
- * A vote lasts for its whole term, whatever happens to the voter. Two things usually hide a forgotten vote: the winner's
- * no-op makes the voter's log too new for a rival, and the rival soon leaves the term. So here the voters lag too far
- * behind to accept the no-op, and the rival is paused just before its candidacy. Only the checkers judge the votes.
- */
+import { largeValue, WRITES_PER_SNAPSHOT } from './calls.ts';
+import { Driver, type Steps } from './driver-scenarios.ts';
+import { ANSWER_MS, fastCluster, Gate, scripted, TIMEOUT_MS, type Envelope } from './scenarios.ts';
 
 const VOTERS: readonly NodeId[] = ['S4', 'S5'];
 /** A leader with CheckQuorum usually steps down within this time. */
@@ -84,6 +83,7 @@ function* win(d: Driver, gate: Gate, candidate: NodeId): Steps<boolean> {
   return hasWon === true;
 }
 
+/** S4 and S5 vote for the winner and go through `events`. A rival then asks them for a vote in the same term. */
 export function keptVotes(...events: readonly (keyof typeof interludes)[]): Scenario {
   const name = `two servers vote, ${events.join(', ')}, and then a second candidate runs in that term`;
   const tags = events.includes('restart') && !events.includes('get a snapshot') ? ['restart-after-vote'] : [];

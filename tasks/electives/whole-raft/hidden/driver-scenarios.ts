@@ -1,3 +1,5 @@
+// The steps in which every script is written. Scripts call their `Driver` `d`.
+
 import { ask, canonicalText, connect, raftRules, wait, type Scenario, type WrongFact } from '#harness/suite';
 import type { KvOperation, KvOutcome, KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
 import {
@@ -7,11 +9,11 @@ import {
   orderByDuty,
   senderOf,
   statusIn,
-  type Leadership,
-} from './stalls.ts';
+  type ObservedLeadership,
+  type ObservedRun,
+} from './stall-checks.ts';
 
 type Reactions = NonNullable<Scenario['reactions']>;
-type ObservedRun = Parameters<Reactions>[0];
 export type Reaction = ReturnType<Reactions> extends Iterable<infer Item> ? Item : never;
 export type TraceEvent = ObservedRun['events'][number];
 
@@ -95,7 +97,10 @@ export class Driver {
     return last !== undefined && last.at >= sinceMs;
   }
 
-  /** Whether the servers talked before any of them raised its term. Such a server begins no election while it is cut off. */
+  /**
+   * Whether the servers talked before any of them raised its term. Such a server begins no election while it is cut
+   * off.
+   */
   get usesPreVote(): boolean {
     const first = this.run.events.find((event) =>
       event.kind === 'step'
@@ -105,7 +110,9 @@ export class Driver {
     return first?.kind === 'leave';
   }
 
-  /** States what must have happened for the script to test anything, and returns `outcome`. A falsy one fails no run. */
+  /**
+   * States what must have happened for the script to test anything, and returns `outcome`. A falsy one fails no run.
+   */
   assume<Outcome>(text: string, outcome: Outcome): Outcome {
     if (!outcome) this.missed.push(text);
     return outcome;
@@ -154,7 +161,9 @@ export class Driver {
     return (yield* this.waitForEvent(isSecondWrite, withinMs)) === true;
   }
 
-  /** Runs until the server has handled a message that is large enough for a part of a snapshot. Returns whether it has. */
+  /**
+   * Runs until the server has handled a message that is large enough for a part of a snapshot. Returns whether it has.
+   */
   *waitForLargeMessage(server: NodeId, withinMs: number): Steps<boolean> {
     const hasArrived = yield* this.waitForEvent((step) => {
       if (step.kind !== 'step' || step.node !== server || step.event.kind !== 'message') return undefined;
@@ -216,12 +225,12 @@ export class Driver {
     return yield* this.fail(electionRule, nodes, summary, expected);
   }
 
-  #leadershipOf(leader: NodeId): Leadership {
+  #leadershipOf(leader: NodeId): ObservedLeadership {
     return { leader, term: this.status(leader).term, atMs: this.run.now() };
   }
 
   /** Fails if the leadership has ended without a fault, which explains a missed deadline better than its symptom. */
-  *#failIfLost(group: readonly NodeId[], leadership: Leadership | undefined, expected: string): Steps {
+  *#failIfLost(group: readonly NodeId[], leadership: ObservedLeadership | undefined, expected: string): Steps {
     const lost = leadership && explainLostLeadership(this, group, leadership);
     if (lost) yield* this.fail(electionRule, lost.nodes, lost.summary, expected, lost.wrong);
   }
@@ -230,7 +239,7 @@ export class Driver {
   *requireStableLeader(group: readonly NodeId[] = this.servers, forMs = 100): Steps<NodeId> {
     const endMs = this.run.now() + ELECTION_MS;
     let leader = yield* this.requireLeader(group);
-    let leadership: Leadership | undefined;
+    let leadership: ObservedLeadership | undefined;
     while (this.run.now() < endMs) {
       const settled = yield* this.waitFor(() => this.settledLeaderOf(group), endMs - this.run.now());
       if (settled === undefined) break;
@@ -392,7 +401,9 @@ export class Driver {
     yield wait(0);
   }
 
-  /** Tries to make a server the leader, by pausing the others until it has begun elections. Returns whether it leads. */
+  /**
+   * Tries to make a server the leader, by pausing the others until it has begun elections. Returns whether it leads.
+   */
   *promote(server: NodeId, group: readonly NodeId[], attemptsMax = 5): Steps<boolean> {
     const others = group.filter((other) => other !== server);
     for (let attempt = 0; attempt < attemptsMax && this.leaderOf(group) !== server; attempt++) {

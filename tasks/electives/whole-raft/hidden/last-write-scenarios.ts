@@ -1,11 +1,10 @@
+// Runs in which a server crashes right after a write, even if it has begun the next one in the same handler.
+
 import { canonicalText, connect, heal, isEqual, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { CheckedLoad } from './checked-load.ts';
-import { Driver, ELECTION_MS, type Steps } from './driver.ts';
-import { ANSWER_MS, fastCluster } from './gate.ts';
-import { clientsWith, read, scripted, WRITES_PER_SNAPSHOT } from './scenario.ts';
-
-/** Runs in which a server crashes right after a write, even if it has begun the next one in the same handler. */
+import { readOp, WRITES_PER_SNAPSHOT } from './calls.ts';
+import { Driver, ELECTION_MS, type Steps } from './driver-scenarios.ts';
+import { ANSWER_MS, CheckedLoad, clientsWith, fastCluster, scripted } from './scenarios.ts';
 
 /** How a server's log compares with that of the others when it first crashes. */
 export const LOG_SHAPES = ['matching', 'short', 'longer', 'conflicting'] as const;
@@ -88,7 +87,7 @@ export function crashAfterEachKindOfWrite({ servers, log, values }: CrashSize): 
     yield* d.requireCaughtUp(next);
     yield heal;
     yield* d.inject('restart', d.servers);
-    yield* d.requireResult('C1', read());
+    yield* d.requireResult('C1', readOp());
   });
 }
 

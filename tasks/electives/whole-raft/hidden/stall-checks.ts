@@ -1,9 +1,10 @@
+// Explains a missed deadline from the run's statuses and deliveries. The first of `nodes` is the server that ought to
+// act.
+
 import { wrong, type Scenario, type WrongFact } from '#harness/suite';
 import type { NodeId, Status } from '#tasks/electives/whole-raft';
 
-/** Explains a missed deadline from the run's statuses and deliveries. The first of `nodes` is the server that ought to act. */
-
-type ObservedRun = Parameters<NonNullable<Scenario['reactions']>>[0];
+export type ObservedRun = Parameters<NonNullable<Scenario['reactions']>>[0];
 
 /** What a `Driver` observes. */
 interface Observer {
@@ -19,18 +20,18 @@ interface Stall {
   readonly wrong?: WrongFact;
 }
 
-type Step = Extract<ObservedRun['events'][number], { kind: 'step' }>;
+type StepEvent = Extract<ObservedRun['events'][number], { kind: 'step' }>;
 
-export const statusIn = (state: Step['after']): Status =>
+export const statusIn = (state: StepEvent['after']): Status =>
   (state['$status'] as Status | null | undefined) ?? { term: 0, isLeader: false, lastApplied: 0 };
 
-export const senderOf = ({ event }: Step): NodeId | undefined => ('from' in event ? event.from : undefined);
+export const senderOf = ({ event }: StepEvent): NodeId | undefined => ('from' in event ? event.from : undefined);
 
-const hasRaisedTerm = ({ before, after }: Step): boolean => statusIn(after).term > statusIn(before).term;
+const hasRaisedTerm = ({ before, after }: StepEvent): boolean => statusIn(after).term > statusIn(before).term;
 
-function stepsOf(driver: Observer, nodes: readonly NodeId[], sinceMs = 0): Step[] {
+function stepsOf(driver: Observer, nodes: readonly NodeId[], sinceMs = 0): StepEvent[] {
   return driver.run.events.filter(
-    (event): event is Step => event.kind === 'step' && event.at >= sinceMs && nodes.includes(event.node),
+    (event): event is StepEvent => event.kind === 'step' && event.at >= sinceMs && nodes.includes(event.node),
   );
 }
 
@@ -69,7 +70,7 @@ export function explainMissingLeader(driver: Observer, group: readonly NodeId[],
 }
 
 /** A leader, and a time at which all members of its group were in its term. */
-export interface Leadership {
+export interface ObservedLeadership {
   readonly leader: NodeId;
   readonly term: number;
   readonly atMs: number;
@@ -79,7 +80,7 @@ export interface Leadership {
 export function explainLostLeadership(
   driver: Observer,
   group: readonly NodeId[],
-  { leader, term, atMs }: Leadership,
+  { leader, term, atMs }: ObservedLeadership,
 ): Stall | undefined {
   const end = stepsOf(driver, group, atMs).find(({ node, before, after }) =>
     node === leader
@@ -123,7 +124,9 @@ export function orderByDuty(driver: Observer, leader: NodeId, follower: NodeId):
 /** Covers the variation in the network's delays. */
 const SILENCE_TOLERANCE = 1.5;
 
-/** Measures how long a follower has not heard from the leader of `term`, and compares that with the earlier intervals. */
+/**
+ * Measures how long a follower has not heard from the leader of `term`, and compares that with the earlier intervals.
+ */
 function silenceOf(
   driver: Observer,
   leader: NodeId,
