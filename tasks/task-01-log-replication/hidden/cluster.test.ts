@@ -1,13 +1,18 @@
+// Runs the learner's leader in a Raft cluster whose other parts are the references. matchIndex may count only entries
+// on the follower's disk (MATCH-SOUND), and a leader only appends (LAO). Logs that share an entry must agree up to it
+// (LM), every later leader must have each committed entry (LC), and no two servers may apply different entries at one
+// index (SMS).
+
 import {
   allHoldEntry1,
+  ask,
   connect,
-  crash,
   expect,
   figure7Peers,
   figure7Start,
+  hold,
   idleRuns,
   inOrder,
-  logOf,
   note,
   outlastingRuns,
   overtakenByTerm,
@@ -19,75 +24,26 @@ import {
   simulateAll,
   simulationOf,
   sizedRuns,
-  slowDisk,
-  stepsWithin,
   test,
   timeout,
   wait,
   writesOvertaken,
-  type Scenario,
-  type ScriptStep,
 } from '#harness/suite';
-import type { AppendEntries } from '#tasks/task-01-log-replication';
 import { leaderCalls, space } from './fuzz.ts';
+import {
+  deposedWhileWriting,
+  elect,
+  entriesLostInTransit,
+  keepsTermOfAnswer,
+  openOnly,
+  rejectionBurst,
+  until,
+} from './scenarios.ts';
 import { sizes } from './sizes.ts';
-
-const { until, elect, keepsTermOfAnswer } = stepsWithin(3000);
-
-/** Opens these one-way links, and cuts all others. */
-function openOnly(servers: readonly string[], ...links: readonly (readonly [from: string, to: string])[]): ScriptStep {
-  const isOpen = (from: string, to: string): boolean => links.some((link) => link[0] === from && link[1] === to);
-  const all = servers.flatMap((from) => servers.filter((to) => to !== from).map((to) => [from, to] as const));
-  return { do: 'cut', links: all.filter(([from, to]) => !isOpen(from, to)) };
-}
-const ask = (node: string, key: string, extra: object = {}): ScriptStep => ({
-  do: 'ask',
-  node,
-  message: { ...put(key), ...extra },
-});
-
-const entriesLostInTransit: Scenario = {
-  servers: 3,
-  manualTimers: ['election'],
-  start: Object.fromEntries(
-    ['S1', 'S2', 'S3'].map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1, 1, 1, 1) }]),
-  ),
-  name: 'the messages with entries 10 to 12 are lost',
-  script: [
-    ...elect('S1', 2),
-    until(
-      ['S2', 'S3'].map((node) => ({ node: 'S1', field: `matchIndex.${node}`, is: 9 })),
-      'S1 must raise matchIndex to 9 for both followers',
-      raftRules.replication,
-    ),
-    connect(['S1']),
-    ask('S1', 'x'),
-    ask('S1', 'y'),
-    ask('S1', 'z'),
-    wait(100),
-    note('S2 is back first, so a majority needs the copy on the disk of S1'),
-    connect(['S1', 'S2']),
-    until(
-      [{ node: 'S1', field: 'matchIndex.S2', is: 12 }],
-      'S1 must resend entries 10 to 12 once it can reach S2 again, and raise matchIndex[S2] to 12',
-      raftRules.replication,
-    ),
-    until(
-      [{ node: 'S1', field: 'commitIndex', is: 12 }],
-      "S1 must commit entries 10 to 12 once they are on its own disk and on S2's",
-      raftRules.replication,
-    ),
-    connect(['S1', 'S2', 'S3']),
-    until(
-      ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 12 })),
-      'every server must commit entries 10 to 12 once all servers are connected again',
-      raftRules.replication,
-    ),
-  ],
-};
 
 test('repairs followers with missing or conflicting entries', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'] as const;
+  // Followers lack entries, have extra ones, or both. The leader must also ignore the client's stale term.
   await simulate({
     scenario: {
       name: 'S1 leads term 8; S2 to S7 have the logs (a) to (f) of Raft Fig. 7',
@@ -102,7 +58,7 @@ test('repairs followers with missing or conflicting entries', async () => {
           raftRules.replication,
         ),
         note('the first client command of term 8 becomes entry 11; the client thinks that it is still term 6'),
-        ask('S1', 'x', { term: 6 }),
+        ask('S1', { ...put('x'), term: 6 }),
         until(
           ['S1', ...figure7Peers].flatMap((node) => [
             { node, field: 'log.length', is: 11 },
@@ -118,7 +74,9 @@ test('repairs followers with missing or conflicting entries', async () => {
     // Every tenth run of a test is repeated. With this number, that spares the slowest of the runs below.
     seeds: 4,
   });
+  // A leader that sends each entry only once leaves its followers behind.
   await simulate({ scenario: entriesLostInTransit, checkers, seeds: 1 });
+  // Clusters of one to seven servers, with followers whose logs differ from the leader's by up to 1,100 entries.
   await simulateAll(sizedRuns(sizes));
 });
 
@@ -143,13 +101,13 @@ test('does not count entries appended after the request was sent', () =>
           raftRules.replication,
         ),
         note('entry 2 reaches S2, but the answers of S2 are held back'),
-        { do: 'hold', from: 'S2', to: 'S1' },
-        ask('S1', 'x'),
+        ...hold(['S2'], ['S1']),
+        ask('S1', put('x')),
         until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 must replicate entry 2 to S2', raftRules.replication),
         wait(20),
         note('S2 receives nothing more; only S1 has entry 3'),
         openOnly(['S1', 'S2', 'S3'], ['S2', 'S1']),
-        ask('S1', 'y'),
+        ask('S1', put('y')),
         wait(5),
         note('now the answers arrive'),
         release,
@@ -173,48 +131,11 @@ test('does not count entries appended after the request was sent', () =>
     seeds: 5,
   }));
 
-const rejectionBurst = (order: 'oldest-first' | 'newest-first'): Scenario => ({
-  servers: 3,
-  manualTimers: ['election'],
-  start: { S1: { currentTerm: 1, log: logOf(1, 1, 1) }, S2: { currentTerm: 1, log: logOf(1, 1, 1) } },
-  name: `S3's log is empty; all its rejections arrive at once, ${order}`,
-  situations: [
-    inOrder(
-      'several rejections were held back',
-      { what: 'held', from: 'S3', to: 'S1', message: 'AppendEntries reply' },
-      { what: 'held', from: 'S3', to: 'S1', message: 'AppendEntries reply' },
-    ),
-  ],
-  script: [
-    { do: 'hold', from: 'S3', to: 'S1' },
-    ...elect('S1', 2),
-    note('S3 refuses one heartbeat after the other, but its answers are held back'),
-    wait(500),
-    note('they arrive while S3 hears nothing, so what S1 does about them shows in its next heartbeat'),
-    { do: 'cut', links: [['S1', 'S3']] },
-    { do: 'release', order },
-    wait(10),
-    connect(['S1', 'S2', 'S3']),
-    until(
-      [
-        { node: 'S3', field: 'log.length', is: 3 },
-        { node: 'S1', field: 'matchIndex.S3', is: 3 },
-      ],
-      'S1 must replicate its three entries to S3, and raise matchIndex[S3] to 3',
-      raftRules.replication,
-    ),
-    ask('S1', 'x'),
-    until(
-      ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 4 })),
-      'every server must commit entry 4',
-      raftRules.replication,
-    ),
-  ],
-});
-
 test('handles a burst of rejections from an empty follower', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM'] as const;
+  // All the rejections report the same fact, and must not push nextIndex below 1.
   await simulate({ scenario: rejectionBurst('oldest-first'), checkers, seeds: 5 });
+  // The same burst in reverse, because replies may overtake each other.
   await simulate({ scenario: rejectionBurst('newest-first'), checkers, seeds: 5 });
 });
 
@@ -235,8 +156,8 @@ test('ignores a successful reply from its previous term as leader', () =>
         wait(25),
         note('S1 replicates entry 2 of term 2 to S2, whose answers to S1 are held back'),
         connect(['S1', 'S2']),
-        { do: 'hold', from: 'S2', to: 'S1' },
-        ask('S1', 'x'),
+        ...hold(['S2'], ['S1']),
+        ask('S1', put('x')),
         until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 must replicate entry 2 to S2', raftRules.replication),
         wait(20),
         note('S3 wins term 3 with S4 and S5; S1 only listens'),
@@ -248,7 +169,7 @@ test('ignores a successful reply from its previous term as leader', () =>
         ),
         note('S3 replaces entry 2 on S2 with its own, of term 3'),
         connect(['S2', 'S3']),
-        ask('S3', 'y'),
+        ask('S3', put('y')),
         until(
           [{ node: 'S2', field: 'log.1.term', is: 3 }],
           "S3 must replace S2's entry 2 with its own entry of term 3",
@@ -275,193 +196,149 @@ test('ignores a successful reply from its previous term as leader', () =>
     seeds: 5,
   }));
 
-/** A heartbeat from S3 to S1. Both servers have entry 1. */
-const heartbeatOfTerm3: AppendEntries = {
-  type: 'AppendEntries',
-  term: 3,
-  leaderId: 'S3',
-  prevLogIndex: 1,
-  prevLogTerm: 1,
-  entries: [],
-  leaderCommit: 1,
-};
-
-/** Another server becomes leader while S1 is still writing its own entry to disk. */
-const deposedWhileWriting = (outcome: string, ending: readonly ScriptStep[]): Scenario => ({
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: `S1 is deposed while it writes a new entry to disk; ${outcome}`,
-  situations: [
-    inOrder('S1 heard of term 3 during its write', {
-      node: 'S1',
-      event: { from: 'S3', message: { term: 3 } },
-      isWriting: true,
-    }),
-  ],
-  script: [
-    ...elect('S1', 2),
-    until(
-      [{ node: 'S1', field: 'matchIndex.S2', is: 1 }],
-      'S1 must raise matchIndex[S2] to 1 while it can reach S2',
-      raftRules.replication,
-    ),
-    wait(25),
-    note("S1's disk is slow, and nobody hears of its entry 2"),
-    connect(['S2', 'S3']),
-    slowDisk('S1', 400),
-    ask('S1', 'x'),
-    note('S3 wins term 3 and commits another entry 2 with S2'),
-    ...elect('S3', 3),
-    ask('S3', 'y'),
-    until(
-      [{ node: 'S3', field: 'commitIndex', is: 2 }],
-      'S3 must commit entry 2 once it can reach a majority',
-      raftRules.replication,
-    ),
-    note('S1 hears of term 3'),
-    { do: 'inject', from: 'S3', to: 'S1', message: heartbeatOfTerm3 },
-    wait(10),
-    note('S1 and S2 hear each other when the write is done'),
-    crash('S3'),
-    connect(['S1', 'S2']),
-    wait(1500),
-    ...ending,
-  ],
-});
-
-const s2LeadsNext = deposedWhileWriting('S2 leads term 4', [...elect('S2', 4), wait(60)]);
-
-/**
- * Checks S2's leaderId, because the logs may not show the bug. If S1 wrongly sends an AppendEntries after its write, S2
- * may reject the entries.
- */
-const s2StaysFollower = deposedWhileWriting('S3 remains the leader of term 3', [
-  expect(
-    [{ node: 'S2', field: 'leaderId', is: 'S3' }],
-    'S2 must keep S3 as its leader, because only S3 may send AppendEntries in term 3',
-    raftRules.terms,
-  ),
-]);
-
-/** S1 learns of a higher term from a reply, and must persist that term. */
-const deposedByReply: Scenario = {
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'S1 gets a reply with a higher term, and then crashes',
-  script: [
-    ...elect('S1', 2),
-    until([{ node: 'S2', field: 'currentTerm', is: 2 }], 'S2 must adopt term 2 once it can hear S1'),
-    note('S2 begins term 3, and nobody hears it'),
-    connect(['S1', 'S3']),
-    timeout('S2', 'election'),
-    wait(60),
-    note('it answers the next heartbeat of S1 with its term'),
-    connect(['S1', 'S2']),
-    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 must adopt the higher term from a reply', raftRules.terms),
-    expect(
-      [{ node: 'S1', field: 'role', is: 'follower' }],
-      'S1 must become a follower when it adopts term 3',
-      raftRules.terms,
-    ),
-    ...keepsTermOfAnswer('S1', 3),
-  ],
-};
-
-/**
- * S1 sees two higher terms in quick succession. Catches code that awaits before it adopts a reply's term, although
- * currentTerm may be higher by then.
- */
-const twoHigherTerms: Scenario = {
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'S1 has a slow disk; it sees term 3 in a reply, and term 4 right after that',
-  situations: [
-    inOrder(
-      'term 4 arrived while S1 wrote term 3',
-      { node: 'S1', event: { from: 'S2', reply: { term: 3 } } },
-      { node: 'S1', event: { message: { term: 4 } }, isWriting: true },
-    ),
-  ],
-  script: [
-    ...elect('S1', 2),
-    wait(25),
-    connect(['S1', 'S3']),
-    timeout('S2', 'election'),
-    wait(60),
-    note('S2 has begun term 3, and its answers to S1 are held back'),
-    { do: 'hold', from: 'S2', to: 'S1' },
-    connect(['S1', 'S2']),
-    wait(120),
-    ...overtakenByTerm('S1', 'S2', 4),
-  ],
-};
-
-/**
- * Several successful replies arrive together. Catches code that reads matchIndex before an await and uses the stale,
- * lower value afterwards.
- */
-const successBurst: Scenario = {
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'several successful replies from S2 arrive at once, the newest first',
-  situations: [
-    inOrder(
-      "S2's replies were held back until S1 had both entries",
-      { what: 'held', from: 'S2', to: 'S1' },
-      { node: 'S1', event: { kind: 'reply', from: 'S2' }, before: { log: { length: 3 }, matchIndex: { S2: 1 } } },
-    ),
-  ],
-  script: [
-    ...elect('S1', 2),
-    until(
-      [{ node: 'S1', field: 'matchIndex.S2', is: 1 }],
-      'S1 must raise matchIndex[S2] to 1 while it can reach S2',
-      raftRules.replication,
-    ),
-    { do: 'hold', from: 'S2', to: 'S1' },
-    ...['x', 'y'].flatMap((key) => [ask('S1', key), wait(60)]),
-    { do: 'release', order: 'newest-first' },
-    wait(100),
-  ],
-};
-
-const lossyNetwork = { loss: 0.1, duplication: 0.1, late: 0.1 } as const;
-
-const threeWithPauses: Scenario = {
-  name: 'three servers; lost, duplicated and delayed messages; servers pause',
-  servers: 3,
-  network: lossyNetwork,
-  faults: { kinds: ['pause', 'pause', 'isolate'], episodes: 4, forMs: 2000 },
-  workload: { everyMs: 60, command: (count) => put(`key ${count}`) },
-  settleWithinMs: 10_000,
-};
-
-const fiveWithPartitions: Scenario = {
-  name: 'five servers; lost, duplicated and delayed messages; crashes, pauses and partitions',
-  servers: 5,
-  network: lossyNetwork,
-  faults: { kinds: ['pause', 'crash', 'split', 'isolate', 'one-way', 'bridge'], episodes: 5, forMs: 2500 },
-  workload: { everyMs: 80, command: (count) => put(`key ${count}`) },
-  settleWithinMs: 10_000,
-};
-
 test('replicates despite message loss, duplication, delays and pauses', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'] as const;
+  const lossyNetwork = { loss: 0.1, duplication: 0.1, late: 0.1 } as const;
+  // Scripted runs in which S1 is deposed or cut off.
   await simulateAll({
-    scenarios: [s2LeadsNext, s2StaysFollower, deposedByReply, entriesLostInTransit],
+    scenarios: [
+      // When its write ends, S1 no longer leads. It must not send its entry 2 to S2, which has committed another.
+      deposedWhileWriting('S2 leads term 4', [...elect('S2', 4), wait(60)]),
+      // The logs may not show that bug, because S2 may reject the entries. So this run checks S2's leaderId.
+      deposedWhileWriting('S3 remains the leader of term 3', [
+        expect(
+          [{ node: 'S2', field: 'leaderId', is: 'S3' }],
+          'S2 must keep S3 as its leader, because only S3 may send AppendEntries in term 3',
+          raftRules.terms,
+        ),
+      ]),
+      // A higher term that S1 learns from a reply must reach its disk.
+      {
+        ...allHoldEntry1(['S1', 'S2', 'S3']),
+        name: 'S1 gets a reply with a higher term, and then crashes',
+        script: [
+          ...elect('S1', 2),
+          until([{ node: 'S2', field: 'currentTerm', is: 2 }], 'S2 must adopt term 2 once it can hear S1'),
+          note('S2 begins term 3, and nobody hears it'),
+          connect(['S1', 'S3']),
+          timeout('S2', 'election'),
+          wait(60),
+          note('it answers the next heartbeat of S1 with its term'),
+          connect(['S1', 'S2']),
+          until(
+            [{ node: 'S1', field: 'currentTerm', is: 3 }],
+            'S1 must adopt the higher term from a reply',
+            raftRules.terms,
+          ),
+          expect(
+            [{ node: 'S1', field: 'role', is: 'follower' }],
+            'S1 must become a follower when it adopts term 3',
+            raftRules.terms,
+          ),
+          ...keepsTermOfAnswer('S1', 3),
+        ],
+      },
+      // The leader must resend lost entries, although no further command arrives.
+      entriesLostInTransit,
+    ],
     checkers,
     seeds: 3,
   });
+  // Replies arrive in quick succession with other events. Here matchIndex must also never decrease, nextIndex must stay
+  // above it (both PROGRESS), and a server may vote only once in a term (ONE-VOTE).
   await simulateAll({
-    scenarios: [twoHigherTerms, successBurst],
+    scenarios: [
+      // Catches code that awaits before it adopts a reply's term, although currentTerm may be higher by then.
+      {
+        ...allHoldEntry1(['S1', 'S2', 'S3']),
+        name: 'S1 has a slow disk; it sees term 3 in a reply, and term 4 right after that',
+        situations: [
+          inOrder(
+            'term 4 arrived while S1 wrote term 3',
+            { node: 'S1', event: { from: 'S2', reply: { term: 3 } } },
+            { node: 'S1', event: { message: { term: 4 } }, isWriting: true },
+          ),
+        ],
+        script: [
+          ...elect('S1', 2),
+          wait(25),
+          connect(['S1', 'S3']),
+          timeout('S2', 'election'),
+          wait(60),
+          note('S2 has begun term 3, and its answers to S1 are held back'),
+          ...hold(['S2'], ['S1']),
+          connect(['S1', 'S2']),
+          wait(120),
+          ...overtakenByTerm('S1', 'S2', 4),
+        ],
+      },
+      // Catches code that reads matchIndex before an await, and uses the stale, lower value afterwards.
+      {
+        ...allHoldEntry1(['S1', 'S2', 'S3']),
+        name: 'several successful replies from S2 arrive at once, the newest first',
+        situations: [
+          inOrder(
+            "S2's replies were held back until S1 had both entries",
+            { what: 'held', from: 'S2', to: 'S1' },
+            { node: 'S1', event: { kind: 'reply', from: 'S2' }, before: { log: { length: 3 }, matchIndex: { S2: 1 } } },
+          ),
+        ],
+        script: [
+          ...elect('S1', 2),
+          until(
+            [{ node: 'S1', field: 'matchIndex.S2', is: 1 }],
+            'S1 must raise matchIndex[S2] to 1 while it can reach S2',
+            raftRules.replication,
+          ),
+          ...hold(['S2'], ['S1']),
+          ...['x', 'y'].flatMap((key) => [ask('S1', put(key)), wait(60)]),
+          { do: 'release', order: 'newest-first' },
+          wait(100),
+        ],
+      },
+    ],
     checkers: [...checkers, 'PROGRESS', 'ONE-VOTE'],
     seeds: 2,
   });
-  await simulate({ scenario: threeWithPauses, checkers, seeds: 4 });
-  await simulate({ scenario: fiveWithPartitions, checkers, seeds: 6 });
+  // Random pauses and isolation under a steady load.
+  await simulate({
+    scenario: {
+      name: 'three servers; lost, duplicated and delayed messages; servers pause',
+      servers: 3,
+      network: lossyNetwork,
+      faults: { kinds: ['pause', 'pause', 'isolate'], episodes: 4, forMs: 2000 },
+      workload: { everyMs: 60, command: (count) => put(`key ${count}`) },
+      settleWithinMs: 10_000,
+    },
+    checkers,
+    seeds: 4,
+  });
+  // A larger cluster, whose random faults include crashes and partitions.
+  await simulate({
+    scenario: {
+      name: 'five servers; lost, duplicated and delayed messages; crashes, pauses and partitions',
+      servers: 5,
+      network: lossyNetwork,
+      faults: { kinds: ['pause', 'crash', 'split', 'isolate', 'one-way', 'bridge'], episodes: 5, forMs: 2500 },
+      workload: { everyMs: 80, command: (count) => put(`key ${count}`) },
+      settleWithinMs: 10_000,
+    },
+    checkers,
+    seeds: 6,
+  });
+  // Writes are slow and elections frequent, so what a handler checked before an await is soon stale. A server may lead
+  // only a term that it has won (ROLES), and must not lower a matchIndex in that term (MATCH-MONO).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', 'MATCH-MONO', ...checkers],
     seeds: 5,
   });
+  // Two servers start with long logs that have diverged, and a command arrives only every 700 ms.
   await simulate(simulationOf(space, { servers: 2, levels: ['long diverged logs', 'rare requests'], variant: 12 }));
+  // Random sequences of commands, heartbeats and replies at one leader, over several terms.
   await sample(leaderCalls, 16);
+  // Every follower must catch up, although no further command arrives.
   await simulateAll(idleRuns(space));
+  // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
 });

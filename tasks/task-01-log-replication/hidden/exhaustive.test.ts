@@ -1,24 +1,9 @@
-import { explore, logOf, put, raftRules, test, type Explored } from '#harness/suite';
+// Tries every order of events between a leader and one follower. matchIndex must never count an entry that the follower
+// lacks (MATCH-SOUND), decrease, or reach nextIndex (PROGRESS), and Raft's invariants for logs must hold. Some order
+// must commit all entries, so that a leader that sends nothing fails too.
 
-/** S1 leads term 2, and its first messages are in flight. */
-const s1Leads: NonNullable<Explored['setup']> = [
-  { do: 'fire', node: 'S1', timer: 'election' },
-  { do: 'deliver', until: { node: 'S1', field: 'role', is: 'leader' } },
-];
-
-const oneFollower: Omit<Explored, 'name' | 'may'> = {
-  servers: 2,
-  network: 'reordering',
-  setup: s1Leads,
-  checkers: ['MATCH-SOUND', 'PROGRESS', 'LAO', 'LM', 'MAJORITY', 'LC', 'SMS'],
-  statesMax: 150_000,
-};
-
-/** The leader must ignore the term that a client supplies. */
-const putWithWrongTerm = { ...put('x'), term: 99 };
-
-/** The number of heartbeats is unlimited, because solutions differ in how many messages they need. */
-const heartbeats = { do: 'fire', nodes: ['S1'], timer: 'heartbeat' } as const;
+import { explore, logOf, put, raftRules, test } from '#harness/suite';
+import { heartbeats, oneFollower, putWithWrongTerm } from './models.ts';
 
 test('updates an empty follower, regardless of message order', () =>
   explore({

@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   checkFields,
   drawCluster,
@@ -29,10 +31,9 @@ import {
   resetsProgress,
   sendsNewEntry,
   staysLeader,
+  type StepCheck,
 } from './leader-checks.ts';
 import { sizes } from './sizes.ts';
-
-type Check = NonNullable<RowStep['check']>;
 
 /**
  * A follower's reply to the request that call number `sentAt` returned. The reply may arrive at any later time, and
@@ -126,7 +127,11 @@ class LeaderScript {
     this.#heartbeat(peer, probesBefore(peer, length));
   }
 
-  #heartbeat(from: NodeId, check?: Check, replyFields: Omit<AppendEntriesReply, 'term'> = { success: true }): Reply {
+  #heartbeat(
+    from: NodeId,
+    check?: StepCheck,
+    replyFields: Omit<AppendEntriesReply, 'term'> = { success: true },
+  ): Reply {
     const reply = { from, sentAt: this.steps.length, reply: { term: this.#term, ...replyFields } };
     if (this.#replies.some((earlier) => earlier.from === from)) this.#nowMs += 50;
     this.#replies.push(reply);
@@ -168,17 +173,17 @@ class LeaderScript {
     );
   }
 
-  #addAsLeader(call: Call, check: Check): void {
+  #addAsLeader(call: Call, check: StepCheck): void {
     const invariants = staysLeader(this.#self, this.#term, this.#log);
     this.#add(call, (outcome) => invariants(outcome) ?? check(outcome));
   }
 
-  #add(call: Call, check: Check): void {
+  #add(call: Call, check: StepCheck): void {
     this.steps.push({ calls: [{ atMs: this.#nowMs, ...call }], check });
   }
 }
 
-function leaderRow(random: Random): Row {
+function drawLeaderRow(random: Random): Row {
   const { servers, self, peers } = drawCluster(random);
   const { currentTerm, log, commitIndex } = drawFollowerLog(random);
   const script = new LeaderScript(random, self, peers);
@@ -195,8 +200,7 @@ function leaderRow(random: Random): Row {
   };
 }
 
-export const leaderCalls: FuzzTarget = property({ rule: raftRules.replication, row: leaderRow });
-
+export const leaderCalls: FuzzTarget = property({ rule: raftRules.replication, row: drawLeaderRow });
 const core: ConfigurationSpace = raftCoreSpace(['MATCH-SOUND', 'PROGRESS']);
 
 /**

@@ -3,21 +3,23 @@ import {
   checkPersisted,
   findWrongField,
   plainProblem,
+  sentBy,
   wrong,
   type RowStep,
   type StepOutcome,
 } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState, Term } from '#tasks/task-01-log-replication';
-import { findMessageProblem, messagesOf, wrongMessage } from './messages.ts';
+import { findMessageProblem, messagesOf, wrongMessage } from './checks.ts';
 
-type Check = NonNullable<RowStep['check']>;
+/** A check that runs between the calls of a row. The random rows of fuzz.ts use the checks in this file. */
+export type StepCheck = NonNullable<RowStep['check']>;
 
 const matchIndexOf = (state: Partial<RaftState>, peer: NodeId): Index => state.matchIndex?.[peer] ?? 0;
 const nextIndicesOf = (state: Partial<RaftState>): RaftState['nextIndex'] => state.nextIndex ?? {};
 const lastIndexOf = ({ prevLogIndex, entries }: AppendEntries): Index => prevLogIndex + entries.length;
 
 /** Checks the invariants that must hold after every call while `self` is the leader. */
-export function staysLeader(self: NodeId, currentTerm: Term, log: readonly LogEntry[]): Check {
+export function staysLeader(self: NodeId, currentTerm: Term, log: readonly LogEntry[]): StepCheck {
   return (outcome) => {
     const { state } = outcome;
     const tooLow = Object.entries(nextIndicesOf(state)).find(([peer, next]) => !(next > matchIndexOf(state, peer)));
@@ -54,7 +56,7 @@ export function staysLeader(self: NodeId, currentTerm: Term, log: readonly LogEn
   };
 }
 
-export function resetsProgress(peers: readonly NodeId[]): Check {
+export function resetsProgress(peers: readonly NodeId[]): StepCheck {
   return ({ state }) => {
     const next = state.log.length + 1;
     const problems = peers.map((peer) => {
@@ -71,7 +73,7 @@ export function resetsProgress(peers: readonly NodeId[]): Check {
   };
 }
 
-export function keepsMatchIndex(peers: readonly NodeId[]): Check {
+export function keepsMatchIndex(peers: readonly NodeId[]): StepCheck {
   return ({ before, state }) => {
     const peer = peers.find((id) => matchIndexOf(before, id) !== matchIndexOf(state, id));
     return (
@@ -88,7 +90,7 @@ export function keepsMatchIndex(peers: readonly NodeId[]): Check {
  * Requires a successful reply to raise matchIndex to the request's last index, unless matchIndex is already higher. The
  * leader may ignore the reply if any other call ran after the request, which call number `sentAt` made.
  */
-export function countsSuccess(peer: NodeId, sentAt: number): Check {
+export function countsSuccess(peer: NodeId, sentAt: number): StepCheck {
   return ({ before, state, history }) => {
     const confirmed = lastIndexOf(history[sentAt]?.result as AppendEntries);
     const [previousMatch, match] = [matchIndexOf(before, peer), matchIndexOf(state, peer)];
@@ -103,12 +105,11 @@ export function countsSuccess(peer: NodeId, sentAt: number): Check {
 
 /** Returns the messages for `peer` from the last two calls. The last call must be a heartbeat for `peer`. */
 function recentMessages(peer: NodeId, { history, result }: StepOutcome): readonly AppendEntries[] {
-  const effects = history.slice(-2).flatMap((outcome) => outcome.effects);
-  const sent = effects.flatMap((effect) => (effect.kind === 'send' && effect.to === peer ? [effect.message] : []));
+  const sent = sentBy(history.slice(-2)).flatMap(({ to, message }) => (to === peer ? [message] : []));
   return [...sent, result] as AppendEntries[];
 }
 
-export function probesBefore(peer: NodeId, rejectedIndex: Index): Check {
+export function probesBefore(peer: NodeId, rejectedIndex: Index): StepCheck {
   return (outcome) =>
     recentMessages(peer, outcome).some(({ prevLogIndex }) => prevLogIndex < rejectedIndex)
       ? undefined
@@ -118,7 +119,7 @@ export function probesBefore(peer: NodeId, rejectedIndex: Index): Check {
         );
 }
 
-export function sendsNewEntry(peer: NodeId, index: Index): Check {
+export function sendsNewEntry(peer: NodeId, index: Index): StepCheck {
   return (outcome) =>
     matchIndexOf(outcome.state, peer) < index - 1 ||
     recentMessages(peer, outcome).some((message) => message.prevLogIndex < index && lastIndexOf(message) >= index)
@@ -129,7 +130,7 @@ export function sendsNewEntry(peer: NodeId, index: Index): Check {
         );
 }
 
-export function isFollowerIn(currentTerm: Term, votedFor: NodeId | null, reason: string): Check {
+export function isFollowerIn(currentTerm: Term, votedFor: NodeId | null, reason: string): StepCheck {
   return (outcome) =>
     checkFields(wrong.state(), outcome.state, { currentTerm, role: 'follower', votedFor }, reason) ??
     checkFields(wrong.state(), outcome.state, { log: outcome.before.log }, 'only another leader may replace entries') ??
