@@ -1,25 +1,11 @@
-import { explore, logOf, put, raftRules, test, type Explored } from '#harness/suite';
-import type { AppendEntries } from '#tasks/task-02-log-matching';
+// Tries every order of events between a leader and a follower that may crash twice. In no order may the follower
+// confirm what is not on its disk (DUR, MATCH-SOUND), or break Raft's invariants for logs and commits. Some order must
+// reach each model's goal, so that a follower that rejects everything fails too.
+
+import { explore, logOf, put, raftRules, test } from '#harness/suite';
+import { appendFromLog } from './calls.ts';
 
 const checkers = ['MATCH-SOUND', 'DUR', 'COMMIT-MONO', 'LM', 'MAJORITY', 'LC', 'SMS'] as const;
-
-/** S1 wins term 3 with the vote of S3, which then crashes. S2 has received no messages. */
-const s1LeadsTerm3: NonNullable<Explored['setup']> = [
-  { do: 'fire', node: 'S1', timer: 'election' },
-  { do: 'deliver', among: ['S1', 'S3'] },
-  { do: 'crash', node: 'S3' },
-];
-
-/** Entries that S1 sent to S2 as leader of term 2. S1 crashed before persisting them. */
-const appendFromTerm2: AppendEntries = {
-  type: 'AppendEntries',
-  term: 2,
-  leaderId: 'S1',
-  prevLogIndex: 1,
-  prevLogTerm: 1,
-  entries: logOf(1, 2, 2).slice(1),
-  leaderCommit: 1,
-};
 
 test('keeps acknowledged entries, regardless of message order', () =>
   explore({
@@ -31,12 +17,23 @@ test('keeps acknowledged entries, regardless of message order', () =>
       S3: { currentTerm: 2, votedFor: 'S1', log: logOf(1) },
     },
     network: 'reordering',
-    setup: s1LeadsTerm3,
+    // S1 wins term 3 with the vote of S3, which then crashes. S2 has received no messages.
+    setup: [
+      { do: 'fire', node: 'S1', timer: 'election' },
+      { do: 'deliver', among: ['S1', 'S3'] },
+      { do: 'crash', node: 'S3' },
+    ],
     may: [
       { do: 'ask', nodes: ['S1'], message: put('x'), times: 1 },
       { do: 'ask', nodes: ['S1'], message: put('y'), times: 1 },
       { do: 'fire', nodes: ['S1'], timer: 'heartbeat' },
-      { do: 'inject', from: 'S1', to: 'S2', message: appendFromTerm2 },
+      // S1 sent these entries as the leader of term 2, and crashed before it persisted them.
+      {
+        do: 'inject',
+        from: 'S1',
+        to: 'S2',
+        message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 1 }),
+      },
       { do: 'crash', nodes: ['S2'], times: 2 },
       { do: 'restart', nodes: ['S2'] },
     ],
@@ -51,17 +48,6 @@ test('keeps acknowledged entries, regardless of message order', () =>
     checkers,
     statesMax: 50_000,
   }));
-
-/** A leader may probe for the last matching index without sending entries (thesis §3.5). */
-const probe: AppendEntries = {
-  type: 'AppendEntries',
-  term: 3,
-  leaderId: 'S1',
-  prevLogIndex: 1,
-  prevLogTerm: 1,
-  entries: [],
-  leaderCommit: 3,
-};
 
 test('replaces conflicting entries, regardless of message order', () =>
   explore({
@@ -84,7 +70,13 @@ test('replaces conflicting entries, regardless of message order', () =>
     may: [
       { do: 'fire', nodes: ['S1'], timer: 'heartbeat' },
       { do: 'ask', nodes: ['S1'], message: put('y'), times: 1 },
-      { do: 'inject', from: 'S1', to: 'S2', message: probe },
+      // A leader may probe for the last matching index without sending entries (thesis §3.5).
+      {
+        do: 'inject',
+        from: 'S1',
+        to: 'S2',
+        message: appendFromLog(logOf(1, 1), { term: 3, prevLogIndex: 1, leaderCommit: 3 }),
+      },
       { do: 'crash', nodes: ['S2'], times: 2 },
       { do: 'restart', nodes: ['S2'] },
     ],

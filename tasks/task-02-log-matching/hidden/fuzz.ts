@@ -1,6 +1,6 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
-  checkFields,
-  checkPersisted,
   drawCluster,
   drawEntryCount,
   drawIndex,
@@ -11,94 +11,20 @@ import {
   raftCoreSpace,
   raftRules,
   swarm,
-  wrong,
   type ConfigurationSpace,
   type FuzzTarget,
   type Leadership,
-  type Problem,
   type Random,
   type Row,
   type RowStep,
-  type StepOutcome,
 } from '#harness/suite';
 import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
-import { appendFromLog } from './messages.ts';
+import { appendFromLog } from './calls.ts';
+import { checkReceiver } from './checks.ts';
 import { sizes } from './sizes.ts';
 
-/** Checks one call against the steps for an AppendEntries receiver in Raft Fig. 2. */
-function checkReceiver(message: AppendEntries, outcome: StepOutcome): Problem | undefined {
-  const { before, state, result } = outcome;
-  const { currentTerm, votedFor, role, log, commitIndex, leaderId } = before;
-  const { term, prevLogIndex, prevLogTerm } = message;
-  const checkReply = (expected: object, reason: string): Problem | undefined =>
-    checkFields(wrong.result(), result, expected, reason, "the reply's ");
-  if (term < currentTerm) {
-    const reason = `a message from term ${term} is stale in term ${currentTerm}, so it must be rejected and change nothing`;
-    return (
-      checkReply({ term: currentTerm, success: false }, reason) ??
-      checkFields(wrong.state(), state, { currentTerm, votedFor, role, log, commitIndex, leaderId }, reason)
-    );
-  }
-  const localPrevTerm = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
-  const success = localPrevTerm === prevLogTerm;
-  return (
-    checkFields(wrong.state(), state, { currentTerm: term, role: 'follower' }, `the sender leads term ${term}`) ??
-    checkFields(
-      wrong.state(),
-      state,
-      { votedFor: term > currentTerm ? null : votedFor },
-      'votedFor is cleared when the term rises, and only then',
-    ) ??
-    checkReply({ term }, 'a reply carries currentTerm') ??
-    checkReply(
-      { success },
-      `this log has ${localPrevTerm === undefined ? 'no entry' : `term ${localPrevTerm}`} at prevLogIndex`,
-    ) ??
-    (success ? checkAccepted(message, outcome) : checkRejected(message, outcome)) ??
-    checkPersisted(outcome, success ? ['currentTerm', 'log'] : ['currentTerm'])
-  );
-}
-
-function checkAccepted(
-  { prevLogIndex, entries, leaderCommit }: AppendEntries,
-  { before, state }: StepOutcome,
-): Problem | undefined {
-  const firstNew = entries.findIndex(({ term }, i) => before.log[prevLogIndex + i]?.term !== term);
-  const [log, reason] =
-    firstNew < 0
-      ? [before.log, 'the message has no new or conflicting entry']
-      : [
-          [...before.log.slice(0, prevLogIndex), ...entries],
-          `from index ${prevLogIndex + firstNew + 1} on, the log must hold only the message's entries`,
-        ];
-  const lastVerifiedIndex = prevLogIndex + entries.length;
-  return (
-    checkFields(wrong.state(), state, { log }, reason) ??
-    checkFields(
-      wrong.state(),
-      state,
-      { commitIndex: Math.max(before.commitIndex, Math.min(leaderCommit, lastVerifiedIndex)) },
-      `commitIndex was ${before.commitIndex}, leaderCommit is ${leaderCommit}, and the message verifies the log up to index ${lastVerifiedIndex}`,
-    )
-  );
-}
-
-/**
- * Checks the state after a failed consistency check. The follower may delete the mismatched entry and all later
- * entries, because they conflict with the leader's log.
- */
-function checkRejected({ prevLogIndex }: AppendEntries, { before, state }: StepOutcome): Problem | undefined {
-  const log = before.log.slice(0, Math.max(prevLogIndex - 1, (state as Partial<RaftState>).log?.length ?? 0));
-  return checkFields(
-    wrong.state(),
-    state,
-    { log, commitIndex: before.commitIndex },
-    'the message failed the consistency check',
-  );
-}
-
 /** Draws an AppendEntries from `leader`. Favours messages that start near the index where the two logs diverge. */
-function drawMessage(random: Random, leader: Leadership, followerLog: Leadership['log']): AppendEntries {
+function drawAppendEntries(random: Random, leader: Leadership, followerLog: Leadership['log']): AppendEntries {
   const { term, leaderId, log, commitIndex } = leader;
   const lastMatchingIndex = log.findLastIndex((entry, i) => entry.term === followerLog[i]?.term) + 1;
   const prevLogIndex = drawIndex(
@@ -119,14 +45,14 @@ function drawMessages(random: Random, leaders: readonly Leadership[], initialLog
     drawList(random, 6, () => {
       const sender = random.chance(0.15) ? random.pick(leaders.slice(0, i + 1)) : leader;
       const isRepeated = messages.length > 0 && random.chance(0.2);
-      const message = isRepeated ? random.pick(messages) : drawMessage(random, sender, likelyLog);
+      const message = isRepeated ? random.pick(messages) : drawAppendEntries(random, sender, likelyLog);
       const { term, prevLogIndex, prevLogTerm, entries } = message;
       if (term === leader.term && entries.length > 0 && (likelyLog[prevLogIndex - 1]?.term ?? 0) === prevLogTerm)
         likelyLog = leader.log.slice(0, prevLogIndex + entries.length);
       messages.push(message);
     });
   }
-  return messages.length > 0 ? messages : [drawMessage(random, random.pick(leaders), initialLog)];
+  return messages.length > 0 ? messages : [drawAppendEntries(random, random.pick(leaders), initialLog)];
 }
 
 /**
@@ -147,7 +73,7 @@ function drawState(
     : { currentTerm: leader.term, votedFor: random.pick([null, leader.leaderId, self]), log, commitIndex };
 }
 
-function receiverRow(random: Random): Row {
+function drawReceiverRow(random: Random): Row {
   const { servers, self, peers } = drawCluster(random, 2);
   const leaders = drawLeaderships(random, peers);
   const state = drawState(random, self, random.pick(leaders.slice(0, 2)), leaders);
@@ -176,8 +102,7 @@ function receiverRow(random: Random): Row {
   };
 }
 
-export const receiverCalls: FuzzTarget = property({ rule: raftRules.receiver, row: receiverRow, weight: 30 });
-
+export const receiverCalls: FuzzTarget = property({ rule: raftRules.receiver, row: drawReceiverRow, weight: 30 });
 export const space: ConfigurationSpace = raftCoreSpace(['DUR', 'TERM-DUR', 'MATCH-SOUND', 'REPLIES']);
 
 export const targets: readonly FuzzTarget[] = [

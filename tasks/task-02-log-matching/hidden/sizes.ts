@@ -1,6 +1,6 @@
 import { narrowSizes, raftSizes } from '#harness/suite';
 
-const table = raftSizes(['DUR', 'MATCH-SOUND', 'COMMIT-MONO', 'SMS'], { skipsProbes: true });
+const allSizes = raftSizes(['DUR', 'MATCH-SOUND', 'COMMIT-MONO', 'SMS'], { skipsProbes: true });
 
 /** A follower sees commands only as entries, so a long burst is like a lag. It doesn't look at their clients. */
-export const sizes = narrowSizes(table, { commands: [0, 1, 10], retryAfter: ['no retry'], clients: ['one'] });
+export const sizes = narrowSizes(allSizes, { commands: [0, 1, 10], retryAfter: ['no retry'], clients: ['one'] });

@@ -1,18 +1,27 @@
-// Runs in which each write for one AppendEntries is the last before a crash. S2 hears nothing else, because the leader's
-// next message would hide a wrong log.
+// Runs in which each write for one AppendEntries is the last before a crash. S2 hears nothing else, because the
+// leader's next message would hide a wrong log.
 
-import { crashesAfterWrites, logOf, raftRules, simulateAll, traces, wait, wrong, type Scenario } from '#harness/suite';
+import {
+  crashesAfterWrites,
+  logOf,
+  raftRules,
+  say,
+  simulateAll,
+  traces,
+  wait,
+  wrong,
+  type Scenario,
+} from '#harness/suite';
 import type { RaftState, Term } from '#tasks/task-02-log-matching';
-import { appendFromLog } from './messages.ts';
+import { appendFromLog } from './calls.ts';
 
 type Reactions = NonNullable<Scenario['reactions']>;
-
 const leaderTerms = [1, 2, 4, 4];
+
 /** S2's first two entries match the leader's. */
 const MATCHING = 2;
 
 const format = (terms: readonly Term[]): string => `[${terms.join(' ')}]`;
-
 const isPrefix = (terms: readonly Term[], of: readonly Term[]): boolean => terms.every((term, i) => term === of[i]);
 
 /** S3 led terms 2 and 3, and S1 has won term 4 without S2's vote. */
@@ -25,12 +34,7 @@ const repair = (terms: readonly Term[]): Scenario => ({
     S2: { currentTerm: 3, votedFor: 'S3', log: logOf(...terms) },
   },
   script: [
-    {
-      do: 'inject',
-      from: 'S1',
-      to: 'S2',
-      message: appendFromLog(logOf(...leaderTerms), { term: 4, prevLogIndex: 1, count: 3 }),
-    },
+    ...say('S1', ['S2'], appendFromLog(logOf(...leaderTerms), { term: 4, prevLogIndex: 1, count: 3 })),
     wait(100),
   ],
 });

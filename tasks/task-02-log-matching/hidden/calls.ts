@@ -1,4 +1,7 @@
+import { figure7, logOf } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, Term } from '#tasks/task-02-log-matching';
+
+export type Log = readonly LogEntry[];
 
 interface AppendOptions {
   readonly term: Term;
@@ -23,3 +26,6 @@ export function appendFromLog(
     leaderCommit,
   };
 }
+
+/** The leader of Fig. 7 after its first client command in term 8. */
+export const figure7Leader: Log = [...figure7.leader, ...logOf(1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8).slice(10)];
