@@ -1,287 +1,273 @@
+// Runs the learner's state machine in a Raft cluster. Committed entries must be applied in order, each once
+// (APPLY-ORDER), and no two servers may apply different entries at one index (SMS). Results (RESULT) and stores
+// (REPLICAS) must agree everywhere. A reply must have the shape that its request requires (REPLIES), and a client may
+// get only the result of its own, committed command (ANSWER).
+
 import {
   allHoldEntry1,
+  ask,
   connect,
   crash,
+  hold,
   idleRuns,
   inOrder,
   note,
   outlastingRuns,
-  raftRules,
   release,
   restart,
   sample,
   simulate,
   simulateAll,
   sizedRuns,
-  stepsWithin,
+  slowDisk,
   test,
   wait,
-  type Scenario,
-  type ScriptStep,
 } from '#harness/suite';
-import type { Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
-import { cas, get, set } from './commands.ts';
-import { backlogSimulation, committedLogs, machineCalls, manyKeys, space } from './fuzz.ts';
+import { cas, get, logWith, set } from './calls.ts';
+import { committedLogs, machineCalls, manyKeys, space } from './fuzz.ts';
+import {
+  backlogSimulation,
+  edgeCaseCommand,
+  elect,
+  fiveServers,
+  haveApplied,
+  slowScenario,
+  threeServers,
+  unknownIncrement,
+  until,
+} from './scenarios.ts';
 import { sizes } from './sizes.ts';
-
-const { until, elect } = stepsWithin(1500);
-
-const ask = (node: string, command: Command): ScriptStep => ({ do: 'ask', node, message: { command } });
-const unknownCommand = { op: 'increment', key: '9', value: 1 } as unknown as Command;
-
-/** Waits until lastApplied equals `index` on all of `nodes`. */
-const haveApplied = (nodes: readonly string[], index: Index): ScriptStep =>
-  until(
-    nodes.map((node) => ({ node, field: 'lastApplied', is: index })),
-    `${nodes.join(', ')} must apply exactly the entries up to ${index}`,
-    raftRules.applying,
-  );
-
-const threeServers = ['S1', 'S2', 'S3'];
-const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
 const checkers = ['REPLIES', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER'] as const;
 
-/** S1 and S2 have an entry 2 that never reaches a majority. S3 then commits a different entry 2. */
-const replacedAtFollower: Scenario = {
-  ...allHoldEntry1(fiveServers),
-  name: 'entry 2 of term 2 is on two servers of five when term 3 begins',
-  script: [
-    ...elect('S1', 2),
-    wait(20),
-    note('S1 and S2 are cut off, and S1 gets a command'),
-    connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
-    ask('S1', set('x', 'lost')),
-    until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 must replicate entry 2 to S2'),
-    wait(60),
-    note('the others elect S3, which commits another entry 2'),
-    ...elect('S3', 3),
-    ask('S3', set('x', 'kept')),
-    haveApplied(['S3', 'S4', 'S5'], 2),
-    connect(fiveServers),
-    haveApplied(fiveServers, 2),
-    ask('S3', get('x')),
-    haveApplied(fiveServers, 3),
-  ],
-};
-
-/** S1 appends entries while partitioned, and the next leader replaces them. */
-const replacedAtLeader: Scenario = {
-  ...allHoldEntry1(threeServers),
-  name: 'a leader is partitioned from the others and keeps accepting commands',
-  situations: [
-    inOrder(
-      "S1's entry 3 was replaced",
-      { node: 'S1', after: { log: { 2: { term: 2 } } } },
-      { node: 'S1', after: { log: { 2: { term: 3 } } } },
-    ),
-  ],
-  script: [
-    ...elect('S1', 2),
-    ask('S1', set('x', 1)),
-    haveApplied(threeServers, 2),
-    note('S1 is cut off, and two commands reach it'),
-    connect(['S1'], ['S2', 'S3']),
-    ask('S1', set('x', 'lost')),
-    ask('S1', cas('x', 'lost', 'lost too')),
-    wait(60),
-    ...elect('S2', 3),
-    ask('S2', cas('x', 1, 2)),
-    haveApplied(['S2', 'S3'], 3),
-    connect(threeServers),
-    ask('S2', get('x')),
-    haveApplied(threeServers, 4),
-  ],
-};
-
-/** Catches code that reads ahead of commitIndex, and applies what it has read once commitIndex gets there. */
-const replacedWhileApplying: Scenario = {
-  ...allHoldEntry1(threeServers),
-  name: "S1's uncommitted entry 3 is replaced while its state machine is busy with earlier entries",
-  network: { delayMsMin: 1, delayMsMax: 1 },
-  situations: [
-    inOrder(
-      'S1 committed entry 2 with its own entry 3 in the log, which was then replaced',
-      { node: 'S1', before: { commitIndex: 0 }, after: { commitIndex: 2, log: { 2: { term: 2 } } } },
-      { node: 'S1', after: { log: { 2: { term: 3 } } } },
-    ),
-  ],
-  script: [
-    ...elect('S1', 2),
-    wait(20),
-    { do: 'slow-machine', node: 'S1', byMs: 200 },
-    connect(['S1', 'S2']),
-    { do: 'hold', from: 'S2', to: 'S1' },
-    ask('S1', set('x', 1)),
-    wait(60),
-    note("S1 is cut off and appends entry 3; only then does S2's confirmation of entry 2 arrive"),
-    { do: 'cut', links: [['S1', 'S2'] as const, ['S1', 'S3'] as const, ['S3', 'S1'] as const] },
-    ask('S1', set('x', 'lost')),
-    release,
-    wait(5),
-    connect(['S1'], ['S2', 'S3']),
-    ...elect('S2', 3),
-    ask('S2', set('x', 'kept')),
-    connect(threeServers),
-    haveApplied(['S1'], 3),
-  ],
-};
-
-/** A single server is its own majority, but only for the entries on its disk. */
-const singleServer: Scenario = {
-  ...allHoldEntry1(['S1']),
-  name: 'a single server with a slow disk gets a command',
-  script: [
-    { do: 'slow-disk', node: 'S1', byMs: 20 },
-    ...elect('S1', 2),
-    ask('S1', set('x', 1)),
-    // ctx.apply shows only after the writes before it.
-    wait(60),
-    haveApplied(['S1'], 2),
-  ],
-};
-
 test('never applies an entry that a later leader replaces', async () => {
-  await simulate({ scenario: replacedAtLeader, checkers, seeds: 5 });
-  await simulate({ scenario: replacedAtFollower, checkers, seeds: 5 });
-  // REPLICAS would report different stores, before SMS can report the wrong entry that causes them.
-  await simulateAll({ scenarios: [replacedWhileApplying, singleServer], checkers: ['APPLY-ORDER', 'SMS'], seeds: 1 });
+  // A leader must not apply its own entries before they are committed, because the next leader may replace them.
+  await simulate({
+    scenario: {
+      ...allHoldEntry1(threeServers),
+      name: 'a leader is partitioned from the others and keeps accepting commands',
+      situations: [
+        inOrder(
+          "S1's entry 3 was replaced",
+          { node: 'S1', after: { log: { 2: { term: 2 } } } },
+          { node: 'S1', after: { log: { 2: { term: 3 } } } },
+        ),
+      ],
+      script: [
+        ...elect('S1', 2),
+        ask('S1', { command: set('x', 1) }),
+        haveApplied(threeServers, 2),
+        note('S1 is cut off, and two commands reach it'),
+        connect(['S1'], ['S2', 'S3']),
+        ask('S1', { command: set('x', 'lost') }),
+        ask('S1', { command: cas('x', 'lost', 'lost too') }),
+        wait(60),
+        ...elect('S2', 3),
+        ask('S2', { command: cas('x', 1, 2) }),
+        haveApplied(['S2', 'S3'], 3),
+        connect(threeServers),
+        ask('S2', { command: get('x') }),
+        haveApplied(threeServers, 4),
+      ],
+    },
+    checkers,
+    seeds: 5,
+  });
+  // The same for a follower: S2 stores an entry 2 that never reaches a majority, and S3 commits another.
+  await simulate({
+    scenario: {
+      ...allHoldEntry1(fiveServers),
+      name: 'entry 2 of term 2 is on two servers of five when term 3 begins',
+      script: [
+        ...elect('S1', 2),
+        wait(20),
+        note('S1 and S2 are cut off, and S1 gets a command'),
+        connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
+        ask('S1', { command: set('x', 'lost') }),
+        until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 must replicate entry 2 to S2'),
+        wait(60),
+        note('the others elect S3, which commits another entry 2'),
+        ...elect('S3', 3),
+        ask('S3', { command: set('x', 'kept') }),
+        haveApplied(['S3', 'S4', 'S5'], 2),
+        connect(fiveServers),
+        haveApplied(fiveServers, 2),
+        ask('S3', { command: get('x') }),
+        haveApplied(fiveServers, 3),
+      ],
+    },
+    checkers,
+    seeds: 5,
+  });
+  // REPLICAS is omitted: it would report different stores before SMS can report the wrong entry that causes them.
+  await simulateAll({
+    scenarios: [
+      // Catches code that reads ahead of commitIndex, and applies what it has read once commitIndex gets there.
+      {
+        ...allHoldEntry1(threeServers),
+        name: "S1's uncommitted entry 3 is replaced while its state machine is busy with earlier entries",
+        network: { delayMsMin: 1, delayMsMax: 1 },
+        situations: [
+          inOrder(
+            'S1 committed entry 2 with its own entry 3 in the log, which was then replaced',
+            { node: 'S1', before: { commitIndex: 0 }, after: { commitIndex: 2, log: { 2: { term: 2 } } } },
+            { node: 'S1', after: { log: { 2: { term: 3 } } } },
+          ),
+        ],
+        script: [
+          ...elect('S1', 2),
+          wait(20),
+          { do: 'slow-machine', node: 'S1', byMs: 200 },
+          connect(['S1', 'S2']),
+          ...hold(['S2'], ['S1']),
+          ask('S1', { command: set('x', 1) }),
+          wait(60),
+          note("S1 is cut off and appends entry 3; only then does S2's confirmation of entry 2 arrive"),
+          { do: 'cut', links: [['S1', 'S2'] as const, ['S1', 'S3'] as const, ['S3', 'S1'] as const] },
+          ask('S1', { command: set('x', 'lost') }),
+          release,
+          wait(5),
+          connect(['S1'], ['S2', 'S3']),
+          ...elect('S2', 3),
+          ask('S2', { command: set('x', 'kept') }),
+          connect(threeServers),
+          haveApplied(['S1'], 3),
+        ],
+      },
+      // A single server is its own majority, but only for the entries on its disk.
+      {
+        ...allHoldEntry1(['S1']),
+        name: 'a single server with a slow disk gets a command',
+        script: [
+          slowDisk('S1', 20),
+          ...elect('S1', 2),
+          ask('S1', { command: set('x', 1) }),
+          // ctx.apply shows only after the writes before it.
+          wait(60),
+          haveApplied(['S1'], 2),
+        ],
+      },
+    ],
+    checkers: ['APPLY-ORDER', 'SMS'],
+    seeds: 1,
+  });
 });
 
-const toEntries = (term: number, commands: readonly Command[]): LogEntry[] =>
-  commands.map((command) => ({ term, command }));
-
-/** The commands in every server's log at the start of the run. */
-const history: readonly Command[] = [
-  set('a', { n: 1, of: [1, 2] }),
-  set('__proto__', 'p'),
-  cas('a', { of: [1, 2], n: 1 }, { n: 2 }),
-  unknownCommand,
-  cas('b', 1, 2),
-  { op: 'delete', key: '__proto__' },
-  set('10', 'ten'),
-  set('9', 'nine'),
-  get('a'),
-];
-
-const stateWithHistory: Partial<RaftState> = { currentTerm: 1, log: toEntries(1, history) };
-
 test('rebuilds the same state from the log after a crash', async () => {
+  // Every server starts with this log, which includes failing commands and unusual keys.
+  const log = logWith([
+    set('a', { n: 1, of: [1, 2] }),
+    set('__proto__', 'p'),
+    cas('a', { of: [1, 2], n: 1 }, { n: 2 }),
+    unknownIncrement,
+    cas('b', 1, 2),
+    { op: 'delete', key: '__proto__' },
+    set('10', 'ten'),
+    set('9', 'nine'),
+    get('a'),
+  ]);
+  // A restarted server applies its log from the first entry, and must arrive at the same store as the others.
   await simulate({
     scenario: {
       name: 'servers crash one after the other, and apply their logs again from the first entry',
       servers: 3,
       manualTimers: ['election'],
-      start: Object.fromEntries(threeServers.map((id) => [id, { ...stateWithHistory }])),
+      start: Object.fromEntries(threeServers.map((id) => [id, { currentTerm: 1, log }])),
       script: [
         ...elect('S1', 2),
-        ask('S1', set('10', { list: [0] })),
+        ask('S1', { command: set('10', { list: [0] }) }),
         haveApplied(threeServers, 10),
         note('S3 is gone while more is committed'),
         crash('S3'),
-        ask('S1', cas('10', { list: [0] }, { list: [1] })),
-        ask('S1', cas('a', { n: 1 }, 'too late')),
-        ask('S1', get('10')),
+        ask('S1', { command: cas('10', { list: [0] }, { list: [1] }) }),
+        ask('S1', { command: cas('a', { n: 1 }, 'too late') }),
+        ask('S1', { command: get('10') }),
         haveApplied(['S1', 'S2'], 13),
         restart('S3'),
         haveApplied(threeServers, 13),
         note('then all of them crash, and S2 leads'),
-        ...threeServers.map((node): ScriptStep => crash(node)),
-        ...threeServers.map((node): ScriptStep => restart(node)),
+        ...threeServers.map(crash),
+        ...threeServers.map(restart),
         wait(5),
         ...elect('S2', 3),
-        ask('S2', get('a')),
+        ask('S2', { command: get('a') }),
         haveApplied(threeServers, 14),
       ],
     },
     checkers,
     seeds: 2,
   });
+  // One call of applyCommitted must apply 300 entries, because no further call follows.
   await simulate(backlogSimulation(300));
 });
 
-/**
- * Builds a scenario in which commands commit in quick succession while `makeSlow` delays each server's state machine or
- * disk.
- */
-const slowScenario = (name: string, makeSlow: (node: string) => ScriptStep): Scenario => ({
-  ...allHoldEntry1(threeServers),
-  name,
-  script: [
-    ...elect('S1', 2),
-    ask('S1', set('k', 'k')),
-    haveApplied(threeServers, 2),
-    ...threeServers.map(makeSlow),
-    ask('S1', cas('k', 'k', 1)),
-    wait(15),
-    ask('S1', cas('k', 1, 2)),
-    wait(15),
-    ask('S1', cas('k', 2, 3)),
-    haveApplied(threeServers, 5),
-    ask('S1', get('k')),
-    haveApplied(threeServers, 6),
-  ],
-});
-
-const isolatedWhileApplying: Scenario = {
-  ...allHoldEntry1(threeServers),
-  name: "entries are committed while S1's state machine is busy, and then S1 is isolated",
-  script: [
-    ...elect('S1', 2),
-    { do: 'slow-machine', node: 'S1', byMs: 150 },
-    ask('S1', set('k', 1)),
-    until([{ node: 'S1', field: 'commitIndex', is: 2 }], 'S1 must commit entry 2 while its state machine is busy'),
-    ask('S1', cas('k', 1, 2)),
-    ask('S1', cas('k', 2, 3)),
-    until([{ node: 'S1', field: 'commitIndex', is: 4 }], 'S1 must commit entry 4 while its state machine is busy'),
-    connect(['S1'], ['S2', 'S3']),
-    haveApplied(['S1'], 4),
-  ],
-};
-
-const isolatedWhileWriting: Scenario = {
-  ...allHoldEntry1(threeServers),
-  name: 'S2 has a slow disk; it learns of two commits in a row, and then is isolated',
-  situations: [
-    inOrder('S2 learned of the second commit during a write', {
-      node: 'S2',
-      after: { commitIndex: 3 },
-      before: { commitIndex: 2 },
-      isWriting: true,
-    }),
-  ],
-  script: [
-    ...elect('S1', 2),
-    wait(20),
-    { do: 'slow-disk', node: 'S2', byMs: 100 },
-    ...[2, 3].flatMap((index) => [
-      ask('S1', set('k', index)),
-      until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 must learn that entry ${index} is committed`),
-    ]),
-    connect(['S1', 'S3']),
-    { do: 'slow-disk', node: 'S2', byMs: 0 },
-    haveApplied(['S2'], 3),
-  ],
-};
-
 test('applies each entry once when the state machine or disk is slow', async () => {
-  const slowMachine = slowScenario(
-    'each command takes the state machine 60 ms, and commands arrive faster than that',
-    (node) => ({
-      do: 'slow-machine',
-      node,
-      byMs: 60,
-    }),
-  );
-  await simulate({ scenario: slowMachine, checkers, seeds: 3 });
-  const slowDisk = slowScenario('each disk write takes 60 ms, and commands arrive faster than that', (node) => ({
-    do: 'slow-disk',
-    node,
-    byMs: 60,
-  }));
-  await simulate({ scenario: slowDisk, checkers, seeds: 3 });
-  await simulate({ scenario: isolatedWhileApplying, checkers, seeds: 3 });
-  await simulate({ scenario: isolatedWhileWriting, checkers, seeds: 2 });
+  // Further entries are committed while the machine is busy. Each cas succeeds only right after the one before it.
+  await simulate({
+    scenario: slowScenario(
+      'each command takes the state machine 60 ms, and commands arrive faster than that',
+      (node) => ({ do: 'slow-machine', node, byMs: 60 }),
+    ),
+    checkers,
+    seeds: 3,
+  });
+  // The same commands, for code that waits for a write while it applies entries.
+  await simulate({
+    scenario: slowScenario('each disk write takes 60 ms, and commands arrive faster than that', (node) =>
+      slowDisk(node, 60),
+    ),
+    checkers,
+    seeds: 3,
+  });
+  // S1 must apply the entries that were committed while it was busy, although no further message reaches it.
+  await simulate({
+    scenario: {
+      ...allHoldEntry1(threeServers),
+      name: "entries are committed while S1's state machine is busy, and then S1 is isolated",
+      script: [
+        ...elect('S1', 2),
+        { do: 'slow-machine', node: 'S1', byMs: 150 },
+        ask('S1', { command: set('k', 1) }),
+        until([{ node: 'S1', field: 'commitIndex', is: 2 }], 'S1 must commit entry 2 while its state machine is busy'),
+        ask('S1', { command: cas('k', 1, 2) }),
+        ask('S1', { command: cas('k', 2, 3) }),
+        until([{ node: 'S1', field: 'commitIndex', is: 4 }], 'S1 must commit entry 4 while its state machine is busy'),
+        connect(['S1'], ['S2', 'S3']),
+        haveApplied(['S1'], 4),
+      ],
+    },
+    checkers,
+    seeds: 3,
+  });
+  // The same for a follower that learns of the last commit during a write.
+  await simulate({
+    scenario: {
+      ...allHoldEntry1(threeServers),
+      name: 'S2 has a slow disk; it learns of two commits in a row, and then is isolated',
+      situations: [
+        inOrder('S2 learned of the second commit during a write', {
+          node: 'S2',
+          after: { commitIndex: 3 },
+          before: { commitIndex: 2 },
+          isWriting: true,
+        }),
+      ],
+      script: [
+        ...elect('S1', 2),
+        wait(20),
+        slowDisk('S2', 100),
+        ...[2, 3].flatMap((index) => [
+          ask('S1', { command: set('k', index) }),
+          until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 must learn that entry ${index} is committed`),
+        ]),
+        connect(['S1', 'S3']),
+        slowDisk('S2', 0),
+        haveApplied(['S2'], 3),
+      ],
+    },
+    checkers,
+    seeds: 2,
+  });
 });
 
 test('sends no client replies when servers in a cluster apply entries', () =>
@@ -291,11 +277,11 @@ test('sends no client replies when servers in a cluster apply entries', () =>
       name: 'clients send commands to the leader, and the followers apply them too',
       script: [
         ...elect('S1', 2),
-        ask('S1', set('x', 1)),
+        ask('S1', { command: set('x', 1) }),
         haveApplied(threeServers, 2),
-        ask('S2', get('x')),
-        ask('S1', get('x')),
-        ask('S1', cas('x', 2, 3)),
+        ask('S2', { command: get('x') }),
+        ask('S1', { command: get('x') }),
+        ask('S1', { command: cas('x', 2, 3) }),
         haveApplied(threeServers, 4),
         wait(120),
       ],
@@ -304,23 +290,8 @@ test('sends no client replies when servers in a cluster apply entries', () =>
     seeds: 2,
   }));
 
-/** Generates a mix of operations, some of which fail, on keys that plain objects tend to mishandle. */
-function edgeCaseCommand(count: number): object {
-  const key = ['10', '9', '__proto__', 'constructor', ''][count % 5] as string;
-  const value: Plain = count % 3 === 0 ? { n: count, in: { key } } : count % 2 === 0 ? [count] : count;
-  const commands: readonly Command[] = [
-    set(key, value),
-    cas(key, value, { n: count }),
-    set(key, count),
-    cas(key, count - 4, { from: count }),
-    get(key),
-    { op: 'delete', key },
-    unknownCommand,
-  ];
-  return { command: commands[(count * 3) % commands.length] };
-}
-
 test('keeps all stores identical through crashes and partitions', async () => {
+  // Random faults under a steady load, with failing commands and keys that plain objects tend to mishandle.
   await simulate({
     scenario: {
       name: 'five servers; lost, duplicated and delayed messages; crashes, partitions, slow machines',
@@ -338,11 +309,18 @@ test('keeps all stores identical through crashes and partitions', async () => {
     checkers: [...checkers, 'COMMIT-MONO'],
     seeds: 6,
   });
+  // Random commands, digests and out-of-order entries, compared with a model of the store.
   await sample(machineCalls, 25);
+  // Random logs that are committed in batches, and whose uncommitted entries are replaced in between.
   await sample(committedLogs, 10);
+  // Random commands and digests on a store that starts with up to 300 keys.
   await sample(manyKeys, 1);
+  // Every server must apply the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));
+  // The same for a single server whose state machine is far slower than the commands arrive.
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow machines'] }));
+  // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // Clusters of one or three servers, with up to 1,100 entries to apply.
   await simulateAll(sizedRuns(sizes));
 });

@@ -1,31 +1,17 @@
-import { explore, raftRules, test, type Explored } from '#harness/suite';
-import type { AppendEntries, Command, Index, LogEntry } from '#tasks/task-04-state-machine';
+// Tries every order in which a follower learns of three commits, finishes its commands, and crashes. In every order it
+// must apply the entries once each and in log order (APPLY-ORDER), with the right results (RESULT). Some order must
+// apply all three, so that code that applies nothing fails too.
 
-const commands: readonly Command[] = [
-  { op: 'put', key: 'k', value: 1 },
-  { op: 'cas', key: 'k', expected: 1, value: 2 },
-  { op: 'cas', key: 'k', expected: 1, value: 3 },
-];
-const log: LogEntry[] = commands.map((command) => ({ term: 1, command }));
-
-/** Builds a heartbeat from the leader of term 1. */
-const heartbeatWithCommit = (leaderCommit: Index): AppendEntries => ({
-  type: 'AppendEntries',
-  term: 1,
-  leaderId: 'S1',
-  prevLogIndex: 3,
-  prevLogTerm: 1,
-  entries: [],
-  leaderCommit,
-});
-
-type AllowedAction = Explored['may'][number];
+import { explore, raftRules, test } from '#harness/suite';
+import { cas, logWith, set } from './calls.ts';
+import { heartbeatWithCommit, type AllowedAction } from './models.ts';
 
 test('applies three entries in log order under every event order', () =>
   explore({
     name: 'S2 learns of three commits, one at a time; its state machine is slow, and it may crash once',
     servers: 3,
-    start: { S2: { currentTerm: 1, log } },
+    // Which cas succeeds depends on the order of the entries.
+    start: { S2: { currentTerm: 1, log: logWith([set('k', 1), cas('k', 1, 2), cas('k', 1, 3)]) } },
     network: 'reordering',
     may: [
       ...[1, 2, 3].map((index): AllowedAction => ({
@@ -34,6 +20,7 @@ test('applies three entries in log order under every event order', () =>
         to: 'S2',
         message: heartbeatWithCommit(index),
       })),
+      // Each of these timers ends the state machine's work on one entry.
       ...['work 1', 'work 2', 'work 3'].map((timer): AllowedAction => ({ do: 'fire', nodes: ['S2'], timer })),
       { do: 'crash', nodes: ['S2'], times: 1 },
       { do: 'restart', nodes: ['S2'] },

@@ -1,7 +1,8 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   canonicalText,
   checkFields,
-  connect,
   drawCluster,
   drawCounter,
   drawIndex,
@@ -12,32 +13,20 @@ import {
   raftCoreSpace,
   raftRules,
   simulate,
-  stepsWithin,
   swarm,
   wrong,
   type ConfigurationSpace,
   type FuzzTarget,
-  type Problem,
   type Random,
   type Row,
   type RowStep,
-  type Simulated,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
-import { apply, describeMismatch, get, matchesExpected, set, wrongPartOf, type Step } from './commands.ts';
-import { ModelStore } from './model-store.ts';
+import { apply, get, set, type Step } from './calls.ts';
+import { checkResult } from './checks.ts';
+import { ModelStore } from './random-calls.ts';
+import { backlogSimulation } from './scenarios.ts';
 import { sizes } from './sizes.ts';
-
-function checkResult(
-  index: Index,
-  [command, expectedResult]: Step,
-  result: unknown,
-  fact = wrong.result(...wrongPartOf(result, expectedResult)),
-): Problem | undefined {
-  return matchesExpected(result, expectedResult)
-    ? undefined
-    : plainProblem(describeMismatch(index, command, result, expectedResult), fact);
-}
 
 /** Builds a step that applies a command and then mutates the result, as a caller may do. */
 function commandStep(index: Index, step: Step): RowStep {
@@ -95,7 +84,7 @@ function digestStep(contentsAt: ReadonlyMap<number, string>): RowStep {
 }
 
 /** Builds a row of random commands and digests. The row first fills the state machine with `keyCount` keys. */
-function machineRow(random: Random, keyCount: number): Row {
+function drawMachineRow(random: Random, keyCount: number): Row {
   const model = new ModelStore(random);
   const steps: RowStep[] = [];
   const contentsAt = new Map<number, string>();
@@ -170,7 +159,7 @@ function commitStep(
  * Builds a row with several rounds. Each round replaces the uncommitted entries, as a new leader may, and commits some
  * of the new entries.
  */
-function logRow(random: Random): Row {
+function drawLogRow(random: Random): Row {
   const { servers, self } = drawCluster(random, 2);
   const model = new ModelStore(random);
   const committed: LogEntry[] = [];
@@ -200,43 +189,6 @@ function logRow(random: Random): Row {
   };
 }
 
-/**
- * Builds a simulation that commits `length` entries at once. One call of applyCommitted must apply them all, because no
- * further call follows.
- */
-export function backlogSimulation(length: number): Simulated {
-  const { until } = stepsWithin(60_000);
-  const log = Array.from({ length }, (_, i) => ({ term: 1, command: set('k', i) }));
-  const message = {
-    type: 'AppendEntries',
-    term: 1,
-    leaderId: 'S1',
-    prevLogIndex: length,
-    prevLogTerm: 1,
-    entries: [],
-    leaderCommit: length,
-  };
-  return {
-    scenario: {
-      name: `S2 restarts, learns that entries 1 to ${length} are committed, and then is isolated`,
-      servers: 2,
-      manualTimers: ['election'],
-      start: { S1: { currentTerm: 1, log }, S2: { currentTerm: 1, log } },
-      script: [
-        connect(['S2']),
-        { do: 'inject', from: 'S1', to: 'S2', message },
-        until(
-          [{ node: 'S2', field: 'lastApplied', is: length }],
-          'S2 must apply all committed entries without a further message',
-          raftRules.applying,
-        ),
-      ],
-    },
-    checkers: ['APPLY-ORDER'],
-    seeds: 1,
-  };
-}
-
 const core: ConfigurationSpace = raftCoreSpace(['REPLIES', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'ANSWER']);
 
 export const space: ConfigurationSpace = {
@@ -261,13 +213,16 @@ export const space: ConfigurationSpace = {
 };
 
 const rule = raftRules.operations;
-export const machineCalls: FuzzTarget = property({ rule, row: (random) => machineRow(random, 0), weight: 40 });
+export const machineCalls: FuzzTarget = property({ rule, row: (random) => drawMachineRow(random, 0), weight: 40 });
+
 export const manyKeys: FuzzTarget = property({
   rule,
-  row: (random) => machineRow(random, random.between(0, 300)),
+  row: (random) => drawMachineRow(random, random.between(0, 300)),
   weight: 2,
 });
-export const committedLogs: FuzzTarget = property({ rule: raftRules.applying, row: logRow, weight: 20 });
+
+export const committedLogs: FuzzTarget = property({ rule: raftRules.applying, row: drawLogRow, weight: 20 });
+
 const backlogs: FuzzTarget = {
   weight: 1,
   check: (random) => simulate(backlogSimulation(random.pick([1, 20, 70, 130, 300, 1100]))),
