@@ -1,28 +1,12 @@
-import { explore, put, raftRules, test, type Explored } from '#harness/suite';
+// Tries every order of events in elections among three or four servers. No order may elect two leaders in a term (ES)
+// or a leader that lacks a committed entry (LC), or let a server vote twice in a term (ONE-VOTE). Some order must reach
+// each model's goal, so that code that never elects anyone fails too.
 
-type Setup = NonNullable<Explored['setup']>;
-
-/** Only a leader reads these fields, and the election module does not use them. */
-const stale: NonNullable<Explored['stale']> = [
-  { fields: ['nextIndex', 'matchIndex'], unless: { field: 'role', is: 'leader' } },
-];
-
-const s1LeadsTerm1: Setup = [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }];
-
-/** S1 leads term 1 with two unreplicated entries. The others restart so that they know of no leader. */
-const twoEntriesOnS1: Setup = [
-  ...s1LeadsTerm1,
-  ...['x', 'y'].flatMap((key): Setup => [
-    { do: 'ask', node: 'S1', message: put(key) },
-    { do: 'deliver', among: ['S1'] },
-  ]),
-  ...['S2', 'S3'].flatMap((node): Setup => [
-    { do: 'crash', node },
-    { do: 'restart', node },
-  ]),
-];
+import { explore, put, raftRules, test } from '#harness/suite';
+import { s1CanWin, s1LeadsTerm1, stale, twoEntriesOnS1 } from './models.ts';
 
 test('never elects a server that is missing a committed entry', async () => {
+  // S1's log can be longer than another's and yet end in an earlier term, so the length alone must not decide.
   await explore({
     name: 'S1 has two entries from term 1, and a command arrives in term 2; each message arrives immediately or is lost',
     servers: 3,
@@ -55,6 +39,7 @@ test('never elects a server that is missing a committed entry', async () => {
     checkers: ['ES', 'LC', 'SMS'],
     statesMax: 200_000,
   });
+  // All entries before the election are from term 1, so the length must decide.
   await explore({
     name: 'S1 leads term 1; two commands, and an election in term 2; each message arrives immediately or is lost',
     servers: 3,
@@ -79,18 +64,9 @@ test('never elects a server that is missing a committed entry', async () => {
   });
 });
 
-const s1CanWin: NonNullable<Explored['goals']> = [
-  {
-    node: 'S1',
-    when: [{ field: 'role', is: 'leader' }],
-    otherwise: 'S1 can never win an election',
-    rule: raftRules.votesCounted,
-  },
-];
-
-const checkers = ['DUR', 'ES', 'ONE-VOTE'] as const;
-
 test('elects at most one leader per term, regardless of message order', async () => {
+  const checkers = ['DUR', 'ES', 'ONE-VOTE'] as const;
+  // S2's vote decides the election, so S2 must remember it through a crash.
   await explore({
     name: 'S1 and S3 are candidates in the same term, and S2 may crash; messages may be reordered, duplicated or lost',
     servers: 3,
@@ -106,6 +82,7 @@ test('elects at most one leader per term, regardless of message order', async ()
     checkers,
     statesMax: 100_000,
   });
+  // A vote for S1 in term 1 may arrive in term 2, where it must not count.
   await explore({
     name: 'S1 is a candidate in terms 1 and 2, and S3 in term 2; messages may be reordered, duplicated or lost',
     servers: 3,
@@ -120,6 +97,7 @@ test('elects at most one leader per term, regardless of message order', async ()
     checkers,
     statesMax: 100_000,
   });
+  // Each candidate can get half of the votes, which is not a majority.
   await explore({
     name: 'four servers; S1 and S3 are candidates in the same term; messages may be reordered, duplicated or lost',
     servers: 4,

@@ -1,8 +1,7 @@
 import { narrowSizes, raftRules, raftSizes, timeout, type Scenario } from '#harness/suite';
-import type { RaftSize } from '#harness/unstable';
 
 /** If S2's log is out of date, S2 starts the first election, and must lose it. */
-const staleCandidacy = ({ shape }: RaftSize): NonNullable<Scenario['reactions']> =>
+const staleCandidacy = ({ shape }: { readonly shape: string }): NonNullable<Scenario['reactions']> =>
   function* (run) {
     if (shape !== 'short' && shape !== 'conflicting') return;
     const hasWon = (): boolean => run.state('S2')?.['role'] === 'leader';

@@ -6,14 +6,11 @@ import {
   drawIndex,
   drawLaterTerm,
   drawList,
-  plainProblem,
   shuffled,
   wrong,
   type Call,
-  type Problem,
   type Random,
   type RowStep,
-  type StepOutcome,
 } from '#harness/suite';
 import type {
   LogEnd,
@@ -23,7 +20,8 @@ import type {
   RequestVoteReply,
   Term,
 } from '#tasks/task-05-election-restriction';
-import { campaign, deliverPreVoteReply, deliverRequest, expectedVote, logEndOf, voteRequest } from './votes.ts';
+import { campaign, deliverPreVoteReply, deliverRequest, logEndOf, voteRequest } from './calls.ts';
+import { checkRequests, expectedVote } from './checks.ts';
 
 type ModelState = Pick<RaftState, 'currentTerm' | 'votedFor' | 'role' | 'leaderId' | 'log' | 'commitIndex'>;
 
@@ -32,7 +30,7 @@ interface Election {
   readonly replies: Map<NodeId, RequestVoteReply>;
 }
 
-interface Setup {
+interface ScriptSetup {
   readonly self: NodeId;
   readonly peers: readonly NodeId[];
   readonly hasPreVote: boolean;
@@ -49,41 +47,18 @@ export function drawLogEnd(random: Random, other: LogEnd, termMax: Term = Infini
   return lastLogTerm > 0 && lastLogIndex > 0 ? { lastLogTerm, lastLogIndex } : logEndOf([]);
 }
 
-/** Requires the candidate to send `request` to every peer, and only after it has written to disk. */
-export function checkRequests(
-  { effects }: Pick<StepOutcome, 'effects'>,
-  peers: readonly NodeId[],
-  request: RequestVote,
-): Problem | undefined {
-  const sends = effects
-    .filter((effect) => effect.kind === 'send')
-    .filter(({ message }) => !(message as RequestVote).preVote);
-  const skippedPeer = peers.find((peer) => !sends.some(({ to }) => to === peer));
-  if (skippedPeer)
-    return plainProblem(
-      `it sent no RequestVote to ${skippedPeer}; a candidate asks every peer`,
-      wrong.missing('send', { type: 'RequestVote', to: skippedPeer }),
-    );
-  if (sends[0] && effects.indexOf(sends[0]) < effects.findIndex(({ kind }) => kind === 'persist'))
-    return plainProblem('it asked for votes before its own vote was on disk', wrong.disk('votedFor'));
-  const reason = "a RequestVote carries the candidate's id, its term, and the index and term of its last entry";
-  return sends
-    .map((send) => checkFields(wrong.effect(send), send.message, request, reason, "the request's "))
-    .find(Boolean);
-}
-
 /** Builds calls for one server and tracks its expected state. Skips events on which correct designs may disagree. */
 export class ElectionScript {
   readonly steps: RowStep[] = [];
   readonly #random: Random;
-  readonly #setup: Setup;
+  readonly #setup: ScriptSetup;
   readonly #state: ModelState;
   readonly #elections: Election[] = [];
   readonly #requests = new Map<string, RequestVote>();
   #sets: Partial<RaftState> | undefined;
   #nowMs = TIMEOUT_MS;
 
-  constructor(random: Random, setup: Setup, state: Omit<ModelState, 'role' | 'leaderId'>) {
+  constructor(random: Random, setup: ScriptSetup, state: Omit<ModelState, 'role' | 'leaderId'>) {
     this.#random = random;
     this.#setup = setup;
     this.#state = { role: 'follower', leaderId: null, ...state };

@@ -1,3 +1,6 @@
+// A table row sees that a write happens, but not what it contains. These runs isolate S2, so they need no vote
+// counting.
+
 import {
   connect,
   crash,
@@ -5,8 +8,8 @@ import {
   logOf,
   raftRules,
   restart,
+  say,
   simulateAll,
-  stepsWithin,
   timeout,
   traces,
   wait,
@@ -15,20 +18,15 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { NodeId, Term } from '#tasks/task-05-election-restriction';
-import { voteRequest } from './votes.ts';
+import { voteRequest } from './calls.ts';
+import { until } from './scenarios.ts';
 
-// A table row sees that a write happens, but not what it contains. These runs isolate S2, so they need no vote counting.
+const oneEntry = logOf(1);
 
-const { until } = stepsWithin(1500);
-const log = logOf(1);
+const requestToS2 = (from: NodeId, term: Term, candidateLog = oneEntry): readonly ScriptStep[] =>
+  say(from, ['S2'], voteRequest(from, term, candidateLog));
 
-const request = (from: NodeId, term: Term, candidateLog = log): ScriptStep => ({
-  do: 'inject',
-  from,
-  to: 'S2',
-  message: voteRequest(from, term, candidateLog),
-});
-
+/** After `events`, S2 must be in `term` with its vote for `candidate`, both before and after a crash. */
 function keepsVote(name: string, events: readonly ScriptStep[], candidate: NodeId | null, term: Term): Scenario {
   const expected = `in term ${term}, with ${candidate ? `its vote for ${candidate}` : 'no vote'}`;
   const termAndVote = [
@@ -40,7 +38,7 @@ function keepsVote(name: string, events: readonly ScriptStep[], candidate: NodeI
     tags: candidate ? [] : ['no-vote'],
     servers: 3,
     manualTimers: ['election'],
-    start: { S2: { currentTerm: 2, log } },
+    start: { S2: { currentTerm: 2, log: oneEntry } },
     script: [
       connect(['S2']),
       // With leader stickiness, a server may reject all vote requests just after startup.
@@ -56,9 +54,9 @@ function keepsVote(name: string, events: readonly ScriptStep[], candidate: NodeI
 }
 
 export const voterCrashes: readonly Scenario[] = [
-  keepsVote('S2 gets a RequestVote for a higher term', [request('S1', 3)], 'S1', 3),
-  keepsVote('S2 gets a RequestVote for its current term', [request('S1', 2)], 'S1', 2),
-  keepsVote('S2 gets a RequestVote for a higher term with an empty log', [request('S1', 3, [])], null, 3),
+  keepsVote('S2 gets a RequestVote for a higher term', requestToS2('S1', 3), 'S1', 3),
+  keepsVote('S2 gets a RequestVote for its current term', requestToS2('S1', 2), 'S1', 2),
+  keepsVote('S2 gets a RequestVote for a higher term with an empty log', requestToS2('S1', 3, []), null, 3),
 ];
 
 export const candidateCrashes = keepsVote('S2 starts an election', [timeout('S2', 'election')], 'S2', 3);
@@ -67,8 +65,8 @@ const secondCandidate: Scenario = {
   name: "S2 has voted for S3 in term 2, and gets S1's RequestVote for term 3",
   servers: 3,
   manualTimers: ['election'],
-  start: { S2: { currentTerm: 2, votedFor: 'S3', log } },
-  script: [connect(['S2']), wait(300), request('S1', 3), wait(100)],
+  start: { S2: { currentTerm: 2, votedFor: 'S3', log: oneEntry } },
+  script: [connect(['S2']), wait(300), ...requestToS2('S1', 3), wait(100)],
 };
 
 /** A solution may use several writes, but none may change the vote while it holds the old term. */
