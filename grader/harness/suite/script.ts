@@ -45,7 +45,7 @@ export const release: ScriptStep = { do: 'release', order: 'oldest-first' };
 /** Delivers a fabricated message. Valid both in scripts and in the setup steps of model checking. */
 type InjectStep = Extract<ScriptStep, { do: 'inject' }>;
 
-/** Sends each message to each node in `to` on behalf of `from`, a script-controlled Byzantine node. */
+/** Delivers each message to each node in `to`, as if `from` had sent it. `from` may be correct or Byzantine. */
 export function say(from: NodeId, to: readonly NodeId[], ...messages: readonly Message[]): readonly InjectStep[] {
   return messages.flatMap((message) => to.map((one): InjectStep => ({ do: 'inject', from, to: one, message })));
 }
