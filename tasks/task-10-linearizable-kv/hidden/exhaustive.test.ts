@@ -1,12 +1,14 @@
+// Tries every order of events for one write and one read, while the leader may be replaced. The clients' history must
+// be linearizable (LIN), and Raft's own invariants must hold: state is on disk before a reply (DUR), a term has one
+// leader (ES), a leader has every committed entry (LC), and all servers apply the same entries (SMS).
+
 import { explore, logOf, raftRules, staleFields, table, test } from '#harness/suite';
 import { writeAtLeaderRow } from './rows.ts';
 
 const initialState = { currentTerm: 1, log: logOf(1) };
 
-/**
- * S1 was elected long ago. Messages may now be lost, and S2 may start an election unless it has recently heard from S1.
- */
 test('stays linearizable in every order of events', async () => {
+  // S1 was elected long ago. Messages may be lost, and S2 may start an election unless it has recently heard from S1.
   await explore({
     name: 'one client writes and another reads, while S2 may replace S1 as leader without S1 noticing',
     servers: 3,

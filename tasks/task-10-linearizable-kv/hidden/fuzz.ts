@@ -1,7 +1,10 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   allHoldEntry1,
   allOf,
   ask,
+  canonicalText,
   commonDimensions,
   connect,
   crash,
@@ -18,7 +21,6 @@ import {
   sessionDimensions,
   shuffled,
   simulate,
-  stepsWithin,
   swarm,
   wait,
   withFieldsReversed,
@@ -30,28 +32,10 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { Command, KvOperation, Plain } from '#tasks/task-10-linearizable-kv';
-import { checkers, LEASE_EXPIRY_MS, takeOver } from './cluster-setup.ts';
-import {
-  appends,
-  asReply,
-  cas,
-  failed,
-  failedCasRow,
-  fromClient,
-  isErrorCode,
-  isReadOf,
-  isType,
-  leaderState,
-  noEarlyResult,
-  ok,
-  read,
-  replyRow,
-  requestRow,
-  specRow,
-  stringify,
-  successRow,
-  write,
-} from './rows.ts';
+import { casOp, failed, fromClient, leaderState, ok, readOp, writeOp } from './calls.ts';
+import { appends, asReply, casOk, errorReply, noEarlyResult, readOk, writeOk } from './checks.ts';
+import { failedCasRow, replyRow, requestRow, specRow } from './rows.ts';
+import { checkers, elect, LEASE_EXPIRY_MS, takeOver, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 export const space: ConfigurationSpace = {
@@ -62,9 +46,10 @@ export const space: ConfigurationSpace = {
     name: 'term',
     endedBy: 'partition',
     holds: ['write', 'execution', 'incoming', 'outgoing'],
-    // The solution's own client may give up, which would hide a request that can never succeed. It never uses these keys.
-    directRequest: (count) => fromClient(`D${count}`, 1, write(`d${count}`, count)),
-    directRead: { request: (count) => fromClient(`R${count}`, 1, read(`d${count}`)), checker: 'CONFIRMED-WRITES' },
+    // The solution's own client may give up, which would hide a request that can never succeed. It never uses these
+    // keys.
+    directRequest: (count) => fromClient(`D${count}`, 1, writeOp(`d${count}`, count)),
+    directRead: { request: (count) => fromClient(`R${count}`, 1, readOp(`d${count}`)), checker: 'CONFIRMED-WRITES' },
     directSender: 'C1',
     retries: { isResult: (reply) => asReply(reply)?.type === 'write_ok', rule: raftRules.progress },
   },
@@ -79,12 +64,10 @@ export const space: ConfigurationSpace = {
     clients: { 'three clients': { clients: 3 }, 'one client': { clients: 1 }, 'five clients': { clients: 5 } },
     commands: {
       'odd keys and repeated values': (_settings, random) => ({ command: drawKvOperations(random) }),
-      'distinct values of one key': { command: (count) => (count % 3 === 0 ? write('x', count) : read('x')) },
+      'distinct values of one key': { command: (count) => (count % 3 === 0 ? writeOp('x', count) : readOp('x')) },
     },
   },
 };
-
-const { until, elect } = stepsWithin(20_000);
 
 /**
  * Draws a scenario in which C1's leader fails permanently. Followers fail too, until only the smallest possible
@@ -99,7 +82,7 @@ function drawFailover(random: Random): Scenario {
   const minority = servers.filter((id) => !majority.includes(id));
   const newLeader = random.pick(majority);
   const isPartition = random.chance(0.5);
-  const writeAndWait = (value: number, ms: number): ScriptStep[] => [ask('C1', write('x', value)), wait(ms)];
+  const writeAndWait = (value: number, ms: number): ScriptStep[] => [ask('C1', writeOp('x', value)), wait(ms)];
   return {
     ...allHoldEntry1(servers),
     clients: 1,
@@ -126,14 +109,14 @@ function drawFailover(random: Random): Scenario {
 function drawOperation(random: Random, from: Plain = drawStoredValue(random)): KvOperation {
   const key = random.pick(oddKeys);
   const value = random.chance(0.2) ? from : drawStoredValue(random);
-  return random.pick([cas(key, from, value), cas(key, from, value), write(key, value), read(key)]);
+  return random.pick([casOp(key, from, value), casOp(key, from, value), writeOp(key, value), readOp(key)]);
 }
 
 /**
- * Builds a row in which the leader receives writes and cas requests. It has no reads, because reads need not go through
+ * Draws a row in which the leader receives writes and cas requests. It has no reads, because reads need not go through
  * the log.
  */
-function updatesRow(random: Random): Row {
+function drawUpdatesRow(random: Random): Row {
   const firstSeq = drawCounter(random, 1);
   const operationOf = drawKvOperations(random);
   const requests = drawList(random, 6, (i) =>
@@ -159,23 +142,29 @@ function updatesRow(random: Random): Row {
   });
 }
 
-function outcomeRow(random: Random): Row {
+/** toReply must convert a random outcome of a random operation. */
+function drawOutcomeRow(random: Random): Row {
   const operation = drawOperation(random);
   const { type } = operation;
-  const name = `the outcome of ${stringify(operation)}`;
+  const name = `the outcome of ${canonicalText(operation)}`;
   if (type === 'read') {
     const value = drawStoredValue(random);
-    return replyRow(
+    return replyRow({
       name,
       operation,
-      ok(value),
-      isReadOf(value),
-      `read_ok with ${stringify(value)}`,
-      "A successful read returns the key's value. Only null means that the key is missing.",
-    );
+      outcome: ok(value),
+      replies: readOk(value),
+      because: "A successful read returns the key's value. Only null means that the key is missing.",
+    });
   }
   if (type === 'write' || !random.chance(0.7))
-    return replyRow(name, operation, ok(), isType(`${type}_ok`), `${type}_ok`, 'The command was executed.');
+    return replyRow({
+      name,
+      operation,
+      outcome: ok(),
+      replies: type === 'write' ? writeOk : casOk,
+      because: 'The command was executed.',
+    });
   const error = random.pick([
     'another value',
     'mismatch',
@@ -183,35 +172,36 @@ function outcomeRow(random: Random): Row {
     'no such value',
     'not equal',
   ]);
-  return replyRow(
+  return replyRow({
     name,
     operation,
-    failed(error),
-    isErrorCode(22),
-    'error 22',
-    'The state machine rejected the cas. Reply with error 20 only if the error text is "no such key". Any other text means a different error.',
-  );
+    outcome: failed(error),
+    replies: errorReply(22),
+    because:
+      'The state machine rejected the cas. Reply with error 20 only if the error text is "no such key". Any other text means a different error.',
+  });
 }
 
-function registerRow(random: Random): Row {
+/** specify must execute a random operation. A cas expects the key's value or a similar one. */
+function drawRegisterRow(random: Random): Row {
   const value = drawStoredValue(random);
   const operation = drawOperation(
     random,
     withFieldsReversed(random.chance(0.6) ? (drawSimilarValue(random, value) ?? 0) : value),
   );
   const before = random.chance(0.1) ? undefined : value;
-  const name = `${stringify(operation)} on ${before === undefined ? 'a missing key' : stringify(before)}`;
-  if (operation.type === 'write') return successRow(name, before, operation, operation.value, 'write_ok');
+  const name = `${canonicalText(operation)} on ${before === undefined ? 'a missing key' : canonicalText(before)}`;
+  if (operation.type === 'write') return specRow({ name, before, operation, after: operation.value, replies: writeOk });
   if (before === undefined)
     return specRow({
       name,
       operation,
-      isCorrect: operation.type === 'cas' ? isErrorCode(20, 22) : isErrorCode(20),
-      expected: 'error 20',
+      replies: operation.type === 'cas' ? errorReply(20, { orCode: 22 }) : errorReply(20),
     });
-  if (operation.type === 'read') return successRow(name, value, operation, value, `read_ok with ${stringify(value)}`);
-  return stringify(value) === stringify(operation.from)
-    ? successRow(name, value, operation, operation.to, 'cas_ok')
+  if (operation.type === 'read')
+    return specRow({ name, before: value, operation, after: value, replies: readOk(value) });
+  return canonicalText(value) === canonicalText(operation.from)
+    ? specRow({ name, before: value, operation, after: operation.to, replies: casOk })
     : failedCasRow(name, value, operation);
 }
 
@@ -219,9 +209,9 @@ export const anyFailover: FuzzTarget = {
   weight: 1,
   check: (random) => simulate({ scenario: drawFailover(random), checkers, seeds: 1 }),
 };
-export const anyUpdates = property({ rule: raftRules.requests, row: updatesRow });
-export const anyOutcome = property({ rule: raftRules.replies, row: outcomeRow });
-export const anyOperation = property({ rule: raftRules.specification, row: registerRow, weight: 100 });
+export const anyUpdates = property({ rule: raftRules.requests, row: drawUpdatesRow });
+export const anyOutcome = property({ rule: raftRules.replies, row: drawOutcomeRow });
+export const anyOperation = property({ rule: raftRules.specification, row: drawRegisterRow, weight: 100 });
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(space, { converges: true, outlasts: true, sizes: [sizes] }), weight: 8 },

@@ -1,14 +1,13 @@
 import type { SizeTable } from '#harness/suite';
-import { CLUSTER_SIZES } from '#harness/unstable';
-import { checkers } from './cluster-setup.ts';
-import { manyRequests, TRAFFIC } from './many-requests.ts';
+import { manyRequests, TRAFFIC } from './many-request-scenarios.ts';
+import { checkers } from './scenarios.ts';
 
 /**
  * The log and the sessions belong to earlier tasks, so this table has no shapes of a log at a crash. Nor has it 1,100
  * requests or entries, which would cost more than all its other runs.
  */
 const axes = {
-  servers: CLUSTER_SIZES,
+  servers: [1, 2, 3, 4, 5, 6, 7],
   /** They all come between a cas and its retry. */
   requests: [10, 130],
   traffic: TRAFFIC,

@@ -1,58 +1,43 @@
-import { allOf, raftRules, results, sample, table, tagged, test, type Row } from '#harness/suite';
-import type { KvOperation } from '#tasks/task-10-linearizable-kv';
-import { anyOperation, anyOutcome, anyUpdates } from './fuzz.ts';
+// Calls specify, onRequest and toReply directly. specify must behave like one register. onRequest must append each
+// update, and give no result before a majority has confirmed it. toReply must report each outcome, and return a
+// definite error only if the command can never take effect (Raft §8).
+
+import { allOf, canonicalText, raftRules, sample, table, test } from '#harness/suite';
 import {
-  appends,
-  asReply,
-  cas,
+  casOp,
   failed,
-  failedCasRow,
   followerState,
   fromClient,
-  indefiniteRow,
-  isErrorCode,
-  isReadOf,
-  isType,
   leaderState,
-  noEarlyResult,
-  notDroppedRow,
-  notLeaderRow,
   ok,
-  read,
+  readOp,
+  storedValue,
+  unknownOutcome,
+  writeOp,
+} from './calls.ts';
+import {
+  appends,
+  casOk,
+  errorReply,
+  indefiniteError,
+  noEarlyResult,
+  readOk,
   readsStoredValue,
+  writeOk,
+} from './checks.ts';
+import { anyOperation, anyOutcome, anyUpdates } from './fuzz.ts';
+import {
+  failedCasRow,
+  notDroppedRows,
+  notLeaderRows,
   replyRow,
   requestRow,
   specRow,
-  storedValue,
-  stringify,
-  successRow,
-  unknownOutcome,
-  write,
   writeAtLeaderRow,
 } from './rows.ts';
 
-/**
- * Returns no row if step 3's `toReply` may be at fault, because it throws or returns no reply. Only a leader is asked:
- * a follower that stays silent is slow but correct, because the client times out and tries another server.
- */
-async function notDroppedRows(): Promise<readonly Row[]> {
-  const attempt = ({ state = {}, servers, calls }: Pick<Row, 'state' | 'servers' | 'calls'>) =>
-    results({ rule: raftRules.requests, state, calls, ...(servers && { servers }) }).catch(() => undefined);
-  const request = fromClient('C1', 1, read('k1'));
-  const row = notDroppedRow(
-    'a read at the leader must get a reply',
-    leaderState,
-    request,
-    'The client gets a reply only if onRequest returns one, or passes the request to ctx.propose.',
-  );
-  const converted = await attempt({
-    state: { own: { request } },
-    calls: [{ call: 'toReply', on: 'own.request', with: ok(storedValue) }],
-  });
-  return (converted ? asReply(converted[0]?.result) : await attempt(row)) ? [row] : [];
-}
-
 test('appends each write and cas with its clientId and seq', async () => {
+  // A leader must append an update whatever its value, and give no result yet.
   await table({
     rule: raftRules.requests,
     rows: [
@@ -60,29 +45,31 @@ test('appends each write and cas with its clientId and seq', async () => {
       requestRow({
         name: 'a cas at the leader',
         state: leaderState,
-        requests: [fromClient('C2', 1, cas('x', 1, 2))],
+        requests: [fromClient('C2', 1, casOp('x', 1, 2))],
         check: allOf(appends({ op: 'cas', key: 'x', expected: 1, value: 2, clientId: 'C2', seq: 1 }), noEarlyResult),
         because: 'A cas goes into the log. The state machine evaluates it after applying all earlier entries.',
       }),
       requestRow({
         name: 'a write of the value 0',
         state: leaderState,
-        requests: [fromClient('C1', 7, write('y', 0))],
+        requests: [fromClient('C1', 7, writeOp('y', 0))],
         check: allOf(appends({ op: 'put', key: 'y', value: 0, clientId: 'C1', seq: 7 }), noEarlyResult),
-        because: 'A value can be any JSON value, including 0.',
         explains: ['wrong-commands'],
+        because: 'A value can be any JSON value, including 0.',
       }),
       requestRow({
         name: 'a write of the value that the key already holds',
         state: leaderState,
-        requests: [fromClient('C1', 4, write('k1', storedValue))],
+        requests: [fromClient('C1', 4, writeOp('k1', storedValue))],
         check: allOf(appends({ op: 'put', key: 'k1', value: storedValue, clientId: 'C1', seq: 4 }), noEarlyResult),
-        because: 'Every write must be proposed, even if it seems to change nothing.',
         explains: ['wrong-commands'],
+        because: 'Every write must be proposed, even if it seems to change nothing.',
       }),
     ],
   });
+  // Random series of updates from three clients, with odd keys and repeated values.
   await sample(anyUpdates, 20);
+  // A read need not go into the log, but the leader must not drop it.
   const rows = await notDroppedRows();
   if (rows.length > 0) await table({ rule: raftRules.requests, rows });
 });
@@ -91,11 +78,12 @@ test('answers no request from local state alone', () =>
   table({
     rule: raftRules.freshReads,
     rows: [
+      // Code that does nothing would pass the next row.
       writeAtLeaderRow,
       requestRow({
         name: 'a read at a leader that has received no messages for ten seconds',
         state: leaderState,
-        requests: [fromClient('C1', 1, read('k1'))],
+        requests: [fromClient('C1', 1, readOp('k1'))],
         check: noEarlyResult,
         because:
           'A leader must not serve a read without checking with a majority: a newer leader may have accepted ' +
@@ -105,70 +93,71 @@ test('answers no request from local state alone', () =>
   }));
 
 test("converts a command's outcome into the client's reply", async () => {
+  // Each kind of result that the state machine can give.
   await table({
     rule: raftRules.replies,
     rows: [
-      replyRow('a write was executed', write('x', 1), ok(), isType('write_ok'), 'write_ok', 'The put was executed.'),
-      replyRow(
-        'a cas was executed',
-        cas('x', 1, 2),
-        ok(),
-        isType('cas_ok'),
-        'cas_ok',
-        'The key held the expected value, so the cas succeeded.',
-      ),
-      replyRow(
-        'a read found 3',
-        read('x'),
-        ok(3),
-        isReadOf(3),
-        'read_ok with 3',
-        "A successful read returns the key's value.",
-      ),
+      replyRow({
+        name: 'a write was executed',
+        operation: writeOp('x', 1),
+        outcome: ok(),
+        replies: writeOk,
+        because: 'The put was executed.',
+      }),
+      replyRow({
+        name: 'a cas was executed',
+        operation: casOp('x', 1, 2),
+        outcome: ok(),
+        replies: casOk,
+        because: 'The key held the expected value, so the cas succeeded.',
+      }),
+      replyRow({
+        name: 'a read found 3',
+        operation: readOp('x'),
+        outcome: ok(3),
+        replies: readOk(3),
+        because: "A successful read returns the key's value.",
+      }),
       ...[0, false, ''].map((value) =>
-        replyRow(
-          `a read found ${stringify(value)}`,
-          read('x'),
-          ok(value),
-          isReadOf(value),
-          `read_ok with ${stringify(value)}`,
-          'Only null means that the key is missing. Any other value is a successful read.',
-        ),
+        replyRow({
+          name: `a read found ${canonicalText(value)}`,
+          operation: readOp('x'),
+          outcome: ok(value),
+          replies: readOk(value),
+          because: 'Only null means that the key is missing. Any other value is a successful read.',
+        }),
       ),
-      replyRow(
-        'a read found an object',
-        read('x'),
-        ok({ a: [1, { b: null }] }),
-        isReadOf({ a: [1, { b: null }] }),
-        'read_ok with that object',
-        'A value can be any JSON value, including an object.',
-      ),
-      replyRow(
-        'a read found no such key',
-        read('x'),
-        ok(null),
-        isErrorCode(20),
-        'error 20',
-        'The state machine returns null for a missing key. In that case, reply with error 20.',
-      ),
-      replyRow(
-        'a cas found a different value',
-        cas('x', 1, 2),
-        failed('another value'),
-        isErrorCode(20, 22),
-        'error 22',
-        'The state machine executed the cas, and it failed because the key did not hold the expected value.',
-      ),
-      replyRow(
-        'a cas found no such key',
-        cas('x', 1, 2),
-        failed('no such key'),
-        isErrorCode(20, 22),
-        'error 20 or 22',
-        'The state machine executed the cas, and it failed because the key does not exist.',
-      ),
+      replyRow({
+        name: 'a read found an object',
+        operation: readOp('x'),
+        outcome: ok({ a: [1, { b: null }] }),
+        replies: { ...readOk({ a: [1, { b: null }] }), text: 'read_ok with that object' },
+        because: 'A value can be any JSON value, including an object.',
+      }),
+      replyRow({
+        name: 'a read found no such key',
+        operation: readOp('x'),
+        outcome: ok(null),
+        replies: errorReply(20),
+        because: 'The state machine returns null for a missing key. In that case, reply with error 20.',
+      }),
+      replyRow({
+        name: 'a cas found a different value',
+        operation: casOp('x', 1, 2),
+        outcome: failed('another value'),
+        replies: errorReply(22, { orCode: 20 }),
+        because: 'The state machine executed the cas, and it failed because the key did not hold the expected value.',
+      }),
+      replyRow({
+        name: 'a cas found no such key',
+        operation: casOp('x', 1, 2),
+        outcome: failed('no such key'),
+        replies: { ...errorReply(20, { orCode: 22 }), text: 'error 20 or 22' },
+        because: 'The state machine executed the cas, and it failed because the key does not exist.',
+      }),
     ],
   });
+  // Random values, and other error texts for a failed cas.
   await sample(anyOutcome, 25);
   // These requests of step 2 may be answered at once, which takes `toReply`.
   await table({
@@ -177,31 +166,29 @@ test("converts a command's outcome into the client's reply", async () => {
       requestRow({
         name: 'a write at a follower',
         state: followerState,
-        requests: [fromClient('C1', 4, write('x', 1))],
+        requests: [fromClient('C1', 4, writeOp('x', 1))],
         check: allOf(appends(), noEarlyResult),
         because: 'Only the leader appends. A follower redirects the client to the leader or forwards the request.',
       }),
       requestRow({
         name: 'a write at a server that knows of no leader',
         state: { ...followerState, leaderId: null },
-        requests: [fromClient('C1', 4, write('x', 1))],
+        requests: [fromClient('C1', 4, writeOp('x', 1))],
         check: allOf(appends(), noEarlyResult),
         because: 'This server knows of no leader, so it must not append the command or return a result.',
       }),
-      tagged(
-        'follower-read',
-        requestRow({
-          name: 'a read at a follower',
-          state: followerState,
-          requests: [fromClient('C1', 1, read('k1'))],
-          check: noEarlyResult,
-          because: 'A follower must not serve a read from its own state, which may be stale.',
-        }),
-      ),
+      requestRow({
+        name: 'a read at a follower',
+        tags: ['follower-read'],
+        state: followerState,
+        requests: [fromClient('C1', 1, readOp('k1'))],
+        check: noEarlyResult,
+        because: 'A follower must not serve a read from its own state, which may be stale.',
+      }),
       requestRow({
         name: 'a read at the leader',
         state: leaderState,
-        requests: [fromClient('C1', 1, read('k1'))],
+        requests: [fromClient('C1', 1, readOp('k1'))],
         check: readsStoredValue,
         because: 'The result of a read is the value of its key.',
       }),
@@ -209,116 +196,133 @@ test("converts a command's outcome into the client's reply", async () => {
   });
 });
 
-const operations: readonly (readonly [name: string, operation: KvOperation])[] = [
-  ['a read', read('x')],
-  ['a write', write('x', 1)],
-  ['a cas', cas('x', 1, 2)],
-];
-
 test('returns a definite error only when the outcome is certain', () =>
   table({
     rule: raftRules.certainty,
     rows: [
-      ...operations
-        .slice(1)
-        .map(([name, operation]) =>
-          tagged('leadership-lost', indefiniteRow(`the leader loses leadership while ${name} is pending`, operation)),
-        ),
-      tagged(
-        'leadership-lost',
-        replyRow(
-          'the leader loses leadership while a read is pending',
-          read('x'),
-          unknownOutcome,
-          (actual) => actual.type === 'error' && actual.code !== 20,
-          'an error other than 20',
-          'The read never completed, so the reply must not claim a value or a missing key.',
-        ),
+      ...[writeOp('x', 1), casOp('x', 1, 2)].map((operation) =>
+        replyRow({
+          name: `the leader loses leadership while a ${operation.type} is pending`,
+          tags: ['leadership-lost'],
+          operation,
+          outcome: unknownOutcome,
+          replies: indefiniteError,
+          because: 'The next leader may still commit the command, so the error must be indefinite.',
+        }),
       ),
-      ...operations.map(([name, operation]) => notLeaderRow(`${name} at a server that does not lead`, operation, 'S2')),
-      ...operations.map(([name, operation]) =>
-        notLeaderRow(`${name} at a server that knows of no leader`, operation, null),
-      ),
-      replyRow(
-        'the state machine rejected a cas',
-        cas('x', 1, 2),
-        failed('another value'),
-        isErrorCode(20, 22),
-        'error 22',
-        'This cas was executed and changed nothing, so its error is definite.',
-      ),
+      replyRow({
+        name: 'the leader loses leadership while a read is pending',
+        tags: ['leadership-lost'],
+        operation: readOp('x'),
+        outcome: unknownOutcome,
+        replies: { text: 'an error other than 20', isCorrect: (reply) => reply.type === 'error' && reply.code !== 20 },
+        because: 'The read never completed, so the reply must not claim a value or a missing key.',
+      }),
+      ...notLeaderRows('a server that does not lead', 'S2'),
+      ...notLeaderRows('a server that knows of no leader', null),
+      replyRow({
+        name: 'the state machine rejected a cas',
+        operation: casOp('x', 1, 2),
+        outcome: failed('another value'),
+        replies: errorReply(22, { orCode: 20 }),
+        because: 'This cas was executed and changed nothing, so its error is definite.',
+      }),
     ],
   }));
 
 test('specifies read, write and cas on a single register', async () => {
+  // A key with a falsy value is not missing, and a cas compares values deeply, whatever the order of their fields.
   await table({
     rule: raftRules.specification,
     rows: [
-      specRow({
-        name: 'a read of a missing key',
-        operation: read('x'),
-        isCorrect: isErrorCode(20),
-        expected: 'error 20',
-      }),
-      specRow({
-        name: 'a write creates the key',
-        operation: write('x', 1),
-        after: 1,
-        isCorrect: isType('write_ok'),
-        expected: 'write_ok',
-      }),
-      specRow({
-        name: 'a cas on a missing key',
-        operation: cas('x', 1, 2),
-        isCorrect: isErrorCode(20, 22),
-        expected: 'error 20',
-      }),
+      specRow({ name: 'a read of a missing key', operation: readOp('x'), replies: errorReply(20) }),
+      specRow({ name: 'a write creates the key', operation: writeOp('x', 1), after: 1, replies: writeOk }),
+      specRow({ name: 'a cas on a missing key', operation: casOp('x', 1, 2), replies: errorReply(20, { orCode: 22 }) }),
       ...[1, 0, false, '', 'text', [1, 2], { a: 1 }].map((value) =>
-        successRow(`a read of ${stringify(value)}`, value, read('x'), value, `read_ok with ${stringify(value)}`),
+        specRow({
+          name: `a read of ${canonicalText(value)}`,
+          before: value,
+          operation: readOp('x'),
+          after: value,
+          replies: readOk(value),
+        }),
       ),
-      successRow('a write over another value', 1, write('x', 2), 2, 'write_ok'),
-      successRow('a write of the same value', 1, write('x', 1), 1, 'write_ok'),
-      successRow('a cas that finds the expected value', 1, cas('x', 1, 2), 2, 'cas_ok'),
-      successRow('a cas whose old and new values are equal', 1, cas('x', 1, 1), 1, 'cas_ok'),
-      successRow('a cas that expects 0 and finds 0', 0, cas('x', 0, 1), 1, 'cas_ok'),
-      failedCasRow('a cas that finds a different value', 1, cas('x', 2, 3)),
-      failedCasRow('a cas that expects false but finds 0', 0, cas('x', false, 1)),
-      failedCasRow('a cas that expects "1" but finds 1', 1, cas('x', '1', 2)),
-      failedCasRow('a cas that expects an object but finds an array', ['a'], cas('x', { 0: 'a' }, 1)),
-      successRow(
-        'a cas that finds an equal object',
-        { a: 1, b: [2, { c: 3 }] },
-        cas('x', { a: 1, b: [2, { c: 3 }] }, 'new'),
-        'new',
-        'cas_ok',
+      specRow({
+        name: 'a write over another value',
+        before: 1,
+        operation: writeOp('x', 2),
+        after: 2,
+        replies: writeOk,
+      }),
+      specRow({ name: 'a write of the same value', before: 1, operation: writeOp('x', 1), after: 1, replies: writeOk }),
+      specRow({
+        name: 'a cas that finds the expected value',
+        before: 1,
+        operation: casOp('x', 1, 2),
+        after: 2,
+        replies: casOk,
+      }),
+      specRow({
+        name: 'a cas whose old and new values are equal',
+        before: 1,
+        operation: casOp('x', 1, 1),
+        after: 1,
+        replies: casOk,
+      }),
+      specRow({
+        name: 'a cas that expects 0 and finds 0',
+        before: 0,
+        operation: casOp('x', 0, 1),
+        after: 1,
+        replies: casOk,
+      }),
+      failedCasRow('a cas that finds a different value', 1, casOp('x', 2, 3)),
+      failedCasRow('a cas that expects false but finds 0', 0, casOp('x', false, 1)),
+      failedCasRow('a cas that expects "1" but finds 1', 1, casOp('x', '1', 2)),
+      failedCasRow('a cas that expects an object but finds an array', ['a'], casOp('x', { 0: 'a' }, 1)),
+      specRow({
+        name: 'a cas that finds an equal object',
+        before: { a: 1, b: [2, { c: 3 }] },
+        operation: casOp('x', { a: 1, b: [2, { c: 3 }] }, 'new'),
+        after: 'new',
+        replies: casOk,
+      }),
+      specRow({
+        name: 'a cas that finds the expected object with its fields in a different order',
+        before: { a: 1, b: { c: 2, d: 3 } },
+        operation: casOp('x', { b: { d: 3, c: 2 }, a: 1 }, 'new'),
+        after: 'new',
+        replies: casOk,
+      }),
+      specRow({
+        name: 'a cas that finds the expected array, but an object inside has its fields in a different order',
+        before: [{ a: 1, b: 2 }],
+        operation: casOp('x', [{ b: 2, a: 1 }], 'new'),
+        after: 'new',
+        replies: casOk,
+      }),
+      failedCasRow('a cas that expects an empty object but finds 0', 0, casOp('x', {}, 1)),
+      failedCasRow('a cas that expects 0 but finds an empty object', {}, casOp('x', 0, 1)),
+      failedCasRow(
+        'a cas that expects an empty object in a field but finds null',
+        { a: null },
+        casOp('x', { a: {} }, 1),
       ),
-      successRow(
-        'a cas that finds the expected object with its fields in a different order',
-        { a: 1, b: { c: 2, d: 3 } },
-        cas('x', { b: { d: 3, c: 2 }, a: 1 }, 'new'),
-        'new',
-        'cas_ok',
+      failedCasRow(
+        'a cas that expects null in a field but finds an empty object',
+        { a: {} },
+        casOp('x', { a: null }, 1),
       ),
-      successRow(
-        'a cas that finds the expected array, but an object inside has its fields in a different order',
-        [{ a: 1, b: 2 }],
-        cas('x', [{ b: 2, a: 1 }], 'new'),
-        'new',
-        'cas_ok',
-      ),
-      failedCasRow('a cas that expects an empty object but finds 0', 0, cas('x', {}, 1)),
-      failedCasRow('a cas that expects 0 but finds an empty object', {}, cas('x', 0, 1)),
-      failedCasRow('a cas that expects an empty object in a field but finds null', { a: null }, cas('x', { a: {} }, 1)),
-      failedCasRow('a cas that expects null in a field but finds an empty object', { a: {} }, cas('x', { a: null }, 1)),
-      failedCasRow('a cas that finds the expected array elements in a different order', [1, 2], cas('x', [2, 1], 1)),
-      failedCasRow('a cas that expects an object with one more field', { a: 1 }, cas('x', { a: 1, b: 2 }, 1)),
-      failedCasRow('a cas that expects an object with one field fewer', { a: 1, b: 2 }, cas('x', { a: 1 }, 1)),
+      failedCasRow('a cas that finds the expected array elements in a different order', [1, 2], casOp('x', [2, 1], 1)),
+      failedCasRow('a cas that expects an object with one more field', { a: 1 }, casOp('x', { a: 1, b: 2 }, 1)),
+      failedCasRow('a cas that expects an object with one field fewer', { a: 1, b: 2 }, casOp('x', { a: 1 }, 1)),
       failedCasRow(
         'a cas that expects an object with a different field name',
         { a: 1, b: 2 },
-        cas('x', { a: 1, c: 2 }, 1),
+        casOp('x', { a: 1, c: 2 }, 1),
       ),
     ],
   });
+  // Random operations, in which a cas often expects a value that is similar to the stored one.
   await sample(anyOperation, 80);
 });

@@ -1,3 +1,6 @@
+// Each fault in these scenarios follows an event of C1's operation, so it strikes at the same point whichever server
+// the client asks first, and whatever its timeouts.
+
 import {
   allHoldEntry1,
   ask,
@@ -11,7 +14,6 @@ import {
   release,
   restart,
   slowDisk,
-  stepsWithin,
   timeout,
   wait,
   wrong,
@@ -19,7 +21,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/task-10-linearizable-kv';
-import { LEASE_EXPIRY_MS, takeOver } from './cluster-setup.ts';
+import { casOp, readOp, serverIds, writeOp } from './calls.ts';
 import {
   appendsUpdate,
   becomes,
@@ -36,15 +38,8 @@ import {
   type ObservedRun,
   type Reaction,
   type Steps,
-} from './events.ts';
-import { cas, read, write } from './rows.ts';
-
-// Each fault in these scenarios follows an event of C1's operation, so it strikes at the same point whichever server
-// the client asks first, and whatever its timeouts.
-
-const { elect } = stepsWithin(20_000);
-
-const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
+} from './event-checks.ts';
+import { dropRepliesToC1, elect, LEASE_EXPIRY_MS, takeOver } from './scenarios.ts';
 
 /** How long a scenario waits for a client. */
 const CLIENT_MS = 120_000;
@@ -57,8 +52,6 @@ const ledByS1: Omit<Scenario, 'name'> = {
   network: { delayMsMin: 2, delayMsMax: 2 },
   script: [wait(LEASE_EXPIRY_MS), ...elect('S1', 2)],
 };
-
-const dropRepliesToC1: ScriptStep = { do: 'cut', links: serverIds.map((server) => [server, 'C1'] as const) };
 
 /** Submits the operation and waits for the event. Submits it again if the client gives up before that. */
 function* submitUntil(run: ObservedRun, client: NodeId, message: KvOperation, isAwaited: EventTest): Steps {
@@ -79,14 +72,14 @@ function* complete(run: ObservedRun, client: NodeId, operation: KvOperation): St
 
 /** Sets x to 0. Then C1's operation is executed, and its reply is lost. */
 function* loseResult(run: ObservedRun, operation: KvOperation): Steps {
-  yield* complete(run, 'C1', write('x', 0));
+  yield* complete(run, 'C1', writeOp('x', 0));
   yield* submitUntil(run, 'C1', operation, successFor('C1', operation));
   yield* waitFor(run, undelivered('C1'), CLIENT_MS, dropRepliesToC1);
 }
 
 /** Sets x to 0. Then S1 appends C1's operation, and steps down before it learns that S3 has it too. */
 function* deposeAfterAppend(run: ObservedRun, operation: KvOperation): Steps {
-  yield* complete(run, 'C1', write('x', 0));
+  yield* complete(run, 'C1', writeOp('x', 0));
   yield* submitUntil(run, 'C1', operation, appendsUpdate('S1'));
   yield* waitFor(run, appendsUpdate('S3'), LEASE_EXPIRY_MS, {
     do: 'cut',
@@ -118,7 +111,7 @@ export const deposedThenLeaderless: Scenario = {
     ),
   ],
   *reactions(run) {
-    yield* deposeAfterAppend(run, write('x', 1));
+    yield* deposeAfterAppend(run, writeOp('x', 1));
     yield* finish(run, 'C1');
     yield* electS3;
   },
@@ -138,7 +131,7 @@ export const deposedThenRetried: Scenario = {
     ),
   ],
   *reactions(run) {
-    yield* deposeAfterAppend(run, cas('x', 0, 1));
+    yield* deposeAfterAppend(run, casOp('x', 0, 1));
     yield* waitFor(run, receivesReply('C1'), LEASE_EXPIRY_MS);
     yield { do: 'pause', node: 'C1' };
     yield* electS3;
@@ -147,6 +140,7 @@ export const deposedThenRetried: Scenario = {
   },
 };
 
+/** C2 overwrites x between C1's lost result and its retry, so a second execution would be visible. */
 export const overwrittenBeforeRetry = (operation: KvOperation): Scenario => ({
   ...ledByS1,
   name: `the result of a ${operation.type} is lost, and its client is paused while another client reads and writes`,
@@ -155,21 +149,21 @@ export const overwrittenBeforeRetry = (operation: KvOperation): Scenario => ({
       'C2 overwrote the value between the lost result and the retry, and then read it',
       successFor('C1', operation),
       undelivered('C1'),
-      successFor('C2', write('x', 2)),
+      successFor('C2', writeOp('x', 2)),
       sends('C1'),
       finishes('C1'),
-      successFor('C2', read('x')),
+      successFor('C2', readOp('x')),
     ),
   ],
   *reactions(run) {
     yield* loseResult(run, operation);
     yield { do: 'pause', node: 'C1' };
     yield heal;
-    yield* complete(run, 'C2', read('x'));
-    yield* complete(run, 'C2', write('x', 2));
+    yield* complete(run, 'C2', readOp('x'));
+    yield* complete(run, 'C2', writeOp('x', 2));
     yield { do: 'resume', node: 'C1' };
     yield* finish(run, 'C1');
-    yield* complete(run, 'C2', read('x'));
+    yield* complete(run, 'C2', readOp('x'));
   },
 });
 
@@ -179,19 +173,19 @@ export const duplicatedResult: Scenario = {
   situations: [
     inOrder(
       'the write ended between the two reads of C1',
-      successFor('C1', read('x')),
-      successFor('C2', write('x', 1)),
+      successFor('C1', readOp('x')),
+      successFor('C2', writeOp('x', 1)),
       finishes('C2'),
       begins('C1'),
       receivesReply('C1'),
     ),
   ],
   *reactions(run) {
-    yield* complete(run, 'C1', write('x', 0));
+    yield* complete(run, 'C1', writeOp('x', 0));
     for (const from of serverIds) yield { do: 'hold', from, to: 'C1', duplicates: true };
-    yield* complete(run, 'C1', read('x'));
-    yield* complete(run, 'C2', write('x', 1));
-    yield ask('C1', read('x'));
+    yield* complete(run, 'C1', readOp('x'));
+    yield* complete(run, 'C2', writeOp('x', 1));
+    yield ask('C1', readOp('x'));
     yield release;
     yield* finish(run, 'C1');
   },
@@ -204,20 +198,20 @@ export const twoResultsAtOnce: Scenario = {
   situations: [
     inOrder(
       'two attempts succeeded before C1 finished',
-      successFor('C1', write('x', 1)),
-      successFor('C1', write('x', 1)),
+      successFor('C1', writeOp('x', 1)),
+      successFor('C1', writeOp('x', 1)),
       finishes('C1'),
-      begins('C1', read('x')),
+      begins('C1', readOp('x')),
     ),
   ],
   *reactions(run) {
     yield* hold(serverIds, ['C1']);
-    yield* submitUntil(run, 'C1', write('x', 1), successFor('C1'));
+    yield* submitUntil(run, 'C1', writeOp('x', 1), successFor('C1'));
     if (!run.isFree('C1')) yield* waitFor(run, (event) => successFor('C1')(event) || finishes('C1')(event), CLIENT_MS);
     yield slowDisk('C1', 20);
     yield release;
     yield* finish(run, 'C1');
-    yield* complete(run, 'C1', read('x'));
+    yield* complete(run, 'C1', readOp('x'));
     yield wait(100);
   },
 };
@@ -228,14 +222,14 @@ export const resultLostThenRejected: Scenario = {
   situations: [
     inOrder(
       'C1 got a reply after its result was lost and the leader had crashed',
-      successFor('C1', write('x', 1)),
+      successFor('C1', writeOp('x', 1)),
       undelivered('C1'),
       crashes('S1'),
       receivesReply('C1'),
     ),
   ],
   *reactions(run) {
-    yield* loseResult(run, write('x', 1));
+    yield* loseResult(run, writeOp('x', 1));
     yield* serverIds.map(crash);
     yield* serverIds.map(restart);
     yield heal;
@@ -247,12 +241,12 @@ export const resultLostThenSilence: Scenario = {
   ...ledByS1,
   name: 'all replies to a write are lost, and the servers crash once it is executed',
   situations: [
-    inOrder('the write was executed before the servers crashed', successFor('C1', write('x', 1)), crashes('S1')),
+    inOrder('the write was executed before the servers crashed', successFor('C1', writeOp('x', 1)), crashes('S1')),
   ],
   *reactions(run) {
-    yield* complete(run, 'C1', write('x', 0));
+    yield* complete(run, 'C1', writeOp('x', 0));
     yield dropRepliesToC1;
-    yield* submitUntil(run, 'C1', write('x', 1), successFor('C1', write('x', 1)));
+    yield* submitUntil(run, 'C1', writeOp('x', 1), successFor('C1', writeOp('x', 1)));
     yield* serverIds.map(crash);
     yield* finish(run, 'C1');
   },
@@ -264,21 +258,21 @@ export const writeAfterLostResult: Scenario = {
   situations: [
     inOrder(
       'C1 wrote and read again after its result was lost',
-      successFor('C1', write('x', 1)),
+      successFor('C1', writeOp('x', 1)),
       undelivered('C1'),
-      successFor('C1', write('x', 2)),
-      successFor('C1', read('x')),
+      successFor('C1', writeOp('x', 2)),
+      successFor('C1', readOp('x')),
     ),
   ],
   *reactions(run) {
-    yield* loseResult(run, write('x', 1));
+    yield* loseResult(run, writeOp('x', 1));
     yield* finish(run, 'C1');
     yield heal;
     yield* finish(run, 'C1');
     // Without this read, the first write could seem to take effect after the second.
-    yield* complete(run, 'C2', read('x'));
-    yield* complete(run, 'C1', write('x', 2));
-    yield* complete(run, 'C1', read('x'));
+    yield* complete(run, 'C2', readOp('x'));
+    yield* complete(run, 'C1', writeOp('x', 2));
+    yield* complete(run, 'C1', readOp('x'));
   },
 };
 
@@ -305,7 +299,7 @@ export const duplicatedErrors = (firstCopied: number): Scenario => ({
       return !isLate;
     };
     yield { do: 'filter', admits };
-    yield ask('C1', write('x', 1));
+    yield ask('C1', writeOp('x', 1));
     for (let i = firstCopied - 1; i < ERRORS_MAX; i++) {
       if (!errors[i]) yield* waitFor(run, () => i < errors.length || run.isFree('C1'), CLIENT_MS);
       const envelope = errors[i];
@@ -324,7 +318,10 @@ export const duplicatedErrors = (firstCopied: number): Scenario => ({
 /** Far more operations than the few in which a client must find the leader. */
 const FAILOVER_OPERATIONS = 15;
 
-/** `follower` keeps hinting at `oldLeader`, which never replies. Only finished operations count, so a slow client passes. */
+/**
+ * `follower` keeps hinting at `oldLeader`, which never replies. Only finished operations count, so a slow client
+ * passes.
+ */
 export function failover(oldLeader: NodeId, follower: NodeId, newLeader: NodeId): Scenario {
   const servers = [...serverIds, 'S4', 'S5'];
   const majority = servers.filter((id) => id !== oldLeader && id !== follower);
@@ -334,19 +331,19 @@ export function failover(oldLeader: NodeId, follower: NodeId, newLeader: NodeId)
     name: `the leader ${oldLeader} crashes, and ${follower} is cut off from the new leader ${newLeader}`,
     script: [wait(LEASE_EXPIRY_MS), ...elect(oldLeader, 2)],
     situations: [
-      inOrder('C1 wrote under both leaders', successFor('C1'), crashes(oldLeader), successFor('C1', write('x', 1))),
+      inOrder('C1 wrote under both leaders', successFor('C1'), crashes(oldLeader), successFor('C1', writeOp('x', 1))),
     ],
     *reactions(run) {
-      yield* complete(run, 'C1', write('x', 0));
+      yield* complete(run, 'C1', writeOp('x', 0));
       yield wait(LEASE_EXPIRY_MS);
       yield crash(oldLeader);
       yield connect(majority);
       yield wait(LEASE_EXPIRY_MS);
       yield* elect(newLeader, 3);
       for (let i = 0; i < FAILOVER_OPERATIONS; i++) {
-        yield ask('C1', write('x', 1));
+        yield ask('C1', writeOp('x', 1));
         yield* finish(run, 'C1');
-        if (!run.isFree('C1') || run.events.some(successFor('C1', write('x', 1)))) return;
+        if (!run.isFree('C1') || run.events.some(successFor('C1', writeOp('x', 1)))) return;
       }
       yield {
         do: 'fail',

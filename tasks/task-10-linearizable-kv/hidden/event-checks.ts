@@ -1,7 +1,7 @@
+// The events that scenarios wait for, and by which they state their situations.
+
 import type { Scenario } from '#harness/suite';
 import type { KvOperation, KvReply, NodeId } from '#tasks/task-10-linearizable-kv';
-
-// The events that scenarios wait for, and by which they state their situations.
 
 type Reactions = NonNullable<Scenario['reactions']>;
 export type ObservedRun = Parameters<Reactions>[0];

@@ -1,14 +1,14 @@
 // A design may serve reads at any server, for example with a read index that a follower gets from the leader. So these
-// scenarios ask the servers that direct-reads.ts leaves out. None requires a value, only that no value is stale.
+// scenarios ask the servers that direct-read-scenarios.ts leaves out. None requires a value, only that no value is
+// stale.
 
 import { connect, crash, hold, note, release, restart, slowDisk, timeout, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/task-10-linearizable-kv';
-import { LEASE_EXPIRY_MS } from './cluster-setup.ts';
 import {
   arrivesAfterWrite,
   call,
+  directCluster,
   initialize,
-  ledByS1,
   newWrite,
   readTwice,
   readX,
@@ -17,8 +17,18 @@ import {
   request,
   ROUND_TRIP_MS,
   slowLeaderClockRates,
-} from './direct-reads.ts';
-import { becomes, commits, receives, replyTo, waitFor, type ObservedRun, type Reaction, type Steps } from './events.ts';
+} from './direct-read-scenarios.ts';
+import {
+  becomes,
+  commits,
+  receives,
+  replyTo,
+  waitFor,
+  type ObservedRun,
+  type Reaction,
+  type Steps,
+} from './event-checks.ts';
+import { LEASE_EXPIRY_MS } from './scenarios.ts';
 
 const majority: readonly NodeId[] = ['S3', 'S4', 'S5'];
 const fiveServers = ['S1', 'S2', ...majority];
@@ -34,11 +44,10 @@ const loseReplicationToS2: Reaction = {
   admits: ({ to, message }) => to !== 'S2' || !['AppendEntries', 'InstallSnapshot'].includes(message.type),
 };
 
-// Servers that lag.
-
+/** S2 follows the current leader, but its state machine lacks a completed write when it gets a read. */
 export const laggingServers: readonly Scenario[] = [
   {
-    ...ledByS1(),
+    ...directCluster(),
     name: 'S2 gets a heartbeat and a read, and misses the next write; it gets reads as a follower and as a candidate',
     ...readsAtS2,
     *reactions(run) {
@@ -55,7 +64,7 @@ export const laggingServers: readonly Scenario[] = [
     },
   },
   {
-    ...ledByS1(),
+    ...directCluster(),
     name: 'S2 has a slow state machine, and gets a read before and after it learns that a write is committed',
     ...readsAtS2,
     *reactions(run) {
@@ -67,7 +76,7 @@ export const laggingServers: readonly Scenario[] = [
     },
   },
   {
-    ...ledByS1(),
+    ...directCluster(),
     name: "the leader's messages to S2 are delayed while S2 gets a read; a write ends, and S2 gets another read",
     ...readsAtS2,
     *reactions(run) {
@@ -82,11 +91,9 @@ export const laggingServers: readonly Scenario[] = [
   },
 ];
 
-// New leaders.
-
 /** S2's rejections confirm S3's leadership before S3 can commit anything. */
 const followerOfNewLeader: Scenario = {
-  ...ledByS1(),
+  ...directCluster(),
   name: "S2 misses a write, and the leader crashes; S2 gets a read before and after the new leader's first commit",
   ...readsAtS2,
   *reactions(run) {
@@ -107,7 +114,7 @@ const followerOfNewLeader: Scenario = {
 
 /** A single server needs no reply to confirm its leadership, but it must still find out what is committed. */
 const singleServerRestarts: Scenario = {
-  ...ledByS1(['S1']),
+  ...directCluster(['S1']),
   name: 'a single server restarts, and gets a read before its election and another before its first commit',
   situations: [arrivesAfterWrite('S1')],
   *reactions(run) {
@@ -122,11 +129,12 @@ const singleServerRestarts: Scenario = {
   },
 };
 
-// Replaced leaders. S2 must not take part in the next election, so these scenarios need five servers.
-
-/** In `replace`, S3 takes over and commits a write. S2, which still follows S1, gets reads right afterwards. */
+/**
+ * In `replace`, S3 takes over and commits a write. S2, which still follows S1, gets reads right afterwards. S2 must not
+ * take part in the election, so this needs five servers.
+ */
 const followerOfOldLeader = (name: string, replace: (run: ObservedRun) => Steps): Scenario => ({
-  ...ledByS1(fiveServers),
+  ...directCluster(fiveServers),
   clockRates: { ...slowLeaderClockRates, S2: 0.8, S4: 1.2, S5: 1.2 },
   name,
   ...readsAtS2,
@@ -137,7 +145,7 @@ const followerOfOldLeader = (name: string, replace: (run: ObservedRun) => Steps)
   },
 });
 
-const lateConfirmation = followerOfOldLeader(
+const lateConfirmationAtFollower = followerOfOldLeader(
   "S2 gets a read; the replies that confirm its leader arrive after a new leader's write and another read at S2",
   function* (run) {
     yield* hold(majority, ['S1']);
@@ -156,7 +164,12 @@ const lateConfirmation = followerOfOldLeader(
   },
 );
 
-export const changesOfLeader: readonly Scenario[] = [followerOfNewLeader, lateConfirmation, singleServerRestarts];
+/** Reads around an election: at a follower of the new leader, at one of the old leader, and at a single server. */
+export const changesOfLeader: readonly Scenario[] = [
+  followerOfNewLeader,
+  lateConfirmationAtFollower,
+  singleServerRestarts,
+];
 
 export const leaseAtFollower = followerOfOldLeader(
   'S1 and S2 have slow clocks, and are partitioned right after a read at S2; S3 takes over as soon as it gets the votes',

@@ -1,5 +1,9 @@
+// These scenarios hand many requests directly to the leader, and nobody retries them. No request changes x or y, so the
+// result of each is known. That is much cheaper to check than a history with so many concurrent operations.
+
 import {
   ask,
+  canonicalText,
   connect,
   crash,
   isEqual,
@@ -7,19 +11,16 @@ import {
   note,
   raftRules,
   replicasOf,
-  stepsWithin,
   timeout,
   wait,
   wrong,
   type Scenario,
 } from '#harness/suite';
 import type { KvOperation, KvReply, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
-import { LEASE_EXPIRY_MS } from './cluster-setup.ts';
-import { becomes, commits, finishes, successFor, waitFor, type ObservedRun, type Steps } from './events.ts';
-import { asReply, cas, fromClient, read, stringify, write } from './rows.ts';
-
-// These scenarios hand many requests directly to the leader, and nobody retries them. No request changes x or y, so the
-// result of each is known. That is much cheaper to check than a history with so many concurrent operations.
+import { casOp, fromClient, readOp, writeOp } from './calls.ts';
+import { asReply } from './checks.ts';
+import { becomes, commits, finishes, successFor, waitFor, type ObservedRun, type Steps } from './event-checks.ts';
+import { elect, LEASE_EXPIRY_MS } from './scenarios.ts';
 
 export const TRAFFIC = [
   'reads at once',
@@ -28,15 +29,13 @@ export const TRAFFIC = [
   'reads and writes of one client',
 ] as const;
 
-interface Size {
+interface LoadSize {
   readonly servers: number;
   readonly requests: number;
   readonly traffic: (typeof TRAFFIC)[number];
   readonly lag: number;
   readonly leader: 'reaches all' | 'reaches a bare majority' | 'is replaced';
 }
-
-const { elect } = stepsWithin(20_000);
 
 /** The paused client node from which the requests come. */
 const SENDER = 'C2';
@@ -60,7 +59,7 @@ const describeRequest = ({ clientId, type, key }: KvRequest): string => `${clien
 
 function describeResult(reply: KvReply): string {
   if (reply.type === 'error') return `error ${reply.code}`;
-  return reply.type === 'read_ok' ? stringify(reply.value) : reply.type;
+  return reply.type === 'read_ok' ? canonicalText(reply.value) : reply.type;
 }
 
 /** Sends requests whose results are known, and checks the replies. */
@@ -89,10 +88,10 @@ class Requests {
     this.#countWaiting();
     if (!this.#wrongResult) return;
     const { server, request, reply } = this.#wrongResult;
-    const [got, expected] = [stringify(reply), stringify(this.#resultOf(request))];
+    const [got, expected] = [canonicalText(reply), canonicalText(this.#resultOf(request))];
     const reason =
       request.type === 'read'
-        ? `${request.key} was last set to ${stringify(this.values[request.key])}, in an entry that was committed before the read arrived`
+        ? `${request.key} was last set to ${canonicalText(this.values[request.key])}, in an entry that was committed before the read arrived`
         : 'its first execution must succeed, and a retry must get the same reply';
     yield {
       do: 'fail',
@@ -147,7 +146,7 @@ class Requests {
       nodes: [leader],
       summary: `${leader} leads a connected majority, but gives no result for ${describeRequest(request)}`,
       got: `an error for each of ${ATTEMPTS_MAX} attempts`,
-      expected: stringify(this.#resultOf(request)),
+      expected: canonicalText(this.#resultOf(request)),
       wrong: wrong.missing('reply', { type: `${request.type}_ok` }),
     };
   }
@@ -172,22 +171,26 @@ class Requests {
   }
 }
 
-function nameOf({ servers, requests, traffic, lag, leader }: Size): string {
+function nameOf({ servers, requests, traffic, lag, leader }: LoadSize): string {
   const subject = servers === 1 ? 'a single server' : `the leader of ${servers} servers`;
   const fate = leader === 'reaches all' ? '' : `, ${leader},`;
   return `${subject} starts with ${lag} unapplied entries${fate} and gets ${requests} ${traffic}`;
 }
 
 /** The last server leads, and the first ones may be down, so a client that skips some servers misses the leader. */
-export function manyRequests(size: Size): Scenario {
+export function manyRequests(size: LoadSize): Scenario {
   const servers = replicasOf(size.servers);
   const leader = `S${size.servers}`;
   const minoritySize = (size.servers - 1) >> 1;
   const down = size.leader === 'reaches a bare majority' ? servers.slice(0, minoritySize) : [];
   const lagging = servers.slice(minoritySize, 2 * minoritySize);
-  const put = (key: string, value: string | number) => ({ term: 1, command: { op: 'put', key, value } });
-  const log = [put('y', 'old'), put('lock', 0), ...Array.from({ length: size.lag - 2 }, (_, i) => put('x', i + 3))];
-  const takeLock = fromClient('L', 1, cas('lock', 0, 1));
+  const putEntry = (key: string, value: string | number) => ({ term: 1, command: { op: 'put', key, value } });
+  const log = [
+    putEntry('y', 'old'),
+    putEntry('lock', 0),
+    ...Array.from({ length: size.lag - 2 }, (_, i) => putEntry('x', i + 3)),
+  ];
+  const takeLock = fromClient('L', 1, casOp('lock', 0, 1));
   return {
     name: nameOf(size),
     servers: size.servers,
@@ -209,17 +212,17 @@ export function manyRequests(size: Size): Scenario {
       yield* requests.requireReplies(leader);
       yield note('L retries its cas, which must not be executed again');
       yield* requests.requireResult(leader, takeLock);
-      yield* requests.requireResult(leader, fromClient('R', 1, read('x')));
+      yield* requests.requireResult(leader, fromClient('R', 1, readOp('x')));
       yield* requireClientResult(run, leader);
     },
   };
 }
 
-function* sendAll(requests: Requests, leader: NodeId, { requests: count, traffic }: Size): Steps {
+function* sendAll(requests: Requests, leader: NodeId, { requests: count, traffic }: LoadSize): Steps {
   const isSequential = traffic === 'reads and writes of one client';
   for (let n = 1; n <= count; n++) {
     const isWrite = traffic !== 'reads at once' && n % 3 === 0;
-    const operation: KvOperation = isWrite ? write('z', n) : read(n % 2 === 0 ? 'y' : 'x');
+    const operation: KvOperation = isWrite ? writeOp('z', n) : readOp(n % 2 === 0 ? 'y' : 'x');
     yield* requests.send(leader, isSequential ? fromClient('D', n, operation) : fromClient(`D${n}`, 1, operation));
     if (isSequential) yield* requests.requireReplies(leader);
     if (traffic === 'reads and writes 1 ms apart') yield wait(1);
@@ -227,16 +230,16 @@ function* sendAll(requests: Requests, leader: NodeId, { requests: count, traffic
 }
 
 /** The old leader keeps as many followers as it can without a majority. */
-function* askReplacedLeader(run: ObservedRun, requests: Requests, size: Size): Steps {
+function* askReplacedLeader(run: ObservedRun, requests: Requests, size: LoadSize): Steps {
   const leader = `S${size.servers}`;
   const quorum = (size.servers >> 1) + 1;
-  yield* requests.requireResult(leader, fromClient('R', 1, read('x')));
+  yield* requests.requireResult(leader, fromClient('R', 1, readOp('x')));
   yield connect(run.servers.slice(0, quorum), run.servers.slice(quorum));
   yield wait(LEASE_EXPIRY_MS);
   yield* waitFor(run, becomes('S1', 'leader'), PATIENCE_MS, timeout('S1', 'election'));
   yield* waitFor(run, commits('S1'), PATIENCE_MS);
   const before = requests.resultCount;
-  yield* requests.send('S1', fromClient('W', 1, write('x', 'new')));
+  yield* requests.send('S1', fromClient('W', 1, writeOp('x', 'new')));
   yield* requests.collect(PATIENCE_MS);
   if (requests.resultCount === before) return;
   requests.values['x'] = 'new';
@@ -248,7 +251,7 @@ function* askReplacedLeader(run: ObservedRun, requests: Requests, size: Size): S
 function* requireClientResult(run: ObservedRun, leader: NodeId): Steps {
   const count = OPERATIONS_PER_SERVER * run.servers.length;
   for (let i = 0; i < count; i++) {
-    yield* waitFor(run, finishes('C1'), LONG_WAIT_MS, ask('C1', write('z', 0)));
+    yield* waitFor(run, finishes('C1'), LONG_WAIT_MS, ask('C1', writeOp('z', 0)));
     if (!run.isFree('C1') || run.events.some(successFor('C1'))) return;
   }
   yield {

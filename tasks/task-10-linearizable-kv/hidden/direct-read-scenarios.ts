@@ -1,3 +1,7 @@
+// A server must be correct with any client, and a stale read may be possible for only a few milliseconds. So these
+// scenarios hand each request directly to a server, and the solution's own client takes no part. C2 writes, and C1 and
+// C3 read.
+
 import {
   allHoldEntry1,
   connect,
@@ -10,7 +14,6 @@ import {
   release,
   restart,
   simulateAll,
-  stepsWithin,
   timeout,
   wait,
   wrong,
@@ -18,7 +21,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
-import { checkers, LEASE_EXPIRY_MS, takeOver } from './cluster-setup.ts';
+import { readOp, serverIds, writeOp } from './calls.ts';
 import {
   becomes,
   commits,
@@ -32,16 +35,9 @@ import {
   type ObservedRun,
   type Situation,
   type Steps,
-} from './events.ts';
-import { read, write } from './rows.ts';
+} from './event-checks.ts';
+import { checkers, elect, LEASE_EXPIRY_MS, takeOver } from './scenarios.ts';
 
-// A server must be correct with any client, and a stale read may be possible for only a few milliseconds. So these
-// scenarios hand each request directly to a server, and the solution's own client takes no part. C2 writes, and C1 and
-// C3 read.
-
-const { elect } = stepsWithin(20_000);
-
-const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const clientIds: readonly NodeId[] = ['C1', 'C2', 'C3'];
 
 /** How long a scenario waits for a server, which may never reply without a majority. */
@@ -50,14 +46,15 @@ export const REPLY_MS = 600;
 export const ROUND_TRIP_MS = 2;
 const ELECTION_RETRY_MS = 6;
 
-export const readX = read('x');
-export const newWrite = write('x', 1);
+export const readX = readOp('x');
+export const newWrite = writeOp('x', 1);
 
+/** Runs each scenario once. No client records a history here, so SERVER-LIN checks the servers' replies. */
 export const simulateDirectly = (...scenarios: readonly Scenario[]): Promise<void> =>
   simulateAll({ scenarios, checkers: [...checkers, 'SERVER-LIN'], seeds: 1 });
 
 /** S1 leads term 2. The client nodes are paused, so that they get no replies to requests that they didn't send. */
-export const ledByS1 = (servers: readonly NodeId[] = serverIds): Omit<Scenario, 'name'> => ({
+export const directCluster = (servers: readonly NodeId[] = serverIds): Omit<Scenario, 'name'> => ({
   ...allHoldEntry1(servers),
   clients: clientIds.length,
   network: { delayMsMin: 1, delayMsMax: 1 },
@@ -65,12 +62,14 @@ export const ledByS1 = (servers: readonly NodeId[] = serverIds): Omit<Scenario, 
   script: [...clientIds.map((node): ScriptStep => ({ do: 'pause', node })), wait(LEASE_EXPIRY_MS), ...elect('S1', 2)],
 });
 
+/** Hands the server a request in the client's name, with that client's next seq. */
 export function request(run: ObservedRun, client: NodeId, server: NodeId, operation: KvOperation): ScriptStep {
   const seq = run.servers.flatMap((id) => run.events.filter(receives(id, client))).length + 1;
   const message: KvRequest = { ...operation, clientId: client, seq };
   return { do: 'inject', from: client, to: server, message };
 }
 
+/** Hands the server a request, and waits for the reply. */
 export const call = (run: ObservedRun, client: NodeId, server: NodeId, operation: KvOperation): Steps =>
   waitFor(run, replyTo(client), REPLY_MS, request(run, client, server, operation));
 
@@ -84,7 +83,7 @@ function* writeAt(run: ObservedRun, server: NodeId, operation: KvOperation): Ste
 
 /** Sets x to 0 on every server, and lets any lease expire that this has earned. */
 export function* initialize(run: ObservedRun): Steps {
-  yield* writeAt(run, 'S1', write('x', 0));
+  yield* writeAt(run, 'S1', writeOp('x', 0));
   yield wait(LEASE_EXPIRY_MS);
 }
 
@@ -117,10 +116,9 @@ export const arrivesAfterWrite = (server: NodeId, operation: KvOperation = readX
     receives(server, 'C1', operation),
   );
 
-// Partitions.
-
+/** `server` is one of the two that are cut off, and gets the operation after the other three have set x to 1. */
 export const requestInMinority = (server: NodeId, operation: KvOperation): Scenario => ({
-  ...ledByS1([...serverIds, 'S4', 'S5']),
+  ...directCluster([...serverIds, 'S4', 'S5']),
   name: `the leader and S2 are partitioned from three servers, which commit a write; ${server} gets a ${operation.type}`,
   situations: [arrivesAfterWrite(server, operation)],
   *reactions(run) {
@@ -137,7 +135,7 @@ export const requestInMinority = (server: NodeId, operation: KvOperation): Scena
 const READS_MAX = 8;
 
 export const readWithBareMajority: Scenario = {
-  ...ledByS1(),
+  ...directCluster(),
   name: 'S3 crashes and misses a write; the leader can still reach S2, and gets a read',
   situations: [
     inOrder(
@@ -169,8 +167,6 @@ export const readWithBareMajority: Scenario = {
   },
 };
 
-// Confirmations.
-
 /** S1 gets a read and contacts S2, whose replies are held back. Afterwards, only those replies can reach S1. */
 function* holdConfirmation(run: ObservedRun): Steps {
   yield muteS3;
@@ -189,7 +185,7 @@ function* holdConfirmation(run: ObservedRun): Steps {
 
 /** With `isRetried`, the confirmed read also arrives again, behind the new one. */
 export const outdatedConfirmation = (readsBefore: number, { isRetried = false } = {}): Scenario => ({
-  ...ledByS1(),
+  ...directCluster(),
   name: `S2 confirms the leader for read ${readsBefore + 1}; its reply arrives after a new leader's write${isRetried ? ', another read and a retry' : ' and another read'}`,
   situations: [
     inOrder(
@@ -213,7 +209,7 @@ export const outdatedConfirmation = (readsBefore: number, { isRetried = false } 
 
 /** S1 stays cut off from the new leader, whose messages would bring its state machine up to date. */
 export const rejectedConfirmation: Scenario = {
-  ...ledByS1(),
+  ...directCluster(),
   name: 'a replaced leader gets two reads, and S2 rejects its messages with a higher term',
   situations: [
     inOrder(
@@ -236,7 +232,7 @@ export const rejectedConfirmation: Scenario = {
 
 /** A round that S1 starts as a follower would overwrite S2's entry with S1's own. */
 export const deposedDuringRound: Scenario = {
-  ...ledByS1(),
+  ...directCluster(),
   name: 'a replaced leader has an uncommitted entry, and steps down while two reads are pending',
   situations: [
     inOrder(
@@ -259,7 +255,7 @@ export const deposedDuringRound: Scenario = {
 };
 
 export const readsAfterRestart: Scenario = {
-  ...ledByS1(),
+  ...directCluster(),
   // The state machine lags just as the indices reach two digits, which catches indices compared as strings.
   start: Object.fromEntries(serverIds.map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1) }])),
   name: 'all servers restart; the new leader gets one read before its first commit, and one right after it',
@@ -286,8 +282,6 @@ export const readsAfterRestart: Scenario = {
   },
 };
 
-// Leases.
-
 /** These rates stay within the permitted bound. */
 export const slowLeaderClockRates = { S1: 0.8, S2: 1.2, S3: 1.2 } as const;
 
@@ -301,13 +295,15 @@ const readsWithinUnsafeLease: Situation = {
     (events.find(receives('S1', 'C3'))?.at ?? 0) + UNSAFE_LEASE_MS,
 };
 
-/** In `replace`, S1 gets a read, which may earn it a lease, and S3 replaces it. S1 gets further reads right afterwards. */
+/**
+ * In `replace`, S1 gets a read, which may earn it a lease, and S3 replaces it. S1 gets further reads right afterwards.
+ */
 const leaseScenario = (
   name: string,
   replace: (run: ObservedRun) => Steps,
   ...situations: readonly Situation[]
 ): Scenario => ({
-  ...ledByS1(),
+  ...directCluster(),
   clockRates: slowLeaderClockRates,
   name,
   situations: [arrivesAfterWrite('S1'), readsWithinUnsafeLease, ...situations],
@@ -326,6 +322,7 @@ function* confirmThenIsolate(run: ObservedRun): Steps {
   yield isolateS1;
 }
 
+/** In each, a read may earn S1 a lease, and S3 then tries to take over before that lease can have expired. */
 export const leaseScenarios: readonly Scenario[] = [
   leaseScenario('S2 confirms a leader with a slow clock; S3 takes over as soon as S2 grants its vote', function* (run) {
     yield* confirmThenIsolate(run);
