@@ -1,20 +1,15 @@
-import {
-  attributeToCall,
-  ballotText,
-  canonicalText,
-  paxosRules,
-  results,
-  wrong,
-  type Call,
-  type CallOutcome,
-  type Row,
-  type WrongFact,
-} from '#harness/suite';
-import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
+// The solution chooses the ballot representation, so every ballot in these tests comes from its own code.
+
+import { paxosRules, results, sentBy, type Call, type CallOutcome } from '#harness/suite';
+import type { AcceptorState, Ballot, NodeId, Plain, Prepare, ProposerState } from '#tasks/task-11-paxos-prepare';
 
 export type Outcome = CallOutcome<ProposerState>;
 
-export type ProposerRow = Row<ProposerState>;
+export const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
+export const atC1 = { self: 'C1', servers: threeAcceptors };
+export const proposal = { v: 'x' };
+/** Values that an acceptor may have accepted, including each falsy one. */
+export const sampleValues: readonly Plain[] = ['a', 7, { k: ['v'] }, ['v'], 0, '', false, null];
 
 export const callNextBallot = (highest: Ballot | null, id: NodeId): Call => ({
   call: 'nextBallot',
@@ -33,60 +28,61 @@ export async function makeBallot(highest: Ballot | null, id: NodeId): Promise<Ba
   return outcome?.result as Ballot;
 }
 
-/**
- * Builds a row in which every proposer creates a ballot after each of `seenBallots`. No two proposers may create the
- * same ballot.
- */
-export function uniqueBallotsRow(seenBallots: readonly (Ballot | null)[], proposers: readonly NodeId[]): ProposerRow {
-  const inputs = seenBallots.flatMap((highest) => proposers.map((id) => ({ highest, id })));
-  return {
-    name: `${proposers.length} proposers each create a ballot from ${seenBallots.length} starting points`,
-    state: {},
-    calls: inputs.map(({ highest, id }) => callNextBallot(highest, id)),
-    check: (outcomes) => {
-      const owners = new Map<string, NodeId>();
-      for (const [i, { result }] of outcomes.entries()) {
-        const { id } = inputs[i] as (typeof inputs)[number];
-        const owner = owners.get(canonicalText(result)) ?? id;
-        if (owner !== id)
-          return {
-            kind: 'ballot-collision',
-            message: `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`,
-            callNumber: i + 1,
-            wrong: attributeToCall(i, wrong.result()),
-          };
-        owners.set(canonicalText(result), id);
-      }
-      return undefined;
-    },
-    because: 'Two proposers must never create the same ballot, or one ballot could have two values.',
-  };
+/** Returns one ballot per proposer, each created from the previous one. */
+export async function makeIncreasingBallots(...ids: readonly NodeId[]): Promise<[Ballot, ...Ballot[]]> {
+  const ballots: Ballot[] = [];
+  for (const id of ids) ballots.push(await makeBallot(ballots.at(-1) ?? null, id));
+  return ballots as [Ballot, ...Ballot[]];
 }
+
+/** For `makeIncreasingBallots`: twelve rounds, so that they reach two digits. */
+export const twelveTimesC1 = Array.from({ length: 12 }, () => 'C1');
 
 export const startPrepare: Call = { call: 'startPrepare', mayWait: true };
 
-export interface SentPrepares {
+interface SentPrepares {
   readonly to: readonly NodeId[];
   readonly n: Ballot | undefined;
   readonly isPersistedFirst: boolean;
 }
 
 /** Returns the recipients and ballot of a call's prepares, and whether a write preceded the first send. */
-export function preparesSentBy({ effects }: Outcome): SentPrepares {
-  const prepares = effects.flatMap((effect) =>
-    effect.kind === 'send' && effect.message.type === 'prepare'
-      ? [{ to: effect.to, n: (effect.message as unknown as { n: Ballot }).n }]
-      : [],
-  );
+export function preparesSentBy(outcome: Outcome): SentPrepares {
+  const prepares = sentBy<Prepare>([outcome], 'prepare');
   const [firstWrite, firstSend] = [
-    effects.findIndex(({ kind }) => kind === 'persist'),
-    effects.findIndex(({ kind }) => kind === 'send'),
+    outcome.effects.findIndex(({ kind }) => kind === 'persist'),
+    outcome.effects.findIndex(({ kind }) => kind === 'send'),
   ];
   return {
     to: [...new Set(prepares.map(({ to }) => to))],
-    n: prepares.at(-1)?.n,
+    n: prepares.at(-1)?.message.n,
     isPersistedFirst: firstWrite >= 0 && firstWrite < firstSend,
   };
+}
+
+/** Makes these calls at C1, and returns the prepares of its next attempt. */
+async function preparesAfter(...calls: readonly Call[]): Promise<SentPrepares> {
+  const outcomes = await results<ProposerState>({
+    rule: paxosRules.ballots,
+    ...atC1,
+    state: { proposal },
+    calls: [...calls, startPrepare],
+  });
+  return preparesSentBy(outcomes.at(-1) as Outcome);
+}
+
+export const ballotAfter = async (...calls: readonly Call[]): Promise<Ballot> =>
+  (await preparesAfter(...calls)).n ?? makeBallot(null, 'C1');
+
+/**
+ * Returns a call that starts C1's next ballot, and that ballot. Normally the call is `startPrepare`, which may
+ * initialise `state.own`. But a solution may wait for the previous attempt's RPCs, which never complete in a table. In
+ * that case the call sets the ballot directly in the state.
+ */
+export async function attemptAfter(...calls: readonly Call[]): Promise<readonly [Call, Ballot]> {
+  const n = await ballotAfter(...calls);
+  const waits = (await preparesAfter(startPrepare)).n === undefined;
+  return [waits ? { ...callNextBallot(n, 'C1'), sets: { lastBallot: n, ballot: n } } : startPrepare, n];
 }
 
 export const prepare = (n: Ballot | undefined): Call => ({ call: 'onPrepare', with: { type: 'prepare', n } });
@@ -99,12 +95,26 @@ export const acceptedState = (
   acceptedV,
 });
 
-/** Returns the promises that `onPromise` passed to phase 2, or undefined if the call did not start phase 2. */
-export const returnedQuorum = ({ result }: Outcome): readonly Promised[] | undefined =>
-  Array.isArray(result) ? (result as Promised[]) : undefined;
+/** Delivers a promise for `n` from `from`. By default it reports no accepted value. */
+export function promise(
+  from: NodeId,
+  n: Ballot | undefined,
+  reported: Partial<AcceptorState> = acceptedState(null),
+): Call {
+  return {
+    call: 'onPromise',
+    with: { from, request: { type: 'prepare', n }, reply: { type: 'promise', n, ...reported } },
+    mayWait: true,
+  };
+}
 
-/** States that the ballot `n` of a call's prepares is wrong. */
-export const wrongBallotSent = (n: Ballot | undefined): WrongFact => wrong.action('send', { type: 'prepare', n }, 'n');
-
-/** States that a prepare is missing. It names no recipient, because any majority is enough. */
-export const missingPrepare = wrong.missing('send', { type: 'prepare' });
+/** Delivers S1's rejection of a request with ballot `n`. */
+export const nack = (requestType: 'prepare' | 'accept', n: Ballot | undefined, promised: Ballot | undefined): Call => ({
+  call: 'onNack',
+  with: {
+    from: 'S1',
+    request: { type: requestType, n, ...(requestType === 'accept' && { v: 'x' }) },
+    reply: { type: 'nack', n, promised },
+  },
+  mayWait: true,
+});

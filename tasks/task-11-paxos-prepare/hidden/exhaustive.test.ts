@@ -1,15 +1,11 @@
-import { bothPropose, canLearn, explore, propose, test, type Explored } from '#harness/suite';
+// Tries every order of events in small clusters. No order may reuse a ballot, break or lose a promise, or choose two
+// values (see `checkers`). Some order must let C1 learn each goal's value, so that code that does nothing fails too.
 
-const checkers = [
-  'BALLOT-UNIQUE',
-  'PAXOS-DUR',
-  'PROMISE-MONO',
-  'ONE-VALUE',
-  'P2C',
-  'AGREE',
-] as const satisfies Explored['checkers'];
+import { bothPropose, canLearn, explore, propose, test } from '#harness/suite';
+import { checkers } from './scenarios.ts';
 
 test('lets two proposers choose only one value, in any message order', async () => {
+  // Two majorities may share a single acceptor.
   await explore({
     name: 'C1 and C2 propose to three acceptors; messages arrive at once or are lost',
     servers: 3,
@@ -20,6 +16,7 @@ test('lets two proposers choose only one value, in any message order', async () 
     checkers,
     statesMax: 200_000,
   });
+  // A promise may arrive twice, or after the next attempt has begun.
   await explore({
     name: 'C1 proposes to two acceptors and may retry once; messages may be reordered, duplicated or lost',
     servers: 2,
@@ -34,6 +31,7 @@ test('lets two proposers choose only one value, in any message order', async () 
     statesMax: 60_000,
     runsMax: 5_000,
   });
+  // The acceptor may get the rivals' prepares and accept requests in any order, and either value can win.
   await explore({
     name: 'C1 and C2 propose to one acceptor; messages may be reordered, duplicated or lost',
     servers: 1,
@@ -48,6 +46,7 @@ test('lets two proposers choose only one value, in any message order', async () 
 });
 
 test('remembers its promises and ballots after a crash at any point', async () => {
+  // Both proposers need S2, which may crash between any two messages.
   await explore({
     name: 'S3 is down, and S2 may crash; C1 and C2 propose; messages arrive at once or are lost',
     servers: 3,
@@ -59,6 +58,7 @@ test('remembers its promises and ballots after a crash at any point', async () =
     checkers,
     statesMax: 200_000,
   });
+  // A lower ballot may reach the acceptor after its restart.
   await explore({
     name: 'C1 and C2 propose to one acceptor, which may crash; messages may be reordered, duplicated or lost',
     servers: 1,
@@ -69,6 +69,7 @@ test('remembers its promises and ballots after a crash at any point', async () =
     checkers,
     statesMax: 200_000,
   });
+  // A proposer that reused a ballot after its restart could propose two values under it.
   await explore({
     name: 'C1 proposes "a", may crash, and then proposes "b"; messages arrive at once or are lost',
     servers: 3,

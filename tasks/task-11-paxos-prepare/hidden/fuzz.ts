@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   ballotText,
   canonicalText,
@@ -15,7 +17,6 @@ import {
   plainProblem,
   swarm,
   table,
-  tagged,
   wrong,
   type Call,
   type CheckResult,
@@ -24,8 +25,9 @@ import {
   type RowStep,
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
-import { drawAttemptsRow } from './attempts.ts';
-import { acceptedState, makeBallot, prepare, uniqueBallotsRow } from './calls.ts';
+import { drawAttemptsRow } from './attempt-rows.ts';
+import { acceptedState, makeBallot, prepare } from './calls.ts';
+import { uniqueBallotsRow } from './rows.ts';
 import { sizes } from './sizes.ts';
 
 /** Returns a ballot for proposer `id` whose round is approximately `round`, in the solution's format. */
@@ -102,10 +104,10 @@ export const ballotTarget = (drawRound: RoundGenerator): FuzzTarget => ({
     const row = {
       name: `${firstId} and ${secondId} each create a ballot after seeing ${ballotText(seenBallot)}`,
       state: {},
+      ...inSteps(steps),
       because:
         'A new ballot must be higher than the known ballot. Ballots are ordered by round and then by name, or ' +
         'numerically if they are integers.',
-      ...inSteps(steps),
     };
     const ids = random.chance(0.1) ? Array.from({ length: 99 }, (_, i) => `${prefix}${i + 1}`) : [firstId, secondId];
     await table({
@@ -145,16 +147,17 @@ export const acceptorTarget: FuzzTarget = {
     };
     const row = {
       name: 'a series of prepares',
+      tags: ['generated'],
       servers,
       self,
       state: {},
+      ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
+      explains: [],
       because:
         'An acceptor rejects ballots below its promise. For a higher ballot, it persists a promise and reports ' +
         'its accepted ballot and value.',
-      explains: [],
-      ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
     };
-    await table({ rule: paxosRules.promise, rows: [tagged('generated', row)], once: true });
+    await table({ rule: paxosRules.promise, rows: [row], once: true });
   },
 };
 
@@ -165,7 +168,7 @@ export const proposerTarget: FuzzTarget = {
     const lastBallot = random.chance(0.7) ? await ballotNear(moderateRound(random), 'C5') : null;
     await table({
       rule: paxosRules.majorityPromised,
-      rows: [tagged('generated', await drawAttemptsRow(random, lastBallot))],
+      rows: [await drawAttemptsRow(random, lastBallot)],
       once: true,
     });
   },

@@ -1,1 +1,1 @@
-export { paxosSizes as sizes } from '#harness/unstable';
+export { paxosSizes as sizes } from '#harness/suite';

@@ -29,20 +29,12 @@ import type {
   PromiseReply,
   ProposerState,
 } from '#tasks/task-11-paxos-prepare';
-import {
-  acceptedState,
-  makeBallot,
-  missingPrepare,
-  preparesSentBy,
-  returnedQuorum,
-  startPrepare,
-  wrongBallotSent,
-  type Outcome,
-  type ProposerRow,
-} from './calls.ts';
+import { acceptedState, makeBallot, preparesSentBy, startPrepare, type Outcome } from './calls.ts';
+import { missingPrepare, returnedQuorum, wrongBallotSent } from './checks.ts';
+import type { ProposerRow } from './rows.ts';
 
 type Reply = From<Prepare | Accept, PromiseReply | Nack>;
-type Step = RowStep<ProposerState>;
+type ProposerStep = RowStep<ProposerState>;
 
 /** The replies that a proposer has received since it started its current ballot. */
 interface Attempt {
@@ -69,7 +61,7 @@ export async function drawAttemptsRow(random: Random, lastBallot: Ballot | null)
   const majority = Math.floor(servers.length / 2) + 1;
   const vote = lastBallot === null ? acceptedState(null) : acceptedState(lastBallot, random.pick(edgeValues));
   const voters = drawSubset(random, servers);
-  const steps: Step[] = [];
+  const steps: ProposerStep[] = [];
   const allReplies: Reply[] = [];
   let highest = lastBallot;
   for (let remaining = random.between(1, 4); remaining > 0; remaining--) {
@@ -96,11 +88,12 @@ export async function drawAttemptsRow(random: Random, lastBallot: Ballot | null)
   }
   return {
     name: `${setup.self} makes a series of attempts with acceptors ${servers.join(', ')}`,
+    tags: ['generated'],
+    ...setup,
+    ...inSteps(steps),
     because:
       'Each attempt needs a ballot above every ballot that the proposer has seen. Phase 2 starts exactly once, after a ' +
       'majority has promised the current ballot.',
-    ...setup,
-    ...inSteps(steps),
   };
 }
 
@@ -124,7 +117,7 @@ async function drawReplies(
   }));
 }
 
-function startStep(highest: Ballot | null, majority: number): Step {
+function startStep(highest: Ballot | null, majority: number): ProposerStep {
   return {
     calls: [startPrepare],
     check: (outcome) => {
@@ -144,9 +137,9 @@ function startStep(highest: Ballot | null, majority: number): Step {
   };
 }
 
-function replySteps(initial: Attempt, replies: readonly Reply[]): readonly Step[] {
+function replySteps(initial: Attempt, replies: readonly Reply[]): readonly ProposerStep[] {
   let latest = initial;
-  return replies.map((received): Step => {
+  return replies.map((received): ProposerStep => {
     const attempt = afterReply(latest, received);
     latest = attempt;
     if (received.reply.type === 'nack') return { calls: [{ call: 'onNack', with: received, mayWait: true }] };
