@@ -1,12 +1,12 @@
-import { bothPropose, canLearn, explore, propose, test, type Explored } from '#harness/suite';
-import type { Ballot, NodeId } from '#tasks/task-12-paxos-accept';
+// Tries every order of events in small clusters. No order may lose a vote, break a promise, or choose two values (see
+// `checkers`). Some order must let C1 learn each goal's value, so that code that does nothing fails too.
 
-const checkers = ['PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] as const satisfies Explored['checkers'];
-
-/** A ballot in the format of task 11's reference. */
-const ballot = (round: number, id: NodeId): Ballot => ({ round, id });
+import { bothPropose, canLearn, explore, propose, test } from '#harness/suite';
+import { ballot, votedFor } from './calls.ts';
+import { checkers } from './scenarios.ts';
 
 test('chooses one value, regardless of message order', async () => {
+  // Two majorities may share a single acceptor. C1 proposes 0, which must not pass for a missing value.
   await explore({
     name: 'C1 and C2 propose to three acceptors; messages arrive at once or are lost',
     servers: 3,
@@ -17,6 +17,7 @@ test('chooses one value, regardless of message order', async () => {
     checkers,
     statesMax: 200_000,
   });
+  // A request may reach an acceptor late, twice, or after its restart.
   await explore({
     name: 'C1 and C2 propose to three acceptors, and S2 may crash; messages may be reordered, duplicated or lost',
     servers: 3,
@@ -28,6 +29,7 @@ test('chooses one value, regardless of message order', async () => {
     statesMax: 120_000,
     runsMax: 5_000,
   });
+  // Both proposers need S2, which may crash between any two messages.
   await explore({
     name: 'S3 is down, and S2 may crash; C1 and C2 propose; messages arrive at once or are lost',
     servers: 3,
@@ -39,6 +41,7 @@ test('chooses one value, regardless of message order', async () => {
     checkers,
     statesMax: 200_000,
   });
+  // Both votes are needed, so one that arrives twice must not count twice.
   await explore({
     name: 'C1 proposes to two acceptors; messages may be reordered, duplicated or lost',
     servers: 2,
@@ -49,6 +52,7 @@ test('chooses one value, regardless of message order', async () => {
     checkers,
     statesMax: 200_000,
   });
+  // The votes for one value may be spread over two ballots, and don't add up.
   await explore({
     name: 'C1 proposes to three acceptors and may retry once; messages arrive at once or are lost',
     servers: 3,
@@ -64,11 +68,10 @@ test('chooses one value, regardless of message order', async () => {
   });
 });
 
-const [lower, higher] = [ballot(1, 'C2'), ballot(2, 'C2')];
-const acceptedLower = { promised: lower, acceptedN: lower, acceptedV: 'a' };
-const acceptedHigher = { promised: higher, acceptedN: higher, acceptedV: 'b' };
-
 test('never lets a third ballot change the chosen value', async () => {
+  const [lower, higher] = [ballot(1, 'C2'), ballot(2, 'C2')];
+  const [acceptedLower, acceptedHigher] = [votedFor(lower, 'a'), votedFor(higher, 'b')];
+  // C1 may hear of both values, in either order.
   await explore({
     name:
       '"b" is chosen under ballot 2, S1 has accepted "a" under ballot 1, and C1 proposes "c"; messages may be ' +
@@ -82,6 +85,7 @@ test('never lets a third ballot change the chosen value', async () => {
     checkers,
     statesMax: 200_000,
   });
+  // Two of C1's three promises may report the older value.
   await explore({
     name: '"b" is chosen under ballot 2, two of five have accepted "a" under ballot 1, and C1 proposes "c"; messages arrive at once or are lost',
     servers: 5,
@@ -100,6 +104,7 @@ test('never lets a third ballot change the chosen value', async () => {
     checkers,
     statesMax: 200_000,
   });
+  // The accept request of ballot 1 may arrive before or after those of C1, so either value can be chosen.
   await explore({
     name:
       'S1 and S2 have promised ballot 1, whose accept request may reach S1 at any time; C1 proposes "b" and may ' +

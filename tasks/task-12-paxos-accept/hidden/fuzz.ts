@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   ballotText,
   canonicalText,
@@ -21,7 +23,6 @@ import {
   shuffled,
   swarm,
   table,
-  tagged,
   wrong,
   type CheckResult,
   type FuzzTarget,
@@ -29,7 +30,8 @@ import {
   type RowStep,
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
-import { accept, acceptsSentBy, toPromises, wrongAccept, type Outcome } from './calls.ts';
+import { accept, toPromises, type Outcome } from './calls.ts';
+import { acceptsSentBy, decisionsIn, wrongAccept } from './checks.ts';
 import { sizes } from './sizes.ts';
 
 /** Builds a ballot from a round and a proposer's number. */
@@ -134,11 +136,11 @@ export const acceptorTarget = (formats: readonly BallotFormat[]): FuzzTarget =>
         servers,
         self,
         state: {},
+        ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
+        explains: [],
         because:
           'An acceptor rejects ballots below its promise, as ordered by ctx.compare. It accepts and promises ' +
           'any other ballot, and persists its state before replying.',
-        explains: [],
-        ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
       };
     },
   });
@@ -151,9 +153,6 @@ function findChosen(votes: readonly Acceptance[], acceptors: readonly NodeId[]):
     ({ n }) => 2 * new Set(votes.filter((vote) => vote.n === n).map(({ from }) => from)).size > acceptors.length,
   );
 }
-
-const decisionsIn = (outcomes: readonly Outcome[]): readonly unknown[] =>
-  outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])));
 
 /**
  * Checks what a learner reports. It may report `provable`, the value that it knows a majority has accepted under some
@@ -268,14 +267,15 @@ export const learnerTarget = (formats: readonly BallotFormat[]): FuzzTarget => (
     }
     const row = {
       name: `${setup.self} runs phase 2 with acceptors ${servers.join(', ')}`,
+      tags: ['generated'],
+      ...setup,
+      ...inSteps(steps),
+      explains: [],
       because:
         'In each ballot, propose the value that the promises require. A value is chosen when a majority ' +
         'accepts it under one ballot. Report the chosen value only once.',
-      ...setup,
-      explains: [],
-      ...inSteps(steps),
     };
-    await table({ rule: paxosRules.learning, rows: [tagged('generated', row)], once: true });
+    await table({ rule: paxosRules.learning, rows: [row], once: true });
   },
 });
 
