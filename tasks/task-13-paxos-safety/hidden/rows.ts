@@ -1,33 +1,53 @@
-import { canonicalText, findHistoryViolations, historyShown, plainProblem, wrong, type Row } from '#harness/suite';
-import type {
-  BallotNumber,
-  NodeId,
-  PaxosRule,
-  PaxosTrace,
-  PromiseGiven,
-  Value,
-  ValueProposed,
-  Violated,
-  VoteCast,
-} from '#tasks/task-13-paxos-safety';
+import { findHistoryViolations, historyShown, paxosRules, table, verdictRow, type Row } from '#harness/suite';
+import type { NodeId, PaxosEvent, PaxosRule, PaxosTrace, Violated } from '#tasks/task-13-paxos-safety';
+import { accept, otherValue, threeAcceptors } from './calls.ts';
+import { explainsBallots, type ExpectedExplanation } from './checks.ts';
 
-export const promise = (from: NodeId, n: BallotNumber, reported?: readonly [BallotNumber, Value]): PromiseGiven => ({
-  type: 'promise',
-  from,
-  n,
-  acceptedN: reported?.[0] ?? null,
-  acceptedV: reported?.[1] ?? null,
+interface HistoryCase extends Pick<Row, 'name' | 'tags' | 'because'> {
+  /** Defaults to three. */
+  readonly acceptors?: readonly NodeId[];
+  readonly events: readonly PaxosEvent[];
+}
+
+interface VerdictCase extends HistoryCase {
+  /** Null for a valid history. */
+  readonly breaks: PaxosRule | null;
+  /** For a valid history, this names the rule that it only seems to break. */
+  readonly explains?: readonly string[];
+}
+
+/** checkTrace must report a real violation with its witness, or none if `breaks` is null. */
+export const historyRow = ({
+  name,
+  tags,
+  acceptors = threeAcceptors,
+  events,
+  breaks,
+  explains,
+  because,
+}: VerdictCase): Row => ({
+  ...verdictRow({ name, trace: { acceptors, events }, breaks, because }),
+  ...(tags && { tags }),
+  explains: explains ?? [breaks ? 'missed-violation' : 'accuses-correct-history'],
 });
 
-export const accept = (n: BallotNumber, v: Value): ValueProposed => ({ type: 'accept', n, v });
-
-export const vote = (from: NodeId, n: BallotNumber, v: Value): VoteCast => ({ type: 'accepted', from, n, v });
+/** checkTrace must report P2C if a recorded history is followed by a proposal that has no promises. */
+export function unpromisedProposalRow({ acceptors, events }: PaxosTrace): Row {
+  // Skipping a ballot makes the proposal unsafe under every reading of P2C.
+  const n = Math.max(0, ...events.map((event) => event.n)) + 2;
+  return verdictRow({
+    name: 'a recorded history, followed by a proposal without promises',
+    trace: { acceptors, events: [...events, accept(n, otherValue)] },
+    breaks: 'P2C',
+    because: 'The recorded events break no rule, but no acceptor has promised the last ballot.',
+  });
+}
 
 /**
  * Makes a row of `checkTrace` ignore a report of a rule that a later step adds, so that a bug in that rule fails only
  * its own step. Step 3 repeats the rows unchanged.
  */
-export function ignoring(laterRules: readonly PaxosRule[], row: Row): Row {
+export function ignoringRules(laterRules: readonly PaxosRule[], row: Row): Row {
   const trace = row.calls[0]?.args?.[0] as PaxosTrace;
   const isIgnored = ({ violated, step = -1 }: Partial<Violated>): boolean =>
     violated !== undefined &&
@@ -41,79 +61,21 @@ export function ignoring(laterRules: readonly PaxosRule[], row: Row): Row {
   };
 }
 
-export interface ExpectedExplanation {
-  readonly n: BallotNumber;
-  readonly by: readonly NodeId[];
+/** Runs rows of `checkTrace`, and ignores its reports of `laterRules`. */
+export const checkHistories = (rows: readonly Row[], laterRules: readonly PaxosRule[] = []): Promise<void> =>
+  table({ rule: paxosRules.proof, rows: rows.map((row) => ignoringRules(laterRules, row)) });
+
+interface ExplainCase extends HistoryCase {
+  readonly forced: readonly ExpectedExplanation[];
 }
 
-/** Builds a row that calls `explain`, and expects these ballots in order, each forced by the acceptors in `by`. */
-export function explainRow(
-  name: string,
-  trace: PaxosTrace,
-  expected: readonly ExpectedExplanation[],
-  because: string,
-): Row {
-  const formatBallots = (explanations: readonly Pick<ExpectedExplanation, 'n'>[]): string =>
-    explanations.map(({ n }) => n).join(', ') || 'none';
-  const formatAcceptors = (by: readonly NodeId[]): string => [...new Set(by)].sort().join(' and ') || 'nobody';
-  const steps = expected.map(({ n }) => trace.events.findIndex((event) => event.type === 'accept' && event.n === n));
+/** explain must return the ballots in `forced`, in order, each with the acceptors that forced its value. */
+export function explainRow({ acceptors = threeAcceptors, events, forced, ...row }: ExplainCase): Row {
+  const trace = { acceptors, events };
   return {
-    name,
-    shown: historyShown('explain', trace),
+    ...row,
     calls: [{ call: 'explain', args: [trace] }],
-    check: (outcomes) => {
-      const result = outcomes.at(-1)?.result;
-      if (!Array.isArray(result) || !result.every(isExplanation))
-        return plainProblem(
-          `explain returned ${canonicalText(result)}; expected an array of explanations`,
-          wrong.result(),
-        );
-      const explained = result as readonly {
-        readonly step: number;
-        readonly n: number;
-        readonly v: Value;
-        readonly forcedBy: readonly NodeId[];
-      }[];
-      if (formatBallots(explained) !== formatBallots(expected))
-        return plainProblem(
-          `explain returned the ballots ${formatBallots(explained)}; expected every ballot that proposed a value, in ` +
-            `order: ${formatBallots(expected)}`,
-          wrong.result(),
-        );
-      for (const [i, { n, by }] of expected.entries()) {
-        const actual = formatAcceptors(explained[i]?.forcedBy ?? []);
-        if (actual !== formatAcceptors(by))
-          return plainProblem(
-            `forcedBy of ballot ${n} lists ${actual}; expected ${formatAcceptors(by)}`,
-            wrong.result(i, 'forcedBy'),
-          );
-      }
-      const incorrect = explained.find(
-        ({ step, v }, i) => step !== steps[i] || (trace.events[step] as ValueProposed).v !== v,
-      );
-      return (
-        incorrect &&
-        plainProblem(
-          `the explanation of ballot ${incorrect.n} has step ${incorrect.step} and value ${canonicalText(incorrect.v)}; expected the step and value of that ballot's first proposal`,
-          wrong.result(
-            explained.indexOf(incorrect),
-            incorrect.step === steps[explained.indexOf(incorrect)] ? 'v' : 'step',
-          ),
-        )
-      );
-    },
-    because,
+    check: explainsBallots(trace, forced),
+    shown: historyShown('explain', trace),
   };
-}
-
-function isExplanation(value: unknown): boolean {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'forcedBy' in value &&
-    Array.isArray(value.forcedBy) &&
-    'n' in value &&
-    'step' in value &&
-    'v' in value
-  );
 }
