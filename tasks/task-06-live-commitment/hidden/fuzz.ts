@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   allOf,
   commonDimensions,
@@ -22,8 +24,9 @@ import {
   type Random,
   type Row,
 } from '#harness/suite';
-import type { Applied, ApplyResult, NodeId } from '#tasks/task-06-live-commitment';
-import { expectReplies, expectWaiting, unknownOutcome, waiter, type ClientReply } from './judges.ts';
+import type { Applied, ApplyResult } from '#tasks/task-06-live-commitment';
+import { perPeer, unknownOutcome, waiter } from './calls.ts';
+import { expectReplies, expectWaiting, type ClientReply } from './checks.ts';
 import { sizes } from './sizes.ts';
 
 const checkers = [
@@ -77,9 +80,6 @@ export const timelyCommits: FuzzTarget = {
 /** Waiting requests get ids above this value, so that they don't collide with the ids of a row's own calls. */
 const REQUEST_ID_BASE = 1000;
 
-const perPeer = (peers: readonly NodeId[], index: number): Record<string, number> =>
-  Object.fromEntries(peers.map((peer) => [peer, index]));
-
 const drawResult = (random: Random): ApplyResult =>
   random.chance(0.25)
     ? { ok: false, error: random.pick(['no such key', 'another value']) }
@@ -89,7 +89,7 @@ const drawResult = (random: Random): ApplyResult =>
  * Builds a row in which clients wait for the leader's entries. The leader applies some entries, steps down, and applies
  * the next few as a follower.
  */
-function leadershipRow(random: Random): Row {
+function drawLeadershipRow(random: Random): Row {
   const { servers, self, peers } = drawCluster(random, 2);
   const term = drawCounter(random, 2);
   const earlierEntries = logOf(...Array<number>(random.pick([0, 1, 7, 97])).fill(1));
@@ -159,7 +159,7 @@ function withoutCallResults(outcome: CallOutcome): CallOutcome {
  * Builds a row in which the leader gets commands and must not reply yet. No time passes in this row, so even a timeout
  * can't justify a reply.
  */
-function proposalsRow(random: Random): Row {
+function drawProposalsRow(random: Random): Row {
   const { servers, self, peers } = drawCluster(random, 2, 5);
   const operationOf = drawOperations(random);
   const count = random.chance(0.05) ? 140 : random.pick([1, 2, 5, 20]);
@@ -190,8 +190,8 @@ function proposalsRow(random: Random): Row {
   };
 }
 
-export const oneReplyEach = property({ rule: raftRules.answers, row: leadershipRow, weight: 3 });
-export const noEarlyReply = property({ rule: raftRules.answers, row: proposalsRow, weight: 1 });
+export const oneReplyEach = property({ rule: raftRules.answers, row: drawLeadershipRow, weight: 3 });
+export const noEarlyReply = property({ rule: raftRules.answers, row: drawProposalsRow, weight: 1 });
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(space, { converges: true, searches: true, outlasts: true, sizes: [sizes] }), weight: 3 },

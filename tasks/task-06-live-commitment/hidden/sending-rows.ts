@@ -5,58 +5,64 @@ import {
   canonicalText,
   logOf,
   plainProblem,
-  tagged,
+  sentBy,
   wrong,
   type Call,
   type CallOutcome,
+  type Check,
   type Row,
 } from '#harness/suite';
-import type { ClientCommand, NodeId } from '#tasks/task-06-live-commitment';
-import { expectReplies, type Check } from './judges.ts';
+import type { NodeId } from '#tasks/task-06-live-commitment';
+import { perPeer, type Command } from './calls.ts';
+import { expectReplies } from './checks.ts';
 
-type Command = ClientCommand['command'];
-
-const TERM = 5;
+export const LEADER_TERM = 5;
 const HEARTBEAT_INTERVAL_MS = 50;
-/** Longer than the default timeout of an RPC, to tell a leader that waits for a follower from one that skips the rest. */
-const SILENCE_MS = 1100;
+/** Longer than an RPC's default timeout, to tell a leader that waits for a follower from one that skips the rest. */
+export const SILENCE_MS = 1100;
 /** Longer than the shortest election timeout. */
-const HEARTBEAT_DEADLINE_MS = 200;
+export const HEARTBEAT_DEADLINE_MS = 200;
 
 const peersOf = (serverCount: number): readonly NodeId[] =>
   Array.from({ length: serverCount - 1 }, (_, i) => `S${i + 2}`);
 
 /** S1 leads a cluster in which every server has the committed entry 1. */
 function idleLeader(peers: readonly NodeId[]): Pick<Row, 'servers' | 'state'> {
-  const perPeer = (index: number): Record<NodeId, number> => Object.fromEntries(peers.map((peer) => [peer, index]));
   return {
     servers: ['S1', ...peers],
     state: {
       role: 'leader',
-      currentTerm: TERM,
+      currentTerm: LEADER_TERM,
       log: logOf(1),
       commitIndex: 1,
       lastApplied: 1,
-      nextIndex: perPeer(2),
-      matchIndex: perPeer(1),
+      nextIndex: perPeer(peers, 2),
+      matchIndex: perPeer(peers, 1),
     },
   };
 }
 
-const heartbeat = (round: number): Call => ({ call: 'replicate', mayWait: true, atMs: round * HEARTBEAT_INTERVAL_MS });
+const heartbeatInRound = (round: number): Call => ({
+  call: 'replicate',
+  mayWait: true,
+  atMs: round * HEARTBEAT_INTERVAL_MS,
+});
 
 const recipientsIn = (outcomes: readonly CallOutcome[]): readonly NodeId[] =>
-  outcomes.flatMap(({ effects }) =>
-    effects.flatMap((effect) => (effect.kind === 'send' && effect.message.type === 'AppendEntries' ? [effect.to] : [])),
-  );
+  sentBy(outcomes, 'AppendEntries').map(({ to }) => to);
+
+interface HeartbeatCase {
+  readonly serverCount: number;
+  readonly reachesAllWithinMs: number;
+}
 
 /** Requires only one message per follower, because a correct leader may wait for that follower's reply. */
-function heartbeatRow(serverCount: number, withinMs: number): Row {
+export function heartbeatRow({ serverCount, reachesAllWithinMs: withinMs }: HeartbeatCase): Row {
   const peers = peersOf(serverCount);
   return {
     name: `S1 leads ${serverCount} servers, and no follower replies`,
     ...idleLeader(peers),
-    calls: Array.from({ length: SILENCE_MS / HEARTBEAT_INTERVAL_MS + 1 }, (_, round) => heartbeat(round)),
+    calls: Array.from({ length: SILENCE_MS / HEARTBEAT_INTERVAL_MS + 1 }, (_, round) => heartbeatInRound(round)),
     shown: [`replicate, every ${HEARTBEAT_INTERVAL_MS} ms`],
     check: (outcomes) => {
       const reached = recipientsIn(outcomes.slice(0, withinMs / HEARTBEAT_INTERVAL_MS + 1));
@@ -76,8 +82,6 @@ function heartbeatRow(serverCount: number, withinMs: number): Row {
     because: 'Every follower needs heartbeats, even if it has every entry and the other followers are silent.',
   };
 }
-
-export const heartbeatRows: readonly Row[] = [heartbeatRow(5, HEARTBEAT_DEADLINE_MS), heartbeatRow(7, SILENCE_MS)];
 
 /** A request's id is the number of its call, and a heartbeat precedes the first command. */
 const FIRST_REQUEST = 2;
@@ -117,51 +121,41 @@ const hasEntriesAndWaiters =
           details: { isTooHigh: waiter.index > index },
           wrong: wrong.state('waiting', waiting.indexOf(waiter), 'index'),
         };
-      if (waiter.term !== TERM)
+      if (waiter.term !== LEADER_TERM)
         return plainProblem(
-          `the waiter of request ${request} has term ${waiter.term}; expected ${TERM}`,
+          `the waiter of request ${request} has term ${waiter.term}; expected ${LEADER_TERM}`,
           wrong.state('waiting', waiting.indexOf(waiter), 'term'),
         );
     }
     return undefined;
   };
 
-function proposalRow(name: string, commands: readonly Command[], overrides: Partial<Call> = {}): Row {
+interface ProposalCase extends Pick<Row, 'name' | 'tags'> {
+  readonly commands: readonly Command[];
+  /** Overrides fields of each call of `propose`. */
+  readonly eachCall?: Partial<Call>;
+  readonly because?: string;
+}
+
+/** Each of `commands` must get its own entry and a waiter for that entry, and no reply yet. */
+export function proposalRow({ commands, eachCall, ...row }: ProposalCase): Row {
   return {
-    name,
     ...idleLeader(peersOf(3)),
     calls: [
-      heartbeat(0),
+      heartbeatInRound(0),
       ...commands.map((command): Call => ({
         call: 'propose',
         with: { command },
         mayWait: true,
         atMs: 0,
-        ...overrides,
+        ...eachCall,
       })),
-      heartbeat(1),
-      heartbeat(2),
+      heartbeatInRound(1),
+      heartbeatInRound(2),
     ],
     check: allOf(keepsClientsWaiting(commands.length), hasEntriesAndWaiters(commands)),
     because:
       'Each command needs its own entry, and a waiter for that entry. Its client gets no reply until the entry is applied.',
+    ...row,
   };
 }
-
-const put = (key: string): Command => ({ op: 'put', key, value: 1 });
-
-export const proposalRows: readonly Row[] = [
-  tagged('one-command', proposalRow('a client sends a command', [put('x')])),
-  proposalRow('three clients send commands, and the first two are equal', [put('x'), put('x'), put('y')]),
-  tagged(
-    'overlapping-commands',
-    proposalRow('more commands arrive while the first is written to disk', ['x', 'y', 'z'].map(put), {
-      defersWrites: true,
-    }),
-  ),
-  {
-    ...proposalRow("a client's message has an old term", [put('x')], { with: { command: put('x'), term: TERM - 1 } }),
-    because:
-      "A waiter has the term of its entry, which is the leader's currentTerm. Ignore a term that the client sends.",
-  },
-];

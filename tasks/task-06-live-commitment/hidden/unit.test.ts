@@ -1,9 +1,14 @@
-import { allOf, logOf, raftRules, sample, table, test, type CallOutcome, type Row } from '#harness/suite';
-import type { Applied, RaftState } from '#tasks/task-06-live-commitment';
-import { appliedRow, ok, waitingReasons } from './applied-rows.ts';
+// Calls the learner's handlers directly. propose must give each command an entry and a waiter, and replicate must reach
+// every follower. Each waiting client gets one reply: its result when its entry is applied, or "unknown" when the
+// leader steps down.
+
+import { allOf, logOf, raftRules, sample, table, test } from '#harness/suite';
+import type { Applied } from '#tasks/task-06-live-commitment';
+import { ok, putCommand, unknownOutcome, waiter } from './calls.ts';
+import { expectReplies, expectWaiting } from './checks.ts';
 import { oneReplyEach } from './fuzz.ts';
-import { expectReplies, expectWaiting, unknownOutcome, waiter, type Check } from './judges.ts';
-import { heartbeatRows, proposalRows } from './sending-rows.ts';
+import { appliedRow, deposedRow } from './rows.ts';
+import { HEARTBEAT_DEADLINE_MS, heartbeatRow, LEADER_TERM, proposalRow, SILENCE_MS } from './sending-rows.ts';
 
 test("replies to a client when the client's entry is applied", () =>
   table({
@@ -83,48 +88,42 @@ test("replies to a client when the client's entry is applied", () =>
   }));
 
 test('sends heartbeats, and gives each command an entry and a waiter', async () => {
-  await table({ rule: raftRules.heartbeats, rows: heartbeatRows });
-  await table({ rule: raftRules.answers, rows: proposalRows });
-});
-
-interface StepDownExample {
-  readonly name: string;
-  readonly state: Partial<RaftState>;
-  readonly afterwards?: Row['calls'];
-  readonly check: Check;
-  readonly because: string;
-}
-
-const indexPerPeer = (index: number): Record<string, number> => ({ S2: index, S3: index, S4: index, S5: index });
-
-/** Drops the first call's return value, which is recorded as a reply to request 1 but goes to no client. */
-const withoutFirstResult = (outcome: CallOutcome): CallOutcome => ({
-  ...outcome,
-  effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id !== 1),
-});
-
-/**
- * Builds a row in which the leader steps down. The row calls `replicate` first, as a real leader does, because that
- * function may initialise `state.own`.
- */
-const deposedRow = ({ name, state, afterwards = [], check, because }: StepDownExample): Row => ({
-  name,
-  state: { log: logOf(1), currentTerm: 2, role: 'leader', nextIndex: indexPerPeer(2), matchIndex: indexPerPeer(0) },
-  calls: [
-    { call: 'replicate', mayWait: true },
-    {
-      call: 'onSteppedDown',
-      mayWait: true,
-      sets: { log: logOf(1, 2, 2, 2), currentTerm: 3, role: 'follower', ...state },
-    },
-    ...afterwards,
-  ],
-  check: (outcomes) => check(outcomes.map(withoutFirstResult)),
-  because,
-  reasons: waitingReasons,
+  // No follower ever replies, which exposes a leader that waits for one follower before it sends to the next.
+  await table({
+    rule: raftRules.heartbeats,
+    rows: [
+      heartbeatRow({ serverCount: 5, reachesAllWithinMs: HEARTBEAT_DEADLINE_MS }),
+      heartbeatRow({ serverCount: 7, reachesAllWithinMs: SILENCE_MS }),
+    ],
+  });
+  // A waiter must have the index and the term of its own command's entry, also if commands are equal or overlap.
+  await table({
+    rule: raftRules.answers,
+    rows: [
+      proposalRow({ name: 'a client sends a command', tags: ['one-command'], commands: [putCommand('x')] }),
+      proposalRow({
+        name: 'three clients send commands, and the first two are equal',
+        commands: ['x', 'x', 'y'].map(putCommand),
+      }),
+      proposalRow({
+        name: 'more commands arrive while the first is written to disk',
+        tags: ['overlapping-commands'],
+        commands: ['x', 'y', 'z'].map(putCommand),
+        eachCall: { defersWrites: true },
+      }),
+      proposalRow({
+        name: "a client's message has an old term",
+        commands: [putCommand('x')],
+        eachCall: { with: { command: putCommand('x'), term: LEADER_TERM - 1 } },
+        because:
+          "A waiter has the term of its entry, which is the leader's currentTerm. Ignore a term that the client sends.",
+      }),
+    ],
+  });
 });
 
 test("replies 'unknown' to waiting clients when it steps down", async () => {
+  // Every waiting client must get "unknown" at once, and no second reply later.
   await table({
     rule: raftRules.unknownOutcome,
     rows: [
@@ -170,5 +169,6 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
       }),
     ],
   });
+  // Random leaders with up to 140 waiting clients apply some of their entries, and then step down.
   await sample(oneReplyEach, 8);
 });

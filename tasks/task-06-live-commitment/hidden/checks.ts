@@ -1,12 +1,4 @@
-import { canonicalText, plainProblem, wrong, type CallOutcome, type Row, type WrongFact } from '#harness/suite';
-import type { Waiter } from '#tasks/task-06-live-commitment';
-
-export type Check = NonNullable<Row['check']>;
-
-export const unknownOutcome = { ok: false, error: 'unknown' } as const;
-
-/** Builds the record of a waiting client. The request number identifies the client. */
-export const waiter = (index: number, term: number, request: number): Waiter => ({ index, term, request });
+import { canonicalText, plainProblem, wrong, type CallOutcome, type Check, type WrongFact } from '#harness/suite';
 
 export type ClientReply = readonly [request: number, reply: unknown];
 
@@ -102,3 +94,17 @@ function wrongFieldOf([request, reply]: ClientReply, required: readonly ClientRe
     ([name, value]) => !matchesReply([request, reply], [request, { [name]: value }]),
   )?.[0];
 }
+
+/** Requires two entries for the two commands that put x, once the later command that puts y is in the log. */
+export const appendsEqualCommands: Check = (outcomes) => {
+  const appended = outcomes.at(-1)?.state.log.slice(1) ?? [];
+  const entriesFor = (key: string): number =>
+    appended.filter(({ command }) => 'key' in command && command.key === key).length;
+  // Until the last command is in the log, the earlier commands may still be queued.
+  return entriesFor('y') > 0 && entriesFor('x') === 1
+    ? plainProblem('it appended one entry for the two commands that put x; expected two entries', {
+        ...wrong.state('log'),
+        call: 3,
+      })
+    : undefined;
+};
