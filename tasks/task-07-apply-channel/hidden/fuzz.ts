@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   allOf,
   canonicalText,
@@ -7,7 +9,6 @@ import {
   drawRequests,
   drawStableLeader,
   expectedOutcomes,
-  plainProblem,
   property,
   raftRules,
   raftSpace,
@@ -19,27 +20,26 @@ import {
   tagged,
   type Call,
   type CallOutcome,
-  type CheckResult,
+  type Check,
   type ConfigurationSpace,
   type FuzzTarget,
   type Random,
   type Row,
 } from '#harness/suite';
 import type { Command, LogEntry, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
+import { TIMERS_PER_CALL, timeToApply } from './calls.ts';
 import {
   anyFailure,
   anyResult,
-  appliedIn,
   applies,
   dropsNoRequest,
   expectReplies,
   removesAnswered,
+  repeatsResults,
   unknownOutcome,
-  wrongEffect,
-  type Check,
   type ExpectedReply,
   type ExpectedResult,
-} from './judges.ts';
+} from './checks.ts';
 import { sizes } from './sizes.ts';
 
 const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'REFUSAL', 'COMMIT-MONO', 'LAO', 'LM'];
@@ -63,27 +63,9 @@ export const timelyCommits: FuzzTarget = {
 };
 
 /** Waiting requests get ids above this value, so that they don't collide with the ids of a row's own calls. */
-const REQUEST_ID_BASE = 1000;
-export const TIMERS_PER_CALL = 40;
-/** Allows a solution to pause several times for each entry. */
-const TIMERS_PER_ENTRY = 6;
+const DRAWN_REQUEST_ID_BASE = 1000;
 
-/**
- * Returns dummy calls that fire enough timers for the solution to apply `count` entries. They don't call the apply
- * channel, because another call would hide a missed wake-up.
- */
-export function timeToApply(count: number, atMs: number): Call[] {
-  const length = 1 + Math.floor((count * TIMERS_PER_ENTRY) / TIMERS_PER_CALL);
-  return Array<Call>(length).fill({
-    call: 'parts.machine.newMachine',
-    args: [],
-    atMs,
-    mayWait: true,
-    timers: TIMERS_PER_CALL,
-  });
-}
-
-function commitCall(random: Random, sets: Partial<RaftState>, atMs = 0): Call {
+function drawCommitCall(random: Random, sets: Partial<RaftState>, atMs = 0): Call {
   return { call: 'onCommitAdvanced', sets, atMs, mayWait: true, timers: random.pick([TIMERS_PER_CALL, 0, 1, 2, 3]) };
 }
 
@@ -125,12 +107,12 @@ const expectClientReplies =
     )(
       outcomes.map((outcome) => ({
         ...outcome,
-        effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id > REQUEST_ID_BASE),
+        effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id > DRAWN_REQUEST_ID_BASE),
       })),
     );
 
 const waitersFor = (log: readonly LogEntry[]): Waiter[] =>
-  log.map(({ term }, i) => ({ index: i + 1, term, request: REQUEST_ID_BASE + i + 1 }));
+  log.map(({ term }, i) => ({ index: i + 1, term, request: DRAWN_REQUEST_ID_BASE + i + 1 }));
 
 const resultsExplanation =
   "Apply each committed entry once and in order. A retry gets the stored result. A request with a lower seq than the client's latest is not executed.";
@@ -138,7 +120,7 @@ const resultsExplanation =
 /**
  * Builds a row in which commitIndex advances in random steps, either while the state machine is busy or hours apart.
  */
-function commitsRow(random: Random): Row {
+function drawCommitsRow(random: Random): Row {
   const currentTerm = drawCounter(random, 1);
   const log = drawLog(random, currentTerm);
   const role = random.pick(['follower', 'leader'] as const);
@@ -155,7 +137,7 @@ function commitsRow(random: Random): Row {
     shown: [...describeLog(log), `onCommitAdvanced with commitIndex ${commits.join(', then ')}, ${gapMs} ms apart`],
     state: { currentTerm, role, log, waiting },
     calls: [
-      ...commits.map((commitIndex, i) => commitCall(random, { commitIndex }, i * gapMs)),
+      ...commits.map((commitIndex, i) => drawCommitCall(random, { commitIndex }, i * gapMs)),
       ...timeToApply(finalCommitIndex, commits.length * gapMs),
     ],
     check: allOf(
@@ -174,7 +156,7 @@ function commitsRow(random: Random): Row {
  * Builds a row in which one commit covers requests from over a hundred clients, followed by retries of the earliest
  * requests.
  */
-function backlogRow(random: Random): Row {
+function drawBacklogRow(random: Random): Row {
   const operationOf = drawOperations(random);
   const length = random.chance(0.1) ? 300 : 110;
   const requests = Array.from({ length }, (_, i): Command => ({ clientId: `c${i + 1}`, seq: 1, ...operationOf(i) }));
@@ -183,35 +165,17 @@ function backlogRow(random: Random): Row {
     name: `the requests of ${length} clients and some retries are committed at once`,
     shown: [...describeLog(log), `onCommitAdvanced with commitIndex ${log.length}`],
     state: { currentTerm: 2, log },
-    calls: [commitCall(random, { commitIndex: log.length }), ...timeToApply(log.length, 0)],
+    calls: [drawCommitCall(random, { commitIndex: log.length }), ...timeToApply(log.length, 0)],
     check: applies(log, expectedResults(log)),
     because: resultsExplanation,
   };
-}
-
-/** Requires a retry to get the stored error text too, which `applies` ignores. Task 10 depends on it. */
-function repeatsResults(outcomes: readonly CallOutcome[]): CheckResult {
-  const latest = new Map<string, { readonly seq: number; readonly error: unknown }>();
-  for (const [position, { index, entry, result }] of appliedIn(outcomes).entries()) {
-    const { clientId, seq } = (entry as LogEntry).command;
-    if (clientId === undefined || seq === undefined) continue;
-    const { error } = (result ?? {}) as { readonly error?: unknown };
-    const stored = latest.get(clientId);
-    if (!stored || seq > stored.seq) latest.set(clientId, { seq, error });
-    else if (seq === stored.seq && error !== stored.error)
-      return plainProblem(
-        `entry ${index} is a retry and had the error ${canonicalText(error)}; expected the stored error ${canonicalText(stored.error)}`,
-        wrongEffect(outcomes, 'apply', position, 'result'),
-      );
-  }
-  return undefined;
 }
 
 /**
  * Builds a row in which a leader steps down at a random point while it applies entries. The next leader then replaces
  * the uncommitted entries.
  */
-function stepDownRow(random: Random): Row {
+function drawStepDownRow(random: Random): Row {
   const currentTerm = drawCounter(random, 1);
   const proposed = drawLog(random, currentTerm);
   const commitIndex = random.between(0, proposed.length);
@@ -232,16 +196,16 @@ function stepDownRow(random: Random): Row {
     ],
     state: { currentTerm, role: 'leader', log: proposed, waiting },
     calls: [
-      commitCall(random, { commitIndex }),
-      { ...commitCall(random, { role: 'follower', currentTerm: currentTerm + 1 }), call: 'onSteppedDown' },
-      commitCall(random, { log, commitIndex: log.length }),
+      drawCommitCall(random, { commitIndex }),
+      { ...drawCommitCall(random, { role: 'follower', currentTerm: currentTerm + 1 }), call: 'onSteppedDown' },
+      drawCommitCall(random, { log, commitIndex: log.length }),
       ...timeToApply(log.length, 0),
     ],
     check: allOf(
       applies(log, expected),
       expectClientReplies(
         waiting.map(({ request }) => [request, unknownOutcome]),
-        expected.slice(0, commitIndex).map((result, i) => [REQUEST_ID_BASE + i + 1, result]),
+        expected.slice(0, commitIndex).map((result, i) => [DRAWN_REQUEST_ID_BASE + i + 1, result]),
       ),
     ),
     because:
@@ -253,16 +217,16 @@ function stepDownRow(random: Random): Row {
  * Builds a row in which a snapshot is installed. The solution builds the snapshot's sessions, because each solution
  * chooses its own format for them.
  */
-async function snapshotRow(random: Random): Promise<Row> {
+async function drawSnapshotRow(random: Random): Promise<Row> {
   const log = drawLog(random, 2);
   const lastApplied = random.between(1, log.length - 1);
   const commitIndex = random.between(0, lastApplied);
   const state = { currentTerm: 2, log };
-  const calls = [commitCall(random, { commitIndex: lastApplied }), ...timeToApply(lastApplied, 0)];
+  const calls = [drawCommitCall(random, { commitIndex: lastApplied }), ...timeToApply(lastApplied, 0)];
   const { machine, sessions, ...built } = (
     (await results({ rule: raftRules.applying, state, calls })).at(-1) as CallOutcome
   ).state;
-  if (built.lastApplied !== lastApplied) return commitsRow(random);
+  if (built.lastApplied !== lastApplied) return drawCommitsRow(random);
   return {
     name: `a snapshot up to entry ${lastApplied} is installed`,
     tags: ['snapshot'],
@@ -274,8 +238,8 @@ async function snapshotRow(random: Random): Promise<Row> {
     ],
     state,
     calls: [
-      commitCall(random, { commitIndex }),
-      commitCall(random, { machine, sessions, lastApplied, commitIndex: log.length }),
+      drawCommitCall(random, { commitIndex }),
+      drawCommitCall(random, { machine, sessions, lastApplied, commitIndex: log.length }),
       ...timeToApply(log.length, 0),
     ],
     check: (outcomes) =>
@@ -289,13 +253,13 @@ async function snapshotRow(random: Random): Promise<Row> {
   };
 }
 
-export const randomCommits = property({ rule: raftRules.sessions, row: commitsRow, weight: 10 });
-export const randomBacklog = property({ rule: raftRules.sessions, row: backlogRow, weight: 1 });
-export const randomStepDown = property({ rule: raftRules.unknownOutcome, row: stepDownRow, weight: 5 });
+export const randomCommits = property({ rule: raftRules.sessions, row: drawCommitsRow, weight: 10 });
+export const randomBacklog = property({ rule: raftRules.sessions, row: drawBacklogRow, weight: 1 });
+export const randomStepDown = property({ rule: raftRules.unknownOutcome, row: drawStepDownRow, weight: 5 });
 export const randomSnapshot: FuzzTarget = {
   weight: 5,
   check: async (random) =>
-    table({ rule: raftRules.applying, rows: [tagged('generated', await snapshotRow(random))], once: true }),
+    table({ rule: raftRules.applying, rows: [tagged('generated', await drawSnapshotRow(random))], once: true }),
 };
 
 export const targets: readonly FuzzTarget[] = [

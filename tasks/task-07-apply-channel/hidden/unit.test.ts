@@ -1,262 +1,67 @@
+// Calls onCommitAdvanced and onSteppedDown directly. Each committed entry must be applied once and in order, and a
+// retried request must get its stored result without being executed again (Raft §8). Each waiting client gets one
+// reply: the result of its own entry, or "unknown".
+
+import { allOf, raftRules, sample, table, test } from '#harness/suite';
+import type { Command, RaftState } from '#tasks/task-07-apply-channel';
 import {
-  allOf,
-  canonicalText,
-  plainProblem,
-  raftRules,
-  results as outcomesOf,
-  sample,
-  table,
-  tagged,
-  test,
-  wrong,
-  type Call,
-  type CallOutcome,
-  type Row,
-} from '#harness/suite';
-import type { Command, Index, LogEntry, Plain, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
-import { randomBacklog, randomCommits, randomSnapshot, TIMERS_PER_CALL, timeToApply } from './fuzz.ts';
+  cas,
+  commitTo,
+  entriesOf,
+  fromClient,
+  get,
+  noopCommand,
+  set,
+  stepDown,
+  TIMERS_PER_CALL,
+  timeToApply,
+  waiter,
+} from './calls.ts';
 import {
   anyFailure,
   anyResult,
-  appliedIn,
   applies,
   dropsNoRequest,
   expectReplies,
-  formatExpected,
   found,
-  matchesExpected,
+  hasSessions,
   okNull,
   removesAnswered,
   repliesNoUnknown,
   unknownOutcome,
-  type Check,
-  type ExpectedResult,
-} from './judges.ts';
-
-// Commands.
-
-const set = (key: string, value: Plain): Command => ({ op: 'put', key, value });
-const get = (key: string): Command => ({ op: 'get', key });
-const cas = (key: string, expected: Plain, value: Plain): Command => ({ op: 'cas', key, expected, value });
-const noop: Command = { op: 'noop' };
-
-/** Adds a client id and sequence number to a command. */
-const fromClient = (clientId: string, seq: number, command: Command): Command => ({ ...command, clientId, seq });
-
-// Rows.
-
-const waiter = (index: Index, term: Term, request: number): Waiter => ({ index, term, request });
-const commitTo = (commitIndex: Index): Call => ({ call: 'onCommitAdvanced', sets: { commitIndex } });
-
-/** Waiting requests get ids above this value, so that they don't collide with the ids of a row's own calls. */
-const REQUEST_ID_BASE = 100;
-
-interface Example {
-  readonly name: string;
-  readonly tags?: readonly string[];
-  /** The commands in the log, all of term 2. */
-  readonly log: readonly Command[];
-  /** Successive values of commitIndex. By default the whole log commits at once. */
-  readonly commits?: readonly Index[];
-  /** The expected result of each applied entry. */
-  readonly results: readonly ExpectedResult[];
-  readonly because: string;
-}
-
-const logOf = (commands: readonly Command[], term: Term = 2): LogEntry[] =>
-  commands.map((command) => ({ term, command }));
-
-/** Builds a row that runs the example on a follower, where no client waits. */
-/** The reasons for the checks that every example of applying includes. */
-const applyReasons = {
-  lastApplied: 'lastApplied is the index of the last entry that was applied, whatever its result.',
-  waiting: 'A client leaves state.waiting when it gets its reply.',
-  'no-reply': 'When an entry is applied, its waiting client gets the result, whatever that is.',
-};
-
-const followerRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
-  name: `${name} (on a follower)`,
-  tags: [...tags, 'at-follower'],
-  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf(log) },
-  calls: commits.map(commitTo),
-  check: allOf(applies(logOf(log), results), expectReplies([])),
-  because,
-  reasons: applyReasons,
-});
-
-/** Builds a row that runs the example on a leader, with a client waiting for each entry. */
-const leaderRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
-  name: `${name} (on a leader with waiting clients)`,
-  tags: [...tags, 'at-leader'],
-  state: {
-    currentTerm: 2,
-    role: 'leader',
-    leaderId: 'S1',
-    log: logOf(log),
-    waiting: log.map((_, i) => waiter(i + 1, 2, REQUEST_ID_BASE + i + 1)),
-  },
-  calls: commits.map(commitTo),
-  check: allOf(
-    applies(logOf(log), results),
-    expectReplies(results.map((expected, i) => [REQUEST_ID_BASE + i + 1, expected])),
-    removesAnswered,
-  ),
-  because,
-  reasons: applyReasons,
-});
-
-const followerAndLeaderRows = (example: Example): readonly Row[] => [followerRow(example), leaderRow(example)];
-
-const snapshottedLog = logOf([set('x', 1), set('x', 2), fromClient('c1', 1, set('x', 3)), get('x'), set('x', 5)]);
-
-/**
- * Returns the state that installing a snapshot of three entries would set. The solution builds it, so that machine and
- * sessions are in its own format.
- */
-async function buildSnapshotState(log = snapshottedLog): Promise<Partial<RaftState>> {
-  const outcomes = await outcomesOf({
-    rule: raftRules.applying,
-    state: { currentTerm: 2, log },
-    calls: [commitTo(3)],
-  });
-  const { machine, sessions } = (outcomes.at(-1) as CallOutcome).state;
-  return { machine, sessions, lastApplied: 3 };
-}
-
-/**
- * Builds a row in which a snapshot is installed while an entry is being applied. Task 9 introduces snapshots, and task
- * 10 combines them with this module. This row reports such a bug here, in the task whose code needs the fix.
- */
-const snapshotDuringApplyRow = (snapshot: Partial<RaftState>, index: Index, timers: number): Row => ({
-  name: `a snapshot of three entries is installed ${timers === 0 ? 'right' : 'one timer event'} after entry ${index} is committed`,
-  tags: ['snapshot'],
-  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: snapshottedLog },
-  calls: [
-    commitTo(index - 1),
-    { ...commitTo(index), mayWait: true, timers },
-    { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
-  ],
-  check: (outcomes) => {
-    const { state } = outcomes.at(-1) as CallOutcome;
-    const applied = appliedIn(outcomes.slice(-1));
-    const indices = applied.map(({ index }) => index).join(', ');
-    const stray = applied.find(({ index }, i) => index !== [4, 5][i]);
-    if (indices !== '4, 5')
-      return plainProblem(
-        `after the snapshot, ctx.apply reported ${indices === '' ? 'nothing' : `entries ${indices}`}; expected entries 4, 5`,
-        stray ? wrong.effect(stray, 'index') : wrong.missing('apply', { index: 4 + applied.length }),
-      );
-    if (!matchesExpected(applied[0]?.result, found(3)))
-      return plainProblem(
-        `entry 4, get "x", had the result ${canonicalText(applied[0]?.result)}; expected ${formatExpected(found(3))}`,
-        wrong.action('apply', { index: 4 }, 'result'),
-      );
-    return state.lastApplied === 5
-      ? undefined
-      : plainProblem(`lastApplied is ${state.lastApplied}; expected 5`, wrong.state('lastApplied'));
-  },
-  because:
-    'From task 9 on, a snapshot may advance lastApplied to or past the entry being applied. In that case, skip the entry and continue after lastApplied.',
-});
-
-const basicExamples: readonly Example[] = [
-  {
-    name: 'put, put, get',
-    log: [set('x', '1'), set('y', '2'), get('x')],
-    results: [okNull, okNull, found('1')],
-    because: "All three entries are committed, so apply them in log order and report each entry's own result.",
-  },
-  {
-    name: 'entries are committed one at a time',
-    tags: ['one-by-one'],
-    log: [set('x', 1), cas('x', 1, 2), get('x')],
-    commits: [1, 2, 3],
-    results: [okNull, okNull, found(2)],
-    because: 'Each commit adds one entry. Earlier entries must not be applied again.',
-  },
-  {
-    name: 'one entry is committed, and then two at once',
-    log: [set('x', 1), get('x'), set('x', 2)],
-    commits: [1, 3],
-    results: [okNull, found(1), okNull],
-    because: 'The same three entries are applied whether commitIndex reaches 3 in one step or several.',
-  },
-  {
-    name: 'a command that fails in the state machine',
-    log: [set('x', 1), cas('x', 5, 2), get('x')],
-    results: [okNull, anyFailure, found(1)],
-    because: 'A failure from the state machine is a normal result: report it, and apply the next entry.',
-  },
-];
-
-/** Builds a row that runs the example on a leader for which no client waits. */
-const idleLeaderRow = (example: Example): Row => ({
-  ...followerRow(example),
-  name: `${example.name} (on a leader)`,
-  tags: [...(example.tags ?? []), 'at-leader'],
-  state: { currentTerm: 2, role: 'leader', leaderId: 'S1', log: logOf(example.log) },
-});
-
-const busyMachineRow = (timers: number): Row => ({
-  name: `another handler reads lastApplied ${timers === 0 ? 'right' : 'one timer event'} after two entries are committed`,
-  state: { currentTerm: 2, log: logOf([set('x', 1), set('x', 2)]) },
-  calls: [{ ...commitTo(2), mayWait: true, timers }],
-  check: (outcomes) => {
-    const { lastApplied } = (outcomes.at(-1) as CallOutcome).state;
-    return lastApplied > (appliedIn(outcomes).at(-1)?.index ?? 0)
-      ? {
-          kind: 'ahead',
-          message: `lastApplied is ${lastApplied}, but ctx.apply has not reported that entry yet`,
-          wrong: wrong.state('lastApplied'),
-        }
-      : undefined;
-  },
-  because: 'Other handlers run while a command does, so lastApplied may cover only finished entries.',
-});
-
-const commitDuringApplyRow = (timers: number): Row => ({
-  ...followerRow({
-    name: `entries 3 and 4 are committed ${timers === 0 ? 'right' : 'one timer event'} after entries 1 and 2`,
-    tags: ['overlapping-calls'],
-    log: [set('x', 1), cas('x', 1, 2), cas('x', 2, 3), get('x')],
-    results: [okNull, okNull, okNull, found(3)],
-    because: 'commitIndex may rise while the state machine is busy. Each entry must still be applied once, in order.',
-  }),
-  calls: [{ ...commitTo(2), mayWait: true, timers }, commitTo(4)],
-});
-
-const replacedLog = [...logOf([set('x', 1), set('x', 2)]), ...logOf([set('x', 'kept'), get('x')], 3)];
-
-/** Catches code that reads ahead of commitIndex, and applies what it has read once commitIndex gets there. */
-const replacedDuringApplyRow = (timers: number): Row => ({
-  name: `a new leader replaces and commits entry 3 ${timers === 0 ? 'right' : 'one timer event'} after entry 2 is committed`,
-  state: { currentTerm: 2, role: 'follower', log: logOf([set('x', 1), set('x', 2), set('x', 'lost')]) },
-  calls: [
-    { ...commitTo(2), mayWait: true, timers },
-    { call: 'onCommitAdvanced', sets: { currentTerm: 3, log: replacedLog, commitIndex: 4 } },
-  ],
-  check: applies(replacedLog, [okNull, okNull, okNull, found('kept')]),
-  because: 'An uncommitted entry may be replaced while a command runs. Read an entry only once it is committed.',
-});
-
-const manyPuts = Array.from({ length: 110 }, (_, i) => set('x', i));
-
-const longBacklogRow: Row = {
-  name: `${manyPuts.length} entries are committed at once`,
-  shown: [`onCommitAdvanced with commitIndex ${manyPuts.length}, and no further call`],
-  state: { currentTerm: 2, log: logOf(manyPuts) },
-  calls: [{ ...commitTo(manyPuts.length), mayWait: true, timers: TIMERS_PER_CALL }, ...timeToApply(manyPuts.length, 0)],
-  check: applies(
-    logOf(manyPuts),
-    manyPuts.map(() => okNull),
-  ),
-  because: 'Every committed entry must be applied, even if no further call comes.',
-};
+} from './checks.ts';
+import { randomBacklog, randomCommits, randomSnapshot } from './fuzz.ts';
+import {
+  basicExamples,
+  busyMachineRow,
+  commitDuringApplyRow,
+  deposedRow,
+  deposedWhileApplyingRow,
+  followerAndLeaderRows,
+  followerRow,
+  idleLeaderRow,
+  lateRetry,
+  leaderRow,
+  replacedDuringApplyRow,
+  retriedInTerm4,
+  threeEntries,
+} from './rows.ts';
+import {
+  buildSnapshotState,
+  retriesAfterSnapshot,
+  retryAfterSnapshotRow,
+  snapshotAfterStepDownRow,
+  snapshotDuringApplyRow,
+  type Retry,
+} from './snapshot-rows.ts';
 
 test('applies each committed entry once and in order', async () => {
+  const manyPuts = Array.from({ length: 110 }, (_, i) => set('x', i));
+  // In any role, exactly the committed entries must be applied, however commitIndex gets there.
   await table({
     rule: raftRules.applying,
     rows: [
+      // Short logs without sessions, committed at once or in steps.
       ...basicExamples.flatMap((example) => [followerRow(example), idleLeaderRow(example)]),
       followerRow({
         name: 'the log has an entry beyond commitIndex',
@@ -280,71 +85,79 @@ test('applies each committed entry once and in order', async () => {
         results: [],
         because: 'Nothing is committed, so nothing is applied.',
       }),
+      // Another handler runs while a command does: it reads lastApplied, or it raises commitIndex.
       ...[0, 1].map(busyMachineRow),
       ...[0, 1].map(commitDuringApplyRow),
-      longBacklogRow,
+      {
+        name: `${manyPuts.length} entries are committed at once`,
+        shown: [`onCommitAdvanced with commitIndex ${manyPuts.length}, and no further call`],
+        state: { currentTerm: 2, log: entriesOf(manyPuts) },
+        calls: [
+          { ...commitTo(manyPuts.length), mayWait: true, timers: TIMERS_PER_CALL },
+          ...timeToApply(manyPuts.length, 0),
+        ],
+        check: applies(
+          entriesOf(manyPuts),
+          manyPuts.map(() => okNull),
+        ),
+        because: 'Every committed entry must be applied, even if no further call comes.',
+      },
     ],
   });
+  // A snapshot overtakes the entry that is being applied. A solution that polls passes the entry to the state machine
+  // one timer event later, so the rows try both 0 and 1 timers.
   const snapshot = await buildSnapshotState();
-  // A solution that polls passes the entry to the state machine one timer event later, so the rows try both 0 and 1
-  // timers.
   await table({
     rule: raftRules.applying,
-    rows: [1, 3].flatMap((index) => [0, 1].map((timers) => snapshotDuringApplyRow(snapshot, index, timers))),
+    rows: [1, 3].flatMap((index) => [0, 1].map((timers) => snapshotDuringApplyRow({ index, snapshot, timers }))),
   });
+  // An uncommitted entry is replaced while a command runs, which exposes code that reads ahead of commitIndex.
   await table({ rule: raftRules.applying, rows: [0, 1].map(replacedDuringApplyRow) });
 });
 
-const retryExamples = {
-  adjacent: {
-    name: 'a request and its retry',
-    log: [set('x', 1), fromClient('c1', 1, cas('x', 1, 2)), fromClient('c1', 1, cas('x', 1, 2)), get('x')],
-    results: [okNull, okNull, okNull, found(2)],
-    because: "Entry 3 is a retry of entry 2: don't execute entry 3, and return the stored result of entry 2.",
-  },
-  apart: {
-    name: "another client's command between a request and its retry",
-    log: [
-      fromClient('c1', 1, set('x', 'one')),
-      fromClient('c2', 1, set('x', 'two')),
-      fromClient('c1', 1, set('x', 'one')),
-      get('x'),
-    ],
-    results: [okNull, okNull, okNull, found('two')],
-    because: "c1's retry must not be executed again, or it would overwrite c2's later change.",
-  },
-  separately: {
-    name: 'a retry that is committed much later',
-    tags: ['late-retry'],
-    log: [fromClient('c1', 1, set('x', 1)), set('x', 2), fromClient('c1', 1, set('x', 1)), get('x')],
-    commits: [1, 2, 3, 4],
-    results: [okNull, okNull, okNull, found(2)],
-    because: 'Never execute a request a second time, even if its retry arrives much later.',
-  },
-  read: {
-    name: 'a read and its retry',
-    log: [set('x', 1), fromClient('c1', 1, get('x')), set('x', 2), fromClient('c1', 1, get('x')), noop],
-    results: [okNull, found(1), okNull, found(1), okNull],
-    because: 'A retried read returns its original result, even if the value has changed since.',
-  },
-  failed: {
-    name: 'a failed request and its retry',
-    tags: ['failed-request'],
-    log: [set('x', 1), fromClient('c1', 1, cas('x', 2, 3)), set('x', 2), fromClient('c1', 1, cas('x', 2, 3)), get('x')],
-    results: [okNull, anyFailure, okNull, anyFailure, found(2)],
-    because: 'A retry of a failed cas returns the original failure, even if the comparison would now succeed.',
-  },
-} as const satisfies Record<string, Example>;
-
-const otherClients = Array.from({ length: 70 }, (_, i) => fromClient(`c${i + 2}`, 1, set('x', 2)));
-
-const oneToNine = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-
-test('executes a request once even if the log contains duplicates', () =>
-  table({
+test('executes a request once even if the log contains duplicates', async () => {
+  const otherClients = Array.from({ length: 70 }, (_, i) => fromClient(`c${i + 2}`, 1, set('x', 2)));
+  const oneToNine = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+  await table({
     rule: raftRules.sessions,
     rows: [
-      ...Object.values(retryExamples).flatMap(followerAndLeaderRows),
+      ...followerAndLeaderRows({
+        name: 'a request and its retry',
+        log: [set('x', 1), fromClient('c1', 1, cas('x', 1, 2)), fromClient('c1', 1, cas('x', 1, 2)), get('x')],
+        results: [okNull, okNull, okNull, found(2)],
+        because: "Entry 3 is a retry of entry 2: don't execute entry 3, and return the stored result of entry 2.",
+      }),
+      ...followerAndLeaderRows({
+        name: "another client's command between a request and its retry",
+        log: [
+          fromClient('c1', 1, set('x', 'one')),
+          fromClient('c2', 1, set('x', 'two')),
+          fromClient('c1', 1, set('x', 'one')),
+          get('x'),
+        ],
+        results: [okNull, okNull, okNull, found('two')],
+        because: "c1's retry must not be executed again, or it would overwrite c2's later change.",
+      }),
+      ...followerAndLeaderRows(lateRetry),
+      ...followerAndLeaderRows({
+        name: 'a read and its retry',
+        log: [set('x', 1), fromClient('c1', 1, get('x')), set('x', 2), fromClient('c1', 1, get('x')), noopCommand],
+        results: [okNull, found(1), okNull, found(1), okNull],
+        because: 'A retried read returns its original result, even if the value has changed since.',
+      }),
+      ...followerAndLeaderRows({
+        name: 'a failed request and its retry',
+        tags: ['failed-request'],
+        log: [
+          set('x', 1),
+          fromClient('c1', 1, cas('x', 2, 3)),
+          set('x', 2),
+          fromClient('c1', 1, cas('x', 2, 3)),
+          get('x'),
+        ],
+        results: [okNull, anyFailure, okNull, anyFailure, found(2)],
+        because: 'A retry of a failed cas returns the original failure, even if the comparison would now succeed.',
+      }),
       ...followerAndLeaderRows({
         name: 'three copies of a request',
         log: [
@@ -415,9 +228,11 @@ test('executes a request once even if the log contains duplicates', () =>
         because: "Request 10 is the client's latest, so its retry must get the stored result.",
       }),
     ],
-  }));
+  });
+});
 
 test("skips a request whose seq is lower than the client's latest seq", async () => {
+  // An old request may report any result, so a later read shows whether it was executed.
   await table({
     rule: raftRules.sessions,
     rows: [
@@ -453,7 +268,12 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
       }),
       ...followerAndLeaderRows({
         name: 'request 2 arrives after request 3, which was a no-op',
-        log: [fromClient('c1', 1, set('x', 1)), fromClient('c1', 3, noop), fromClient('c1', 2, set('x', 2)), get('x')],
+        log: [
+          fromClient('c1', 1, set('x', 1)),
+          fromClient('c1', 3, noopCommand),
+          fromClient('c1', 2, set('x', 2)),
+          get('x'),
+        ],
         results: [okNull, okNull, anyResult, found(1)],
         because:
           'The no-op has a clientId and seq 3, so it updates the session. The late request 2 must not be executed.',
@@ -491,90 +311,21 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
       }),
     ],
   });
+  // Random logs with retries, committed in random steps.
   await sample(randomCommits, 6);
+  // One commit covers the requests of over a hundred clients, and retries of the earliest of them.
   await sample(randomBacklog, 1);
 });
 
-const hasSessions: Check = (outcomes) => {
-  const sessions = outcomes.at(-1)?.state.sessions ?? {};
-  return canonicalText(sessions) === canonicalText({})
-    ? plainProblem('state.sessions is still empty; expected a session for client c1', wrong.state('sessions'))
-    : undefined;
-};
-
-const stepDown: Call = { call: 'onSteppedDown', sets: { role: 'follower', currentTerm: 3, leaderId: null } };
-const leaderOfTerm4: Call['sets'] = { role: 'leader', currentTerm: 4, leaderId: 'S1' };
-
-/** A retry that reaches the leader of term 4 becomes an entry of that term. */
-const retriedInTerm4 = [
-  ...logOf(retryExamples.separately.log.slice(0, 2)),
-  ...logOf(retryExamples.separately.log.slice(2), 4),
-];
-
-interface Retry {
-  readonly name: (when: string) => string;
-  /** Ends with a retry and a read of x. The snapshot covers the first three entries. */
-  readonly log: LogEntry[];
-  /** The value of x if the retry is wrongly executed. */
-  readonly valueIfReexecuted: number;
-  readonly because: string;
-}
-
-const retriesAfterSnapshot: readonly Retry[] = [
-  {
-    name: (when) =>
-      `a snapshot with request 1 of c1 is installed ${when} after entry 1 is committed; entry 6 is a retry`,
-    log: [...snapshottedLog, ...logOf([fromClient('c1', 1, set('x', 3)), get('x')])],
-    valueIfReexecuted: 3,
-    because:
-      'A snapshot (task 9) may replace state.sessions while an entry is being applied. A retry of a request in those sessions must not be executed.',
-  },
-  {
-    name: (when) =>
-      `a snapshot with request 2 of c1 is installed ${when} after its request 1 is committed; entry 4 is a retry of request 2`,
-    log: logOf([
-      fromClient('c1', 1, set('x', 1)),
-      fromClient('c1', 2, set('x', 2)),
-      set('x', 3),
-      fromClient('c1', 2, set('x', 2)),
-      get('x'),
-    ]),
-    valueIfReexecuted: 2,
-    because:
-      "A snapshot (task 9) may arrive while an entry is being applied. If the snapshot covers that entry, leave the snapshot's sessions unchanged.",
-  },
-];
-
-const retryRow = (
-  { name, log, valueIfReexecuted, because }: Retry,
-  snapshot: Partial<RaftState>,
-  timers: number,
-): Row => ({
-  name: name(timers === 0 ? 'right' : 'one timer event'),
-  tags: ['snapshot'],
-  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log },
-  calls: [
-    { ...commitTo(1), mayWait: true, timers },
-    { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: log.length } },
-  ],
-  check: (outcomes) =>
-    matchesExpected(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(valueIfReexecuted))
-      ? plainProblem(
-          `entry ${log.length}, get "x", returned ${valueIfReexecuted}, the value in the retried put; expected the value of the later put`,
-          wrong.action('apply', { index: log.length }, 'result'),
-        )
-      : undefined,
-  because,
-});
-
 test('keeps sessions in state.sessions across role changes and snapshots', async () => {
+  // Every role must record sessions in state.sessions, and a change of role must keep them.
   await table({
     rule: raftRules.sessions,
     rows: [
       {
         name: "a follower applies a client's request",
         tags: ['sessions-in-state'],
-        state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf([fromClient('c1', 1, set('x', 1))]) },
+        state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: entriesOf([fromClient('c1', 1, set('x', 1))]) },
         calls: [commitTo(1)],
         check: hasSessions,
         because:
@@ -587,7 +338,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
           currentTerm: 2,
           role: 'leader',
           leaderId: 'S1',
-          log: logOf([fromClient('c1', 1, set('x', 1))]),
+          log: entriesOf([fromClient('c1', 1, set('x', 1))]),
           waiting: [waiter(1, 2, 101)],
         },
         calls: [commitTo(1)],
@@ -601,11 +352,11 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
         state: {
           currentTerm: 2,
           role: 'leader',
-          log: logOf(retryExamples.separately.log),
+          log: entriesOf(lateRetry.log),
           waiting: [waiter(1, 2, 101)],
         },
         calls: [commitTo(1), stepDown, commitTo(2), commitTo(4)],
-        check: applies(logOf(retryExamples.separately.log), retryExamples.separately.results),
+        check: applies(entriesOf(lateRetry.log), lateRetry.results),
         because: 'Sessions survive a change of leader, so the request must not be executed again.',
       },
       {
@@ -616,22 +367,34 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
           commitTo(1),
           {
             ...commitTo(4),
-            sets: { ...leaderOfTerm4, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] },
+            sets: {
+              role: 'leader',
+              currentTerm: 4,
+              leaderId: 'S1',
+              log: retriedInTerm4,
+              commitIndex: 4,
+              waiting: [waiter(3, 4, 103)],
+            },
           },
         ],
-        check: allOf(applies(retriedInTerm4, retryExamples.separately.results), expectReplies([[103, okNull]])),
+        check: allOf(applies(retriedInTerm4, lateRetry.results), expectReplies([[103, okNull]])),
         because:
           'A server must record sessions as a follower too, so that it can answer a retry with the stored result once it leads.',
       },
     ],
   });
+  // A snapshot replaces state.sessions while an entry is being applied. Its sessions must decide what is a retry.
   const snapshotCases: (readonly [Retry, Partial<RaftState>])[] = [];
   for (const retry of retriesAfterSnapshot) snapshotCases.push([retry, await buildSnapshotState(retry.log)]);
   await table({
     rule: raftRules.sessions,
-    rows: [0, 1].flatMap((timers) => snapshotCases.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))),
+    rows: [0, 1].flatMap((timers) =>
+      snapshotCases.map(([retry, snapshot]) => retryAfterSnapshotRow({ ...retry, snapshot, timers })),
+    ),
   });
+  // Random logs with retries, in which a snapshot is installed at a random entry.
   await sample(randomSnapshot, 2);
+  // A stored result, like a new one, may go only to the client whose entry was applied.
   await table({
     rule: raftRules.answers,
     rows: [
@@ -650,6 +413,7 @@ test('sends each waiting client the result of its own entry', () =>
   table({
     rule: raftRules.answers,
     rows: [
+      // The short logs of the first test, with a client waiting for each entry.
       ...basicExamples.map((example) =>
         leaderRow({
           ...example,
@@ -663,12 +427,12 @@ test('sends each waiting client the result of its own entry', () =>
         state: {
           currentTerm: 2,
           role: 'leader',
-          log: logOf([get('x'), get('x'), get('x')]),
+          log: entriesOf([get('x'), get('x'), get('x')]),
           waiting: [waiter(3, 2, 103), waiter(1, 2, 101)],
         },
         calls: [commitTo(2)],
         check: allOf(
-          applies(logOf([get('x'), get('x')]), [okNull, okNull]),
+          applies(entriesOf([get('x'), get('x')]), [okNull, okNull]),
           expectReplies([[101, okNull]]),
           dropsNoRequest([103]),
           removesAnswered,
@@ -681,7 +445,7 @@ test('sends each waiting client the result of its own entry', () =>
         state: {
           currentTerm: 3,
           role: 'follower',
-          log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 3)],
+          log: [...entriesOf([set('x', 'a')]), ...entriesOf([get('x')], 3)],
           waiting: [waiter(2, 2, 102)],
         },
         calls: [commitTo(2)],
@@ -694,7 +458,7 @@ test('sends each waiting client the result of its own entry', () =>
         state: {
           currentTerm: 4,
           role: 'follower',
-          log: logOf([set('x', 'a'), get('x')], 1),
+          log: entriesOf([set('x', 'a'), get('x')], 1),
           waiting: [waiter(2, 3, 102)],
         },
         calls: [commitTo(2)],
@@ -706,7 +470,7 @@ test('sends each waiting client the result of its own entry', () =>
         state: {
           currentTerm: 4,
           role: 'leader',
-          log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 4)],
+          log: [...entriesOf([set('x', 'a')]), ...entriesOf([get('x')], 4)],
           waiting: [waiter(2, 2, 102), waiter(2, 4, 104)],
         },
         calls: [commitTo(2)],
@@ -718,7 +482,7 @@ test('sends each waiting client the result of its own entry', () =>
         state: {
           currentTerm: 4,
           role: 'leader',
-          log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 4)],
+          log: [...entriesOf([set('x', 'a')]), ...entriesOf([get('x')], 4)],
           waiting: [waiter(2, 4, 104), waiter(2, 2, 102)],
         },
         calls: [commitTo(2)],
@@ -730,7 +494,7 @@ test('sends each waiting client the result of its own entry', () =>
         state: {
           currentTerm: 2,
           role: 'leader',
-          log: logOf([set('x', 'a'), get('x'), cas('x', 'b', 'c')]),
+          log: entriesOf([set('x', 'a'), get('x'), cas('x', 'b', 'c')]),
           waiting: [waiter(3, 2, 103), waiter(1, 2, 101), waiter(2, 2, 102)],
         },
         calls: [commitTo(3)],
@@ -746,7 +510,12 @@ test('sends each waiting client the result of its own entry', () =>
       },
       {
         name: "the applied entry has the client's term, but a different index",
-        state: { currentTerm: 2, role: 'leader', log: logOf([set('x', 'a'), get('x')]), waiting: [waiter(2, 2, 102)] },
+        state: {
+          currentTerm: 2,
+          role: 'leader',
+          log: entriesOf([set('x', 'a'), get('x')]),
+          waiting: [waiter(2, 2, 102)],
+        },
         calls: [commitTo(1)],
         check: allOf(expectReplies([]), dropsNoRequest([102])),
         because: 'The client waits for entry 2, so it must not get the result of entry 1, even though the terms match.',
@@ -756,7 +525,7 @@ test('sends each waiting client the result of its own entry', () =>
         state: {
           currentTerm: 2,
           role: 'leader',
-          log: logOf([set('x', 'a'), cas('x', 'b', 'c')]),
+          log: entriesOf([set('x', 'a'), cas('x', 'b', 'c')]),
           waiting: [waiter(2, 2, 102)],
         },
         calls: [commitTo(2)],
@@ -766,7 +535,7 @@ test('sends each waiting client the result of its own entry', () =>
       },
       {
         name: "a client's entry was overwritten, and state.waiting is checked after the new entry is applied",
-        state: { currentTerm: 3, role: 'follower', log: logOf([set('x', 'a')], 3), waiting: [waiter(1, 2, 101)] },
+        state: { currentTerm: 3, role: 'follower', log: entriesOf([set('x', 'a')], 3), waiting: [waiter(1, 2, 101)] },
         calls: [commitTo(1)],
         check: allOf(expectReplies([], [[101, anyFailure]]), removesAnswered),
         because: 'A client that gets "unknown" must leave state.waiting too, or it could get a second reply.',
@@ -774,111 +543,38 @@ test('sends each waiting client the result of its own entry', () =>
     ],
   }));
 
-interface StepDownExample {
-  readonly name: string;
-  readonly state: Partial<RaftState>;
-  readonly calls?: readonly Call[];
-  readonly check: Check;
-  readonly because: string;
-}
-
-const threeEntries = logOf([set('x', 1), set('x', 2), get('x')]);
-
-const deposedRow = ({ name, state, calls = [stepDown], check, because }: StepDownExample): Row => ({
-  name,
-  state: { currentTerm: 2, role: 'leader', log: threeEntries, ...state },
-  calls,
-  check,
-  because,
-});
-
-const resultsByRequest = [
-  [101, okNull],
-  [102, okNull],
-  [103, found(2)],
-] as const;
-
-/**
- * Builds a row in which the leader steps down after `timers` timers have fired. Each client must get either its result
- * or "unknown", never both.
- */
-const deposedWhileApplying = (timers: number): Row =>
-  deposedRow({
-    name: `the leader starts to apply three entries, and steps down after ${timers} ${timers === 1 ? 'turn' : 'turns'} of the event loop`,
-    state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-    calls: [{ ...commitTo(3), mayWait: true, timers }, stepDown],
-    check: allOf(
-      applies(threeEntries, [okNull, okNull, found(2)]),
-      expectReplies(
-        [],
-        resultsByRequest.flatMap(([request, result]) => [
-          [request, result] as const,
-          [request, unknownOutcome] as const,
-        ]),
-      ),
-      expectReplies(resultsByRequest.map(([request]) => [request, anyResult])),
-      removesAnswered,
-    ),
-    because:
-      'The server must apply all three entries. Each client must get exactly one reply: its result, or "unknown".',
-  });
-
-/**
- * Catches code that keeps clients of committed entries waiting after a step-down, although a snapshot may skip those
- * entries.
- */
-const snapshotAfterStepDown = (snapshot: Partial<RaftState>): Row =>
-  tagged(
-    'snapshot',
-    deposedRow({
-      name: 'the leader steps down while it applies three entries, and then installs a snapshot that covers them',
-      state: { log: snapshottedLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-      calls: [
-        { ...commitTo(3), mayWait: true, timers: 0 },
-        { ...stepDown, mayWait: true, timers: 0 },
-        { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
-      ],
-      check: allOf(expectReplies([101, 102, 103].map((request) => [request, anyResult])), removesAnswered),
-      because:
-        'From task 9 on, a snapshot can replace a committed entry before this server applies it. So when the leader steps down, also reply "unknown" to clients whose entries are committed.',
-    }),
-  );
-
 test("replies 'unknown' to waiting clients when it steps down", async () => {
+  // Each client must get exactly one reply, whether its entry is committed before the step-down, after it, or never.
   await table({
     rule: raftRules.unknownOutcome,
     rows: [
-      tagged(
-        'uncommitted-waiters',
-        deposedRow({
-          name: 'one client waits for an entry that is not committed',
-          state: {
-            log: logOf(Array<Command>(10).fill(noop)),
-            commitIndex: 9,
-            lastApplied: 9,
-            waiting: [waiter(10, 2, 110)],
-          },
-          check: allOf(expectReplies([[110, unknownOutcome]]), removesAnswered),
-          because:
-            "The next leader may commit or overwrite the client's entry, so reply that the outcome is unknown. The client then leaves state.waiting.",
-        }),
-      ),
-      tagged(
-        'uncommitted-waiters',
-        deposedRow({
-          name: 'three clients wait for entries that are not committed',
-          state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-          check: allOf(
-            expectReplies([
-              [101, unknownOutcome],
-              [102, unknownOutcome],
-              [103, unknownOutcome],
-            ]),
-            removesAnswered,
-          ),
-          because: 'Reply to every waiting client that the outcome is unknown, and empty state.waiting.',
-        }),
-      ),
+      deposedRow({
+        name: 'one client waits for an entry that is not committed',
+        tags: ['uncommitted-waiters'],
+        state: {
+          log: entriesOf(Array<Command>(10).fill(noopCommand)),
+          commitIndex: 9,
+          lastApplied: 9,
+          waiting: [waiter(10, 2, 110)],
+        },
+        check: allOf(expectReplies([[110, unknownOutcome]]), removesAnswered),
+        because:
+          "The next leader may commit or overwrite the client's entry, so reply that the outcome is unknown. The client then leaves state.waiting.",
+      }),
+      deposedRow({
+        name: 'three clients wait for entries that are not committed',
+        tags: ['uncommitted-waiters'],
+        state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
+        check: allOf(
+          expectReplies([
+            [101, unknownOutcome],
+            [102, unknownOutcome],
+            [103, unknownOutcome],
+          ]),
+          removesAnswered,
+        ),
+        because: 'Reply to every waiting client that the outcome is unknown, and empty state.waiting.',
+      }),
       deposedRow({
         name: "one client's entry is committed before the leader steps down, and another's is not",
         state: { waiting: [waiter(1, 2, 101), waiter(3, 2, 103)] },
@@ -907,23 +603,23 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         because:
           'The client must get "unknown" when the leader steps down, and no second reply when its entry is applied.',
       }),
-      ...[0, 1, 2, 3].map(deposedWhileApplying),
+      // The step-down comes at several points while three entries are being applied.
+      ...[0, 1, 2, 3].map(deposedWhileApplyingRow),
     ],
   });
+  // A step-down must not let a second command start while the first still runs.
   await table({
     rule: raftRules.applying,
     rows: [
-      tagged(
-        'overlapping-calls',
-        deposedRow({
-          name: 'the leader steps down while it applies an entry, and then learns of more commits',
-          state: {},
-          calls: [{ ...commitTo(1), mayWait: true, timers: 0 }, { ...stepDown, mayWait: true, timers: 0 }, commitTo(3)],
-          check: applies(threeEntries, [okNull, okNull, found(2)]),
-          because: "A step-down doesn't stop the state machine, which must still get one entry at a time.",
-        }),
-      ),
+      deposedRow({
+        name: 'the leader steps down while it applies an entry, and then learns of more commits',
+        tags: ['overlapping-calls'],
+        calls: [{ ...commitTo(1), mayWait: true, timers: 0 }, { ...stepDown, mayWait: true, timers: 0 }, commitTo(3)],
+        check: applies(threeEntries, [okNull, okNull, found(2)]),
+        because: "A step-down doesn't stop the state machine, which must still get one entry at a time.",
+      }),
     ],
   });
-  await table({ rule: raftRules.unknownOutcome, rows: [snapshotAfterStepDown(await buildSnapshotState())] });
+  // A client of a committed entry must get a reply even if a snapshot then skips that entry.
+  await table({ rule: raftRules.unknownOutcome, rows: [snapshotAfterStepDownRow(await buildSnapshotState())] });
 });

@@ -4,12 +4,11 @@ import {
   plainProblem,
   wrong,
   type CallOutcome,
-  type Row,
+  type Check,
+  type CheckResult,
   type WrongFact,
 } from '#harness/suite';
 import type { ApplyResult, LogEntry, Plain } from '#tasks/task-07-apply-channel';
-
-export type Check = NonNullable<Row['check']>;
 
 /** Matches a result with `ok: false` and any error message. */
 export const anyFailure = Symbol('refused');
@@ -33,8 +32,6 @@ export function formatExpected(expected: ExpectedResult): string {
   if (expected === anyResult) return 'a result';
   return expected === anyFailure ? '{"error":…,"ok":false}' : canonicalText(expected);
 }
-
-// Checks on a row's outcomes.
 
 type ClientReply = readonly [request: number, reply: unknown];
 
@@ -181,7 +178,7 @@ export const removesAnswered: Check = (outcomes) => {
 };
 
 /** The fact that an effect is wrong. `position` counts the effects of its kind in all calls. */
-export function wrongEffect(
+function wrongEffect(
   outcomes: readonly CallOutcome[],
   kind: 'apply' | 'answer',
   position: number,
@@ -200,3 +197,28 @@ function wrongFieldOf([request, reply]: ClientReply, required: readonly Expected
   if ((reply as { readonly ok?: unknown } | undefined)?.ok !== isOk) return 'ok';
   return isOk ? 'value' : 'error';
 }
+
+/** Requires a retry to get the stored error text too, which `applies` ignores. Task 10 depends on it. */
+export function repeatsResults(outcomes: readonly CallOutcome[]): CheckResult {
+  const latest = new Map<string, { readonly seq: number; readonly error: unknown }>();
+  for (const [position, { index, entry, result }] of appliedIn(outcomes).entries()) {
+    const { clientId, seq } = (entry as LogEntry).command;
+    if (clientId === undefined || seq === undefined) continue;
+    const { error } = (result ?? {}) as { readonly error?: unknown };
+    const stored = latest.get(clientId);
+    if (!stored || seq > stored.seq) latest.set(clientId, { seq, error });
+    else if (seq === stored.seq && error !== stored.error)
+      return plainProblem(
+        `entry ${index} is a retry and had the error ${canonicalText(error)}; expected the stored error ${canonicalText(stored.error)}`,
+        wrongEffect(outcomes, 'apply', position, 'result'),
+      );
+  }
+  return undefined;
+}
+
+export const hasSessions: Check = (outcomes) => {
+  const sessions = outcomes.at(-1)?.state.sessions ?? {};
+  return canonicalText(sessions) === canonicalText({})
+    ? plainProblem('state.sessions is still empty; expected a session for client c1', wrong.state('sessions'))
+    : undefined;
+};
