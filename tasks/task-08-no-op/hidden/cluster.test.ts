@@ -1,9 +1,14 @@
+// Runs the learner's no-op and read rule in a Raft cluster. A leader may add only one entry of its own per term, which
+// must be a no-op (NO-OP), and that entry must get the older ones committed without any client. A read index must cover
+// every entry committed before the read (READ-INDEX). The other checkers require that the safety properties of the
+// earlier tasks still hold.
+
 import {
   allHoldEntry1,
   ask,
   connect,
   crash,
-  expect,
+  hold,
   idleRuns,
   inOrder,
   logOf,
@@ -19,179 +24,81 @@ import {
   simulationOf,
   sizedRuns,
   slowDisk,
-  stepsWithin,
   test,
   timeout,
   wait,
   writesOvertaken,
-  type Scenario,
-  type ScriptStep,
 } from '#harness/suite';
+import { readRequest } from './calls.ts';
+import { safetyCheckers } from './checks.ts';
 import { leadershipsTarget, space } from './fuzz.ts';
+import {
+  collectVotes,
+  elect,
+  expectNoSessions,
+  figure8UntilTerm4,
+  fiveServers,
+  keepOnlyLinks,
+  s2WinsWhileS1Writes,
+  s5TriesTerm5,
+  until,
+  untilCommitted,
+  untilLeader,
+} from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
-const { until, elect } = stepsWithin(1500);
-
-const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'] as const;
-const readRequest = { read: true } as const;
-
-type Link = readonly [from: string, to: string];
-
-/** Cuts all links except these one-way links. */
-function keepOnlyLinks(...links: readonly Link[]): ScriptStep {
-  const allLinks = fiveServers.flatMap((from) =>
-    fiveServers.filter((to) => to !== from).map((to) => [from, to] as const),
-  );
-  return {
-    do: 'cut',
-    links: allLinks.filter(([from, to]) => !links.some((link) => link[0] === from && link[1] === to)),
-  };
-}
-
-/** Starts an election and waits until all `voters` have voted. At that point the last vote is still in flight. */
-function collectVotes(node: string, term: number, voters: readonly string[]): readonly ScriptStep[] {
-  const granted = voters.flatMap((voter) => [
-    { node: voter, field: 'currentTerm', is: term },
-    { node: voter, field: 'votedFor', is: node },
-  ]);
-  return [timeout(node, 'election'), until(granted, `${voters.join(' and ')} must vote for ${node} in term ${term}`)];
-}
-
-const untilLeader = (node: string, term: number): ScriptStep =>
-  until(
-    [
-      { node, field: 'role', is: 'leader' },
-      { node, field: 'currentTerm', is: term },
-    ],
-    `${node} must become the leader of term ${term}`,
-  );
-
-/** Waits until each node's log ends at `index` with an entry of `term` and is fully committed. */
-const untilCommitted = (nodes: readonly string[], index: number, term: number): ScriptStep =>
-  until(
-    nodes.flatMap((node) => [
-      { node, field: 'commitIndex', is: index },
-      { node, field: 'log.length', is: index },
-      { node, field: `log.${index - 1}.term`, is: term },
-    ]),
-    `without a client request, the logs of ${nodes.join(', ')} must end with a committed no-op of term ${term}, as entry ${index}`,
-    raftRules.firstEntry,
-  );
-
-const expectNoSessions = (...nodes: readonly string[]): ScriptStep =>
-  expect(
-    nodes.map((node) => ({ node, field: 'sessions', is: {} })),
-    'a no-op must open no session',
-    raftRules.firstEntry,
-  );
-
-const safetyCheckers = [
-  'NO-OP',
-  'DUR',
-  'COMMIT-MONO',
-  'LM',
-  'MAJORITY',
-  'LC',
-  'SMS',
-  'APPLY-ORDER',
-  'RESULT',
-  'REPLICAS',
-] as const;
-
-/** The leaders of terms 1 and 2 left entries 2 and 3 uncommitted. No server knows that entry 1 is committed. */
-const uncommittedEntries: Scenario = {
-  name: 'several leaders crash in turn, and no client sends a request',
-  servers: 5,
-  manualTimers: ['election'],
-  start: {
-    S1: { currentTerm: 2, log: logOf(1, 1, 2) },
-    S2: { currentTerm: 2, log: logOf(1, 1) },
-    S3: { currentTerm: 2, log: logOf(1, 1, 2) },
-    S4: { currentTerm: 1, log: logOf(1) },
-    S5: { currentTerm: 2, log: logOf(1, 1) },
-  },
-  script: [
-    note('S4 and S5 are down: to commit an entry takes all three of S1, S2 and S3'),
-    crash('S4'),
-    crash('S5'),
-    ...elect('S1', 3),
-    untilCommitted(['S1', 'S2', 'S3'], 4, 3),
-    note('S1 is killed, and S2 leads; S4 and S5 are back'),
-    crash('S1'),
-    restart('S4'),
-    restart('S5'),
-    wait(1),
-    ...elect('S2', 4),
-    untilCommitted(['S2', 'S3', 'S4', 'S5'], 5, 4),
-    note('S2 is killed, and S1 is back; S3 leads'),
-    crash('S2'),
-    restart('S1'),
-    wait(1),
-    ...elect('S3', 5),
-    untilCommitted(['S1', 'S3', 'S4', 'S5'], 6, 5),
-    note('S1 deposes S3: it leads for the second time'),
-    restart('S2'),
-    wait(1),
-    ...elect('S1', 6),
-    untilCommitted(fiveServers, 7, 6),
-    note('S3 leads for the second time in the same life'),
-    ...elect('S3', 7),
-    untilCommitted(fiveServers, 8, 7),
-    expectNoSessions(...fiveServers),
-    wait(100),
-  ],
-};
-
 test('commits entries from earlier terms without any client request', () =>
-  simulate({ scenario: uncommittedEntries, checkers: safetyCheckers, seeds: 3 }));
-
-/**
- * Replays Raft Fig. 8 (a) and (b), and then S1 collects the votes for term 4. Entry 2 has term 2 on S1 and S2, and term
- * 3 on S5.
- */
-const figure8UntilTerm4: readonly ScriptStep[] = [
-  note('Fig. 8(a): S1 wins term 2, and its no-op, entry 2, reaches S2 alone'),
-  connect(['S1', 'S2', 'S3']),
-  ...collectVotes('S1', 2, ['S2', 'S3']),
-  keepOnlyLinks(['S1', 'S2'], ['S2', 'S1'], ['S3', 'S1']),
-  untilLeader('S1', 2),
-  until(
-    [{ node: 'S2', field: 'log.length', is: 2 }],
-    'S1 must append one no-op in term 2, and replicate it to S2',
-    raftRules.firstEntry,
-  ),
-  wait(20),
-  crash('S1'),
-  note('Fig. 8(b): S5 wins term 3 with S3 and S4; its no-op is on its own disk alone'),
-  connect(['S3', 'S4', 'S5']),
-  timeout('S5', 'election'),
-  wait(60),
-  ...collectVotes('S5', 3, ['S3', 'S4']),
-  keepOnlyLinks(['S3', 'S5'], ['S4', 'S5']),
-  untilLeader('S5', 3),
-  wait(20),
-  crash('S5'),
-  note('Fig. 8(c): S1 is back, and S2 and S3 vote for it in term 4'),
-  restart('S1'),
-  connect(['S1', 'S2', 'S3']),
-  wait(1),
-  timeout('S1', 'election'),
-  wait(60),
-  ...collectVotes('S1', 4, ['S2', 'S3']),
-];
-
-const s5TriesTerm5: readonly ScriptStep[] = [
-  crash('S1'),
-  restart('S5'),
-  connect(['S2', 'S3', 'S4', 'S5']),
-  wait(1),
-  timeout('S5', 'election'),
-  wait(60),
-  timeout('S5', 'election'),
-];
+  // The leaders of terms 1 and 2 left entries 2 and 3 uncommitted. No server knows that entry 1 is committed.
+  simulate({
+    scenario: {
+      name: 'several leaders crash in turn, and no client sends a request',
+      servers: 5,
+      manualTimers: ['election'],
+      start: {
+        S1: { currentTerm: 2, log: logOf(1, 1, 2) },
+        S2: { currentTerm: 2, log: logOf(1, 1) },
+        S3: { currentTerm: 2, log: logOf(1, 1, 2) },
+        S4: { currentTerm: 1, log: logOf(1) },
+        S5: { currentTerm: 2, log: logOf(1, 1) },
+      },
+      script: [
+        note('S4 and S5 are down: to commit an entry takes all three of S1, S2 and S3'),
+        crash('S4'),
+        crash('S5'),
+        ...elect('S1', 3),
+        untilCommitted(['S1', 'S2', 'S3'], 4, 3),
+        note('S1 is killed, and S2 leads; S4 and S5 are back'),
+        crash('S1'),
+        restart('S4'),
+        restart('S5'),
+        wait(1),
+        ...elect('S2', 4),
+        untilCommitted(['S2', 'S3', 'S4', 'S5'], 5, 4),
+        note('S2 is killed, and S1 is back; S3 leads'),
+        crash('S2'),
+        restart('S1'),
+        wait(1),
+        ...elect('S3', 5),
+        untilCommitted(['S1', 'S3', 'S4', 'S5'], 6, 5),
+        note('S1 deposes S3: it leads for the second time'),
+        restart('S2'),
+        wait(1),
+        ...elect('S1', 6),
+        untilCommitted(fiveServers, 7, 6),
+        note('S3 leads for the second time in the same life'),
+        ...elect('S3', 7),
+        untilCommitted(fiveServers, 8, 7),
+        expectNoSessions(...fiveServers),
+        wait(100),
+      ],
+    },
+    checkers: safetyCheckers,
+    seeds: 3,
+  }));
 
 test('stays safe when a leader crashes before its no-op is fully replicated', async () => {
   const figure8 = allHoldEntry1(fiveServers);
+  // S5 can still replace entry 2, so S1 must not have committed it just by winning term 4.
   await simulate({
     scenario: {
       ...figure8,
@@ -215,6 +122,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
     checkers: safetyCheckers,
     seeds: 5,
   });
+  // The no-op commits entry 2 with it. S5 can then no longer win, and the next leader must keep both entries.
   await simulate({
     scenario: {
       ...figure8,
@@ -249,6 +157,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
 });
 
 test('returns a read index that covers every entry committed before the read', async () => {
+  // S2's commitIndex misses entry 3, which S1 has committed. So S2 must serve no read until its no-op is committed.
   await simulate({
     scenario: {
       ...allHoldEntry1(['S1', 'S2', 'S3']),
@@ -298,6 +207,7 @@ test('returns a read index that covers every entry committed before the read', a
     checkers: [...safetyCheckers, 'READ-INDEX'],
     seeds: 10,
   });
+  // A single server with an erratic disk gets a read every 20 ms, and reboots during a long run.
   await simulate(
     simulationOf(space, {
       servers: 1,
@@ -307,103 +217,96 @@ test('returns a read index that covers every entry committed before the read', a
   );
 });
 
-const s2WinsWhileS1Writes: readonly ScriptStep[] = [
-  connect(['S1', 'S2']),
-  ...collectVotes('S1', 2, ['S2']),
-  note("S1's disk is slow from now on"),
-  slowDisk('S1', 300),
-  untilLeader('S1', 2),
-  connect(['S1', 'S2', 'S3']),
-  ...elect('S2', 3),
-];
-
-/** Catches code that awaits in `onElected`, and then continues although the term has changed. */
-const deposedWhileWriting: Scenario = {
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'S1 wins term 2, and S2 wins term 3 while S1 is still writing to disk',
-  situations: [
-    inOrder('S1 stepped down during its write', {
-      node: 'S1',
-      after: { role: 'follower' },
-      before: { role: 'leader' },
-      isWriting: true,
-    }),
-  ],
-  script: [
-    ...s2WinsWhileS1Writes,
-    wait(800),
-    slowDisk('S1', 0),
-    wait(400),
-    ask('S2', put('x')),
-    until(
-      ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 3 })),
-      'every server must commit three entries: entry 1, the no-op of term 3 and one command',
-      raftRules.firstEntry,
-    ),
-  ],
-};
-
-/**
- * Catches code that waits for the write before it records that it has appended a no-op. That code counts the no-op of
- * term 2 as the no-op of term 4.
- */
-const candidateWhileWriting: Scenario = {
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'S1 is still writing its no-op of term 2 when it starts an election in term 4',
-  situations: [
-    inOrder('S1 began term 4 during a write', {
-      node: 'S1',
-      after: { currentTerm: 4 },
-      before: { currentTerm: 3 },
-      isWriting: true,
-    }),
-  ],
-  script: [
-    ...s2WinsWhileS1Writes,
-    until(
-      [{ node: 'S1', field: 'log.1.term', is: 3 }],
-      'S2 must replicate its no-op of term 3 to S1, as entry 2',
-      raftRules.firstEntry,
-    ),
-    slowDisk('S1', 0),
-    ...elect('S1', 4),
-    untilCommitted(['S1', 'S2', 'S3'], 3, 4),
-  ],
-};
-
-/**
- * Catches code that awaits before it appends the no-op, and then appends it although another server is now the leader.
- */
-const deposedImmediately: Scenario = {
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'S1 wins term 2, and at the same time learns that S3 leads term 3',
-  situations: [
-    inOrder(
-      'S1 won term 2 after S3 had won term 3',
-      { node: 'S3', after: { role: 'leader' } },
-      { node: 'S1', after: { role: 'leader' } },
-      { node: 'S1', after: { currentTerm: 3 } },
-    ),
-  ],
-  script: [
-    { do: 'hold', from: 'S2', to: 'S1' },
-    { do: 'hold', from: 'S3', to: 'S1' },
-    ...collectVotes('S1', 2, ['S2', 'S3']),
-    ...elect('S3', 3),
-    until(
-      [{ node: 'S2', field: 'log.length', is: 2 }],
-      'S3 must append one no-op in term 3, and replicate it to S2',
-      raftRules.firstEntry,
-    ),
-    wait(20),
-    release,
-    wait(60),
-  ],
-};
-
 test('appends one no-op per term despite late votes and leader changes', async () => {
-  for (const scenario of [deposedWhileWriting, candidateWhileWriting, deposedImmediately])
-    await simulate({ scenario, checkers: safetyCheckers, seeds: 3 });
+  // Catches code that awaits in onElected, and then continues although the term has changed.
+  await simulate({
+    scenario: {
+      ...allHoldEntry1(['S1', 'S2', 'S3']),
+      name: 'S1 wins term 2, and S2 wins term 3 while S1 is still writing to disk',
+      situations: [
+        inOrder('S1 stepped down during its write', {
+          node: 'S1',
+          after: { role: 'follower' },
+          before: { role: 'leader' },
+          isWriting: true,
+        }),
+      ],
+      script: [
+        ...s2WinsWhileS1Writes,
+        wait(800),
+        slowDisk('S1', 0),
+        wait(400),
+        ask('S2', put('x')),
+        until(
+          ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 3 })),
+          'every server must commit three entries: entry 1, the no-op of term 3 and one command',
+          raftRules.firstEntry,
+        ),
+      ],
+    },
+    checkers: safetyCheckers,
+    seeds: 3,
+  });
+  // Catches code that waits for the write before it records that it has appended a no-op. That code counts the no-op of
+  // term 2 as the no-op of term 4.
+  await simulate({
+    scenario: {
+      ...allHoldEntry1(['S1', 'S2', 'S3']),
+      name: 'S1 is still writing its no-op of term 2 when it starts an election in term 4',
+      situations: [
+        inOrder('S1 began term 4 during a write', {
+          node: 'S1',
+          after: { currentTerm: 4 },
+          before: { currentTerm: 3 },
+          isWriting: true,
+        }),
+      ],
+      script: [
+        ...s2WinsWhileS1Writes,
+        until(
+          [{ node: 'S1', field: 'log.1.term', is: 3 }],
+          'S2 must replicate its no-op of term 3 to S1, as entry 2',
+          raftRules.firstEntry,
+        ),
+        slowDisk('S1', 0),
+        ...elect('S1', 4),
+        untilCommitted(['S1', 'S2', 'S3'], 3, 4),
+      ],
+    },
+    checkers: safetyCheckers,
+    seeds: 3,
+  });
+  // Catches code that awaits before it appends the no-op, and then appends it although another server is the leader.
+  await simulate({
+    scenario: {
+      ...allHoldEntry1(['S1', 'S2', 'S3']),
+      name: 'S1 wins term 2, and at the same time learns that S3 leads term 3',
+      situations: [
+        inOrder(
+          'S1 won term 2 after S3 had won term 3',
+          { node: 'S3', after: { role: 'leader' } },
+          { node: 'S1', after: { role: 'leader' } },
+          { node: 'S1', after: { currentTerm: 3 } },
+        ),
+      ],
+      script: [
+        ...hold(['S2', 'S3'], ['S1']),
+        ...collectVotes('S1', 2, ['S2', 'S3']),
+        ...elect('S3', 3),
+        until(
+          [{ node: 'S2', field: 'log.length', is: 2 }],
+          'S3 must append one no-op in term 3, and replicate it to S2',
+          raftRules.firstEntry,
+        ),
+        wait(20),
+        release,
+        wait(60),
+      ],
+    },
+    checkers: safetyCheckers,
+    seeds: 3,
+  });
+  // Late and duplicated votes call onElected again. A term must still have one no-op, and one leader (ES).
   await simulate({
     scenario: {
       ...allHoldEntry1(fiveServers),
@@ -431,6 +334,7 @@ test('appends one no-op per term despite late votes and leader changes', async (
 });
 
 test('keeps commits and reads correct through crashes and partitions', async () => {
+  // Random faults under a steady load of commands and reads.
   await simulate({
     scenario: {
       name: 'five servers; lost, duplicated and delayed messages; crashes and partitions; commands and reads',
@@ -448,14 +352,20 @@ test('keeps commits and reads correct through crashes and partitions', async () 
     checkers: [...safetyCheckers, 'ES', 'READ-INDEX', 'ANSWER'],
     seeds: 5,
   });
+  // Elections overtake slow writes. A server may act as the leader only in a term that it has won (ROLES).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', ...safetyCheckers],
     seeds: 5,
   });
+  // Two servers with slow disks go through reboots and forced elections.
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
+  // Random calls to one server that wins up to four terms, with late votes and reads in each.
   await sample(leadershipsTarget, 20);
+  // Every server must learn of the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));
+  // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // Clusters of one to five servers, with up to 1,100 old entries to commit. The leader must then serve a read.
   await simulateAll(sizedRuns(sizes));
 });

@@ -1,6 +1,10 @@
-import { explore, logOf, put, raftRules, test, type Explored } from '#harness/suite';
+// Tries every order of events in a cluster of three. No order may give a term a second no-op (NO-OP), lose a committed
+// entry (LC, SMS), or serve a read with an index that misses one (READ-INDEX). Some order must reach each model's goal,
+// so that code that appends no no-op fails too.
 
-const read = { read: true } as const;
+import { explore, put, raftRules, test } from '#harness/suite';
+import { readRequest } from './calls.ts';
+import { afterLeaderCrash } from './models.ts';
 
 test('never loses a committed entry, even if messages are lost', () =>
   explore({
@@ -27,49 +31,25 @@ test('never loses a committed entry, even if messages are lost', () =>
     statesMax: 300_000,
   }));
 
-/** S1 commits entry 3 and crashes. S2 starts an election without knowing about that commit. S3 lags behind. */
-const afterLeaderCrash: Omit<Explored, 'name' | 'may' | 'statesMax'> = {
-  servers: 3,
-  start: {
-    S1: { currentTerm: 1, log: logOf(1, 1) },
-    S2: { currentTerm: 1, log: logOf(1, 1) },
-    S3: { currentTerm: 1, log: logOf(1) },
-  },
-  network: 'reordering',
-  setup: [
-    { do: 'fire', node: 'S1', timer: 'election' },
-    { do: 'deliver', until: { node: 'S1', field: 'commitIndex', is: 3 } },
-    { do: 'crash', node: 'S1' },
-    { do: 'fire', node: 'S2', timer: 'election' },
-  ],
-  goals: [
-    {
-      node: 'S2',
-      when: [{ field: 'commitIndex', is: 4 }],
-      otherwise: 'S2 never reaches commitIndex 4, for which it must append a no-op as entry 4',
-      rule: raftRules.firstEntry,
-    },
-  ],
-  checkers: ['NO-OP', 'DUR', 'MAJORITY', 'COMMIT-MONO', 'LM', 'LC', 'SMS', 'APPLY-ORDER', 'READ-INDEX'],
-};
-
 test('appends one no-op and serves only safe reads, regardless of message order', async () => {
+  // S1 has committed entry 3 and crashed. S2 campaigns without knowing of that commit, and a read may come at any time.
   await explore({
     ...afterLeaderCrash,
     name: 'S2 and S3 start elections and get read requests; messages may be reordered, duplicated or lost',
     may: [
       { do: 'fire', nodes: ['S2', 'S3'], timer: 'heartbeat' },
       { do: 'fire', nodes: ['S3'], timer: 'election', times: 1 },
-      { do: 'ask', nodes: ['S2', 'S3'], message: read },
+      { do: 'ask', nodes: ['S2', 'S3'], message: readRequest },
     ],
     statesMax: 50_000,
   });
+  // From the same start, reads also race with a command, and with a crash and restart of the new leader.
   await explore({
     ...afterLeaderCrash,
     name: 'S2 is the leader, gets a command and reads, and crashes; messages may be reordered, duplicated or lost',
     may: [
       { do: 'fire', nodes: ['S2'], timer: 'heartbeat' },
-      { do: 'ask', nodes: ['S2'], message: read },
+      { do: 'ask', nodes: ['S2'], message: readRequest },
       { do: 'ask', nodes: ['S2'], message: put('x'), times: 1 },
       { do: 'crash', nodes: ['S2'], times: 1 },
       { do: 'restart', nodes: ['S2'] },

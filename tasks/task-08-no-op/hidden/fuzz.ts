@@ -1,4 +1,7 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
+  allOf,
   canonicalText,
   drawCluster,
   drawCounter,
@@ -15,13 +18,15 @@ import {
   swarm,
   wrong,
   type Call,
+  type Check,
   type ConfigurationSpace,
   type FuzzTarget,
   type Random,
   type Row,
 } from '#harness/suite';
 import type { LogEntry, RaftState, Term } from '#tasks/task-08-no-op';
-import { appendsNoop, appendsOneEntry, both, noopOf, persistsState, type Check } from './judges.ts';
+import { noopOf } from './calls.ts';
+import { appendsNoop, appendsOneEntry, persistsState } from './checks.ts';
 import { sizes } from './sizes.ts';
 
 const checkers = [
@@ -117,7 +122,7 @@ function winStep({ self, peers }: Cluster, state: ServerState): Step {
         );
   return [
     { call: 'onElected', sets },
-    [appendsOneEntry(currentTerm, log), appendsNoop(log), persistsState, commitsNothing].reduce(both),
+    allOf(appendsOneEntry(currentTerm, log), appendsNoop(log), persistsState, commitsNothing),
   ];
 }
 
@@ -164,7 +169,7 @@ function drawOtherTerm(random: Random, before: ServerState): ServerState {
   return { currentTerm, log, commitIndex, lastApplied: random.pick([commitIndex, before.lastApplied]) };
 }
 
-function leadershipsRow(random: Random): Row {
+function drawLeadershipsRow(random: Random): Row {
   const cluster = drawCluster(random);
   const { servers, self, peers } = cluster;
   const firstTerm = drawCounter(random);
@@ -204,7 +209,7 @@ function leadershipsRow(random: Random): Row {
   };
 }
 
-export const leadershipsTarget = property({ rule: raftRules.firstEntry, row: leadershipsRow });
+export const leadershipsTarget = property({ rule: raftRules.firstEntry, row: drawLeadershipsRow });
 
 export const targets: readonly FuzzTarget[] = [
   swarm(space, { converges: true, outlasts: true, sizes: [sizes] }),

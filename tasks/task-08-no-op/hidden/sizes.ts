@@ -1,27 +1,7 @@
-import { ask, narrowSizes, raftRules, raftSizes, type Scenario } from '#harness/suite';
+import { narrowSizes, raftSizes } from '#harness/suite';
+import { expectRead } from './scenarios.ts';
 
-/** S1 has committed and applied its no-op, so it must serve a read. */
-const expectRead: NonNullable<Scenario['reactions']> = function* (run) {
-  const askedAt = run.events.length;
-  const findReply = (): unknown =>
-    run.events
-      .slice(askedAt)
-      .flatMap((event) => (event.kind === 'leave' && event.departure.kind === 'answer' ? [event.departure.reply] : []))
-      .at(0);
-  yield ask('S1', { read: true });
-  yield { do: 'await', isReached: () => findReply() !== undefined, withinMs: 100 };
-  if ((findReply() as { readonly ok: boolean } | undefined)?.ok !== false) return;
-  yield {
-    do: 'fail',
-    rule: raftRules.readAfterCommit,
-    summary: 'S1 refused a read, although it has committed and applied its no-op',
-    got: JSON.stringify(findReply()),
-    expected: 'a read index',
-    nodes: ['S1'],
-  };
-};
-
-const table = raftSizes(['NO-OP', 'READ-INDEX'], {
+const allSizes = raftSizes(['NO-OP', 'READ-INDEX'], {
   hasNoOp: true,
   replies: true,
   afterCatchUp: expectRead,
@@ -30,7 +10,7 @@ const table = raftSizes(['NO-OP', 'READ-INDEX'], {
 });
 
 /** This code sees only the leader's own log, and the late votes of its followers. */
-export const sizes = narrowSizes(table, {
+export const sizes = narrowSizes(allSizes, {
   servers: [1, 2, 3, 5],
   shape: ['matching'],
   crash: ['never'],

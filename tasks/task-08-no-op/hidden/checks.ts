@@ -1,10 +1,6 @@
-import { plainProblem, wrong, type CallOutcome, type Row } from '#harness/suite';
+import { plainProblem, wrong, type CallOutcome, type Check } from '#harness/suite';
 import type { LogEntry, Term } from '#tasks/task-08-no-op';
-
-export type Log = readonly LogEntry[];
-export type Check = NonNullable<Row['check']>;
-
-export const noopOf = (term: Term): LogEntry => ({ term, command: { op: 'noop' } });
+import type { Log } from './calls.ts';
 
 /** Returns the entries appended after `log`. They may be malformed. */
 export function appendedEntries(log: Log, outcomes: readonly CallOutcome[]): readonly Partial<LogEntry>[] {
@@ -42,15 +38,11 @@ export function appendsOneEntry(term: Term, log: Log): Check {
   };
 }
 
+/** Requires a write. A row cannot see what the write contains. */
 export const persistsState: Check = (outcomes) =>
   outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
     ? undefined
     : plainProblem('nothing was written to disk', wrong.disk('log'));
-
-/** Combines two checks into one that returns the first problem. */
-export function both(first: Check, second: Check): Check {
-  return (outcomes) => first(outcomes) ?? second(outcomes);
-}
 
 /** Requires the new entry to affect neither the state machine nor the sessions. Extra fields are allowed. */
 export function appendsNoop(log: Log): Check {
@@ -79,3 +71,26 @@ export function appendsNoop(log: Log): Check {
       : undefined;
   };
 }
+
+export const appliesNothing: Check = (outcomes) =>
+  outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply'))
+    ? {
+        kind: 'applied',
+        message: 'it applied an entry, although nothing new is committed',
+        wrong: wrong.action('apply'),
+      }
+    : undefined;
+
+/** The checkers of the cluster tests: one no-op per term, and the safety properties of the earlier tasks. */
+export const safetyCheckers = [
+  'NO-OP',
+  'DUR',
+  'COMMIT-MONO',
+  'LM',
+  'MAJORITY',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+] as const;
