@@ -1,23 +1,9 @@
-import { explore, logOf, put, raftRules, staleFields, test, type Explored } from '#harness/suite';
+// Tries every order of events while a follower catches up from a snapshot, and crashes up to twice. Its disk must
+// always cover the discarded entries (SNAPSHOT) and what it has acknowledged (DUR, MATCH-SOUND), and it must apply the
+// same entries as the leader. Some order must reach each goal, so that code that installs nothing fails too.
 
-/** Enough commands to force a snapshot. */
-const MANY_COMMANDS = 24;
-
-const commands: NonNullable<Explored['setup']> = Array.from({ length: MANY_COMMANDS }, (_, i) => ({
-  do: 'ask',
-  node: 'S1',
-  message: put(`k${i + 1}`),
-}));
-
-/** S1 leads term 2, commits all entries with S3 and compacts its log. S3 then crashes. S2 has received nothing. */
-const setup: NonNullable<Explored['setup']> = [
-  { do: 'fire', node: 'S1', timer: 'election' },
-  { do: 'deliver', among: ['S1', 'S3'] },
-  ...commands,
-  { do: 'fire', node: 'S1', timer: 'heartbeat' },
-  { do: 'deliver', among: ['S1', 'S3'] },
-  { do: 'crash', node: 'S3' },
-];
+import { explore, logOf, put, raftRules, staleFields, test } from '#harness/suite';
+import { MANY_COMMANDS } from './calls.ts';
 
 test('installs a snapshot and later entries, regardless of message order', () =>
   explore({
@@ -29,7 +15,19 @@ test('installs a snapshot and later entries, regardless of message order', () =>
       S3: { currentTerm: 1, log: logOf(1) },
     },
     network: 'reordering',
-    setup,
+    // S1 leads term 2, commits all entries with S3 and compacts its log. S3 then crashes. S2 has received nothing.
+    setup: [
+      { do: 'fire', node: 'S1', timer: 'election' },
+      { do: 'deliver', among: ['S1', 'S3'] },
+      ...Array.from({ length: MANY_COMMANDS }, (_, i) => ({
+        do: 'ask' as const,
+        node: 'S1',
+        message: put(`k${i + 1}`),
+      })),
+      { do: 'fire', node: 'S1', timer: 'heartbeat' },
+      { do: 'deliver', among: ['S1', 'S3'] },
+      { do: 'crash', node: 'S3' },
+    ],
     may: [
       { do: 'fire', nodes: ['S1'], timer: 'heartbeat' },
       { do: 'ask', nodes: ['S1'], message: put('x'), times: 1 },

@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   property,
   raftRules,
@@ -11,9 +13,9 @@ import {
   type Random,
   type Row,
 } from '#harness/suite';
-import { accessorsRow, compactionRows, trimmedRow } from './log-rows.ts';
+import { drawAccessorsRow, drawCompactionRows, drawTrimRow } from './random-log-rows.ts';
+import { drawLateReplyRow, drawReceiverRow } from './random-transfer-rows.ts';
 import { sizes } from './sizes.ts';
-import { lateReplyRow, receiverRow } from './transfer-rows.ts';
 
 const checkers = [
   'ROLES',
@@ -49,18 +51,18 @@ const transferTarget = (drawRow: (random: Random) => Promise<Row>, weight: numbe
     table({ rule: raftRules.installSnapshot, rows: [tagged('generated', await drawRow(random))], once: true }),
 });
 
-export const anyLogAccess = property({ rule: raftRules.logWithOffset, row: accessorsRow, weight: 2 });
-export const anyTrim = property({ rule: raftRules.logWithOffset, row: trimmedRow, weight: 2 });
+export const anyLogAccess = property({ rule: raftRules.logWithOffset, row: drawAccessorsRow, weight: 2 });
+export const anyTrim = property({ rule: raftRules.logWithOffset, row: drawTrimRow, weight: 2 });
 export const anyCompaction: FuzzTarget = {
   weight: 2,
   check: async (random) => {
     // Separate tables, because there is nothing to restore if compaction has failed.
-    for (const row of compactionRows(random))
+    for (const row of drawCompactionRows(random))
       await table({ rule: raftRules.compaction, rows: [tagged('generated', row)], once: true });
   },
 };
-export const anyReceiver = transferTarget(receiverRow, 4);
-export const anyReply = transferTarget(lateReplyRow, 1);
+export const anyReceiver = transferTarget(drawReceiverRow, 4);
+export const anyReply = transferTarget(drawLateReplyRow, 1);
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(space, { converges: true, searches: true, compacts: true, outlasts: true, sizes: [sizes] }), weight: 2 },

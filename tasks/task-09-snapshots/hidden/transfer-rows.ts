@@ -1,201 +1,190 @@
+// Rows in which a snapshot is sent, installed or acknowledged.
+
+import { allOf, canonicalText, plainProblem, raftRules, results, wrong, type Check, type Row } from '#harness/suite';
+import type { Index, InstallSnapshot, InstallSnapshotReply, RaftState, Term } from '#tasks/task-09-snapshots';
 import {
-  allOf,
-  drawCluster,
-  persistsBeforeReply,
-  raftRules,
-  results,
-  table,
-  type Random,
-  type Row,
-} from '#harness/suite';
-import type { Index, InstallSnapshot, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
-import { appliedState, drawHistory, drawNear, storedState, type DrawnHistory } from './histories.ts';
-import {
-  appliedUpTo,
-  commitIndexIs,
+  buildMessageCalls,
+  callTermAt,
   compactTwice,
-  hasValidSnapshot,
-  installReasons,
-  last,
-  logEndsAt,
-  RETAINED_MAX,
-  roleIs,
-  snapshotIs,
-  type Check,
-  type History,
-} from './judges.ts';
+  entries,
+  followerState,
+  history,
+  leaderFields,
+  leaderState,
+  stateAfterApplying,
+} from './calls.ts';
+import { last, logEndsAt } from './checks.ts';
+import { installReasons } from './transfer-checks.ts';
 
-const rule = raftRules.installSnapshot;
-
-/** A leader that has compacted its log and built a message for `peer`. Only the solution knows that message's format. */
-interface Transfer {
-  readonly history: DrawnHistory;
-  readonly sender: Required<Pick<Row, 'servers' | 'self' | 'state' | 'calls'>>;
-  readonly peer: NodeId;
-  readonly message: InstallSnapshot;
+interface SendCase extends Pick<Row, 'name' | 'tags' | 'because'> {
+  /** The next entry that S2 needs. */
+  readonly nextIndex: Index;
+  readonly check: Check;
 }
 
-const UNAPPLIED_COUNT = 30;
-
-async function drawTransfer(random: Random): Promise<Transfer> {
-  const history = drawHistory(random);
-  const { servers, self, peers } = drawCluster(random, 3);
-  const peer = random.pick(peers);
-  const index = history.base + RETAINED_MAX + random.between(2, 25);
-  const lastIndex = index + UNAPPLIED_COUNT;
-  const perPeer = (forPeer: Index, forOthers: Index): Record<NodeId, Index> =>
-    Object.fromEntries(peers.map((id) => [id, id === peer ? forPeer : forOthers]));
-  const state: Partial<RaftState> = {
-    ...storedState(history, lastIndex),
-    ...appliedState(history, index),
-    role: 'leader',
-    leaderId: self,
-    votedFor: self,
-    nextIndex: perPeer(history.base + 1, lastIndex + 1),
-    matchIndex: perPeer(0, lastIndex),
-  };
-  // The leader applies more after compacting, so its current state differs from its snapshot.
-  const calls = [
+/** Builds a row in which the leader has entries 25 and 26 in its log, and all earlier entries in its snapshot. */
+export const sendRow = ({ nextIndex, ...row }: SendCase): Row => ({
+  ...row,
+  state: stateAfterApplying(24, leaderFields),
+  calls: [
     ...compactTwice,
-    { call: 'makeInstallSnapshot', with: peer, sets: appliedState(history, index + random.between(0, 2)) },
-  ];
-  const sender = { servers, self, state, calls };
-  const sendRow: Row = {
-    ...sender,
-    name: `${peer} needs entry ${history.base + 1}, which ${self} has discarded`,
-    returns: { type: 'InstallSnapshot', term: history.currentTerm, leaderId: self, offset: 0 },
-    because: "If a peer's next entry was discarded, the leader sends the snapshot with its own id and current term.",
-  };
-  await table({ rule: raftRules.sendSnapshot, rows: [sendRow], once: true });
-  return { history, sender, peer, message: last(await results({ rule, ...sender })).result as InstallSnapshot };
-}
-
-/**
- * Draws a receiver's log and indices. At the end of any term, the log may diverge from the history and continue with
- * entries from a deposed leader.
- */
-function drawReceiver(random: Random, { history, message }: Transfer) {
-  const { base, termOf } = history;
-  const lastIndex = drawNear(random, message.lastIncludedIndex, base);
-  const termEnds = history
-    .entries(base + 1, Math.min(lastIndex, message.lastIncludedIndex))
-    .flatMap(({ term }, i) => (term > Math.max(1, termOf(base + i)) ? [base + i] : []));
-  const lastMatchingIndex =
-    termEnds.length > 0 && random.chance(0.6) ? random.pick([...termEnds, ...termEnds.slice(-1)]) : lastIndex;
-  // As in Raft Fig. 8, the overwritten entries may have a higher term than the entries that replace them.
-  const hasHigherTerm = termOf(lastMatchingIndex + 1) < history.currentTerm && random.chance(0.5);
-  const conflicting: LogEntry = {
-    term: termOf(lastMatchingIndex + 1) + (hasHigherTerm ? 1 : -1),
-    command: { op: 'noop' },
-  };
-  const entries = (from: Index, to: Index): LogEntry[] =>
-    history.entries(from, to).map((entry, i) => (from + i > lastMatchingIndex ? conflicting : entry));
-  const commitIndex = random.chance(0.7) ? random.between(base, lastMatchingIndex) : lastMatchingIndex;
-  const lastApplied = random.chance(0.5) ? random.between(base, commitIndex) : commitIndex;
-  return { own: { ...history, entries }, lastIndex, agreed: lastMatchingIndex, commitIndex, lastApplied };
-}
-
-function installsSnapshot(
-  history: History,
-  index: Index,
-  { lastIndex, agreed: lastMatchingIndex, commitIndex, lastApplied }: ReturnType<typeof drawReceiver>,
-): Check {
-  if (lastMatchingIndex < index)
-    return allOf(
-      snapshotIs(index),
-      appliedUpTo(history, index),
-      commitIndexIs(index),
-      logEndsAt(history, index),
-      persistsBeforeReply,
-    );
-  return allOf(
-    appliedUpTo(history, ...new Set([lastApplied, Math.max(index, lastApplied)])),
-    commitIndexIs(Math.max(index, commitIndex)),
-    logEndsAt(history, lastIndex),
-  );
-}
-
-export async function receiverRow(random: Random): Promise<Row> {
-  const transfer = await drawTransfer(random);
-  const { history, sender, peer: self } = transfer;
-  const receiver = drawReceiver(random, transfer);
-  const { own: receiverHistory, lastIndex, commitIndex, lastApplied } = receiver;
-  const message = { ...transfer.message, term: history.currentTerm + 1 };
-  const currentTerm = message.term + random.pick([0, 0, -1, -1, 1]);
-  const role = random.pick(['follower', 'candidate', currentTerm === message.term ? 'follower' : 'leader'] as const);
-  const votedFor = role === 'follower' ? random.pick([null, sender.self]) : self;
-  const hasHigherTerm = message.term > currentTerm;
-  const rejectsRequest = allOf(
-    roleIs(role, currentTerm, votedFor),
-    appliedUpTo(history, lastApplied),
-    commitIndexIs(commitIndex),
-    logEndsAt(receiverHistory, lastIndex),
-  );
-  const acceptsRequest = allOf(
-    roleIs('follower', message.term, hasHigherTerm ? null : votedFor),
-    ...(hasHigherTerm ? [persistsBeforeReply] : []),
-    // A snapshot sent in chunks is not installed after the first one.
-    ...(message.done
-      ? [installsSnapshot(history, message.lastIncludedIndex, receiver), hasValidSnapshot(history)]
-      : []),
-  );
-  return {
-    name: `a snapshot up to entry ${message.lastIncludedIndex} reaches a ${role} whose log ends at ${lastIndex}`,
-    servers: sender.servers,
-    self,
-    state: {
-      ...storedState(receiverHistory, lastIndex),
-      ...appliedState(history, lastApplied, commitIndex),
-      currentTerm,
-      votedFor,
+    {
+      call: 'makeInstallSnapshot',
+      with: 'S2',
+      sets: { log: entries(25, 26), lastDiscardedIndex: 24, nextIndex: { S2: nextIndex, S3: 25 } },
     },
-    calls: [...compactTwice, { call: 'onInstallSnapshot', with: message, sets: { role } }],
-    returns: { term: Math.max(currentTerm, message.term) },
-    check: message.term < currentTerm ? rejectsRequest : acceptsRequest,
+  ],
+});
+
+/**
+ * Builds a row in which the peer needs the first retained entry. A solution that retains some applied entries may not
+ * know the term of the entry before that one.
+ */
+export async function firstRetainedEntryRow(): Promise<Row> {
+  const state = stateAfterApplying(24, leaderFields);
+  const { lastDiscardedIndex } = last(
+    await results({ rule: raftRules.sendSnapshot, state, calls: compactTwice }),
+  ).state;
+  return {
+    name: 'the peer needs the first entry that remains after compact',
+    state,
+    calls: [
+      ...compactTwice,
+      callTermAt(lastDiscardedIndex),
+      { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: lastDiscardedIndex + 1, S3: 25 } } },
+    ],
+    check: (outcomes) =>
+      outcomes.slice(-2).every(({ result }) => result === undefined)
+        ? {
+            kind: 'no-snapshot-sent',
+            message: `makeInstallSnapshot and termAt(${lastDiscardedIndex}) both returned undefined, so the leader can send neither a snapshot nor AppendEntries`,
+            wrong: wrong.result(),
+          }
+        : undefined,
+    because: "If prevLogTerm is no longer known, the leader can't send AppendEntries and must send the snapshot.",
+  };
+}
+
+interface InstallCase extends Pick<Row, 'name' | 'tags' | 'because'> {
+  /** The state of the receiver. The snapshot covers 24 entries. */
+  readonly receiverState: Partial<RaftState>;
+  /** Calls made on the receiver before the snapshot arrives. */
+  readonly callsBefore?: Row['calls'];
+  /** The term of the message. Defaults to 3. */
+  readonly term?: Term;
+  /** The expected term of the reply. Defaults to `term`. */
+  readonly replyTerm?: Term;
+  /** Checks role, term and vote. Unlike `checks`, it also runs if the message is only the first of several chunks. */
+  readonly roleCheck?: Check;
+  readonly checks: readonly Check[];
+}
+
+/**
+ * Builds a row in which a server receives a snapshot. Only the solution knows its snapshot format, so S1 first builds
+ * the message as leader. S1 then switches to `receiverState` and receives its own message.
+ */
+export function installRow({
+  receiverState,
+  callsBefore,
+  term = 3,
+  replyTerm = term,
+  roleCheck,
+  checks,
+  ...row
+}: InstallCase): Row {
+  const sets = followerState(receiverState);
+  const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term, leaderId: 'S2' } };
+  const calls: Row['calls'] = callsBefore
+    ? [...buildMessageCalls, ...callsBefore.map((call, i) => (i === 0 ? { ...call, sets } : call)), install]
+    : [...buildMessageCalls, { ...install, sets }];
+  const check: Check = (outcomes) => {
+    const { result } = last(outcomes);
+    const actual = (result as { term?: unknown } | undefined)?.term;
+    if (actual !== replyTerm)
+      return plainProblem(
+        `onInstallSnapshot returned ${canonicalText(result)}; expected a reply with term ${replyTerm}`,
+        wrong.result('term'),
+      );
+    // A snapshot sent in chunks is not installed after the first one.
+    const { done } = outcomes[2]?.result as InstallSnapshot;
+    return roleCheck?.(outcomes) ?? (done ? allOf(...checks)(outcomes) : undefined);
+  };
+  return { ...row, state: stateAfterApplying(24, leaderFields), calls, check, reasons: installReasons };
+}
+
+/** The leader's next entries continue the log from wherever it ends when the solution first waits. */
+export async function extendedDuringInstallRow(): Promise<Row> {
+  const state = stateAfterApplying(24, leaderFields);
+  const sets = followerState(stateAfterApplying(2, { length: 23 }));
+  const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term: 4, leaderId: 'S2' }, sets };
+  const calls: Row['calls'] = [...buildMessageCalls, { ...install, mayWait: true, defersWrites: true, timers: 0 }];
+  const { log, lastDiscardedIndex } = last(await results({ rule: raftRules.lateSnapshot, state, calls })).state;
+  const args = entries(lastDiscardedIndex + log.length + 1, 26);
+  return {
+    name: 'a snapshot arrives; before any write for it has finished, the same leader extends the log to entry 26',
+    state,
+    calls: [...calls, { call: 'log.append', args, sets: { currentTerm: 4 }, mayWait: true }],
+    check: logEndsAt(history, 26),
     because:
-      'Reject a stale term and adopt a higher one. Install the snapshot if it is newer than your state. Keep ' +
-      "the later entries only if your log matches the snapshot's last index and term.",
-    reasons: installReasons,
+      'The leader may have counted entries 25 and 26. The log can change during an await, so compare it with the snapshot afterwards.',
   };
 }
 
 /**
- * Builds a row in which the reply arrives late. By then the peer may have acknowledged more entries, and either server
- * may be in a higher term.
+ * Returns a follower's acknowledgement of the snapshot. It has only the term until step 6 is written. After that, it
+ * also has any fields that the solution adds, such as `nextOffset`.
  */
-export async function lateReplyRow(random: Random): Promise<Row> {
-  const { history, sender, peer, message: request } = await drawTransfer(random);
-  const { servers, self, state } = sender;
-  const { lastIncludedIndex: index, term } = request;
-  const calls = [{ call: 'onInstallSnapshot', with: request }];
-  const successReply = last(
-    await results<RaftState>({ rule, servers, self: peer, state: { currentTerm: term }, calls }),
-  ).result;
-  const [currentTerm, replyTerm] = [term + random.pick([0, 0, 0, 2]), term + random.pick([0, 0, 0, 1, 2, 9])];
-  const matched = random.chance(0.5) ? Math.min(index + UNAPPLIED_COUNT - 2, drawNear(random, index, 0)) : 0;
-  const progress = (match: Index): Partial<RaftState> => ({
-    matchIndex: { ...state.matchIndex, [peer]: match },
-    nextIndex: { ...state.nextIndex, [peer]: match + 1 },
-  });
-  const isConfirmed = request.done && currentTerm === term;
-  const isDeposed = replyTerm > currentTerm;
-  return {
-    ...sender,
-    name: `${peer} replies in term ${replyTerm} to a snapshot up to entry ${index}, sent in term ${term}`,
+export async function buildAcknowledgement(): Promise<InstallSnapshotReply> {
+  const outcomes = await results({
+    rule: raftRules.installSnapshot,
+    state: stateAfterApplying(24, leaderFields),
     calls: [
-      ...sender.calls,
-      { call: 'compact', sets: appliedState(history, index + random.pick([2, 25])) },
-      {
-        call: 'onInstallSnapshotReply',
-        with: { from: peer, request, reply: replyTerm === term ? successReply : { term: replyTerm } },
-        sets: { currentTerm, ...progress(matched) },
-      },
+      ...buildMessageCalls,
+      { call: 'onInstallSnapshot', resultOf: 2, sets: { ...stateAfterApplying(0), role: 'follower' } },
     ],
-    ...(!isDeposed &&
-      (request.done || currentTerm > term) && { leaves: progress(isConfirmed ? Math.max(matched, index) : matched) }),
-    check: isDeposed ? roleIs('follower', replyTerm, null) : roleIs('leader', currentTerm, self),
-    because:
-      'The leader steps down on a higher term. Otherwise it counts only replies to requests from its current ' +
-      "term. Such a reply confirms the request's lastIncludedIndex, and never lowers matchIndex or nextIndex.",
-  };
+  }).catch(() => []);
+  return { ...(outcomes.at(-1)?.result as object | undefined), term: 3 };
+}
+
+/** Leaves the write that the row's last call starts unfinished. */
+export const duringLastWrite = (row: Row): Row => ({
+  ...row,
+  calls: row.calls.map((call, i) =>
+    i === row.calls.length - 1 ? { ...call, mayWait: true, defersWrites: true } : call,
+  ),
+});
+
+interface ReplyCase extends Pick<Row, 'name' | 'leaves' | 'check' | 'because'> {
+  readonly leader: Partial<RaftState>;
+  readonly reply: InstallSnapshotReply;
+}
+
+/**
+ * S1 builds an InstallSnapshot up to entry 24, and then receives `reply` in the state `leader`. The solution creates
+ * the request and snapshots because it may read their data.
+ */
+export const replyRow = ({ leader, reply, ...row }: ReplyCase): Row => ({
+  ...row,
+  state: stateAfterApplying(24, leaderFields),
+  calls: [
+    ...buildMessageCalls,
+    { call: 'compact', sets: leader },
+    { call: 'compact' },
+    { call: 'onInstallSnapshotReply', with: { from: 'S2', reply }, resultOf: { request: 2 } },
+  ],
+});
+
+/** Another handler raises matchIndex while any write that the reply starts is unfinished. */
+export function overtakenReplyRow(reply: InstallSnapshotReply): Row {
+  const row = duringLastWrite(
+    replyRow({
+      name: 'the reply arrives; before any write for it has finished, the peer acknowledges entry 26',
+      leader: leaderState(),
+      reply,
+      leaves: { matchIndex: { S2: 26, S3: 26 } },
+      because: 'matchIndex never decreases. Other handlers run during an await, so read and change it together.',
+    }),
+  );
+  const sets = { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } };
+  return { ...row, calls: [...row.calls, { call: 'compact', sets, mayWait: true }] };
 }

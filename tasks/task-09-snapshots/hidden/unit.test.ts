@@ -1,513 +1,262 @@
+// Calls the learner's functions directly. A compacted log must keep its indices, a snapshot must hold exactly the
+// applied state, and InstallSnapshot must bring a follower up to date without losing an entry that the leader may have
+// counted (Raft §7). The fixed rows share one log, with term 1 up to entry 20, term 2 up to entry 23, and then term 3.
+
 import {
   allOf,
-  canonicalText,
-  describeDifferences,
-  isEqual,
   logOf,
   persistsBeforeReply,
   plainProblem,
   raftRules,
-  results,
   sample,
   simulate,
   table,
-  tagged,
   test,
   wrong,
-  type CallOutcome,
   type Row,
 } from '#harness/suite';
-import type {
-  AppendEntries,
-  Index,
-  InstallSnapshot,
-  InstallSnapshotReply,
-  LogEntry,
-  Machine,
-  RaftState,
-  Snapshot,
-  Term,
-} from '#tasks/task-09-snapshots';
-import { compactsAlone, installsOnce } from './durability.ts';
-import { anyCompaction, anyLogAccess, anyReceiver, anyReply, anyTrim } from './fuzz.ts';
+import type { Term } from '#tasks/task-09-snapshots';
+import {
+  afterRestart,
+  appendEntries,
+  beforeRequests,
+  buildMessageCalls,
+  callEntriesFrom,
+  callLastIndex,
+  callTakeSnapshot,
+  callTermAt,
+  compactedTo10,
+  compactedTo22,
+  compactTwice,
+  entries,
+  followerState,
+  fullyCompacted,
+  history,
+  leaderFields,
+  leaderState,
+  machineAt,
+  RETAINED_MAX,
+  sessionsAt,
+  sessionsInMap,
+  stateAfterApplying,
+  terms,
+  uncompacted,
+} from './calls.ts';
 import {
   appliedUpTo,
   commitIndexIs,
   compactionReasons,
-  compactTwice,
-  describeWrongMachine,
-  followerState,
   hasBoundedLog,
   hasValidSnapshot,
-  installReasons,
   last,
   logEndsAt,
-  restoreReasons,
-  RETAINED_MAX,
-  roleIs,
-  snapshotIs,
+  machineAsAfterCall,
+  rollsBackSessions,
+  sharesNothing,
   snapshotReasons,
-  trimsTo,
-  type Check,
-  type History,
-} from './judges.ts';
-
-/** The terms of the test log: 1 up to entry 20, 2 up to entry 23, then 3. */
-const terms = (length: number): Term[] => Array.from({ length }, (_, i) => (i < 20 ? 1 : i < 23 ? 2 : 3));
-const termOf = (index: Index): Term => (index === 0 ? 0 : (terms(index).at(-1) ?? 0));
-const entries = (from: Index, to: Index): LogEntry[] => logOf(...terms(to)).slice(from - 1);
-
-/**
- * A stand-in state machine after `lastApplied` entries. Its shape is arbitrary, because snapshots must handle any plain
- * data.
- */
-function machineAt(lastApplied: Index): Machine {
-  const contents = entries(1, lastApplied).map(({ term }, i) => [`k${i + 1}`, `term ${term}`] as const);
-  return { entries: new Map(contents), progress: { lastApplied }, terms: new Set(terms(lastApplied)) };
-}
-
-const sessionsAt = (lastApplied: Index): RaftState['sessions'] =>
-  lastApplied === 0
-    ? {}
-    : {
-        c1: { seq: lastApplied, result: { ok: true, value: null } },
-        c2: { seq: 1, result: { ok: false, error: 'another value' } },
-      };
-
-const history: History = { termOf, entries, machineAt, sessionsAt };
-
-/** The state of a server that has applied `lastApplied` entries. */
-function stateAfterApplying(
-  lastApplied: Index,
-  overrides: Partial<RaftState> & { readonly length?: number } = {},
-): Partial<RaftState> {
-  const { length = lastApplied, ...fields } = overrides;
-  return {
-    currentTerm: 3,
-    log: entries(1, length),
-    lastDiscardedIndex: 0,
-    snapshot: null,
-    commitIndex: lastApplied,
-    lastApplied,
-    machine: machineAt(lastApplied),
-    sessions: sessionsAt(lastApplied),
-    ...fields,
-  };
-}
-
-// Log access.
-
-const compactedTo10: Partial<RaftState> = {
-  currentTerm: 3,
-  log: entries(11, 24),
-  lastDiscardedIndex: 10,
-  snapshot: { lastIncludedIndex: 10, lastIncludedTerm: 1, data: null },
-  commitIndex: 10,
-  lastApplied: 10,
-};
-const compactedTo22: Partial<RaftState> = {
-  ...compactedTo10,
-  log: entries(23, 24),
-  lastDiscardedIndex: 22,
-  snapshot: { lastIncludedIndex: 22, lastIncludedTerm: 2, data: null },
-  commitIndex: 22,
-  lastApplied: 22,
-};
-const fullyCompacted: Partial<RaftState> = { ...compactedTo22, log: [] };
-const uncompacted: Partial<RaftState> = { currentTerm: 3, log: entries(1, 24) };
-
-function accessorRow(
-  name: string,
-  state: Partial<RaftState>,
-  call: string,
-  index: Index | undefined,
-  value: unknown,
-  because: string,
-): Row {
-  const check: Check = (outcomes) =>
-    last(outcomes).result === undefined
-      ? undefined
-      : plainProblem(`${call} returned ${canonicalText(last(outcomes).result)}; expected undefined`, wrong.result());
-  return {
-    name,
-    state,
-    calls: [{ call, args: index === undefined ? [] : [index] }],
-    ...(value === undefined ? { check } : { returns: value }),
-    because,
-  };
-}
-
-const lastIndexRows: readonly Row[] = [
-  tagged(
-    'uncompacted',
-    accessorRow(
-      'lastIndex of a log that was never compacted',
-      uncompacted,
-      'log.lastIndex',
-      undefined,
-      24,
-      'The log has 24 entries.',
-    ),
-  ),
-  accessorRow(
-    'lastIndex after ten entries were discarded',
-    compactedTo10,
-    'log.lastIndex',
-    undefined,
-    24,
-    'Discarding earlier entries does not change the last index, so lastIndex is still 24.',
-  ),
-  accessorRow(
-    'lastIndex after all entries were discarded',
-    fullyCompacted,
-    'log.lastIndex',
-    undefined,
-    22,
-    'All entries have been discarded, but the last index is still 22.',
-  ),
-  tagged(
-    'empty-log',
-    accessorRow(
-      'lastIndex of a server that never had an entry',
-      {},
-      'log.lastIndex',
-      undefined,
-      0,
-      'An empty log has last index 0.',
-    ),
-  ),
-];
-
-const termRows: readonly Row[] = [
-  tagged(
-    'uncompacted',
-    accessorRow('termAt(0) on a log that was never compacted', uncompacted, 'log.termAt', 0, 0, 'Index 0 has term 0.'),
-  ),
-  tagged(
-    'uncompacted',
-    accessorRow(
-      'termAt(21) on a log that was never compacted',
-      uncompacted,
-      'log.termAt',
-      21,
-      2,
-      'Entry 21 has term 2.',
-    ),
-  ),
-  accessorRow(
-    'termAt(21) after ten entries were discarded',
-    compactedTo10,
-    'log.termAt',
-    21,
-    2,
-    'Entry 21 is the eleventh element of state.log.',
-  ),
-  accessorRow(
-    'termAt(11), the first remaining entry',
-    compactedTo10,
-    'log.termAt',
-    11,
-    1,
-    'Entry 11 is the first element of state.log.',
-  ),
-  accessorRow('termAt(24), the last entry', compactedTo22, 'log.termAt', 24, 3, 'Entry 24 has term 3.'),
-  accessorRow(
-    'termAt of the last discarded entry',
-    compactedTo22,
-    'log.termAt',
-    22,
-    2,
-    'The snapshot keeps the term of the last discarded entry, because AppendEntries needs it as prevLogTerm.',
-  ),
-  accessorRow(
-    'termAt of the last discarded entry, when state.log is empty',
-    fullyCompacted,
-    'log.termAt',
-    22,
-    2,
-    'Elections need the term of the last entry. The last entry is entry 22, and the snapshot stores its term.',
-  ),
-  accessorRow('termAt past the end of the log', compactedTo22, 'log.termAt', 25, undefined, 'There is no entry 25.'),
-  accessorRow(
-    'termAt of an entry that was discarded long ago',
-    compactedTo22,
-    'log.termAt',
-    5,
-    undefined,
-    'Entry 5 has been discarded, so its term is unknown.',
-  ),
-];
-
-const entriesRows: readonly Row[] = [
-  tagged(
-    'uncompacted',
-    accessorRow(
-      'entriesFrom(23) on a log that was never compacted',
-      uncompacted,
-      'log.entriesFrom',
-      23,
-      entries(23, 24),
-      'The entries from index 23 on are 23 and 24.',
-    ),
-  ),
-  accessorRow(
-    'entriesFrom(23) after ten entries were discarded',
-    compactedTo10,
-    'log.entriesFrom',
-    23,
-    entries(23, 24),
-    'entriesFrom takes a log index, not a position in state.log. The entries from index 23 on are 23 and 24.',
-  ),
-  accessorRow(
-    'entriesFrom, starting at the first remaining entry',
-    compactedTo22,
-    'log.entriesFrom',
-    23,
-    entries(23, 24),
-    'The range starts at the first remaining entry, so entriesFrom returns all remaining entries.',
-  ),
-  accessorRow(
-    'entriesFrom, starting past the end of the log',
-    compactedTo22,
-    'log.entriesFrom',
-    25,
-    [],
-    'There are no entries after the end of the log.',
-  ),
-  accessorRow(
-    'entriesFrom, starting at the last discarded entry',
-    compactedTo22,
-    'log.entriesFrom',
-    22,
-    [],
-    "Entry 22 was discarded, so the log can't return a range that starts there.",
-  ),
-];
-
-const changeRows: readonly Row[] = [
-  {
-    name: 'append to a log that was never compacted',
-    tags: ['uncompacted'],
-    state: { log: entries(1, 22) },
-    calls: [
-      { call: 'log.append', args: entries(23, 24) },
-      { call: 'log.lastIndex', args: [] },
-    ],
-    returns: 24,
-    leaves: { log: entries(1, 24) },
-    because: 'Two entries appended after entry 22 get indices 23 and 24.',
-  },
-  {
-    name: 'append after all entries were discarded',
-    state: fullyCompacted,
-    calls: [
-      { call: 'log.append', args: entries(23, 24) },
-      { call: 'log.lastIndex', args: [] },
-    ],
-    returns: 24,
-    leaves: { log: entries(23, 24), lastDiscardedIndex: 22 },
-    because: 'Two entries appended after entry 22 get indices 23 and 24.',
-  },
-  {
-    name: 'truncateFrom(24) after 22 entries were discarded',
-    state: compactedTo22,
-    calls: [{ call: 'log.truncateFrom', args: [24] }],
-    leaves: { log: entries(23, 23), lastDiscardedIndex: 22 },
-    because: 'Truncating must delete entry 24 and keep entry 23.',
-  },
-  {
-    name: 'truncateFrom(12) after ten entries were discarded',
-    state: compactedTo10,
-    calls: [{ call: 'log.truncateFrom', args: [12] }],
-    leaves: { log: entries(11, 11), lastDiscardedIndex: 10 },
-    because: 'Truncating must keep only entry 11, the first element of state.log.',
-  },
-  {
-    name: 'truncateFrom(3) on a log that was never compacted',
-    tags: ['uncompacted'],
-    state: uncompacted,
-    calls: [{ call: 'log.truncateFrom', args: [3] }],
-    leaves: { log: entries(1, 2) },
-    because: 'Entries 1 and 2 stay.',
-  },
-];
-
-/** Requires the final termAt calls, one per index, to return the right terms. A discarded entry may yield undefined. */
-const termsAt =
-  (indices: readonly Index[]): Check =>
-  (outcomes) => {
-    const termAtCalls = outcomes.slice(-indices.length);
-    for (const [i, index] of indices.entries()) {
-      const { result, state } = termAtCalls[i] as CallOutcome;
-      const isDiscarded = result === undefined && index <= state.lastDiscardedIndex;
-      if (result !== termOf(index) && !isDiscarded)
-        return plainProblem(
-          `termAt(${index}) returned ${canonicalText(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`,
-          { ...wrong.result(), call: outcomes.length - indices.length + i + 1 },
-        );
-    }
-    return undefined;
-  };
-
-const indicesNearSnapshotEnd: readonly Index[] = [19, 20, 21, 22, 23, 24];
-
-/** A solution may retain some applied entries, so its lastDiscardedIndex may be below the snapshot's last index. */
-const termAfterCompactRow: Row = {
-  name: 'termAt after compact has discarded entries',
-  tags: ['own-compaction'],
-  state: stateAfterApplying(24),
-  calls: [...compactTwice, ...indicesNearSnapshotEnd.map((index) => ({ call: 'log.termAt', args: [index] }))],
-  check: termsAt(indicesNearSnapshotEnd),
-  because:
-    "Entries 21 to 23 have term 2, and entry 24 has term 3. lastIncludedTerm applies only to the snapshot's " +
-    'last entry.',
-};
+  termsAt,
+} from './checks.ts';
+import { anyCompaction, anyLogAccess, anyReceiver, anyReply, anyTrim } from './fuzz.ts';
+import {
+  accessorRow,
+  changeRows,
+  isCopiedByCompact,
+  persistedAfter,
+  restartAfterCompactRows,
+  restoreRow,
+  stopsWritingRow,
+  trimRow,
+  trimUnchangedRow,
+} from './rows.ts';
+import { compactsAlone, installsOnce } from './scenarios.ts';
+import {
+  countsSnapshot,
+  installedChecks,
+  keepsWaitingClient,
+  roleIs,
+  sendsNothing,
+  sendsSnapshot,
+  snapshotIs,
+  unchangedChecks,
+} from './transfer-checks.ts';
+import {
+  buildAcknowledgement,
+  duringLastWrite,
+  extendedDuringInstallRow,
+  firstRetainedEntryRow,
+  installRow,
+  overtakenReplyRow,
+  replyRow,
+  sendRow,
+} from './transfer-rows.ts';
 
 test('finds log entries by index before and after compaction', async () => {
+  // The rows call each accessor on logs from which no, some or all entries were discarded.
   await table({
     rule: raftRules.logWithOffset,
-    rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows],
+    rows: [
+      // lastIndex must count the discarded entries.
+      accessorRow({
+        name: 'lastIndex of a log that was never compacted',
+        tags: ['uncompacted'],
+        state: uncompacted,
+        call: callLastIndex,
+        returns: 24,
+        because: 'The log has 24 entries.',
+      }),
+      accessorRow({
+        name: 'lastIndex after ten entries were discarded',
+        state: compactedTo10,
+        call: callLastIndex,
+        returns: 24,
+        because: 'Discarding earlier entries does not change the last index, so lastIndex is still 24.',
+      }),
+      accessorRow({
+        name: 'lastIndex after all entries were discarded',
+        state: fullyCompacted,
+        call: callLastIndex,
+        returns: 22,
+        because: 'All entries have been discarded, but the last index is still 22.',
+      }),
+      accessorRow({
+        name: 'lastIndex of a server that never had an entry',
+        tags: ['empty-log'],
+        state: {},
+        call: callLastIndex,
+        returns: 0,
+        because: 'An empty log has last index 0.',
+      }),
+      // termAt must know the remaining entries and the last discarded one, and no others.
+      accessorRow({
+        name: 'termAt(0) on a log that was never compacted',
+        tags: ['uncompacted'],
+        state: uncompacted,
+        call: callTermAt(0),
+        returns: 0,
+        because: 'Index 0 has term 0.',
+      }),
+      accessorRow({
+        name: 'termAt(21) on a log that was never compacted',
+        tags: ['uncompacted'],
+        state: uncompacted,
+        call: callTermAt(21),
+        returns: 2,
+        because: 'Entry 21 has term 2.',
+      }),
+      accessorRow({
+        name: 'termAt(21) after ten entries were discarded',
+        state: compactedTo10,
+        call: callTermAt(21),
+        returns: 2,
+        because: 'Entry 21 is the eleventh element of state.log.',
+      }),
+      accessorRow({
+        name: 'termAt(11), the first remaining entry',
+        state: compactedTo10,
+        call: callTermAt(11),
+        returns: 1,
+        because: 'Entry 11 is the first element of state.log.',
+      }),
+      accessorRow({
+        name: 'termAt(24), the last entry',
+        state: compactedTo22,
+        call: callTermAt(24),
+        returns: 3,
+        because: 'Entry 24 has term 3.',
+      }),
+      accessorRow({
+        name: 'termAt of the last discarded entry',
+        state: compactedTo22,
+        call: callTermAt(22),
+        returns: 2,
+        because:
+          'The snapshot keeps the term of the last discarded entry, because AppendEntries needs it as prevLogTerm.',
+      }),
+      accessorRow({
+        name: 'termAt of the last discarded entry, when state.log is empty',
+        state: fullyCompacted,
+        call: callTermAt(22),
+        returns: 2,
+        because:
+          'Elections need the term of the last entry. The last entry is entry 22, and the snapshot stores its term.',
+      }),
+      accessorRow({
+        name: 'termAt past the end of the log',
+        state: compactedTo22,
+        call: callTermAt(25),
+        returns: undefined,
+        because: 'There is no entry 25.',
+      }),
+      accessorRow({
+        name: 'termAt of an entry that was discarded long ago',
+        state: compactedTo22,
+        call: callTermAt(5),
+        returns: undefined,
+        because: 'Entry 5 has been discarded, so its term is unknown.',
+      }),
+      // entriesFrom must take a log index, and return nothing if that entry is not in the log.
+      accessorRow({
+        name: 'entriesFrom(23) on a log that was never compacted',
+        tags: ['uncompacted'],
+        state: uncompacted,
+        call: callEntriesFrom(23),
+        returns: entries(23, 24),
+        because: 'The entries from index 23 on are 23 and 24.',
+      }),
+      accessorRow({
+        name: 'entriesFrom(23) after ten entries were discarded',
+        state: compactedTo10,
+        call: callEntriesFrom(23),
+        returns: entries(23, 24),
+        because:
+          'entriesFrom takes a log index, not a position in state.log. The entries from index 23 on are 23 and 24.',
+      }),
+      accessorRow({
+        name: 'entriesFrom, starting at the first remaining entry',
+        state: compactedTo22,
+        call: callEntriesFrom(23),
+        returns: entries(23, 24),
+        because: 'The range starts at the first remaining entry, so entriesFrom returns all remaining entries.',
+      }),
+      accessorRow({
+        name: 'entriesFrom, starting past the end of the log',
+        state: compactedTo22,
+        call: callEntriesFrom(25),
+        returns: [],
+        because: 'There are no entries after the end of the log.',
+      }),
+      accessorRow({
+        name: 'entriesFrom, starting at the last discarded entry',
+        state: compactedTo22,
+        call: callEntriesFrom(22),
+        returns: [],
+        because: "Entry 22 was discarded, so the log can't return a range that starts there.",
+      }),
+      // append and truncateFrom must change only the end of the log.
+      ...changeRows,
+    ],
   });
+  // Random reads and changes, compared with a plain array, at indices up to about 2^31.
   await sample(anyLogAccess, 10);
 });
 
-// Taking and restoring snapshots.
-
-const afterRestart: Partial<RaftState> = {
-  commitIndex: 0,
-  lastApplied: 0,
-  machine: machineAt(0),
-  sessions: {},
-  own: {},
-  role: 'follower',
-};
-
-/** 24 of 26 entries are committed. The node's real state machine has applied none. */
-const beforeApplying: Partial<RaftState> = { currentTerm: 3, log: entries(1, 26), commitIndex: 24 };
-
-/** Requires lastApplied to be `index` and the machine to be as it was after call `callIndex`. */
-const machineAsAfterCall =
-  (callIndex: number, index: Index): Check =>
-  (outcomes) => {
-    const { lastApplied, machine } = last(outcomes).state;
-    if (lastApplied !== index)
-      return {
-        kind: 'last-applied',
-        message: `lastApplied is ${lastApplied}; expected ${index}`,
-        details: { index: lastApplied },
-        wrong: wrong.state('lastApplied'),
-      };
-    return isEqual(machine, outcomes[callIndex]?.state.machine)
-      ? undefined
-      : {
-          kind: 'wrong-machine',
-          message: describeWrongMachine(lastApplied, machine, outcomes[callIndex]?.state.machine),
-          details: {
-            index: lastApplied,
-          },
-          wrong: wrong.state('machine'),
-        };
-  };
-
-/** Like `beforeApplying`, but each entry is a client request, so applying it updates a session. */
-const beforeRequests: Partial<RaftState> = {
-  ...beforeApplying,
-  log: entries(1, 26).map(({ term, command }, i) => ({ term, command: { ...command, clientId: 'c1', seq: i + 1 } })),
-};
-
-/**
- * Requires restoring the snapshot of entry 24 to roll the sessions back. Applies only if the preceding call reached
- * entry 26.
- */
-const rollsBackSessions: Check = (outcomes) => {
-  const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
-  return lastApplied === 26 && isEqual(last(outcomes).state.sessions, sessions)
-    ? {
-        kind: 'later-sessions',
-        message: 'after restore, the sessions are those of entry 26; expected those of entry 24',
-        wrong: wrong.state('sessions'),
-      }
-    : undefined;
-};
-
-/** Returns the persistent state that compaction would leave, with the snapshot that the last of `calls` takes. */
-async function persistedAfter(state: Partial<RaftState>, calls: Row['calls']): Promise<Partial<RaftState>> {
-  const outcome = last(await results({ rule: raftRules.snapshotContents, state, calls }));
-  const { currentTerm, log, lastApplied, lastDiscardedIndex } = outcome.state;
-  return {
-    currentTerm,
-    log: log.slice(lastApplied - lastDiscardedIndex),
-    lastDiscardedIndex: lastApplied,
-    snapshot: outcome.result as Snapshot,
-  };
-}
-
-const take = { call: 'takeSnapshot' } as const;
-
-/** Builds a row that takes a snapshot at entry 22 of 26, and restores it in the state `before`. */
-async function restoreRow(name: string, source: History, before: Partial<RaftState>): Promise<Row> {
-  const state = stateAfterApplying(22, { commitIndex: 24, length: 26, sessions: source.sessionsAt(22) });
-  return {
-    name,
-    state,
-    calls: [take, { call: 'restore', sets: { ...before, ...(await persistedAfter(state, [take])) } }],
-    check: allOf(appliedUpTo(source, 22), commitIndexIs(22), logEndsAt(source, 26)),
-    reasons: restoreReasons,
-    because:
-      'A restored server must continue exactly as the original would have after entry 22, the last one that it had applied.',
-  };
-}
-
-const sessionsInMap: History = {
-  ...history,
-  sessionsAt: (index) => ({ clients: new Map(Object.entries(sessionsAt(index))) }),
-};
-
-/**
- * The grader modifies the returned snapshot, so that shared objects show in the state. A single session may be
- * shared, because task 7 may replace it instead of changing it.
- */
-const sharesNothingRow: Row = {
-  name: "the snapshot is independent of the server's state",
-  state: stateAfterApplying(24),
-  calls: [{ ...take, mutatesResult: true }],
-  check: (outcomes) => {
-    const { machine, sessions } = last(outcomes).state;
-    const shares = (field: string) => ({
-      kind: 'shared-state',
-      message: `the snapshot shares an object with state.${field}`,
-      wrong: wrong.result('data'),
-    });
-    if (!isEqual(machine, machineAt(24))) return shares('machine');
-    return isEqual(Object.keys(sessions).sort(), Object.keys(sessionsAt(24))) ? undefined : shares('sessions');
-  },
-  because: 'Later commands must never change the snapshot.',
-};
-
-/** A finished solution may leave the copying to `compact`, which is the only caller of `takeSnapshot`. */
-async function isCopiedByCompact(): Promise<boolean> {
-  for (const row of restartAfterCompactRows) {
-    const { state = {}, calls } = row;
-    const outcomes = await results({ rule: raftRules.snapshotContents, state, calls }).catch(() => undefined);
-    if (!outcomes || row.check?.(outcomes) !== undefined) return false;
-  }
-  return true;
-}
-
-const restoreApplyRestore: Row['calls'] = [
-  { call: 'restore' },
-  { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
-  { call: 'restore', sets: afterRestart },
-];
-
 test('saves exactly the applied state in a snapshot, and restores it', async () => {
+  // The grader modifies the returned snapshot, so that shared objects show in the state.
+  const sharesNothingRow: Row = {
+    name: "the snapshot is independent of the server's state",
+    state: stateAfterApplying(24),
+    calls: [{ ...callTakeSnapshot, mutatesResult: true }],
+    check: sharesNothing,
+    because: 'Later commands must never change the snapshot.',
+  };
+  // A snapshot must end at lastApplied, wherever commitIndex and the log end.
   await table({
     rule: raftRules.snapshotContents,
     rows: [
       {
         name: 'all entries are applied',
         state: stateAfterApplying(24),
-        calls: [{ call: 'takeSnapshot' }],
+        calls: [callTakeSnapshot],
         returns: { lastIncludedIndex: 24, lastIncludedTerm: 3 },
         because: 'The last applied entry is entry 24, with term 3.',
       },
@@ -515,7 +264,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         name: 'commitIndex is ahead of lastApplied',
         tags: ['commit-ahead-of-applied'],
         state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
-        calls: [{ call: 'takeSnapshot' }],
+        calls: [callTakeSnapshot],
         returns: { lastIncludedIndex: 22, lastIncludedTerm: 2 },
         because:
           'The state machine has not applied entries 23 and 24 yet. If the snapshot claimed to include them, a ' +
@@ -529,34 +278,48 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
           lastDiscardedIndex: 20,
           snapshot: { lastIncludedIndex: 20, lastIncludedTerm: 1, data: null },
         },
-        calls: [{ call: 'takeSnapshot' }],
+        calls: [callTakeSnapshot],
         returns: { lastIncludedIndex: 23, lastIncludedTerm: 2 },
         because: 'Entry 23 is the third element of state.log, and has term 2.',
       },
+      // A solution may leave the copying to compact.
       ...((await isCopiedByCompact()) ? [] : [sharesNothingRow]),
     ],
   });
+  // restore must replace the machine and the sessions with the snapshot's, whatever the server had before.
   await table({
     rule: raftRules.snapshotContents,
     rows: [
-      tagged(
-        'restored-after-restart',
-        await restoreRow('a restarted server restores the snapshot', history, afterRestart),
-      ),
-      tagged(
-        'sessions-in-map',
-        await restoreRow('a restarted server restores sessions that contain a Map', sessionsInMap, afterRestart),
-      ),
-      await restoreRow('a server that has applied two entries restores the snapshot', history, {
-        commitIndex: 2,
-        lastApplied: 2,
-        machine: { ...machineAt(2), deletedLater: true },
-        sessions: sessionsAt(2),
+      await restoreRow({
+        name: 'a restarted server restores the snapshot',
+        tags: ['restored-after-restart'],
+        restoredIn: afterRestart,
+      }),
+      await restoreRow({
+        name: 'a restarted server restores sessions that contain a Map',
+        tags: ['sessions-in-map'],
+        source: sessionsInMap,
+        restoredIn: afterRestart,
+      }),
+      await restoreRow({
+        name: 'a server that has applied two entries restores the snapshot',
+        restoredIn: {
+          commitIndex: 2,
+          lastApplied: 2,
+          machine: { ...machineAt(2), deletedLater: true },
+          sessions: sessionsAt(2),
+        },
       }),
     ],
   });
-  // These rows call only the solution's `restore`, so the grader can't attribute their failure to another function.
-  const state = await persistedAfter(beforeRequests, [{ call: 'parts.channel.onCommitAdvanced' }, take]);
+  // restore must copy, or later commands change the snapshot. These rows call only the solution's `restore`, so the
+  // grader can't attribute their failure to another function.
+  const restoreApplyRestore: Row['calls'] = [
+    { call: 'restore' },
+    { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
+    { call: 'restore', sets: afterRestart },
+  ];
+  const state = await persistedAfter(beforeRequests, [{ call: 'parts.channel.onCommitAdvanced' }, callTakeSnapshot]);
   await table({
     rule: raftRules.snapshotContents,
     rows: [
@@ -581,81 +344,8 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
   });
 });
 
-// Compaction.
-
-const restartAfterCompactRows: readonly Row[] = [
-  {
-    name: 'the snapshot is restored after a restart',
-    tags: ['restored-after-restart'],
-    state: stateAfterApplying(24),
-    calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
-    check: allOf(appliedUpTo(history, 24), commitIndexIs(24)),
-    reasons: restoreReasons,
-    because: 'Restoring a snapshot must bring back lastApplied, the state machine and the sessions.',
-  },
-  {
-    name: 'the snapshot is restored after a restart, and the log has later entries',
-    tags: ['restored-after-restart'],
-    state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
-    calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
-    check: allOf(appliedUpTo(history, 22), commitIndexIs(22), logEndsAt(history, 26)),
-    reasons: restoreReasons,
-    because:
-      'Restoring must bring back the state after entry 22. Entries 23 to 26 stay in the log until the leader says which of ' +
-      'them are committed.',
-  },
-  {
-    name: 'more entries are applied after the snapshot is taken',
-    tags: ['applied-after-snapshot', 'changed-after-capture'],
-    state: beforeApplying,
-    calls: [
-      { call: 'parts.machine.applyCommitted' },
-      ...compactTwice,
-      { call: 'parts.machine.applyCommitted', sets: { commitIndex: 26 } },
-      { call: 'restore', sets: afterRestart },
-    ],
-    check: machineAsAfterCall(0, 24),
-    because:
-      'Restoring must bring back exactly the state after entry 24, whatever has happened to the state machine since.',
-  },
-  {
-    name: 'more client requests are executed after the snapshot is taken',
-    tags: ['changed-after-capture'],
-    state: beforeRequests,
-    calls: [
-      { call: 'parts.channel.onCommitAdvanced' },
-      ...compactTwice,
-      { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
-      { call: 'restore', sets: afterRestart },
-    ],
-    check: rollsBackSessions,
-    because:
-      'Restoring must bring back the sessions as of entry 24. Otherwise the server skips requests 25 and 26 as duplicates.',
-  },
-];
-
-/** Makes a call for each applied entry and three more, because a solution may discard one entry at a time. */
-function stopsWritingRow(lastApplied: Index): Row {
-  const length = lastApplied + RETAINED_MAX;
-  return {
-    name: `${lastApplied} of ${length} entries are applied, and nothing changes between the calls`,
-    state: stateAfterApplying(lastApplied, { length }),
-    calls: Array.from({ length: lastApplied + 3 }, () => ({ call: 'compact' })),
-    check: (outcomes) =>
-      outcomes.every(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
-        ? {
-            kind: 'endless-writes',
-            message: 'every call writes to disk, although no further entry is applied',
-            wrong: wrong.action('persist'),
-          }
-        : undefined,
-    because:
-      'A finished write is an event, so it causes another call of compact. If that call has nothing to discard and still writes, the server writes for ever.',
-    explains: ['endless-writes'],
-  };
-}
-
 test('replaces applied entries with a snapshot, and loses none in a crash', async () => {
+  // compact must bound the log, discard only what its snapshot covers, and persist the result.
   await table({
     rule: raftRules.compaction,
     rows: [
@@ -732,141 +422,76 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
       },
     ],
   });
-  await table({ rule: raftRules.logWithOffset, rows: [termAfterCompactRow] });
+  // A solution may retain some applied entries, so its lastDiscardedIndex may be below the snapshot's last index.
+  const indicesNearSnapshotEnd = [19, 20, 21, 22, 23, 24];
+  await table({
+    rule: raftRules.logWithOffset,
+    rows: [
+      {
+        name: 'termAt after compact has discarded entries',
+        tags: ['own-compaction'],
+        state: stateAfterApplying(24),
+        calls: [...compactTwice, ...indicesNearSnapshotEnd.map(callTermAt)],
+        check: termsAt(indicesNearSnapshotEnd),
+        because:
+          "Entries 21 to 23 have term 2, and entry 24 has term 3. lastIncludedTerm applies only to the snapshot's " +
+          'last entry.',
+      },
+    ],
+  });
+  // A restart must bring back the state in the snapshot, even if more entries were applied after it was taken.
   await table({ rule: raftRules.snapshotContents, rows: restartAfterCompactRows });
+  // Each finished write calls compact again, so a call with nothing to discard must not write.
   await table({ rule: raftRules.compaction, rows: [1, 6].map(stopsWritingRow) });
+  // Random servers in any role compact after batches of random size, and then restart.
   await sample(anyCompaction, 5);
+  // A row sees that a write happens, but not what it contains. Here a snapshot on disk must cover the discarded entries
+  // after every write (SNAPSHOT), and the server must recover from it (APPLY-ORDER, REPLICAS).
   await simulate({ scenario: compactsAlone, checkers: ['SNAPSHOT', 'APPLY-ORDER', 'REPLICAS'], seeds: 2 });
 });
 
-// Sending snapshots.
-
-/** Compacts the log and builds an InstallSnapshot for S2. */
-const buildMessageCalls: Row['calls'] = [...compactTwice, { call: 'makeInstallSnapshot', with: 'S2' }];
-const leaderFields = {
-  role: 'leader',
-  leaderId: 'S1',
-  nextIndex: { S2: 1, S3: 25 },
-  matchIndex: { S2: 0, S3: 24 },
-} as const;
-
-const sendsSnapshot: Check = (outcomes) => {
-  const message = last(outcomes).result as Partial<InstallSnapshot> | null | undefined;
-  if (message === undefined || message === null)
-    return {
-      kind: 'no-snapshot-sent',
-      message: `makeInstallSnapshot returned ${String(message)}; expected an InstallSnapshot message`,
-      wrong: wrong.result(),
-    };
-  const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
-  const actual = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
-  const expected = {
-    type: 'InstallSnapshot',
-    term: 3,
-    leaderId: 'S1',
-    lastIncludedIndex: 24,
-    lastIncludedTerm: 3,
-    offset: 0,
-  };
-  const [field] =
-    Object.entries(actual).find(([name, value]) => value !== expected[name as keyof typeof expected]) ?? [];
-  return field && plainProblem(describeDifferences('result', actual, expected), wrong.result(field));
-};
-const sendsNothing: Check = (outcomes) =>
-  last(outcomes).result === undefined
-    ? undefined
-    : plainProblem(
-        `makeInstallSnapshot returned ${last(outcomes).result === null ? 'null' : 'a message'}; expected undefined`,
-        wrong.result(),
-      );
-
-/** Builds a row in which the leader has entries 25 and 26 in its log, and all earlier entries in its snapshot. */
-const sendRow = (name: string, nextIndex: Index, check: Check, because: string): Row => ({
-  name,
-  state: stateAfterApplying(24, leaderFields),
-  calls: [
-    ...compactTwice,
-    {
-      call: 'makeInstallSnapshot',
-      with: 'S2',
-      sets: { log: entries(25, 26), lastDiscardedIndex: 24, nextIndex: { S2: nextIndex, S3: 25 } },
-    },
-  ],
-  check,
-  because,
-});
-
-/**
- * Builds a row in which the peer needs the first retained entry. A solution that retains some applied entries may not
- * know the term of the entry before that one.
- */
-async function firstRetainedEntryRow(): Promise<Row> {
-  const state = stateAfterApplying(24, leaderFields);
-  const { lastDiscardedIndex } = last(
-    await results({ rule: raftRules.sendSnapshot, state, calls: compactTwice }),
-  ).state;
-  return {
-    name: 'the peer needs the first entry that remains after compact',
-    state,
-    calls: [
-      ...compactTwice,
-      { call: 'log.termAt', args: [lastDiscardedIndex] },
-      { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: lastDiscardedIndex + 1, S3: 25 } } },
-    ],
-    check: (outcomes) =>
-      outcomes.slice(-2).every(({ result }) => result === undefined)
-        ? {
-            kind: 'no-snapshot-sent',
-            message: `makeInstallSnapshot and termAt(${lastDiscardedIndex}) both returned undefined, so the leader can send neither a snapshot nor AppendEntries`,
-            wrong: wrong.result(),
-          }
-        : undefined,
-    because: "If prevLogTerm is no longer known, the leader can't send AppendEntries and must send the snapshot.",
-  };
-}
-
 test('sends the snapshot when a follower needs a discarded entry', async () => {
+  // The peer needs an entry on either side of the last discarded one, which is entry 24.
   await table({
     rule: raftRules.sendSnapshot,
     rows: [
-      tagged(
-        'far-from-cut',
-        sendRow(
-          'the peer needs entry 1',
-          1,
-          sendsSnapshot,
+      sendRow({
+        name: 'the peer needs entry 1',
+        tags: ['far-from-cut'],
+        nextIndex: 1,
+        check: sendsSnapshot,
+        because:
           'Entry 1 has been discarded, so the leader must send the snapshot, with its own term and id, from offset 0.',
-        ),
-      ),
-      tagged(
-        'next-to-cut',
-        sendRow(
-          'the peer needs the last discarded entry',
-          24,
-          sendsSnapshot,
-          'Entry 24 has been discarded, so the leader must send the snapshot.',
-        ),
-      ),
-      tagged(
-        'next-to-cut',
-        sendRow(
-          'the peer needs the first remaining entry',
-          25,
-          sendsNothing,
+      }),
+      sendRow({
+        name: 'the peer needs the last discarded entry',
+        tags: ['next-to-cut'],
+        nextIndex: 24,
+        check: sendsSnapshot,
+        because: 'Entry 24 has been discarded, so the leader must send the snapshot.',
+      }),
+      sendRow({
+        name: 'the peer needs the first remaining entry',
+        tags: ['next-to-cut'],
+        nextIndex: 25,
+        check: sendsNothing,
+        because:
           'Entry 25 is in the log, and the snapshot has the term of entry 24. So the leader can send ' +
-            'AppendEntries.',
-        ),
-      ),
-      sendRow(
-        'the peer needs the last entry',
-        26,
-        sendsNothing,
-        'The entry is still in the log, so the peer needs no snapshot.',
-      ),
-      tagged(
-        'far-from-cut',
-        sendRow('the peer has all entries', 27, sendsNothing, 'The peer is up to date and needs no snapshot.'),
-      ),
+          'AppendEntries.',
+      }),
+      sendRow({
+        name: 'the peer needs the last entry',
+        nextIndex: 26,
+        check: sendsNothing,
+        because: 'The entry is still in the log, so the peer needs no snapshot.',
+      }),
+      sendRow({
+        name: 'the peer has all entries',
+        tags: ['far-from-cut'],
+        nextIndex: 27,
+        check: sendsNothing,
+        because: 'The peer is up to date and needs no snapshot.',
+      }),
       {
         name: 'the leader of term 5 resends a snapshot that it first sent in term 3',
         state: stateAfterApplying(24, leaderFields),
@@ -885,213 +510,91 @@ test('sends the snapshot when a follower needs a discarded entry', async () => {
       },
     ],
   });
+  // A solution that retains some applied entries may not know the prevLogTerm for the first of them.
   await table({ rule: raftRules.sendSnapshot, rows: [await firstRetainedEntryRow()] });
 });
 
-// AppendEntries that overlap the snapshot.
-
-const appendEntries = (prevLogIndex: Index, to: Index): AppendEntries => ({
-  type: 'AppendEntries',
-  term: 3,
-  leaderId: 'S2',
-  prevLogIndex,
-  prevLogTerm: termOf(prevLogIndex),
-  entries: entries(prevLogIndex + 1, to),
-  leaderCommit: 24,
-});
-
-function trimRow(
-  name: string,
-  state: Partial<RaftState>,
-  prevLogIndex: Index,
-  to: Index,
-  minPrevIndex: Index,
-  because: string,
-): Row {
-  const message = appendEntries(prevLogIndex, to);
-  return {
-    name,
-    state,
-    calls: [{ call: 'trim', with: message }],
-    check: trimsTo(history, message, minPrevIndex),
-    because,
-  };
-}
-
-const trimUnchangedRow = (
-  name: string,
-  state: Partial<RaftState>,
-  prevLogIndex: Index,
-  to: Index,
-  because: string,
-): Row => ({
-  name,
-  state,
-  calls: [{ call: 'trim', with: appendEntries(prevLogIndex, to) }],
-  returns: appendEntries(prevLogIndex, to),
-  because,
-});
-
 test('skips the part of an AppendEntries that the snapshot already covers', async () => {
+  // A message that starts before the last discarded entry must be trimmed, and any other must stay unchanged.
   await table({
     rule: raftRules.logWithOffset,
     rows: [
-      trimRow(
-        'the message starts inside the snapshot and ends after it',
-        compactedTo22,
-        20,
-        24,
-        22,
-        "Entries 21 and 22 are in the snapshot, so they match the leader's. Only entries 23 and 24 need to be " +
+      trimRow({
+        name: 'the message starts inside the snapshot and ends after it',
+        state: compactedTo22,
+        message: appendEntries(20, 24),
+        minPrevIndex: 22,
+        because:
+          "Entries 21 and 22 are in the snapshot, so they match the leader's. Only entries 23 and 24 need to be " +
           'compared.',
-      ),
-      trimRow(
-        'the message starts inside the snapshot and also carries new entries',
-        fullyCompacted,
-        3,
-        24,
-        22,
-        'The snapshot already covers entries 4 to 22. The server still needs entries 23 and 24.',
-      ),
-      trimRow(
-        'the message starts at entry 1',
-        compactedTo22,
-        0,
-        24,
-        22,
-        'Skip the entries that the snapshot covers, even if the message starts at entry 1.',
-      ),
-      trimRow(
-        'the message ends at the last discarded entry',
-        compactedTo22,
-        20,
-        22,
-        22,
-        'The snapshot covers the whole message, so the trimmed message has prevLogIndex 22 and no entries.',
-      ),
-      trimRow(
-        'the message ends before the last discarded entry',
-        compactedTo22,
-        3,
-        8,
-        22,
-        'This message is old, and the snapshot covers all its entries. The server has no reason to reject it.',
-      ),
-      trimRow(
-        'an old heartbeat',
-        compactedTo22,
-        3,
-        3,
-        22,
-        'The snapshot covers prevLogIndex 3, so this heartbeat must pass the consistency check.',
-      ),
-      trimUnchangedRow(
-        'prevLogIndex is the last discarded entry',
-        compactedTo22,
-        22,
-        24,
-        'The consistency check works for entry 22, because the snapshot stores its term.',
-      ),
-      trimUnchangedRow(
-        'the entry at prevLogIndex is still in the log',
-        compactedTo22,
-        23,
-        24,
-        'The message refers to no discarded entry, so it stays unchanged.',
-      ),
-      trimUnchangedRow(
-        'prevLogIndex is past the end of the log',
-        fullyCompacted,
-        23,
-        24,
-        'Leave the message unchanged. The consistency check from task 2 will reject it.',
-      ),
-      trimUnchangedRow(
-        'the log was never compacted',
-        uncompacted,
-        20,
-        24,
-        'No entries have been discarded, so the message stays unchanged.',
-      ),
+      }),
+      trimRow({
+        name: 'the message starts inside the snapshot and also carries new entries',
+        state: fullyCompacted,
+        message: appendEntries(3, 24),
+        minPrevIndex: 22,
+        because: 'The snapshot already covers entries 4 to 22. The server still needs entries 23 and 24.',
+      }),
+      trimRow({
+        name: 'the message starts at entry 1',
+        state: compactedTo22,
+        message: appendEntries(0, 24),
+        minPrevIndex: 22,
+        because: 'Skip the entries that the snapshot covers, even if the message starts at entry 1.',
+      }),
+      trimRow({
+        name: 'the message ends at the last discarded entry',
+        state: compactedTo22,
+        message: appendEntries(20, 22),
+        minPrevIndex: 22,
+        because: 'The snapshot covers the whole message, so the trimmed message has prevLogIndex 22 and no entries.',
+      }),
+      trimRow({
+        name: 'the message ends before the last discarded entry',
+        state: compactedTo22,
+        message: appendEntries(3, 8),
+        minPrevIndex: 22,
+        because: 'This message is old, and the snapshot covers all its entries. The server has no reason to reject it.',
+      }),
+      trimRow({
+        name: 'an old heartbeat',
+        state: compactedTo22,
+        message: appendEntries(3, 3),
+        minPrevIndex: 22,
+        because: 'The snapshot covers prevLogIndex 3, so this heartbeat must pass the consistency check.',
+      }),
+      trimUnchangedRow({
+        name: 'prevLogIndex is the last discarded entry',
+        state: compactedTo22,
+        message: appendEntries(22, 24),
+        because: 'The consistency check works for entry 22, because the snapshot stores its term.',
+      }),
+      trimUnchangedRow({
+        name: 'the entry at prevLogIndex is still in the log',
+        state: compactedTo22,
+        message: appendEntries(23, 24),
+        because: 'The message refers to no discarded entry, so it stays unchanged.',
+      }),
+      trimUnchangedRow({
+        name: 'prevLogIndex is past the end of the log',
+        state: fullyCompacted,
+        message: appendEntries(23, 24),
+        because: 'Leave the message unchanged. The consistency check from task 2 will reject it.',
+      }),
+      trimUnchangedRow({
+        name: 'the log was never compacted',
+        state: uncompacted,
+        message: appendEntries(20, 24),
+        because: 'No entries have been discarded, so the message stays unchanged.',
+      }),
     ],
   });
+  // Random messages around the last discarded entry. The follower's own entries may conflict with them.
   await sample(anyTrim, 20);
 });
 
-// Receiving snapshots.
-
-interface InstallExample {
-  readonly name: string;
-  /** The state of the receiver. The snapshot covers 24 entries. */
-  readonly receiverState: Partial<RaftState>;
-  /** Calls made on the receiver before the snapshot arrives. */
-  readonly callsBefore?: Row['calls'];
-  readonly term?: Term;
-  /** The expected term of the reply. */
-  readonly replyTerm?: Term;
-  /** Checks role, term and vote. Unlike `checks`, it also runs if the message is only the first of several chunks. */
-  readonly roleCheck?: Check;
-  readonly checks: readonly Check[];
-  readonly because: string;
-}
-
-/**
- * Builds a row in which a server receives a snapshot. Only the solution knows its snapshot format, so S1 first builds
- * the message as leader. S1 then switches to `receiverState` and receives its own message.
- */
-function installRow({
-  name,
-  receiverState,
-  callsBefore,
-  term = 3,
-  replyTerm = term,
-  roleCheck,
-  checks,
-  because,
-}: InstallExample): Row {
-  const sets = followerState(receiverState);
-  const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term, leaderId: 'S2' } };
-  const calls: Row['calls'] = callsBefore
-    ? [...buildMessageCalls, ...callsBefore.map((call, i) => (i === 0 ? { ...call, sets } : call)), install]
-    : [...buildMessageCalls, { ...install, sets }];
-  const check: Check = (outcomes) => {
-    const { result } = last(outcomes);
-    const actual = (result as { term?: unknown } | undefined)?.term;
-    if (actual !== replyTerm)
-      return plainProblem(
-        `onInstallSnapshot returned ${canonicalText(result)}; expected a reply with term ${replyTerm}`,
-        wrong.result('term'),
-      );
-    // A snapshot sent in chunks is not installed after the first one.
-    const { done } = outcomes[2]?.result as InstallSnapshot;
-    return roleCheck?.(outcomes) ?? (done ? allOf(...checks)(outcomes) : undefined);
-  };
-  return { name, state: stateAfterApplying(24, leaderFields), calls, check, because, reasons: installReasons };
-}
-
-const keepsWaitingClient: Check = (outcomes) => {
-  const { state, effects } = last(outcomes);
-  const hasReplied = effects.some((effect) => effect.kind === 'answer' && effect.id === 105);
-  return hasReplied || state.waiting.length > 0
-    ? undefined
-    : plainProblem('request 105 was removed from state.waiting without a reply', wrong.state('waiting'));
-};
-
-const installedChecks: readonly Check[] = [
-  snapshotIs(24),
-  appliedUpTo(history, 24),
-  commitIndexIs(24),
-  logEndsAt(history, 24),
-  hasValidSnapshot(history),
-];
-const unchangedChecks = (lastApplied: Index, length: number): readonly Check[] => [
-  appliedUpTo(history, lastApplied),
-  commitIndexIs(lastApplied),
-  logEndsAt(history, length),
-  snapshotIs(0),
-];
-
 test("installs a snapshot unless the leader's term is stale", async () => {
+  // No receiver has the snapshot's last entry, 24. The rows vary its role, its term and its log.
   await table({
     rule: raftRules.installSnapshot,
     rows: [
@@ -1198,69 +701,49 @@ test("installs a snapshot unless the leader's term is stale", async () => {
       }),
     ],
   });
+  // Random late replies to a snapshot, by which time either server may be in a higher term.
   await sample(anyReply, 2);
+  // A row sees that a write happens, but not what it contains. Here the snapshot must be on disk before the reply
+  // (DUR), and cover the discarded entries after every write (SNAPSHOT).
   await simulate({ scenario: installsOnce, checkers: ['DUR', 'SNAPSHOT'], seeds: 1 });
 });
 
-/** The leader's next entries continue the log from wherever it ends when the solution first waits. */
-async function extendedDuringInstallRow(): Promise<Row> {
-  const state = stateAfterApplying(24, leaderFields);
-  const sets = followerState(stateAfterApplying(2, { length: 23 }));
-  const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term: 4, leaderId: 'S2' }, sets };
-  const calls: Row['calls'] = [...buildMessageCalls, { ...install, mayWait: true, defersWrites: true, timers: 0 }];
-  const { log, lastDiscardedIndex } = last(await results({ rule: raftRules.lateSnapshot, state, calls })).state;
-  const args = entries(lastDiscardedIndex + log.length + 1, 26);
-  return {
-    name: 'a snapshot arrives; before any write for it has finished, the same leader extends the log to entry 26',
-    state,
-    calls: [...calls, { call: 'log.append', args, sets: { currentTerm: 4 }, mayWait: true }],
-    check: logEndsAt(history, 26),
-    because:
-      'The leader may have counted entries 25 and 26. The log can change during an await, so compare it with the snapshot afterwards.',
-  };
-}
-
 test('keeps entries and state that are newer than a received snapshot', async () => {
+  // Each receiver already has an entry 24. It must keep its later entries and state unless that entry conflicts.
   await table({
     rule: raftRules.lateSnapshot,
     rows: [
-      tagged(
-        'log-beyond-snapshot',
-        installRow({
-          name: "the log has the snapshot's last entry and two more",
-          receiverState: stateAfterApplying(2, { length: 26 }),
-          checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
-          because:
-            'The log matches the snapshot at entry 24, so keep entries 25 and 26. The leader may already have counted them. Entries up to 24 are committed.',
-        }),
-      ),
-      tagged(
-        'log-beyond-snapshot',
-        installRow({
-          name: "the log has the snapshot's last entry and two more, and the leader's term is higher",
-          receiverState: stateAfterApplying(2, { length: 26 }),
-          term: 4,
-          checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
-          because:
-            'Entry 24 has term 3 in both the log and the snapshot, so entries 25 and 26 must stay. The ' +
-            "leader's current term doesn't matter here.",
-        }),
-      ),
+      installRow({
+        name: "the log has the snapshot's last entry and two more",
+        tags: ['log-beyond-snapshot'],
+        receiverState: stateAfterApplying(2, { length: 26 }),
+        checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
+        because:
+          'The log matches the snapshot at entry 24, so keep entries 25 and 26. The leader may already have counted them. Entries up to 24 are committed.',
+      }),
+      installRow({
+        name: "the log has the snapshot's last entry and two more, and the leader's term is higher",
+        tags: ['log-beyond-snapshot'],
+        receiverState: stateAfterApplying(2, { length: 26 }),
+        term: 4,
+        checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
+        because:
+          'Entry 24 has term 3 in both the log and the snapshot, so entries 25 and 26 must stay. The ' +
+          "leader's current term doesn't matter here.",
+      }),
       installRow({
         name: "the log ends with the snapshot's last entry",
         receiverState: stateAfterApplying(2, { length: 24 }),
         checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 24), hasValidSnapshot(history)],
         because: "A snapshot covers only committed entries, so commitIndex must reach the snapshot's last index.",
       }),
-      tagged(
-        'late-snapshot',
-        installRow({
-          name: 'a snapshot arrives late, after the server has applied six more entries',
-          receiverState: stateAfterApplying(30),
-          checks: unchangedChecks(30, 30),
-          because: 'This snapshot is stale. Restoring it would roll the state machine back to entry 24.',
-        }),
-      ),
+      installRow({
+        name: 'a snapshot arrives late, after the server has applied six more entries',
+        tags: ['late-snapshot'],
+        receiverState: stateAfterApplying(30),
+        checks: unchangedChecks(30, 30),
+        because: 'This snapshot is stale. Restoring it would roll the state machine back to entry 24.',
+      }),
       installRow({
         name: 'the same snapshot arrives twice',
         receiverState: stateAfterApplying(24, { length: 26 }),
@@ -1268,31 +751,27 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         because:
           'The server has already applied every entry in this snapshot, so it must keep its state and its later entries.',
       }),
-      tagged(
-        'commit-beyond-snapshot',
-        installRow({
-          name: "commitIndex is past the snapshot's end, but lastApplied is not",
-          receiverState: stateAfterApplying(20, { commitIndex: 30, length: 30 }),
-          checks: [appliedUpTo(history, 20, 24), commitIndexIs(30), logEndsAt(history, 30), hasValidSnapshot(history)],
-          because: 'commitIndex never decreases, and the entries up to 30 must stay.',
-        }),
-      ),
-      tagged(
-        'late-snapshot',
-        installRow({
-          name: 'a snapshot arrives late, and the server already has a newer one',
-          receiverState: stateAfterApplying(48),
-          callsBefore: [...compactTwice],
-          checks: [
-            appliedUpTo(history, 48),
-            commitIndexIs(48),
-            logEndsAt(history, 48),
-            snapshotIs(48),
-            hasValidSnapshot(history),
-          ],
-          because: 'The server must keep its newer snapshot. The older one does not cover all the discarded entries.',
-        }),
-      ),
+      installRow({
+        name: "commitIndex is past the snapshot's end, but lastApplied is not",
+        tags: ['commit-beyond-snapshot'],
+        receiverState: stateAfterApplying(20, { commitIndex: 30, length: 30 }),
+        checks: [appliedUpTo(history, 20, 24), commitIndexIs(30), logEndsAt(history, 30), hasValidSnapshot(history)],
+        because: 'commitIndex never decreases, and the entries up to 30 must stay.',
+      }),
+      installRow({
+        name: 'a snapshot arrives late, and the server already has a newer one',
+        tags: ['late-snapshot'],
+        receiverState: stateAfterApplying(48),
+        callsBefore: [...compactTwice],
+        checks: [
+          appliedUpTo(history, 48),
+          commitIndexIs(48),
+          logEndsAt(history, 48),
+          snapshotIs(48),
+          hasValidSnapshot(history),
+        ],
+        because: 'The server must keep its newer snapshot. The older one does not cover all the discarded entries.',
+      }),
       installRow({
         name: 'the log has a conflicting entry at index 24',
         receiverState: stateAfterApplying(2, {
@@ -1329,184 +808,102 @@ test('keeps entries and state that are newer than a received snapshot', async ()
       }),
     ],
   });
+  // Random receivers in any role and term, whose logs are shorter, longer or conflicting.
   await sample(anyReceiver, 8);
+  // Entries that arrive while the installation awaits a write must survive it.
   await table({ rule: raftRules.lateSnapshot, rows: [await extendedDuringInstallRow()] });
 });
 
-// Replies to InstallSnapshot.
-
-const leaderState = (overrides: Partial<RaftState> = {}): Partial<RaftState> =>
-  stateAfterApplying(26, {
-    ...leaderFields,
-    votedFor: 'S1',
-    nextIndex: { S2: 1, S3: 27 },
-    matchIndex: { S2: 0, S3: 26 },
-    ...overrides,
-  });
-
-/**
- * Returns a follower's acknowledgement of the snapshot. It has only the term until step 6 is written. After that, it
- * also has any fields that the solution adds, such as `nextOffset`.
- */
-async function buildAcknowledgement(): Promise<InstallSnapshotReply> {
-  const outcomes = await results({
-    rule: raftRules.installSnapshot,
-    state: stateAfterApplying(24, leaderFields),
-    calls: [
-      ...buildMessageCalls,
-      { call: 'onInstallSnapshot', resultOf: 2, sets: { ...stateAfterApplying(0), role: 'follower' } },
-    ],
-  }).catch(() => []);
-  return { ...(outcomes.at(-1)?.result as object | undefined), term: 3 };
-}
-
-/**
- * S1 builds an InstallSnapshot up to entry 24, and then receives `reply` in the state `leader`. The solution creates the
- * request and snapshots because it may read their data.
- */
-const replySetup = (leader: Partial<RaftState>, reply: InstallSnapshotReply): Pick<Row, 'state' | 'calls'> => ({
-  state: stateAfterApplying(24, leaderFields),
-  calls: [
-    ...buildMessageCalls,
-    { call: 'compact', sets: leader },
-    { call: 'compact' },
-    { call: 'onInstallSnapshotReply', with: { from: 'S2', reply }, resultOf: { request: 2 } },
-  ],
-});
-
-/** Leaves the write that the row's last call starts unfinished. */
-const duringLastWrite = (row: Row): Row => ({
-  ...row,
-  calls: row.calls.map((call, i) =>
-    i === row.calls.length - 1 ? { ...call, mayWait: true, defersWrites: true } : call,
-  ),
-});
-
-const replyRow = (
-  name: string,
-  leader: Partial<RaftState>,
-  reply: InstallSnapshotReply,
-  leaves: Partial<RaftState>,
-  because: string,
-): Row => ({
-  name,
-  ...replySetup(leader, reply),
-  leaves,
-  because,
-});
-
-/** Another handler raises matchIndex while any write that the reply starts is unfinished. */
-function overtakenReplyRow(reply: InstallSnapshotReply): Row {
-  const row = duringLastWrite(
-    replyRow(
-      'the reply arrives; before any write for it has finished, the peer acknowledges entry 26',
-      leaderState(),
-      reply,
-      { matchIndex: { S2: 26, S3: 26 } },
-      'matchIndex never decreases. Other handlers run during an await, so read and change it together.',
-    ),
-  );
-  const sets = { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } };
-  return { ...row, calls: [...row.calls, { call: 'compact', sets, mayWait: true }] };
-}
-
-const acceptedRow = (name: string, leader: Partial<RaftState>, reply: InstallSnapshotReply, because: string): Row => ({
-  name,
-  ...replySetup(leader, reply),
-  check: (outcomes) => {
-    const { matchIndex, nextIndex } = last(outcomes).state;
-    const { done } = outcomes[2]?.result as InstallSnapshot;
-    const [match, next] = done ? [24, 25] : [0, nextIndex['S2']];
-    return matchIndex['S2'] === match && nextIndex['S2'] === next
-      ? undefined
-      : plainProblem(
-          `matchIndex[S2] is ${matchIndex['S2']} and nextIndex[S2] is ${nextIndex['S2']}; expected ${done ? 'matchIndex 24, nextIndex 25' : 'matchIndex 0 until the last chunk is acknowledged'}`,
-          wrong.state(matchIndex['S2'] === match ? 'nextIndex' : 'matchIndex', 'S2'),
-        );
-  },
-  because,
-});
-
 test('updates matchIndex and the term from InstallSnapshot replies', async () => {
+  // The reply comes from the solution itself, because a design with chunks adds fields to it.
   const acknowledgement = await buildAcknowledgement();
   await table({
     rule: raftRules.installSnapshot,
     rows: [
-      acceptedRow(
-        'the peer has installed the snapshot',
-        stateAfterApplying(24, { ...leaderFields, length: 26 }),
-        acknowledgement,
-        'The peer now has everything up to entry 24 and needs entry 25. (With chunks, only after the last chunk.)',
-      ),
-      acceptedRow(
-        'the peer has installed the snapshot, and meanwhile the leader has taken a newer one',
-        stateAfterApplying(48, leaderFields),
-        acknowledgement,
-        'The snapshot that was sent goes up to entry 24. The peer has confirmed nothing after that.',
-      ),
-      replyRow(
-        'the reply arrives late, after the peer has acknowledged later entries',
-        leaderState({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }),
-        acknowledgement,
-        { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } },
-        'The peer has already confirmed entries 25 and 26, so neither matchIndex nor nextIndex may decrease.',
-      ),
-      replyRow(
-        'the reply carries a higher term',
-        leaderState(),
-        { term: 5 },
-        { role: 'follower', currentTerm: 5, votedFor: null, matchIndex: { S2: 0, S3: 26 } },
-        'The reply carries a higher term, so the peer rejected the snapshot. The leader must adopt that term, clear votedFor and step down.',
-      ),
-      replyRow(
-        'the reply carries term 10, and the leader is in term 9',
-        leaderState({ currentTerm: 9 }),
-        { term: 10 },
-        { role: 'follower', currentTerm: 10, votedFor: null },
-        'Term 10 is higher than term 9, so the leader must step down.',
-      ),
-      {
+      replyRow({
+        name: 'the peer has installed the snapshot',
+        leader: stateAfterApplying(24, { ...leaderFields, length: 26 }),
+        reply: acknowledgement,
+        check: countsSnapshot,
+        because:
+          'The peer now has everything up to entry 24 and needs entry 25. (With chunks, only after the last chunk.)',
+      }),
+      replyRow({
+        name: 'the peer has installed the snapshot, and meanwhile the leader has taken a newer one',
+        leader: stateAfterApplying(48, leaderFields),
+        reply: acknowledgement,
+        check: countsSnapshot,
+        because: 'The snapshot that was sent goes up to entry 24. The peer has confirmed nothing after that.',
+      }),
+      replyRow({
+        name: 'the reply arrives late, after the peer has acknowledged later entries',
+        leader: leaderState({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }),
+        reply: acknowledgement,
+        leaves: { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } },
+        because: 'The peer has already confirmed entries 25 and 26, so neither matchIndex nor nextIndex may decrease.',
+      }),
+      replyRow({
+        name: 'the reply carries a higher term',
+        leader: leaderState(),
+        reply: { term: 5 },
+        leaves: { role: 'follower', currentTerm: 5, votedFor: null, matchIndex: { S2: 0, S3: 26 } },
+        because:
+          'The reply carries a higher term, so the peer rejected the snapshot. The leader must adopt that term, clear votedFor and step down.',
+      }),
+      replyRow({
+        name: 'the reply carries term 10, and the leader is in term 9',
+        leader: leaderState({ currentTerm: 9 }),
+        reply: { term: 10 },
+        leaves: { role: 'follower', currentTerm: 10, votedFor: null },
+        because: 'Term 10 is higher than term 9, so the leader must step down.',
+      }),
+      replyRow({
         name: 'a higher term from a reply must be persisted',
-        ...replySetup(leaderState(), { term: 5 }),
+        leader: leaderState(),
+        reply: { term: 5 },
         check: (outcomes) =>
           last(outcomes).effects.some(({ kind }) => kind === 'persist')
             ? undefined
             : plainProblem('the higher term was not written to disk', wrong.disk('currentTerm')),
         because: 'Persist the new currentTerm, or the server would return to term 3 after a crash.',
-      },
-      duringLastWrite({
-        name: 'the higher term from a reply is still being written',
-        ...replySetup(leaderState(), { term: 5 }),
-        check: (outcomes) => {
-          const { role, currentTerm } = last(outcomes).state;
-          return role === 'leader' && currentTerm === 5
-            ? plainProblem('it is the leader of term 5, which it has not won', wrong.state('role'))
-            : undefined;
-        },
-        because: 'Other handlers run during a write, so the role must change together with the term.',
       }),
-      replyRow(
-        'the reply is for a request from an earlier term',
-        leaderState({ currentTerm: 5 }),
-        acknowledgement,
-        { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
-        "This server sent the request in term 3, and now leads term 5. The peer's log may have changed since " +
+      duringLastWrite(
+        replyRow({
+          name: 'the higher term from a reply is still being written',
+          leader: leaderState(),
+          reply: { term: 5 },
+          check: (outcomes) => {
+            const { role, currentTerm } = last(outcomes).state;
+            return role === 'leader' && currentTerm === 5
+              ? plainProblem('it is the leader of term 5, which it has not won', wrong.state('role'))
+              : undefined;
+          },
+          because: 'Other handlers run during a write, so the role must change together with the term.',
+        }),
+      ),
+      replyRow({
+        name: 'the reply is for a request from an earlier term',
+        leader: leaderState({ currentTerm: 5 }),
+        reply: acknowledgement,
+        leaves: { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
+        because:
+          "This server sent the request in term 3, and now leads term 5. The peer's log may have changed since " +
           'then, so ignore the reply.',
-      ),
-      replyRow(
-        'the peer is in the current term and rejects a request from an earlier term',
-        leaderState({ currentTerm: 5 }),
-        { term: 5 },
-        { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
-        'The leader must ignore this reply: the peer was in term 5, and so rejected the request from ' + 'term 3.',
-      ),
-      replyRow(
-        'the reply arrives after the server has stepped down',
-        leaderState({ currentTerm: 3, role: 'follower' }),
-        acknowledgement,
-        { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } },
-        'Only a leader updates matchIndex.',
-      ),
+      }),
+      replyRow({
+        name: 'the peer is in the current term and rejects a request from an earlier term',
+        leader: leaderState({ currentTerm: 5 }),
+        reply: { term: 5 },
+        leaves: { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
+        because: 'The leader must ignore this reply: the peer was in term 5, and so rejected the request from term 3.',
+      }),
+      replyRow({
+        name: 'the reply arrives after the server has stepped down',
+        leader: leaderState({ currentTerm: 3, role: 'follower' }),
+        reply: acknowledgement,
+        leaves: { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } },
+        because: 'Only a leader updates matchIndex.',
+      }),
       overtakenReplyRow(acknowledgement),
     ],
   });

@@ -1,6 +1,8 @@
+// Random histories, and the states of servers that have stored or applied a part of one.
+
 import { drawCounter, drawList, drawStoredValue, oddKeys, type Random } from '#harness/suite';
 import type { Index, LogEntry, Plain, RaftState, Term } from '#tasks/task-09-snapshots';
-import type { History } from './judges.ts';
+import type { History } from './calls.ts';
 
 /** A history whose entries up to `base` were discarded long ago, so that indices can be large. */
 export interface DrawnHistory extends History {
@@ -66,7 +68,7 @@ export function appliedState(
   return { commitIndex, lastApplied, machine: machineAt(lastApplied), sessions: sessionsAt(lastApplied) };
 }
 
-/** The persistent state of a server whose log ends at `lastIndex`. Its snapshot has no data, and must not be restored. */
+/** The persistent state of a server whose log ends at `lastIndex`. Its snapshot has no data, so don't restore it. */
 export function storedState(
   { base, currentTerm, termOf, entries }: DrawnHistory,
   lastIndex: Index,

@@ -1,3 +1,5 @@
+// Random rows about one server: its log, trimming and compaction.
+
 import {
   allOf,
   describeDifferences,
@@ -6,26 +8,24 @@ import {
   isEqual,
   wrong,
   type Call,
+  type Check,
   type Random,
   type Row,
 } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
-import { appliedState, drawHistory, drawNear, storedState } from './histories.ts';
+import { followerState, RETAINED_MAX, type History } from './calls.ts';
 import {
   appliedUpTo,
   commitIndexIs,
   compactionReasons,
-  followerState,
   hasBoundedLog,
   hasValidSnapshot,
   last,
   logEndsAt,
   restoreReasons,
-  RETAINED_MAX,
   trimsTo,
-  type Check,
-  type History,
-} from './judges.ts';
+} from './checks.ts';
+import { appliedState, drawHistory, drawNear, storedState } from './random-calls.ts';
 
 /** Requires the call at `callIndex` to return `expected`. */
 const returnsAt =
@@ -43,7 +43,7 @@ const returnsAt =
 /**
  * Builds a row that appends to and truncates a log, and compares the results of the log's accessors with a plain array.
  */
-export function accessorsRow(random: Random): Row {
+export function drawAccessorsRow(random: Random): Row {
   const history = drawHistory(random);
   const { base } = history;
   let log = history.entries(base + 1, base + random.pick([0, 1, 3, 12, 130]));
@@ -86,7 +86,8 @@ export function accessorsRow(random: Random): Row {
   };
 }
 
-export function trimmedRow(random: Random): Row {
+/** Builds a row in which an AppendEntries starts and ends near the last discarded entry. */
+export function drawTrimRow(random: Random): Row {
   const history = drawHistory(random);
   const { base, currentTerm } = history;
   const prevLogIndex = drawNear(random, base, 0);
@@ -139,7 +140,7 @@ function drawRole(random: Random, peers: readonly NodeId[], lastIndex: Index): P
  * Builds two rows. In both, a server applies entries in batches of random size and compacts after each batch. In the
  * second row, it then restarts.
  */
-export function compactionRows(random: Random): readonly Row[] {
+export function drawCompactionRows(random: Random): readonly Row[] {
   const history = drawHistory(random);
   const { servers, self, peers } = drawCluster(random);
   const applied = history.base + RETAINED_MAX + random.between(1, random.pick([5, 30, 120]));

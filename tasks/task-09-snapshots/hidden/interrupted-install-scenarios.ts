@@ -8,28 +8,26 @@ import {
   connect,
   crash,
   heal,
+  hold,
   logOf,
   note,
   put,
   raftRules,
   release,
   restart,
-  stepsWithin,
   wait,
   wrong,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
 import type { Index, RaftState, Term } from '#tasks/task-09-snapshots';
-import { RETAINED_MAX } from './judges.ts';
+import { RETAINED_MAX } from './calls.ts';
+import { elect, until } from './scenarios.ts';
 
 type Reactions = NonNullable<Scenario['reactions']>;
 type ObservedRun = Parameters<Reactions>[0];
 type Steps = ReturnType<Reactions>;
 type TraceEvent = ObservedRun['events'][number];
-
-const WITHIN_MS = 5000;
-const { until, elect } = stepsWithin(WITHIN_MS);
 
 /** S1 takes its first snapshot before it has applied this many entries. */
 const LAST_INDEX = RETAINED_MAX + 8;
@@ -134,8 +132,8 @@ function matchingLog(write: number): Scenario {
       until([{ node: 'S1', field: 'matchIndex.S3', is: 2 }], 'S1 must replicate entry 2 to S3'),
       note('S3 gets many entries, but its replies are held back'),
       connect(['S1', 'S3']),
-      { do: 'hold', from: 'S3', to: 'S1' },
-      ...Array.from({ length: LAST_INDEX - 2 }, (_, i): ScriptStep => ask('S1', put(`k${i}`))),
+      ...hold(['S3'], ['S1']),
+      ...Array.from({ length: LAST_INDEX - 2 }, (_, i) => ask('S1', put(`k${i}`))),
       wait(70),
       connect(['S1', 'S2']),
       ...sendFirstSnapshot,

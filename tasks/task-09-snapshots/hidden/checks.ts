@@ -1,18 +1,14 @@
-import { describeDifferences, isEqual, plainProblem, wrong, type CallOutcome, type Row } from '#harness/suite';
-import type { AppendEntries, Index, LogEntry, Machine, RaftState, Term } from '#tasks/task-09-snapshots';
-
-export type Check = NonNullable<Row['check']>;
-
-/** The maximum number of applied entries in a log. */
-export const RETAINED_MAX = 20;
-
-/** The committed log of a cluster, and the replicated state after each of its entries. */
-export interface History {
-  readonly termOf: (index: Index) => Term;
-  readonly entries: (from: Index, to: Index) => LogEntry[];
-  readonly machineAt: (lastApplied: Index) => Machine;
-  readonly sessionsAt: (lastApplied: Index) => RaftState['sessions'];
-}
+import {
+  canonicalText,
+  describeDifferences,
+  isEqual,
+  plainProblem,
+  wrong,
+  type CallOutcome,
+  type Check,
+} from '#harness/suite';
+import type { AppendEntries, Index, LogEntry } from '#tasks/task-09-snapshots';
+import { machineAt, RETAINED_MAX, sessionsAt, termOf, type History } from './calls.ts';
 
 const stringify = (value: unknown): string =>
   JSON.stringify(value, (_key, item: unknown) => {
@@ -43,20 +39,7 @@ export const restoreReasons = {
   log: 'The entries after the snapshot stay in the log until the leader says which of them are committed.',
 };
 
-/** The reasons for the checks that most rows about InstallSnapshot share. */
-export const installReasons = {
-  'cut-beyond-snapshot': snapshotReasons['cut-beyond-snapshot'],
-  term: "The reply carries the server's currentTerm, after the server has adopted any higher term.",
-  'reply-before-write': 'Persist a new term or snapshot before replying, because the leader relies on the reply.',
-  'commit-index':
-    'An accepted snapshot raises commitIndex to its last index. commitIndex never decreases, and a rejected snapshot leaves it unchanged.',
-  'wrong-machine': 'The state machine must always be as it was after entry lastApplied.',
-  'wrong-sessions': 'The sessions must always be as they were after entry lastApplied.',
-};
-
 export const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
-
-const describeSnapshot = (index: Index): string => (index === 0 ? 'no snapshot' : `a snapshot up to entry ${index}`);
 
 const listTerms = (log: readonly LogEntry[]): string => `[${log.map(({ term }) => term).join(' ')}]`;
 
@@ -82,7 +65,7 @@ export const logEndsAt =
     );
   };
 
-export const describeWrongMachine = (lastApplied: Index, actual: unknown, expected: unknown): string =>
+const describeWrongMachine = (lastApplied: Index, actual: unknown, expected: unknown): string =>
   `the state machine is not as it was after entry ${lastApplied} (lastApplied):\n${describeDifferences('machine', actual, expected)}`;
 
 /** Requires lastApplied to be one of `indices`, with the matching machine and sessions. */
@@ -133,12 +116,6 @@ export const commitIndexIs =
           wrong: wrong.state('commitIndex'),
         };
   };
-
-/**
- * `compact` runs after every event, so a solution may take the snapshot in one call and discard entries in the next,
- * once the snapshot is on disk.
- */
-export const compactTwice: Row['calls'] = [{ call: 'compact' }, { call: 'compact' }];
 
 export const hasBoundedLog: Check = (outcomes) => {
   const { lastApplied, lastDiscardedIndex, log } = last(outcomes).state;
@@ -207,40 +184,87 @@ export const trimsTo =
     };
   };
 
-export const roleIs =
-  (role: RaftState['role'], currentTerm: Term, votedFor: string | null): Check =>
+/** Requires the final termAt calls, one per index, to return the right terms. A discarded entry may yield undefined. */
+export const termsAt =
+  (indices: readonly Index[]): Check =>
   (outcomes) => {
-    const { state } = last(outcomes);
-    const expected = { currentTerm, role, votedFor };
-    const field = (['currentTerm', 'role', 'votedFor'] as const).find((name) => state[name] !== expected[name]);
-    if (field === undefined) return undefined;
-    return plainProblem(
-      `the server has role ${state.role}, currentTerm ${state.currentTerm}, votedFor ${state.votedFor}; expected role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`,
-      wrong.state(field),
-    );
+    const termAtCalls = outcomes.slice(-indices.length);
+    for (const [i, index] of indices.entries()) {
+      const { result, state } = termAtCalls[i] as CallOutcome;
+      const isDiscarded = result === undefined && index <= state.lastDiscardedIndex;
+      if (result !== termOf(index) && !isDiscarded)
+        return plainProblem(
+          `termAt(${index}) returned ${canonicalText(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`,
+          { ...wrong.result(), call: outcomes.length - indices.length + i + 1 },
+        );
+    }
+    return undefined;
   };
 
-export const snapshotIs =
-  (index: Index): Check =>
+/** Requires lastApplied to be `index` and the machine to be as it was after call `callIndex`. */
+export const machineAsAfterCall =
+  (callIndex: number, index: Index): Check =>
   (outcomes) => {
-    const found = last(outcomes).state.snapshot?.lastIncludedIndex ?? 0;
-    return found === index
+    const { lastApplied, machine } = last(outcomes).state;
+    if (lastApplied !== index)
+      return {
+        kind: 'last-applied',
+        message: `lastApplied is ${lastApplied}; expected ${index}`,
+        details: { index: lastApplied },
+        wrong: wrong.state('lastApplied'),
+      };
+    return isEqual(machine, outcomes[callIndex]?.state.machine)
       ? undefined
       : {
-          kind: 'wrong-snapshot',
-          message: `the server has ${describeSnapshot(found)}; expected ${describeSnapshot(index)}`,
+          kind: 'wrong-machine',
+          message: describeWrongMachine(lastApplied, machine, outcomes[callIndex]?.state.machine),
           details: {
-            index: found,
+            index: lastApplied,
           },
-          wrong: wrong.state('snapshot', 'lastIncludedIndex'),
+          wrong: wrong.state('machine'),
         };
   };
 
-export const followerState = (fields: Partial<RaftState>): Partial<RaftState> => ({
-  role: 'follower',
-  leaderId: null,
-  nextIndex: {},
-  matchIndex: {},
-  own: {},
-  ...fields,
-});
+/**
+ * Requires restoring the snapshot of entry 24 to roll the sessions back. Applies only if the preceding call reached
+ * entry 26.
+ */
+export const rollsBackSessions: Check = (outcomes) => {
+  const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
+  return lastApplied === 26 && isEqual(last(outcomes).state.sessions, sessions)
+    ? {
+        kind: 'later-sessions',
+        message: 'after restore, the sessions are those of entry 26; expected those of entry 24',
+        wrong: wrong.state('sessions'),
+      }
+    : undefined;
+};
+
+/**
+ * Requires the state after entry 24 to survive a change of the returned snapshot. A single session may be shared,
+ * because task 7 may replace it instead of changing it.
+ */
+export const sharesNothing: Check = (outcomes) => {
+  const { machine, sessions } = last(outcomes).state;
+  const shares = (field: string) => ({
+    kind: 'shared-state',
+    message: `the snapshot shares an object with state.${field}`,
+    wrong: wrong.result('data'),
+  });
+  if (!isEqual(machine, machineAt(24))) return shares('machine');
+  return isEqual(Object.keys(sessions).sort(), Object.keys(sessionsAt(24))) ? undefined : shares('sessions');
+};
+
+/** The checkers of the cluster tests. The opening comment of cluster.test.ts says what they require. */
+export const allCheckers = [
+  'DUR',
+  'COMMIT-MONO',
+  'MATCH-SOUND',
+  'SNAPSHOT',
+  'LM',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+] as const;
