@@ -1,15 +1,16 @@
+// The calls for a leader use the ballot and the prepares that the solution itself produces; see `startBallot`.
+
 import {
-  attributeToCall,
   canonicalText,
-  describeDifferences,
-  isEqual,
-  plainProblem,
-  wrong,
+  multiPaxosRules,
+  results,
+  roundOf,
+  sentBy,
+  write,
   type Call,
   type CallOutcome,
-  type CheckResult,
+  type Random,
   type Row,
-  type WrongFact,
 } from '#harness/suite';
 import type {
   AcceptSlot,
@@ -22,6 +23,7 @@ import type {
   ReplicaState,
   Slot,
   SlotVote,
+  Vote,
 } from '#tasks/task-14-multi-paxos';
 
 export type ReplicaRow = Row<ReplicaState>;
@@ -29,39 +31,71 @@ export type ReplicaRow = Row<ReplicaState>;
 export type Outcome = CallOutcome<ReplicaState>;
 
 export const threeServers: readonly NodeId[] = ['S1', 'S2', 'S3'];
-
+export const fiveServers: readonly NodeId[] = [...threeServers, 'S4', 'S5'];
 export const threeServerDefaults = { servers: threeServers, state: {} } as const;
+
+/** Ballots of other servers, in rising order. */
+export const [ballot1, ballot2, highBallot] = [roundOf(1, 'S2'), roundOf(2, 'S3'), roundOf(90, 'S3')];
+
+/** The ballot in which S1 led before a run begins. */
+export const oldBallot = roundOf(1, 'S1');
+
+export const [a, b, c] = [write('a', 'c1'), write('b', 'c2'), write('c', 'c3')];
+export const vote = (n: Ballot, v: Command): Vote => ({ n, v });
+export const slotVote = (slot: Slot, n: Ballot, v: Command): SlotVote => ({ slot, n, v });
+
+/** Request number `slot` of client c1, which is the usual command for that slot. */
+export const commandIn = (slot: Slot): Command => write(`v${slot}`, 'c1', slot);
+
+export const drawLogLength = (random: Random): Slot =>
+  random.pick([0, 0, 0, 0, 0, 7, 7, 7, 30, 98]) + random.between(0, 3);
+
+export const slotsBetween = (first: Slot, last: Slot): readonly Slot[] =>
+  Array.from({ length: last - first + 1 }, (_, i) => first + i);
+
+export const votesUpTo = (last: Slot, n: Ballot): ReplicaState['accepted'] =>
+  Object.fromEntries(slotsBetween(1, last).map((slot) => [slot, { n, v: commandIn(slot) }]));
+
+export const slotVotesOf = (votes: ReplicaState['accepted']): readonly SlotVote[] =>
+  Object.entries(votes).map(([slot, { n, v }]) => ({ slot: Number(slot), n, v }));
+
+/** The state of an acceptor that has promised `n`, and voted under it in these slots. */
+export const acceptedState = (slots: readonly Slot[], n: Ballot = ballot1): Partial<ReplicaState> => ({
+  promised: n,
+  accepted: Object.fromEntries(slots.map((slot) => [slot, vote(n, commandIn(slot))])),
+});
+
+/** Puts the next ballot above those that the rows report, because a promise can only report lower ballots. */
+export const highPromise: Partial<ReplicaState> = { promised: roundOf(11, 'S3') };
 
 export interface Sent<M> {
   readonly to: NodeId;
   readonly message: M;
 }
 
-const sentBy = <M>(type: string, outcomes: readonly Outcome[]): readonly Sent<M>[] =>
-  outcomes.flatMap(({ effects }) =>
-    effects.flatMap((effect) =>
-      effect.kind === 'send' && effect.message.type === type
-        ? [{ to: effect.to, message: effect.message as unknown as M }]
-        : [],
-    ),
-  );
+export const preparesOf = (outcomes: readonly Outcome[]): readonly Sent<PrepareSlots>[] => sentBy(outcomes, 'prepare');
 
-export const preparesOf = (outcomes: readonly Outcome[]): readonly Sent<PrepareSlots>[] => sentBy('prepare', outcomes);
+export const acceptsOf = (outcomes: readonly Outcome[]): readonly Sent<AcceptSlot>[] => sentBy(outcomes, 'accept');
 
-export const acceptsOf = (outcomes: readonly Outcome[]): readonly Sent<AcceptSlot>[] => sentBy('accept', outcomes);
-
-export const decidesOf = (outcomes: readonly Outcome[]): readonly Sent<Decide>[] => sentBy('decide', outcomes);
-
-const appliedIn = (outcomes: readonly Outcome[]): readonly { index: Slot; entry: unknown; result: unknown }[] =>
-  outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : [])));
+export const decidesOf = (outcomes: readonly Outcome[]): readonly Sent<Decide>[] => sentBy(outcomes, 'decide');
 
 export const startPrepare: Call = { call: 'startPrepare', mayWait: true };
 
 export const learn = (slot: Slot, v: Command): Call => ({ call: 'learn', with: { slot, v }, mayWait: true });
 
+export const learnSlots = (...slots: readonly Slot[]): readonly Call[] =>
+  slots.map((slot) => learn(slot, commandIn(slot)));
+
+export const learnUpTo = (last: Slot): readonly Call[] =>
+  slotsBetween(1, last).map((slot) => learn(slot, commandIn(slot)));
+
 export const heartbeat: Call = { call: 'onHeartbeat', mayWait: true };
 
-export const propose = (command: Command): Call => ({ call: 'propose', with: command, mayWait: true });
+/** Heartbeats that are 200 ms apart. */
+export const heartbeats = (count: number): readonly Call[] =>
+  Array.from({ length: count }, (_, i) => ({ ...heartbeat, atMs: 200 * (i + 1) }));
+
+export const proposeCommand = (command: Command): Call => ({ call: 'propose', with: command, mayWait: true });
 
 export const seeBallot = (n: Ballot): Call => ({ call: 'onBallot', with: n, mayWait: true });
 
@@ -77,8 +111,13 @@ export const accept = (n: Ballot, slot: Slot, v: Command): Call => ({
   mayWait: true,
 });
 
-/** Lets the next call start while this one awaits. */
-export const overlapping = (call: Call): Call => ({ ...call, defersWrites: true, timers: 0 });
+export const accepted = (from: NodeId, n: Ballot, slot: Slot, v: Command): Call => ({
+  call: 'onAccepted',
+  with: { from, request: { type: 'accept', n, slot, v }, reply: { type: 'accepted', n, slot } },
+  mayWait: true,
+});
+
+export const deliverDecide = (decide: Decide): Call => ({ call: 'onDecide', with: decide, mayWait: true });
 
 /** A starting state, with the ballot and prepares that `startPrepare` produced from it. */
 export interface BallotAttempt {
@@ -110,110 +149,92 @@ export function promises(
   });
 }
 
-export const accepted = (from: NodeId, n: Ballot, slot: Slot, v: Command): Call => ({
-  call: 'onAccepted',
-  with: { from, request: { type: 'accept', n, slot, v }, reply: { type: 'accepted', n, slot } },
-  mayWait: true,
-});
-
-export const covers = (prepares: readonly PrepareSlots[], slot: Slot): boolean =>
-  prepares.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
-
-/** Describes how a vote that a promise reports differs from the acceptor's vote in that slot. */
-export function describeWrongVote(reported: SlotVote, votes: ReplicaState['accepted']): string {
-  // The submission may report the slot as a string.
-  const slot = Number.parseInt(String(reported.slot), 10);
-  const vote = votes[slot];
-  return vote
-    ? `its promise reports a vote for slot ${slot} that differs from the accepted one:\n${describeDifferences('vote', reported, { slot, ...vote })}`
-    : `its promise reports ${canonicalText(reported)}, although the server has accepted nothing in that slot`;
-}
-
-interface ExecutionExample {
-  readonly name: string;
-  readonly calls: readonly Call[];
-  /** The results that must be reported, from slot 1 on. An undefined element matches any result. */
-  readonly results: readonly unknown[];
-  readonly because: string;
-}
-
-export const ok = (value: unknown = null): unknown => ({ ok: true, value });
-
-/** Builds a row that requires the replica to execute one slot per expected result, in slot order. */
-export function executedRow({ name, calls, results: expected, because }: ExecutionExample): ReplicaRow {
+/** Runs the solution's `startPrepare` after `priorCalls`, and returns the ballot and the prepares that it sent. */
+export async function startBallot(
+  state: Partial<ReplicaState> = {},
+  servers: readonly NodeId[] = threeServers,
+  priorCalls: readonly Call[] = [],
+): Promise<BallotAttempt> {
+  const outcomes = await results<ReplicaState>({
+    state,
+    servers,
+    calls: [...priorCalls, startPrepare],
+    rule: multiPaxosRules.prepareAll,
+  });
+  const sent = preparesOf(outcomes.slice(-1));
+  const prepares = sent.filter(({ to }) => to === sent[0]?.to).map(({ message }) => message);
   return {
-    ...threeServerDefaults,
-    name,
-    calls,
-    leaves: { lastApplied: expected.length },
-    check: (outcomes) => {
-      const applied = appliedIn(outcomes);
-      const slots = applied.map(({ index }) => index).join(', ');
-      if (slots !== expected.map((_, i) => i + 1).join(', '))
-        return {
-          kind: 'wrong-slots',
-          message: `it executed ${slots === '' ? 'nothing' : `slots ${slots}`}; expected ${expected.length === 0 ? 'nothing' : `slots ${expected.map((_, i) => i + 1).join(', ')}`}`,
-          wrong: findWrongSlot(outcomes, expected.length),
-        };
-      const unrecorded = checkLearnedCommands(calls, outcomes);
-      if (unrecorded !== undefined) return unrecorded;
-      const incorrect = applied.find(
-        ({ result }, i) =>
-          expected[i] !== undefined &&
-          canonicalText(normalizeResult(result)) !== canonicalText(normalizeResult(expected[i])),
-      );
-      return (
-        incorrect && {
-          kind: 'wrong-result',
-          message: `slot ${incorrect.index} had the result ${canonicalText(incorrect.result)}; expected ${canonicalText(normalizeResult(expected[incorrect.index - 1]))}`,
-          wrong: wrongApply(incorrect, outcomes, 'result'),
-        }
-      );
-    },
-    because,
-    explains: ['state', 'wrong-slots', 'wrong-result'],
+    state,
+    servers,
+    priorCalls,
+    n: prepares[0]?.n ?? roundOf(1),
+    firstOpenSlot: priorCalls.length + 1,
+    prepares,
   };
 }
 
-function wrongApply(effect: { readonly index: Slot }, outcomes: readonly Outcome[], field?: string): WrongFact {
-  const index = outcomes.findIndex((outcome) => appliedIn([outcome]).some((one) => one === effect));
-  return attributeToCall(index, wrong.action('apply', { index: effect.index }, field));
+/** Starts a ballot at a server that has accepted and executed slots 1 to `last`. */
+export function startBallotAfterSlot(last: Slot): Promise<BallotAttempt> {
+  return startBallot({ ...acceptedState(slotsBetween(1, last)), ...highPromise }, threeServers, learnUpTo(last));
 }
 
-/** Finds the first departure from executing slots 1 to `count` in order. */
-function findWrongSlot(outcomes: readonly Outcome[], count: number): WrongFact {
-  const applied = appliedIn(outcomes);
-  const misplaced = applied.find(({ index }, i) => i >= count || index !== i + 1);
-  return misplaced ? wrongApply(misplaced, outcomes) : wrong.missing('apply', { index: applied.length + 1 });
+/**
+ * Starts a ballot in clusters of 9 and 21 servers. Their quorum arithmetic reaches two digits, which catches numbers
+ * compared as strings.
+ */
+export const startInLargeClusters = (): Promise<readonly BallotAttempt[]> =>
+  Promise.all(
+    [9, 21].map((count) =>
+      startBallot(
+        {},
+        Array.from({ length: count }, (_, i) => `S${i + 1}`),
+      ),
+    ),
+  );
+
+/** Returns calls that start the ballot and deliver just enough promises to make S1 the leader. */
+export function electionCalls(
+  attempt: BallotAttempt,
+  votes: Readonly<Record<NodeId, readonly SlotVote[]>> = {},
+): readonly Call[] {
+  const others = attempt.servers.slice(1, Math.floor(attempt.servers.length / 2) + 1);
+  return [...attempt.priorCalls, startPrepare, ...others.flatMap((from) => promises(attempt, from, votes[from]))];
 }
 
-/** Requires each learned command to be in `state.chosen`, and to be reported unchanged. */
-function checkLearnedCommands(calls: readonly Call[], outcomes: readonly Outcome[]): CheckResult {
-  const applied = appliedIn(outcomes);
-  for (const call of calls.filter((one) => one.call === 'learn')) {
-    const { slot, v } = call.with as Pick<SlotVote, 'slot' | 'v'>;
-    const [recorded, reported] = [outcomes.at(-1)?.state.chosen[slot], applied[slot - 1]];
-    if (!isEqual(recorded, v))
-      return plainProblem(describeDifferences(`state.chosen[${slot}]`, recorded, v), wrong.state('chosen', slot));
-    if (reported && !isEqual(reported.entry, v))
-      return plainProblem(
-        `it passed ctx.apply ${canonicalText(reported.entry)} for slot ${slot}; expected the chosen command, ${canonicalText(v)}`,
-        wrongApply(reported, outcomes, 'entry'),
-      );
-  }
-  return undefined;
+/** The state and servers for a row that replays `attempt`. */
+export const setupOf = ({ state, servers }: BallotAttempt): Pick<ReplicaRow, 'state' | 'servers'> => ({
+  state,
+  servers,
+});
+
+/**
+ * A solution that runs phase 1 in batches may prepare the next batch at once. Returns S2's empty promises for those
+ * prepares.
+ */
+export async function promisesForNextBatch(attempt: BallotAttempt, calls: readonly Call[]): Promise<readonly Call[]> {
+  const outcomes = await results<ReplicaState>({ ...setupOf(attempt), calls, rule: multiPaxosRules.phase1Once });
+  const prepares = preparesOf(outcomes).flatMap(({ to, message }) =>
+    to === 'S2' && !attempt.prepares.some(({ fromSlot }) => fromSlot === message.fromSlot) ? [message] : [],
+  );
+  return promises({ prepares, n: attempt.n }, 'S2');
 }
 
-/** Normalizes a result: drops the error message and treats a missing value as null. */
-function normalizeResult(result: unknown): unknown {
-  const { ok: isOk, value } = (result ?? {}) as { readonly ok?: unknown; readonly value?: unknown };
-  return isOk === true ? { ok: true, value: value ?? null } : { ok: isOk };
+/**
+ * Returns the distinct decide messages that the solution sends as leader once `chosen` is chosen in the first slots.
+ */
+export async function decisionsOf(
+  attempt: BallotAttempt,
+  lastCalls: readonly Call[],
+  chosen: readonly Command[],
+  open: readonly Command[] = [],
+): Promise<readonly Decide[]> {
+  const calls = [
+    ...electionCalls(attempt),
+    ...[...chosen, ...open].map(proposeCommand),
+    ...chosen.map((v, i) => accepted('S2', attempt.n, i + 1, v)),
+    ...lastCalls,
+  ];
+  const outcomes = await results<ReplicaState>({ ...setupOf(attempt), calls, rule: multiPaxosRules.phase1Once });
+  const texts = new Set(decidesOf(outcomes).map(({ message }) => canonicalText(message)));
+  return [...texts].map((text) => JSON.parse(text) as Decide);
 }
-
-/** Finds a decide message that announces `slot` as chosen. */
-export const findAnnouncement = (outcomes: readonly Outcome[], slot: Slot): Sent<Decide> | undefined =>
-  decidesOf(outcomes).find(({ message }) => ('slot' in message ? message.slot === slot : message.chosenUpTo >= slot));
-
-/** States that announcing a slot was wrong. A watermark may be due, but with a lower value. */
-export const wrongAnnouncement = (sent: Sent<Decide>, outcomes?: readonly Outcome[]): WrongFact =>
-  wrong.effect(sent, 'slot' in sent.message ? undefined : 'chosenUpTo', outcomes);

@@ -1,50 +1,13 @@
-import { explore, multiPaxosRules, roundOf, test, write, type Explored } from '#harness/suite';
-import type { Command, NodeId } from '#tasks/task-14-multi-paxos';
+// Tries every order of events among three servers. No ballot may be used twice (BALLOT-UNIQUE). In each slot, promises
+// and votes must be on disk (SLOT-DUR), promises must be kept (SLOT-PROMISE-MONO), a ballot must have one value
+// (SLOT-ONE-VALUE) that is safe to propose (SLOT-P2C), and only one value may be chosen (SLOT-AGREE). Some order must
+// also reach each model's goal, so that code that does nothing fails too.
 
-const checkers = [
-  'BALLOT-UNIQUE',
-  'SLOT-DUR',
-  'SLOT-PROMISE-MONO',
-  'SLOT-ONE-VALUE',
-  'SLOT-P2C',
-  'SLOT-AGREE',
-] as const satisfies Explored['checkers'];
-
-const writeRequest = (v: string, clientId: string): { readonly command: Command } => ({ command: write(v, clientId) });
-
-const canExecute = (node: NodeId, slots: number): NonNullable<Explored['goals']>[number] => ({
-  node,
-  when: [{ field: 'lastApplied', is: slots }],
-  otherwise: `${node} never reaches lastApplied = ${slots}`,
-  rule: multiPaxosRules.progress,
-});
-
-/**
- * While a server is down, the only goal is that S2 becomes the leader. Execution isn't guaranteed: a leader may send
- * accept requests to just a majority, and to the rest on a heartbeat. No heartbeat fires here.
- */
-const s2CanLead: NonNullable<Explored['goals']> = [
-  {
-    node: 'S2',
-    when: [{ field: 'role', is: 'leader' }],
-    otherwise: 'S2 can never become the leader',
-    rule: multiPaxosRules.progress,
-  },
-];
-
-const s1Leads: NonNullable<Explored['setup']> = [
-  { do: 'fire', node: 'S1', timer: 'election' },
-  { do: 'deliver', until: { node: 'S1', field: 'role', is: 'leader' } },
-];
-
-/** S1's earlier ballot. In this ballot only S1 accepted slot 1, and a majority accepted slot 2. */
-const oldBallot = roundOf(1, 'S1');
-const [firstVote, secondVote] = [
-  { n: oldBallot, v: write('first', 'c1') },
-  { n: oldBallot, v: write('second', 'c2') },
-];
+import { explore, test } from '#harness/suite';
+import { canExecute, s1Leads, s2CanLead, slot1OpenSlot2Chosen, slotCheckers, writeRequest } from './models.ts';
 
 test('chooses one value per slot, regardless of message order', async () => {
+  // A takeover races with a proposal of the old leader, and both leaders have a command.
   await explore({
     name:
       'the leader S1 has a pending command; S2 starts an election and gets another command; messages arrive at ' +
@@ -58,44 +21,38 @@ test('chooses one value per slot, regardless of message order', async () => {
       { do: 'ask', nodes: ['S2'], message: writeRequest('b', 'c2'), when: [{ field: 'role', is: 'leader' }], times: 1 },
     ],
     goals: [canExecute('S2', 2)],
-    checkers,
+    checkers: slotCheckers,
     statesMax: 40_000,
   });
+  // Two candidates compete, and both must keep the value in slot 2, which only one of them has accepted.
   await explore({
     name:
       'S1 crashed with slot 1 open and slot 2 chosen; S2 and S3 start elections; messages arrive at once or are ' +
       'lost',
     servers: 3,
     network: 'immediate',
-    start: {
-      S1: { promised: oldBallot, accepted: { 1: firstVote, 2: secondVote } },
-      S2: { promised: oldBallot, accepted: { 2: secondVote } },
-      S3: { promised: oldBallot },
-    },
+    start: slot1OpenSlot2Chosen,
     setup: [{ do: 'crash', node: 'S1' }],
     may: [
       { do: 'fire', nodes: ['S2'], timer: 'election', times: 1 },
       { do: 'fire', nodes: ['S3'], timer: 'election', times: 1 },
     ],
     goals: s2CanLead,
-    checkers,
+    checkers: slotCheckers,
     statesMax: 40_000,
   });
+  // Replies for S2's first ballot may arrive during its second.
   await explore({
     name:
       'S3 is down, and S1 left slot 1 open and slot 2 chosen; S2 starts two elections; messages may be ' +
       'reordered, duplicated or lost',
     servers: 3,
     network: 'reordering',
-    start: {
-      S1: { promised: oldBallot, accepted: { 1: firstVote, 2: secondVote } },
-      S2: { promised: oldBallot, accepted: { 2: secondVote } },
-      S3: { promised: oldBallot },
-    },
+    start: slot1OpenSlot2Chosen,
     setup: [{ do: 'crash', node: 'S3' }],
     may: [{ do: 'fire', nodes: ['S2'], timer: 'election', times: 2 }],
     goals: s2CanLead,
-    checkers,
+    checkers: slotCheckers,
     statesMax: 40_000,
   });
 });

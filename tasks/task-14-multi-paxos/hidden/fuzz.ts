@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   ballotText,
   canonicalText,
@@ -12,7 +14,6 @@ import {
   multiPaxosSpace,
   noop,
   orderOf,
-  plainProblem,
   property,
   read,
   roundOf,
@@ -22,54 +23,16 @@ import {
   table,
   tagged,
   write,
-  wrong,
-  type CheckResult,
   type FuzzTarget,
   type Random,
   type RowStep,
 } from '#harness/suite';
-import type {
-  Ballot,
-  Command,
-  PrepareSlots,
-  PromiseSlots,
-  ReplicaState,
-  Slot,
-  SlotVote,
-} from '#tasks/task-14-multi-paxos';
-import {
-  accept,
-  covers,
-  describeWrongVote,
-  executedRow,
-  learn,
-  ok,
-  prepare,
-  seeBallot,
-  type Outcome,
-} from './calls.ts';
+import type { Ballot, Command, PrepareSlots, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
+import { accept, commandIn, drawLogLength, learn, learnUpTo, prepare, seeBallot, votesUpTo } from './calls.ts';
+import { checkReported } from './checks.ts';
+import { executedRow, ok } from './execution-rows.ts';
 import { drawLeaderRow } from './leader-rows.ts';
-import { commandIn, drawLogLength, learnUpTo, slotVotesOf, votesUpTo } from './logs.ts';
 import { sizes } from './sizes.ts';
-
-/** Checks that a promise reports every vote in the prepare's range, and nothing that wasn't accepted. */
-function checkReported({ result }: Outcome, votes: ReplicaState['accepted'], request: PrepareSlots): CheckResult {
-  const reply = result as PromiseSlots | undefined;
-  if (reply?.type !== 'promise') return undefined;
-  if (!Array.isArray(reply.accepted))
-    return plainProblem('its promise has no list of accepted values', wrong.result('accepted'));
-  const reported = reply.accepted.map(canonicalText);
-  const allVotes = slotVotesOf(votes);
-  const missing = allVotes.find((vote) => covers([request], vote.slot) && !reported.includes(canonicalText(vote)));
-  const voteTexts = new Set(allVotes.map(canonicalText));
-  const invented = (reply.accepted as readonly unknown[]).findIndex((vote) => !voteTexts.has(canonicalText(vote)));
-  if (invented >= 0)
-    return plainProblem(
-      describeWrongVote({ ...reply.accepted[invented] } as SlotVote, votes),
-      wrong.result('accepted', invented),
-    );
-  return missing && plainProblem(`its promise omits ${canonicalText(missing)}`, wrong.result('accepted'));
-}
 
 /** An acceptor receives prepares and accept requests in any order, also for slots that it has executed. */
 export const acceptorTarget: FuzzTarget = property<ReplicaState>({
@@ -185,9 +148,9 @@ export const executionTarget = (
     weight: 6,
     row: (random) => {
       const log = drawLog(random, random.pick(clients), drawCounter(random, seqMin));
-      const inOrder = log.map(({ command }, i) => learn(i + 1, command));
-      const calls = (random.chance(0.4) ? shuffled(inOrder, random) : inOrder).flatMap((call, i) =>
-        random.chance(0.1) ? [call, random.pick([random.pick(inOrder), seeBallot(roundOf(i + 1, 'S2'))])] : [call],
+      const inSlotOrder = log.map(({ command }, i) => learn(i + 1, command));
+      const calls = (random.chance(0.4) ? shuffled(inSlotOrder, random) : inSlotOrder).flatMap((call, i) =>
+        random.chance(0.1) ? [call, random.pick([random.pick(inSlotOrder), seeBallot(roundOf(i + 1, 'S2'))])] : [call],
       );
       return executedRow({
         name: 'a log with repeated requests',

@@ -22,18 +22,21 @@ import {
   accept,
   accepted,
   acceptsOf,
+  drawLogLength,
   heartbeat,
+  learnUpTo,
   preparesOf,
   promises,
-  propose,
+  proposeCommand,
   seeBallot,
+  slotVotesOf,
   startPrepare,
+  votesUpTo,
   type Outcome,
   type ReplicaRow,
   type Sent,
 } from './calls.ts';
-import { LeaderChecker } from './leader-judge.ts';
-import { drawLogLength, learnUpTo, slotVotesOf, votesUpTo } from './logs.ts';
+import { LeaderChecker } from './leader-checks.ts';
 
 type Disk = ReplicaState['accepted'];
 
@@ -110,7 +113,7 @@ class SimulatedPeers {
       const earlierReplies = [...this.#replies.values()];
       const duplicates = drawList(random, Math.min(4, earlierReplies.length), () => random.pick(earlierReplies));
       const commands =
-        role === 'leader' ? drawList(random, 3, (i) => propose(write(i, `c${this.calls.length}.${i}`))) : [];
+        role === 'leader' ? drawList(random, 3, (i) => proposeCommand(write(i, `c${this.calls.length}.${i}`))) : [];
       const replies = requests.flatMap((request) => this.#reply(request));
       this.calls.push(...shuffled([...replies, ...duplicates, ...commands], random));
       if (role === 'leader' && (remaining === 1 || random.chance(0.2))) this.calls.push(heartbeat);
@@ -140,6 +143,7 @@ class SimulatedPeers {
   }
 }
 
+/** Draws up to three takeovers by one server, with other leaders in between. `LeaderChecker` checks every call. */
 export async function drawLeaderRow(random: Random): Promise<ReplicaRow> {
   const peers = new SimulatedPeers(random);
   for (let remaining = random.between(1, 3); remaining > 0; remaining--) {

@@ -8,7 +8,6 @@ import {
   multiPaxosRules,
   multiPaxosSpace,
   replicasOf,
-  replicasWithin,
   requireProgress,
   restart,
   roundOf,
@@ -21,6 +20,7 @@ import {
   type SizeTable,
 } from '#harness/suite';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
+import { elect } from './scenarios.ts';
 
 const axes = {
   // The lesson excludes a single server.
@@ -40,11 +40,10 @@ type Votes = ReplicaState['accepted'];
 
 const BURST = 12;
 const STALL_MS = 3000;
-const { elect } = replicasWithin(STALL_MS);
 const [earlierBallot, lastBallot] = [roundOf(1, 'S2'), roundOf(2, 'S1')];
 
 /** Each slot has its own client. A swap succeeds only right after the previous slot, so a second execution shows. */
-const commandIn = (slot: Slot): Command => (slot === 1 ? write(1, 'c1') : swap(slot - 1, slot, `c${slot}`));
+const chainedCommandIn = (slot: Slot): Command => (slot === 1 ? write(1, 'c1') : swap(slot - 1, slot, `c${slot}`));
 const lostCommandIn = (slot: Slot): Command => write('lost', `d${slot}`);
 
 const slotsFrom = (first: Slot, count: number): readonly Slot[] => Array.from({ length: count }, (_, i) => first + i);
@@ -54,7 +53,10 @@ const votesIn = (slots: readonly Slot[], n: Ballot, commandOf: (slot: Slot) => C
 
 function startOf({ servers, executedSlots, openSlots, votes }: TakeoverSize): NonNullable<Scenario['start']> {
   const [executed, open] = [slotsFrom(1, executedSlots), slotsFrom(executedSlots + 1, openSlots)];
-  const [oldVotes, openVotes] = [votesIn(executed, lastBallot, commandIn), votesIn(open, lastBallot, commandIn)];
+  const [oldVotes, openVotes] = [
+    votesIn(executed, lastBallot, chainedCommandIn),
+    votesIn(open, lastBallot, chainedCommandIn),
+  ];
   const votesOfS2 = {
     matching: openVotes,
     short: {},
@@ -64,13 +66,13 @@ function startOf({ servers, executedSlots, openSlots, votes }: TakeoverSize): No
   const acceptor = { promised: lastBallot, accepted: { ...oldVotes, ...openVotes } };
   return {
     ...Object.fromEntries(replicasOf(servers).map((id) => [id, acceptor])),
-    S1: { ...acceptor, chosen: Object.fromEntries(executed.map((slot) => [slot, commandIn(slot)])) },
+    S1: { ...acceptor, chosen: Object.fromEntries(executed.map((slot) => [slot, chainedCommandIn(slot)])) },
     S2: { ...acceptor, accepted: { ...oldVotes, ...votesOfS2 } },
   };
 }
 
 function requestsOf({ traffic, executedSlots, openSlots }: TakeoverSize): readonly Command[] {
-  if (traffic === 'a retry') return [commandIn(Math.min(2, executedSlots + openSlots))];
+  if (traffic === 'a retry') return [chainedCommandIn(Math.min(2, executedSlots + openSlots))];
   return traffic === 'a burst' ? slotsFrom(1, BURST).map((client) => write(client, `new${client}`)) : [];
 }
 

@@ -9,7 +9,6 @@ import {
   restart,
   roundOf,
   slowDisk,
-  stepsWithin,
   timeout,
   wait,
   write,
@@ -17,10 +16,9 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { AcceptSlot, PrepareSlots } from '#tasks/task-14-multi-paxos';
+import { until } from './scenarios.ts';
 
-const { until } = stepsWithin(3000);
-
-const scenario = (name: string, script: readonly ScriptStep[]): Scenario => ({
+const withManualTimers = (name: string, script: readonly ScriptStep[]): Scenario => ({
   name,
   servers: 3,
   manualTimers: ['election', 'heartbeat'],
@@ -31,34 +29,27 @@ const muteS1: ScriptStep = { do: 'cut', links: ['S2', 'S3'].map((to) => ['S1', t
 const startElection: ScriptStep = timeout('S1', 'election');
 const reboot: readonly ScriptStep[] = [wait(100), crash('S1'), restart('S1')];
 const deliver = (message: PrepareSlots | AcceptSlot): ScriptStep => ({ do: 'inject', from: 'S2', to: 'S1', message });
-const prepare = (round: number): ScriptStep => deliver({ type: 'prepare', n: roundOf(round, 'S2'), fromSlot: 1 });
-const accept = (round: number): ScriptStep =>
+const injectPrepare = (round: number): ScriptStep => deliver({ type: 'prepare', n: roundOf(round, 'S2'), fromSlot: 1 });
+const injectAccept = (round: number): ScriptStep =>
   deliver({ type: 'accept', n: roundOf(round, 'S2'), slot: 1, v: write(`v${round}`) });
 
-export const acceptorCrashes = scenario(
+export const acceptorCrashes = withManualTimers(
   'S1 gets a prepare for round 1 and an accept request for round 3, crashes, and then gets one for round 2',
-  [muteS1, prepare(1), wait(30), accept(3), ...reboot, accept(2), wait(100)],
+  [muteS1, injectPrepare(1), wait(30), injectAccept(3), ...reboot, injectAccept(2), wait(100)],
 );
 
-export const prepareDuringWrite = scenario('S1 has a slow disk, and gets an accept request and then a higher prepare', [
-  muteS1,
-  slowDisk('S1', 50),
-  accept(1),
-  wait(15),
-  prepare(2),
-  wait(500),
-]);
+export const prepareDuringWrite = withManualTimers(
+  'S1 has a slow disk, and gets an accept request and then a higher prepare',
+  [muteS1, slowDisk('S1', 50), injectAccept(1), wait(15), injectPrepare(2), wait(500)],
+);
 
-export const candidateCrashes = scenario('S1 starts an election that reaches no peer, crashes, and starts another', [
-  muteS1,
-  startElection,
-  ...reboot,
-  startElection,
-  wait(100),
-]);
+export const candidateCrashes = withManualTimers(
+  'S1 starts an election that reaches no peer, crashes, and starts another',
+  [muteS1, startElection, ...reboot, startElection, wait(100)],
+);
 
 export const leaderCrashes: Scenario = {
-  ...scenario('S1 is elected, gets a command, and crashes before any peer hears of it', [
+  ...withManualTimers('S1 is elected, gets a command, and crashes before any peer hears of it', [
     startElection,
     until([{ node: 'S1', field: 'role', is: 'leader' }], 'S1 must become the leader', multiPaxosRules.leadership),
     muteS1,

@@ -20,11 +20,11 @@ import type {
   Slot,
   SlotVote,
 } from '#tasks/task-14-multi-paxos';
-import { acceptsOf, decidesOf, findAnnouncement, preparesOf, wrongAnnouncement, type Outcome } from './calls.ts';
-import { slotsBetween, slotVotesOf } from './logs.ts';
+import { acceptsOf, decidesOf, preparesOf, slotsBetween, slotVotesOf, type Outcome } from './calls.ts';
+import { findAnnouncement, wrongAnnouncement } from './checks.ts';
 
 /** What a server knows about its latest ballot. */
-interface Leadership {
+interface LatestBallot {
   readonly n: Ballot;
   readonly fromSlot: Slot;
   /** Whether phase 1 covers slots in batches. If so, a new command's slot depends on which batches are complete. */
@@ -49,7 +49,7 @@ export class LeaderChecker {
    */
   readonly #knownVoters = new Map<string, Set<NodeId>>();
   readonly #provablyChosen = new Set<Slot>();
-  #leadership: Leadership | undefined;
+  #latest: LatestBallot | undefined;
 
   constructor(servers: number) {
     this.#majority = Math.floor(servers / 2) + 1;
@@ -58,24 +58,24 @@ export class LeaderChecker {
   check(call: Call, outcome: Outcome): CheckResult {
     if (call.call === 'startPrepare') return this.#checkStartPrepare(outcome);
     // The generator calls onBallot only with a higher ballot.
-    if (call.call === 'onBallot') this.#leadership = undefined;
-    const leadership = this.#leadership;
-    if (!leadership)
+    if (call.call === 'onBallot') this.#latest = undefined;
+    const latest = this.#latest;
+    if (!latest)
       return outcome.state.role === 'leader'
         ? plainProblem("the server's role is leader, although it has seen a higher ballot", wrong.state('role'))
         : undefined;
-    this.#record(leadership, call);
-    leadership.hasLed ||= outcome.state.role === 'leader';
-    if (!this.#isMajority(leadership.promisers))
+    this.#record(latest, call);
+    latest.hasLed ||= outcome.state.role === 'leader';
+    if (!this.#isMajority(latest.promisers))
       return outcome.state.role === 'leader'
         ? plainProblem('it became the leader without promises from a majority', wrong.state('role'))
         : undefined;
     return (
-      checkSkipsPhase1(leadership, outcome) ??
-      checkProposals(leadership, outcome) ??
-      this.#checkNoEarlyDecision(leadership, outcome) ??
+      checkSkipsPhase1(latest, outcome) ??
+      checkProposals(latest, outcome) ??
+      this.#checkNoEarlyDecision(latest, outcome) ??
       // A solution that polls its votes has had time to do so by the next heartbeat.
-      (call.call === 'onHeartbeat' ? this.#checkChosenSlotsLearned(leadership, outcome) : undefined)
+      (call.call === 'onHeartbeat' ? this.#checkChosenSlotsLearned(latest, outcome) : undefined)
     );
   }
 
@@ -101,7 +101,7 @@ export class LeaderChecker {
         `its prepare covers slots ${fromSlot} to ${toSlot}; a batch must cover at least ten slots`,
         wrong.effect(first, 'toSlot'),
       );
-    this.#leadership = {
+    this.#latest = {
       n,
       fromSlot,
       isBatched: toSlot !== Infinity,
@@ -115,7 +115,7 @@ export class LeaderChecker {
     return undefined;
   }
 
-  #record({ n, isBatched, hasLed, promisers, reported, commands, voters }: Leadership, call: Call): void {
+  #record({ n, isBatched, hasLed, promisers, reported, commands, voters }: LatestBallot, call: Call): void {
     if (call.call === 'propose') commands.push(call.with as Command);
     if (call.call !== 'onPromise' && call.call !== 'onAccepted') return;
     const { from, reply } = call.with as From<unknown, PromiseSlots | AcceptedSlot>;
@@ -134,7 +134,7 @@ export class LeaderChecker {
     if (this.#isMajority(this.#knownVoters.get(key))) this.#provablyChosen.add(slot);
   }
 
-  #checkChosenSlotsLearned({ voters, proposed }: Leadership, outcome: Outcome): CheckResult {
+  #checkChosenSlotsLearned({ voters, proposed }: LatestBallot, outcome: Outcome): CheckResult {
     const missed = [...proposed].find(
       ([slot, v]) => this.#isMajority(voters.get(slot)) && !isEqual(outcome.state.chosen[slot], v),
     );
@@ -147,7 +147,7 @@ export class LeaderChecker {
     );
   }
 
-  #checkNoEarlyDecision({ n, fromSlot }: Leadership, outcome: Outcome): CheckResult {
+  #checkNoEarlyDecision({ n, fromSlot }: LatestBallot, outcome: Outcome): CheckResult {
     const early = decidesOf([outcome])
       .filter(({ message }) => isEqual(message.n, n))
       .flatMap(({ message }) =>
@@ -164,7 +164,7 @@ export class LeaderChecker {
   }
 }
 
-function checkSkipsPhase1({ n, isBatched, hasLed }: Leadership, outcome: Outcome): CheckResult {
+function checkSkipsPhase1({ n, isBatched, hasLed }: LatestBallot, outcome: Outcome): CheckResult {
   if (isBatched || !hasLed) return undefined;
   if (outcome.state.role !== 'leader')
     return plainProblem(`it stepped down, although it has seen no ballot above ${ballotText(n)}`, wrong.state('role'));
@@ -175,11 +175,11 @@ function checkSkipsPhase1({ n, isBatched, hasLed }: Leadership, outcome: Outcome
   );
 }
 
-function checkProposals(leadership: Leadership, outcome: Outcome): CheckResult {
+function checkProposals(latest: LatestBallot, outcome: Outcome): CheckResult {
   for (const sent of acceptsOf([outcome])) {
     const { n, slot, v } = sent.message;
-    if (!isEqual(n, leadership.n) || slot < leadership.fromSlot) continue;
-    const allowed = allowedCommands(leadership, slot);
+    if (!isEqual(n, latest.n) || slot < latest.fromSlot) continue;
+    const allowed = allowedCommands(latest, slot);
     if (!allowed.some((command) => isEqual(command, v)))
       return typeof slot === 'number'
         ? {
@@ -191,13 +191,13 @@ function checkProposals(leadership: Leadership, outcome: Outcome): CheckResult {
             `it sent an accept request for slot ${canonicalText(slot)}; expected a number`,
             wrong.effect(sent, 'slot'),
           );
-    leadership.proposed.set(slot, v);
+    latest.proposed.set(slot, v);
   }
   return undefined;
 }
 
 function allowedCommands(
-  { fromSlot, isBatched, reported, commands, proposed }: Leadership,
+  { fromSlot, isBatched, reported, commands, proposed }: LatestBallot,
   slot: Slot,
 ): readonly Command[] {
   const required = proposed.get(slot) ?? highestVote(reported.filter((vote) => vote.slot === slot))?.v;
