@@ -1,21 +1,18 @@
-import { compare, comparisonRules, test, type Compared } from '#harness/suite';
+// Runs the learner's whole comparison on simulated Raft and Multi-Paxos clusters. Each test looks at one aspect of the
+// report (`looksAt`), which must agree with what the grader itself counts in the same runs.
 
-/** Small clusters with some message loss, so that measured results differ from any formula. */
-const defaultOptions = {
-  n: [3, 5],
-  workload: { entries: 10, everyMs: 70 },
-  loss: 0.05,
-  uncommitted: [2, 6],
-  seeds: 6,
-} satisfies Partial<Compared>;
+import { compare, comparisonRules, test } from '#harness/suite';
+import { defaultOptions, shortRun } from './scenarios.ts';
 
 test('runs Raft and Multi-Paxos with the same seeds and conditions', async () => {
+  // Both stacks must run with every seed, under the conditions in the options.
   await compare({
     ...defaultOptions,
     name: 'a few entries, followed by a leader change',
     rule: comparisonRules.fairness,
     looksAt: ['runs'],
   });
+  // Code that counts seeds up from the first one, instead of reading the list, would pass the run above.
   await compare({
     ...defaultOptions,
     name: 'the seeds are not consecutive and come in descending order',
@@ -37,15 +34,6 @@ test('reports the metrics of the steady phase in simulated runs', () =>
     seeds: 5,
   }));
 
-const shortRun = {
-  name: 'a leader change with a few uncommitted entries',
-  n: [3],
-  workload: { entries: 4, everyMs: 40 },
-  loss: 0.04,
-  uncommitted: [4, 8],
-  seeds: 6,
-} satisfies Partial<Compared>;
-
 test('reports the metrics of the leader change in simulated runs', () =>
   compare({ ...shortRun, rule: comparisonRules.change, looksAt: ['change'] }));
 
@@ -62,12 +50,14 @@ test('measures a leader change with many uncommitted entries', () =>
   }));
 
 test("computes each metric's mean or median from all runs", async () => {
+  // The runs differ, so a figure that is taken from just one of them is unlikely to be right.
   await compare({
     ...defaultOptions,
     name: 'a few entries, followed by a leader change',
     rule: comparisonRules.summary,
     looksAt: ['figures'],
   });
+  // The same with a shorter steady phase and more uncommitted entries.
   await compare({ ...shortRun, rule: comparisonRules.summary, looksAt: ['figures'] });
   // Samples with one and two digits give a different median if sorted as strings.
   await compare({
@@ -90,6 +80,7 @@ test('makes only claims that the measurements support', () =>
   }));
 
 test('claims a difference only if it holds for every seed', async () => {
+  // Six runs with message loss, in which a metric need not favour the same stack every time.
   await compare({ ...shortRun, rule: comparisonRules.claims, looksAt: ['claims'] });
   // With only two runs, the stacks often tie in one of them.
   await compare({
@@ -117,6 +108,7 @@ test('claims a difference only if it holds for every seed', async () => {
 });
 
 test('reports the complexity proxies and labels them as proxies', async () => {
+  // A proxy, such as the number of message types, measures understandability only indirectly.
   await compare({
     ...defaultOptions,
     name: 'a few entries, followed by a leader change',

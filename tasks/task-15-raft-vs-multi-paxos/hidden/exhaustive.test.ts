@@ -1,3 +1,6 @@
+// Runs the learner's comparison for each combination of three cluster sizes and three numbers of uncommitted entries.
+// The runs, and the metrics of both phases, must agree with the grader's own count.
+
 import { compare, comparisonRules, test } from '#harness/suite';
 
 test('measures different cluster sizes and numbers of uncommitted entries', async () => {

@@ -1,3 +1,5 @@
+// Random messages, traces and comparisons. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   compare,
   comparisonRules,
@@ -11,21 +13,21 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
+import { drawTrace, drawTraffic } from './generated-calls.ts';
 import { attemptRow, changeMetrics, kindRow, steadyMetrics } from './rows.ts';
-import { drawTrace, drawTraffic } from './traces.ts';
 
 const stacks: readonly Stack[] = ['raft', 'multi-paxos'];
 
 /** Builds rows that compare the solution's `kindOf`, `entriesIn` and `attemptIn` with the grader's. */
 const classifierRows = {
   kind: (stack: Stack, sent: Sent): Row =>
-    kindRow(
-      exportNameOf(stack),
-      'a generated message',
+    kindRow({
+      name: 'a generated message',
+      stack: exportNameOf(stack),
       sent,
-      messageClassifiers[stack].kindOf(sent),
-      'Step 1 of the lesson defines the kind of each request. A reply has the kind of its request.',
-    ),
+      kind: messageClassifiers[stack].kindOf(sent),
+      because: 'Step 1 of the lesson defines the kind of each request. A reply has the kind of its request.',
+    }),
   entries: (stack: Stack, sent: Sent): Row =>
     entriesRow({
       name: 'a generated message',
@@ -35,14 +37,15 @@ const classifierRows = {
       because: 'Return every entry that the message itself carries, with its position and its stamp (term or ballot).',
     }),
   attempt: (stack: Stack, sent: Sent): Row =>
-    attemptRow(
-      exportNameOf(stack),
-      'a generated message',
+    attemptRow({
+      name: 'a generated message',
+      stack: exportNameOf(stack),
       sent,
-      messageClassifiers[stack].attemptIn(sent),
-      "Only a prepare or a RequestVote is an election attempt. A RequestVote with preVote set to true doesn't count. " +
+      attempt: messageClassifiers[stack].attemptIn(sent),
+      because:
+        "Only a prepare or a RequestVote is an election attempt. A RequestVote with preVote set to true doesn't count. " +
         "The ballot's format doesn't matter.",
-    ),
+    }),
 };
 
 const exportNameOf = (stack: Stack): 'raft' | 'multiPaxos' => (stack === 'raft' ? 'raft' : 'multiPaxos');

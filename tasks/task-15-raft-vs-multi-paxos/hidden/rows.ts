@@ -1,58 +1,28 @@
 import { canonicalText, measureRow, type Row } from '#harness/suite';
 import type { MessageKind, MetricName, Plain, Sent } from '#tasks/task-15-raft-vs-multi-paxos';
-import { assertPossibleRun } from './possible-run.ts';
+import { assertPossibleRun } from './checks.ts';
 
-export type Fields = Readonly<Record<string, Plain>>;
-
-export const command = (number: number): Plain => ({
-  op: 'put',
-  key: 'x',
-  value: [`command ${number}`],
-  clientId: `client-${number}`,
-  seq: 1,
-});
-
-export const noop: Plain = { op: 'noop' };
-
-export const sentRequest = (from: string, to: string, message: Fields, bytes = 100): Sent => ({
-  kind: 'sent',
-  at: 0,
-  from,
-  to,
-  message,
-  bytes,
-});
-
-export const sentReply = (request: Sent, message: Fields, bytes = 40): Sent => ({
-  kind: 'sent',
-  at: 0,
-  from: request.to,
-  to: request.from,
-  message,
-  request: request.message as Sent['request'] & object,
-  bytes,
-});
-
-export function kindRow(
-  stack: 'raft' | 'multiPaxos',
-  name: string,
-  sent: Sent,
-  kind: MessageKind,
-  because: string,
-): Row {
-  return { name, calls: [{ call: `${stack}.kindOf`, with: sent }], returns: kind, because };
+interface MessageExample extends Pick<Row, 'name' | 'because'> {
+  /** The export whose function the row calls. */
+  readonly stack: 'raft' | 'multiPaxos';
+  readonly sent: Sent;
 }
 
-export function attemptRow(
-  stack: 'raft' | 'multiPaxos',
-  name: string,
-  sent: Sent,
-  attempt: Plain | undefined,
-  because: string,
-): Row {
+/** `kindOf` must return `kind` for the message. */
+export function kindRow({ stack, sent, kind, ...row }: MessageExample & { readonly kind: MessageKind }): Row {
+  return { ...row, calls: [{ call: `${stack}.kindOf`, with: sent }], returns: kind };
+}
+
+/** `attemptIn` must return `attempt`: the message's term or ballot, or undefined if it starts no election. */
+export function attemptRow({
+  stack,
+  sent,
+  attempt,
+  ...row
+}: MessageExample & { readonly attempt: Plain | undefined }): Row {
   // `returns` cannot express an expected result of undefined.
   return {
-    name,
+    ...row,
     calls: [{ call: `${stack}.attemptIn`, with: sent }],
     ...(attempt === undefined
       ? {
@@ -62,17 +32,19 @@ export function attemptRow(
               : `attemptIn returned ${canonicalText(outcomes.at(-1)?.result)}; expected undefined`,
         }
       : { returns: attempt }),
-    because,
   };
 }
 
-/** Builds a row that calls `measure`. `explains` lists the metrics that its reason is about, if not all. */
-export function metricsRow({
-  explains,
-  ...example
-}: Parameters<typeof measureRow>[0] & { readonly explains?: readonly MetricName[] }): Row {
+type MetricsExample = Parameters<typeof measureRow>[0] & {
+  readonly tags?: readonly string[];
+  /** The metrics that `because` is about, if not all. */
+  readonly explains?: readonly MetricName[];
+};
+
+/** For each of `metrics`, `measure` must return what the grader counts in the trace, which must be a possible run. */
+export function metricsRow({ tags, explains, ...example }: MetricsExample): Row {
   assertPossibleRun(example.name, example.trace);
-  return { ...measureRow(example), ...(explains && { explains }) };
+  return { ...measureRow(example), ...(tags && { tags }), ...(explains && { explains }) };
 }
 
 export const steadyMetrics: readonly MetricName[] = [
@@ -91,3 +63,5 @@ export const changeMetrics: readonly MetricName[] = [
   'change.msToNewCommit',
   'change.uncommitted',
 ];
+
+export const perCommandMetrics = steadyMetrics.filter((name) => name.endsWith('PerCommand'));

@@ -1,250 +1,272 @@
-import { comparisonRules, entriesRow, sample, table, tagged, test } from '#harness/suite';
-import type { LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
-import { classifierTarget } from './fuzz.ts';
+// Calls the message classifiers and `measure` directly. Both stacks' messages must be sorted by the same rule, and each
+// metric of a hand-written trace must equal the grader's own count.
+
+import { comparisonRules, entriesRow, noop, sample, table, test } from '#harness/suite';
 import {
-  attemptRow,
-  changeMetrics,
+  accept,
+  append,
+  ballot,
+  catchUp,
   command,
-  kindRow,
-  metricsRow,
-  noop,
+  decide,
+  entry,
+  heartbeat,
+  n1,
+  n2,
+  n3,
+  prepare,
+  requestVote,
   sentReply,
   sentRequest,
-  steadyMetrics,
-  type Fields,
-} from './rows.ts';
-
-// Messages.
-
-const vote = (term: number, overrides: Fields = {}): Sent =>
-  sentRequest('S2', 'S3', {
-    type: 'RequestVote',
-    term,
-    candidateId: 'S2',
-    lastLogIndex: 4,
-    lastLogTerm: 1,
-    ...overrides,
-  });
-/** S1 leads term 1, and S2 the later terms. */
-function append(
-  term: number,
-  prevLogIndex: number,
-  entries: readonly Plain[],
-  to?: string,
-  prevLogTerm = Math.min(1, prevLogIndex),
-): Sent {
-  const [leaderId, follower] = term === 1 ? ['S1', 'S2'] : ['S2', 'S3'];
-  const message = { type: 'AppendEntries', term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit: 0 };
-  return sentRequest(leaderId, to ?? follower, message, 100 + 50 * entries.length);
-}
-const entry = (term: number, number: number): Plain => ({ term, command: command(number) });
-const snapshot = sentRequest('S1', 'S2', {
-  type: 'InstallSnapshot',
-  term: 1,
-  leaderId: 'S1',
-  lastIncludedIndex: 5,
-  lastIncludedTerm: 1,
-  data: { values: {} },
-});
-const success = { term: 1, success: true };
-
-const ballot = (round: number, id: string): Plain => ({ round, id });
-const [n1, n2] = [ballot(1, 'S1'), ballot(2, 'S2')];
-const prepare = (n: Plain, to = 'S3', overrides: Fields = {}): Sent =>
-  sentRequest('S2', to, { type: 'prepare', n, fromSlot: 3, ...overrides });
-const accept = (n: Plain, slot: number, v: Plain, to = 'S3', from = 'S2'): Sent =>
-  sentRequest(from, to, { type: 'accept', n, slot, v }, 150);
-const decide = (n: Plain, overrides: Fields, to = 'S3', from = 'S2'): Sent =>
-  sentRequest(from, to, { type: 'decide', n, ...overrides }, 60);
-const heartbeat = (n: Plain, to = 'S3', from = 'S2'): Sent =>
-  sentRequest(from, to, { type: 'heartbeat', n, knownUpTo: 1 }, 50);
-const catchUp = sentRequest('S3', 'S2', { type: 'catchUp', n: n2, fromSlot: 2 });
-
-// Classifying messages.
+  snapshot,
+  success,
+} from './calls.ts';
+import { classifierTarget } from './fuzz.ts';
+import { attemptRow, changeMetrics, kindRow, metricsRow, perCommandMetrics, steadyMetrics } from './rows.ts';
+import {
+  acknowledged,
+  at,
+  atS2,
+  clientReply,
+  clientRequest,
+  commitAtS2,
+  crashed,
+  deafened,
+  exchangesWithPeers,
+  heartbeatRound,
+  largeBacklogTrace,
+  lateReplyTrace,
+  learnsSlot1,
+  newSlotUnder,
+  oneEntry,
+  paxosChangeTrace,
+  paxosElection,
+  paxosNewEntry,
+  paxosStartup,
+  paxosUntilCrash,
+  raftAfterChange,
+  raftCatchUp,
+  raftCatchUpIn,
+  raftChangeTrace,
+  raftElection,
+  raftEnding,
+  raftNewEntry,
+  raftNewEntryIn,
+  raftStartup,
+  raftUntilCrash,
+  reproposals,
+  traceOf,
+  votesOfS3,
+  winsBallot,
+  winsElection,
+} from './trace-calls.ts';
 
 test('classifies Raft messages by their purpose', async () => {
+  // Each type of request, and its replies. AppendEntries has two kinds, depending on whether it carries entries.
   await table({
     rule: comparisonRules.reading,
     rows: [
-      kindRow('raft', 'a RequestVote', vote(2), 'election', 'A vote request is part of an election.'),
-      kindRow(
-        'raft',
-        'a reply that grants a vote',
-        sentReply(vote(2), { term: 2, voteGranted: true }),
-        'election',
-        'A reply to a vote request is part of an election.',
-      ),
-      kindRow(
-        'raft',
-        'a reply that rejects a vote request',
-        sentReply(vote(2), { term: 3, voteGranted: false }),
-        'election',
-        'A reply to a vote request is part of an election.',
-      ),
-      kindRow(
-        'raft',
-        'AppendEntries with an entry',
-        append(1, 3, [entry(1, 4)]),
-        'replication',
-        'A message that carries an entry counts as replication.',
-      ),
-      kindRow(
-        'raft',
-        'AppendEntries with three entries',
-        append(1, 3, [entry(1, 4), entry(1, 5), entry(1, 6)]),
-        'replication',
-        'A message that carries entries counts as replication.',
-      ),
-      kindRow(
-        'raft',
-        'AppendEntries with a no-op',
-        append(2, 3, [{ term: 2, command: noop }]),
-        'replication',
-        'A no-op is an entry like any other.',
-      ),
-      kindRow(
-        'raft',
-        'AppendEntries without entries',
-        append(1, 3, []),
-        'heartbeat',
-        "An AppendEntries without entries is Raft's heartbeat.",
-      ),
-      kindRow(
-        'raft',
-        'the reply to an AppendEntries with an entry',
-        sentReply(append(1, 3, [entry(1, 4)]), success),
-        'replication',
-        'A reply has the kind of its request, and this request carried an entry.',
-      ),
-      kindRow(
-        'raft',
-        'the reply to an AppendEntries without entries',
-        sentReply(append(1, 3, []), success),
-        'heartbeat',
-        'A reply has the kind of its request, and this request was a heartbeat.',
-      ),
-      kindRow(
-        'raft',
-        'a rejection of an AppendEntries with entries',
-        sentReply(append(1, 3, [entry(1, 4)]), { term: 1, success: false, conflictIndex: 2 }),
-        'replication',
-        'A rejection also has the kind of its request, and this request carried entries.',
-      ),
-      kindRow(
-        'raft',
-        'a snapshot',
-        snapshot,
-        'replication',
-        'A snapshot replaces entries, so it counts as replication.',
-      ),
-      kindRow(
-        'raft',
-        'the reply to an InstallSnapshot',
-        sentReply(snapshot, { term: 1 }),
-        'replication',
-        'A reply has the kind of its request, and this request carried a snapshot.',
-      ),
+      kindRow({
+        name: 'a RequestVote',
+        stack: 'raft',
+        sent: requestVote(2),
+        kind: 'election',
+        because: 'A vote request is part of an election.',
+      }),
+      kindRow({
+        name: 'a reply that grants a vote',
+        stack: 'raft',
+        sent: sentReply(requestVote(2), { term: 2, voteGranted: true }),
+        kind: 'election',
+        because: 'A reply to a vote request is part of an election.',
+      }),
+      kindRow({
+        name: 'a reply that rejects a vote request',
+        stack: 'raft',
+        sent: sentReply(requestVote(2), { term: 3, voteGranted: false }),
+        kind: 'election',
+        because: 'A reply to a vote request is part of an election.',
+      }),
+      kindRow({
+        name: 'AppendEntries with an entry',
+        stack: 'raft',
+        sent: append(1, 3, [entry(1, 4)]),
+        kind: 'replication',
+        because: 'A message that carries an entry counts as replication.',
+      }),
+      kindRow({
+        name: 'AppendEntries with three entries',
+        stack: 'raft',
+        sent: append(1, 3, [entry(1, 4), entry(1, 5), entry(1, 6)]),
+        kind: 'replication',
+        because: 'A message that carries entries counts as replication.',
+      }),
+      kindRow({
+        name: 'AppendEntries with a no-op',
+        stack: 'raft',
+        sent: append(2, 3, [{ term: 2, command: noop }]),
+        kind: 'replication',
+        because: 'A no-op is an entry like any other.',
+      }),
+      kindRow({
+        name: 'AppendEntries without entries',
+        stack: 'raft',
+        sent: append(1, 3, []),
+        kind: 'heartbeat',
+        because: "An AppendEntries without entries is Raft's heartbeat.",
+      }),
+      kindRow({
+        name: 'the reply to an AppendEntries with an entry',
+        stack: 'raft',
+        sent: sentReply(append(1, 3, [entry(1, 4)]), success),
+        kind: 'replication',
+        because: 'A reply has the kind of its request, and this request carried an entry.',
+      }),
+      kindRow({
+        name: 'the reply to an AppendEntries without entries',
+        stack: 'raft',
+        sent: sentReply(append(1, 3, []), success),
+        kind: 'heartbeat',
+        because: 'A reply has the kind of its request, and this request was a heartbeat.',
+      }),
+      kindRow({
+        name: 'a rejection of an AppendEntries with entries',
+        stack: 'raft',
+        sent: sentReply(append(1, 3, [entry(1, 4)]), { term: 1, success: false, conflictIndex: 2 }),
+        kind: 'replication',
+        because: 'A rejection also has the kind of its request, and this request carried entries.',
+      }),
+      kindRow({
+        name: 'a snapshot',
+        stack: 'raft',
+        sent: snapshot,
+        kind: 'replication',
+        because: 'A snapshot replaces entries, so it counts as replication.',
+      }),
+      kindRow({
+        name: 'the reply to an InstallSnapshot',
+        stack: 'raft',
+        sent: sentReply(snapshot, { term: 1 }),
+        kind: 'replication',
+        because: 'A reply has the kind of its request, and this request carried a snapshot.',
+      }),
     ],
   });
+  // Random requests and replies, including pre-votes.
   await sample(classifierTarget(['kind'], ['raft']), 15);
 });
 
 test('classifies Multi-Paxos messages by their purpose', async () => {
+  // Each type of request, and its replies. A decide message has two kinds, depending on whether it carries a value.
   await table({
     rule: comparisonRules.reading,
     rows: [
-      kindRow('multiPaxos', 'a prepare', prepare(n2), 'election', 'A prepare is part of an election.'),
-      kindRow(
-        'multiPaxos',
-        'a promise',
-        sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
-        'election',
-        'A reply to a prepare is part of an election.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'a promise with accepted values',
-        sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [{ slot: 3, n: n1, v: command(3) }] }),
-        'election',
-        'A reply to a prepare is part of an election, even if it carries values.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'a nack in reply to a prepare',
-        sentReply(prepare(n1), { type: 'nack', n: n1, promised: n2 }),
-        'election',
-        'A reply to a prepare is part of an election.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'an accept request',
-        accept(n2, 3, command(3)),
-        'replication',
-        'A message that carries an entry counts as replication.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'an accept request for a no-op',
-        accept(n2, 3, noop),
-        'replication',
-        'A no-op is an entry like any other.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'accepted',
-        sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
-        'replication',
-        'A reply has the kind of its request, and this request carried an entry.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'a nack in reply to an accept request',
-        sentReply(accept(n1, 3, command(3)), { type: 'nack', n: n1, promised: n2 }),
-        'replication',
-        'A nack has the kind of its request, and this request carried an entry.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'a decide message for one slot',
-        decide(n2, { slot: 3, v: command(3) }),
-        'replication',
-        'A message that carries an entry counts as replication.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'a decide message with chosenUpTo',
-        decide(n2, { chosenUpTo: 3 }),
-        'heartbeat',
-        "This message carries no entry. Like Raft's leaderCommit, it only announces which slots are chosen.",
-      ),
-      kindRow('multiPaxos', 'a heartbeat', heartbeat(n2), 'heartbeat', 'A heartbeat carries no entries.'),
-      kindRow(
-        'multiPaxos',
-        'a nack in reply to a heartbeat',
-        sentReply(heartbeat(n1), { type: 'nack', n: n1, promised: n2 }),
-        'heartbeat',
-        'A reply to a heartbeat counts as a heartbeat.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'a catchUp request',
-        catchUp,
-        'replication',
-        'A request for missing entries counts as replication.',
-      ),
-      kindRow(
-        'multiPaxos',
-        'the reply to a catchUp request',
-        sentReply(catchUp, { type: 'known', n: n2, values: [{ slot: 2, v: command(2) }] }),
-        'replication',
-        'A reply to a request for missing entries counts as replication.',
-      ),
+      kindRow({
+        name: 'a prepare',
+        stack: 'multiPaxos',
+        sent: prepare(n2),
+        kind: 'election',
+        because: 'A prepare is part of an election.',
+      }),
+      kindRow({
+        name: 'a promise',
+        stack: 'multiPaxos',
+        sent: sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
+        kind: 'election',
+        because: 'A reply to a prepare is part of an election.',
+      }),
+      kindRow({
+        name: 'a promise with accepted values',
+        stack: 'multiPaxos',
+        sent: sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [{ slot: 3, n: n1, v: command(3) }] }),
+        kind: 'election',
+        because: 'A reply to a prepare is part of an election, even if it carries values.',
+      }),
+      kindRow({
+        name: 'a nack in reply to a prepare',
+        stack: 'multiPaxos',
+        sent: sentReply(prepare(n1), { type: 'nack', n: n1, promised: n2 }),
+        kind: 'election',
+        because: 'A reply to a prepare is part of an election.',
+      }),
+      kindRow({
+        name: 'an accept request',
+        stack: 'multiPaxos',
+        sent: accept(n2, 3, command(3)),
+        kind: 'replication',
+        because: 'A message that carries an entry counts as replication.',
+      }),
+      kindRow({
+        name: 'an accept request for a no-op',
+        stack: 'multiPaxos',
+        sent: accept(n2, 3, noop),
+        kind: 'replication',
+        because: 'A no-op is an entry like any other.',
+      }),
+      kindRow({
+        name: 'accepted',
+        stack: 'multiPaxos',
+        sent: sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
+        kind: 'replication',
+        because: 'A reply has the kind of its request, and this request carried an entry.',
+      }),
+      kindRow({
+        name: 'a nack in reply to an accept request',
+        stack: 'multiPaxos',
+        sent: sentReply(accept(n1, 3, command(3)), { type: 'nack', n: n1, promised: n2 }),
+        kind: 'replication',
+        because: 'A nack has the kind of its request, and this request carried an entry.',
+      }),
+      kindRow({
+        name: 'a decide message for one slot',
+        stack: 'multiPaxos',
+        sent: decide(n2, { slot: 3, v: command(3) }),
+        kind: 'replication',
+        because: 'A message that carries an entry counts as replication.',
+      }),
+      kindRow({
+        name: 'a decide message with chosenUpTo',
+        stack: 'multiPaxos',
+        sent: decide(n2, { chosenUpTo: 3 }),
+        kind: 'heartbeat',
+        because: "This message carries no entry. Like Raft's leaderCommit, it only announces which slots are chosen.",
+      }),
+      kindRow({
+        name: 'a heartbeat',
+        stack: 'multiPaxos',
+        sent: heartbeat(n2),
+        kind: 'heartbeat',
+        because: 'A heartbeat carries no entries.',
+      }),
+      kindRow({
+        name: 'a nack in reply to a heartbeat',
+        stack: 'multiPaxos',
+        sent: sentReply(heartbeat(n1), { type: 'nack', n: n1, promised: n2 }),
+        kind: 'heartbeat',
+        because: 'A reply to a heartbeat counts as a heartbeat.',
+      }),
+      kindRow({
+        name: 'a catchUp request',
+        stack: 'multiPaxos',
+        sent: catchUp,
+        kind: 'replication',
+        because: 'A request for missing entries counts as replication.',
+      }),
+      kindRow({
+        name: 'the reply to a catchUp request',
+        stack: 'multiPaxos',
+        sent: sentReply(catchUp, { type: 'known', n: n2, values: [{ slot: 2, v: command(2) }] }),
+        kind: 'replication',
+        because: 'A reply to a request for missing entries counts as replication.',
+      }),
     ],
   });
+  // Random requests and replies, with ballots in three formats.
   await sample(classifierTarget(['kind'], ['multi-paxos']), 15);
 });
 
 test('extracts entries and election attempts from messages', async () => {
+  // Only what a message itself carries counts: a reply inherits neither the entries nor the attempt of its request.
   await table({
     rule: comparisonRules.reading,
     rows: [
@@ -277,7 +299,7 @@ test('extracts entries and election attempts from messages', async () => {
       entriesRow({
         name: 'a RequestVote',
         call: 'raft.entriesIn',
-        sent: vote(2),
+        sent: requestVote(2),
         entries: [],
         because: "Raft's election messages carry no entries.",
       }),
@@ -354,159 +376,60 @@ test('extracts entries and election attempts from messages', async () => {
         entries: [],
         because: 'This message carries no entries.',
       }),
-      attemptRow('raft', 'a RequestVote for term 4', vote(4), 4, 'This vote request is an attempt to lead term 4.'),
-      attemptRow(
-        'raft',
-        'the reply to a RequestVote',
-        sentReply(vote(4), { term: 4, voteGranted: true }),
-        undefined,
-        'A reply is not an election attempt.',
-      ),
-      attemptRow(
-        'raft',
-        'a pre-vote request',
-        vote(4, { preVote: true }),
-        undefined,
-        'A pre-vote is not an election attempt. It only asks whether a vote would be granted.',
-      ),
-      attemptRow(
-        'raft',
-        'an AppendEntries from the leader',
-        append(4, 3, []),
-        undefined,
-        'This message asks for no vote, so it is not an election attempt.',
-      ),
-      attemptRow(
-        'multiPaxos',
-        'a prepare for ballot 2',
-        prepare(n2),
-        n2,
-        'This prepare is an attempt to lead with ballot 2.',
-      ),
-      attemptRow(
-        'multiPaxos',
-        'a promise in reply to a prepare',
-        sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
-        undefined,
-        'A reply is not an election attempt.',
-      ),
-      attemptRow(
-        'multiPaxos',
-        'an accept request from the leader',
-        accept(n2, 3, noop),
-        undefined,
-        'An accept is not an election attempt: its sender is already the leader.',
-      ),
+      attemptRow({
+        name: 'a RequestVote for term 4',
+        stack: 'raft',
+        sent: requestVote(4),
+        attempt: 4,
+        because: 'This vote request is an attempt to lead term 4.',
+      }),
+      attemptRow({
+        name: 'the reply to a RequestVote',
+        stack: 'raft',
+        sent: sentReply(requestVote(4), { term: 4, voteGranted: true }),
+        attempt: undefined,
+        because: 'A reply is not an election attempt.',
+      }),
+      attemptRow({
+        name: 'a pre-vote request',
+        stack: 'raft',
+        sent: requestVote(4, { preVote: true }),
+        attempt: undefined,
+        because: 'A pre-vote is not an election attempt. It only asks whether a vote would be granted.',
+      }),
+      attemptRow({
+        name: 'an AppendEntries from the leader',
+        stack: 'raft',
+        sent: append(4, 3, []),
+        attempt: undefined,
+        because: 'This message asks for no vote, so it is not an election attempt.',
+      }),
+      attemptRow({
+        name: 'a prepare for ballot 2',
+        stack: 'multiPaxos',
+        sent: prepare(n2),
+        attempt: n2,
+        because: 'This prepare is an attempt to lead with ballot 2.',
+      }),
+      attemptRow({
+        name: 'a promise in reply to a prepare',
+        stack: 'multiPaxos',
+        sent: sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
+        attempt: undefined,
+        because: 'A reply is not an election attempt.',
+      }),
+      attemptRow({
+        name: 'an accept request from the leader',
+        stack: 'multiPaxos',
+        sent: accept(n2, 3, noop),
+        attempt: undefined,
+        because: 'An accept is not an election attempt: its sender is already the leader.',
+      }),
     ],
   });
+  // Random messages of both stacks, with up to 12 entries and with ballots in three formats.
   await sample(classifierTarget(['entries', 'attempt']), 70);
 });
-
-// Measuring a run.
-
-const perCommandMetrics = steadyMetrics.filter((name) => name.endsWith('PerCommand'));
-
-const clientRequest = (entry: number, at: number, commands = 1): LabEvent => ({
-  kind: 'asked',
-  at,
-  node: 'S1',
-  entry,
-  commands,
-});
-const clientReply = (entry: number, at: number, ok = true): LabEvent => ({
-  kind: 'answered',
-  at,
-  node: 'S1',
-  entry,
-  ok,
-});
-const at = (ms: number, ...events: readonly LabEvent[]): readonly LabEvent[] =>
-  events.map((event) => ({ ...event, at: ms }));
-const elected = (node: string): LabEvent => ({ kind: 'elected', at: 0, node });
-const deafened: LabEvent = { kind: 'deafened', at: 0, node: 'S1' };
-const crashed: LabEvent = { kind: 'crashed', at: 0, node: 'S1' };
-
-function traceOf(stack: Stack, events: readonly LabEvent[], batch = 1, delayMs = 8): RunTrace {
-  const spec = {
-    stack,
-    n: 3,
-    workload: { entries: 2, everyMs: 50 },
-    faults: { loss: 0, uncommitted: 2 },
-    tuning: { batch, patience: 1, delayMs, writeMs: 2 },
-    seed: 1,
-  };
-  return {
-    spec,
-    servers: ['S1', 'S2', 'S3'],
-    roundTripMs: 2 * delayMs,
-    durableFields: ['currentTerm', 'votedFor', 'log'],
-    events,
-  };
-}
-
-/** Returns a request to each of the two peers, each followed by its reply. */
-const exchangesWithPeers = (buildRequest: (to: string) => Sent, reply: Fields): readonly Sent[] =>
-  ['S2', 'S3'].flatMap((to) => [buildRequest(to), sentReply(buildRequest(to), reply)]);
-
-/** Moves a client's request or reply to the new leader. */
-const atS2 = (event: LabEvent): LabEvent => ('node' in event ? { ...event, node: 'S2' } : event);
-
-/** The candidate's log has only entries from term 1. */
-function winsElection(candidateId: string, term: number, lastLogIndex: number, voters = ['S3']): readonly LabEvent[] {
-  const message = { type: 'RequestVote', term, candidateId, lastLogIndex, lastLogTerm: Math.min(1, lastLogIndex) };
-  const requests = voters.map((voter) => sentRequest(candidateId, voter, message));
-  return [...requests, ...requests.map((one) => sentReply(one, { term, voteGranted: true })), elected(candidateId)];
-}
-
-function winsBallot(from: string, n: Plain, fromSlot: number, accepted: readonly Plain[] = []): readonly LabEvent[] {
-  const request = sentRequest(from, 'S3', { type: 'prepare', n, fromSlot });
-  return [request, sentReply(request, { type: 'promise', n, accepted }), elected(from)];
-}
-
-/** Returns an AppendEntries or accept request, followed by its positive reply. */
-function acknowledged(request: Sent): readonly Sent[] {
-  const { type, term, n, slot } = request.message as Fields;
-  return [request, sentReply(request, type === 'accept' ? { type: 'accepted', n, slot } : { term, success: true })];
-}
-
-/** S2 commits a client's entry in 20 ms, with these requests. */
-const commitAtS2 = (number: number, ms: number, requests: readonly Sent[], batch = 1): readonly LabEvent[] => [
-  atS2(clientRequest(number, ms, batch)),
-  ...at(ms, ...requests.flatMap(acknowledged)),
-  atS2(clientReply(number, ms + 20)),
-];
-
-const firstNoop = exchangesWithPeers((to) => append(1, 0, [{ term: 1, command: noop }], to), success);
-const raftStartup = at(1, ...winsElection('S1', 1, 0), ...firstNoop);
-const paxosStartup = at(1, ...winsBallot('S1', n1, 1));
-/**
- * Returns the leader change that ends a Raft trace. As in real traces, entries are numbered without gaps and each has
- * `batch` commands, because solutions may rely on that.
- */
-const raftEnding = (nextEntry: number, batch = 1, lastIndex = nextEntry): readonly LabEvent[] => [
-  ...at(900, deafened),
-  ...at(950, crashed),
-  ...at(990, ...winsElection('S2', 2, lastIndex)),
-  ...commitAtS2(nextEntry, 1000, [append(2, lastIndex, [entry(2, nextEntry)])], batch),
-];
-
-const oneEntry = [
-  clientRequest(1, 100),
-  ...at(100, ...exchangesWithPeers((to) => append(1, 1, [entry(1, 1)], to), success)),
-  clientReply(1, 116),
-];
-const heartbeatRound = at(150, ...exchangesWithPeers((to) => append(1, 2, [], to), success));
-
-/** S1 has the acknowledgements of entry 2 when it stops receiving messages, but replies only afterwards. */
-const lateReplyTrace = traceOf('raft', [
-  ...raftStartup,
-  ...oneEntry,
-  clientRequest(2, 880),
-  ...at(880, ...acknowledged(append(1, 2, [entry(1, 2)]))),
-  ...at(900, deafened),
-  clientReply(2, 902),
-  ...raftEnding(3).slice(1),
-]);
 
 test('measures the cost of replication in the steady phase', async () => {
   await table({
@@ -528,8 +451,8 @@ test('measures the cost of replication in the steady phase', async () => {
           ...raftEnding(2),
         ]),
         metrics: steadyMetrics,
-        because: 'Heartbeats and their replies are counted separately from replication.',
         explains: perCommandMetrics,
+        because: 'Heartbeats and their replies are counted separately from replication.',
       }),
       metricsRow({
         name: 'an entry that is sent again',
@@ -540,8 +463,8 @@ test('measures the cost of replication in the steady phase', async () => {
           ...raftEnding(2),
         ]),
         metrics: steadyMetrics,
-        because: 'Count a message again each time it is sent.',
         explains: perCommandMetrics,
+        because: 'Count a message again each time it is sent.',
       }),
       metricsRow({
         name: 'one entry with four commands',
@@ -557,8 +480,8 @@ test('measures the cost of replication in the steady phase', async () => {
           4,
         ),
         metrics: steadyMetrics,
-        because: 'The cost of an entry with four commands is divided equally among the commands.',
         explains: perCommandMetrics,
+        because: 'The cost of an entry with four commands is divided equally among the commands.',
       }),
       metricsRow({
         name: 'two entries with three commands each',
@@ -576,8 +499,8 @@ test('measures the cost of replication in the steady phase', async () => {
           3,
         ),
         metrics: steadyMetrics,
-        because: 'Round trips are counted per entry, however many commands it has.',
         explains: ['steady.roundTripsToCommit'],
+        because: 'Round trips are counted per entry, however many commands it has.',
       }),
       metricsRow({
         name: 'one entry, and a failed pre-vote',
@@ -586,14 +509,14 @@ test('measures the cost of replication in the steady phase', async () => {
           ...oneEntry,
           ...at(
             150,
-            vote(2, { preVote: true, lastLogIndex: 2 }),
-            sentReply(vote(2, { preVote: true, lastLogIndex: 2 }), { term: 1, voteGranted: false }),
+            requestVote(2, { preVote: true, lastLogIndex: 2 }),
+            sentReply(requestVote(2, { preVote: true, lastLogIndex: 2 }), { term: 1, voteGranted: false }),
           ),
           ...raftEnding(2),
         ]),
         metrics: steadyMetrics,
-        because: 'A request for a vote is neither replication nor a heartbeat, and neither is its reply.',
         explains: perCommandMetrics,
+        because: 'A request for a vote is neither replication nor a heartbeat, and neither is its reply.',
       }),
       metricsRow({
         name: 'a client request that is rejected',
@@ -605,8 +528,8 @@ test('measures the cost of replication in the steady phase', async () => {
           ...raftEnding(3, 1, 2),
         ]),
         metrics: steadyMetrics,
-        because: 'Divide the number of messages by the number of committed commands. Ignore uncommitted commands.',
         explains: perCommandMetrics,
+        because: 'Divide the number of messages by the number of committed commands. Ignore uncommitted commands.',
       }),
       metricsRow({
         name: 'a client request that gets no reply',
@@ -620,8 +543,8 @@ test('measures the cost of replication in the steady phase', async () => {
           ...raftEnding(3),
         ]),
         metrics: steadyMetrics,
-        because: 'The messages for both entries count, but only the second command counts as committed.',
         explains: perCommandMetrics,
+        because: 'The messages for both entries count, but only the second command counts as committed.',
       }),
       metricsRow({
         name: 'messages before the first request',
@@ -634,25 +557,20 @@ test('measures the cost of replication in the steady phase', async () => {
         metrics: steadyMetrics,
         because: 'The steady phase starts at the first client request.',
       }),
-      tagged(
-        'shared-message',
-        metricsRow({
-          name: 'one AppendEntries carries three entries',
-          trace: traceOf('raft', [
-            ...raftStartup,
-            ...[1, 2, 3].map((number) => clientRequest(number, 100)),
-            ...at(
-              100,
-              ...exchangesWithPeers((to) => append(1, 1, [entry(1, 1), entry(1, 2), entry(1, 3)], to), success),
-            ),
-            ...[1, 2, 3].map((number) => clientReply(number, 116)),
-            ...raftEnding(4),
-          ]),
-          metrics: steadyMetrics,
-          because: 'A message counts once, however many entries it carries.',
-          explains: perCommandMetrics,
-        }),
-      ),
+      metricsRow({
+        name: 'one AppendEntries carries three entries',
+        tags: ['shared-message'],
+        trace: traceOf('raft', [
+          ...raftStartup,
+          ...[1, 2, 3].map((number) => clientRequest(number, 100)),
+          ...at(100, ...exchangesWithPeers((to) => append(1, 1, [entry(1, 1), entry(1, 2), entry(1, 3)], to), success)),
+          ...[1, 2, 3].map((number) => clientReply(number, 116)),
+          ...raftEnding(4),
+        ]),
+        metrics: steadyMetrics,
+        explains: perCommandMetrics,
+        because: 'A message counts once, however many entries it carries.',
+      }),
       metricsRow({
         name: 'messages in the same millisecond as the start and the end of the phase',
         trace: traceOf('raft', [
@@ -689,17 +607,17 @@ test('measures the cost of replication in the steady phase', async () => {
           ...commitAtS2(2, 160, [accept(n2, 2, command(2))]),
         ]),
         metrics: steadyMetrics,
+        explains: perCommandMetrics,
         because:
           'A decide message for one slot carries an entry. A decide message with chosenUpTo does not, and ' +
           'neither does a heartbeat.',
-        explains: perCommandMetrics,
       }),
       metricsRow({
         name: 'a faster network',
         trace: traceOf('raft', [...raftStartup, ...oneEntry, ...raftEnding(2)], 1, 5),
         metrics: steadyMetrics,
-        because: 'A round trip takes trace.roundTripMs, which depends on the network.',
         explains: ['steady.roundTripsToCommit'],
+        because: 'A round trip takes trace.roundTripMs, which depends on the network.',
       }),
       metricsRow({
         name: 'a commit that is confirmed after the steady phase',
@@ -711,106 +629,22 @@ test('measures the cost of replication in the steady phase', async () => {
   });
 });
 
-/** S1 stops receiving messages, appends entries 2 and 3, and crashes before it can commit them. */
-const raftUntilCrash = [
-  ...at(200, deafened),
-  clientRequest(2, 200),
-  clientRequest(3, 200),
-  ...at(201, append(1, 2, [entry(1, 2)]), append(1, 2, [entry(1, 2), entry(1, 3)])),
-  ...at(300, crashed),
-];
-const raftElection = at(450, ...winsElection('S2', 2, 4));
-const catchUpIn = (term: number): readonly LabEvent[] =>
-  at(460, ...acknowledged(append(term, 2, [entry(1, 2), entry(1, 3), { term, command: noop }])));
-const newEntryIn = (term: number, number = 4): readonly LabEvent[] =>
-  commitAtS2(number, 480, [append(term, 5, [entry(term, number)], 'S3', term)]);
-const [catchUpMessages, raftNewEntry] = [catchUpIn(2), newEntryIn(2)];
-const afterChange = at(510, ...acknowledged(append(2, 5, [entry(2, 4)], 'S3', 2)));
-
-const raftChangeTrace = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
-  traceOf('raft', [...raftStartup, ...oneEntry, ...raftUntilCrash, ...events.flat()]);
-
-/** S1 commits slot 1, stops receiving messages, proposes slots 2 and 3, and crashes before it can commit them. */
-const paxosUntilCrash = [
-  ...paxosStartup,
-  clientRequest(1, 100),
-  ...at(100, ...exchangesWithPeers((to) => accept(n1, 1, command(1), to, 'S1'), { type: 'accepted', n: n1, slot: 1 })),
-  clientReply(1, 116),
-  ...at(200, deafened),
-  clientRequest(2, 200),
-  clientRequest(3, 200),
-  ...at(
-    201,
-    accept(n1, 2, command(2), 'S2', 'S1'),
-    accept(n1, 3, command(3), 'S2', 'S1'),
-    accept(n1, 3, command(3), 'S3', 'S1'),
-  ),
-  ...at(300, crashed),
-];
-const paxosElection = at(450, ...winsBallot('S2', n2, 2, [{ slot: 3, n: n1, v: command(3) }]));
-const votesOfS3 = [{ slot: 1, n: n1, v: command(1) }];
-const n3 = ballot(3, 'S2');
-const reproposals = at(
-  460,
-  accept(n2, 2, command(2)),
-  sentReply(accept(n2, 2, command(2)), { type: 'accepted', n: n2, slot: 2 }),
-  accept(n2, 3, command(3)),
-  sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
-);
-const newSlotUnder = (n: Plain): readonly LabEvent[] => commitAtS2(4, 480, [accept(n, 4, command(4))]);
-const paxosNewEntry = newSlotUnder(n2);
-
-function learnsSlot1(leader: string, n: Plain, v: Plain): readonly Sent[] {
-  const request = sentRequest('S3', leader, { type: 'catchUp', n, fromSlot: 1 });
-  return [request, sentReply(request, { type: 'known', n, values: [{ slot: 1, v }] })];
-}
-
-const paxosChangeTrace = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
-  traceOf('multi-paxos', [...paxosUntilCrash, ...events.flat()]);
-
-/** A larger cluster and backlog than in the other traces, so that a formula in either gives a different number. */
-function largeBacklogTrace(): RunTrace {
-  const backlog = [2, 3, 4, 5, 6, 7, 8];
-  const entries = backlog.map((number) => entry(1, number));
-  const trace = traceOf('raft', [
-    ...at(1, ...winsElection('S1', 1, 0, ['S2', 'S3']), ...firstNoop),
-    ...oneEntry,
-    ...at(150, ...['S4', 'S5'].map((to) => append(1, 0, [{ term: 1, command: noop }, entry(1, 1)], to))),
-    ...at(200, deafened),
-    ...backlog.map((number) => clientRequest(number, 200)),
-    ...at(201, append(1, 2, entries)),
-    ...at(300, crashed),
-    ...at(450, ...winsElection('S2', 2, 9, ['S3', 'S4'])),
-    ...commitAtS2(
-      9,
-      480,
-      ['S3', 'S4', 'S5'].map((to) => append(2, 2, [...entries, entry(2, 9)], to)),
-    ),
-  ]);
-  const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
-  return {
-    ...trace,
-    servers,
-    spec: { ...trace.spec, n: servers.length, faults: { loss: 0, uncommitted: backlog.length } },
-  };
-}
-
 test('measures a leader change until the first new entry is committed', async () => {
   await table({
     rule: comparisonRules.change,
     rows: [
       metricsRow({
         name: 'Raft, an election and a new entry',
-        trace: raftChangeTrace(raftElection, catchUpMessages, raftNewEntry, afterChange),
+        trace: raftChangeTrace(raftElection, raftCatchUp, raftNewEntry, raftAfterChange),
         metrics: changeMetrics,
+        explains: ['change.messages', 'change.entriesCarried', 'change.msToNewCommit'],
         because:
           'The leader change lasts from the crash until the client gets its reply for entry 4. Later events ' +
           "don't count.",
-        explains: ['change.messages', 'change.entriesCarried', 'change.msToNewCommit'],
       }),
       metricsRow({
         name: 'Raft, with a message in the same millisecond as the end of the leader change',
-        trace: raftChangeTrace(raftElection, catchUpMessages, raftNewEntry, at(500, ...afterChange.slice(0, 1))),
+        trace: raftChangeTrace(raftElection, raftCatchUp, raftNewEntry, at(500, ...raftAfterChange.slice(0, 1))),
         metrics: changeMetrics,
         because:
           'An event that comes after the reply for entry 4 is not part of the leader change, even with the same ' +
@@ -821,20 +655,20 @@ test('measures a leader change until the first new entry is committed', async ()
         trace: raftChangeTrace(
           raftElection,
           at(455, ...acknowledged(append(2, 2, []))),
-          catchUpMessages,
+          raftCatchUp,
           raftNewEntry,
-          afterChange,
+          raftAfterChange,
         ),
         metrics: changeMetrics,
-        because: "Heartbeats don't count towards change.messages, in either stack.",
         explains: ['change.messages'],
+        because: "Heartbeats don't count towards change.messages, in either stack.",
       }),
       metricsRow({
         name: 'Raft, with failed elections before the successful one',
         trace: raftChangeTrace(
           at(
             440,
-            vote(2),
+            requestVote(2),
             sentRequest('S3', 'S2', {
               type: 'RequestVote',
               term: 2,
@@ -842,15 +676,15 @@ test('measures a leader change until the first new entry is committed', async ()
               lastLogIndex: 2,
               lastLogTerm: 1,
             }),
-            vote(3),
+            requestVote(3),
           ),
-          at(450, vote(4), ...winsElection('S2', 4, 4)),
-          catchUpIn(4),
-          newEntryIn(4),
+          at(450, requestVote(4), ...winsElection('S2', 4, 4)),
+          raftCatchUpIn(4),
+          raftNewEntryIn(4),
         ),
         metrics: changeMetrics,
-        because: 'Each pair of server and term is one attempt, however many messages the server sends.',
         explains: ['change.electionsTried'],
+        because: 'Each pair of server and term is one attempt, however many messages the server sends.',
       }),
       metricsRow({
         name: 'Raft, with a reply after the crash for an entry requested before it',
@@ -875,8 +709,8 @@ test('measures a leader change until the first new entry is committed', async ()
         trace: raftChangeTrace(
           [clientRequest(4, 440), clientReply(4, 440, false)].map(atS2),
           raftElection,
-          catchUpMessages,
-          newEntryIn(2, 5),
+          raftCatchUp,
+          raftNewEntryIn(2, 5),
         ),
         metrics: changeMetrics,
         because: "A rejected request is not a commit, so it doesn't end the leader change.",
@@ -890,34 +724,34 @@ test('measures a leader change until the first new entry is committed', async ()
           clientReply(2, 250, false),
           ...raftUntilCrash.slice(-1),
           ...raftElection,
-          ...catchUpMessages,
+          ...raftCatchUp,
           ...raftNewEntry,
         ]),
         metrics: changeMetrics,
-        because: 'A rejected request is not a commit, so entries 2 and 3 both count as uncommitted.',
         explains: ['change.uncommitted'],
+        because: 'A rejected request is not a commit, so entries 2 and 3 both count as uncommitted.',
       }),
       metricsRow({
         name: 'Raft, where the new leader sends entries from an earlier term',
-        trace: raftChangeTrace(raftElection, at(455, append(2, 2, [entry(1, 2)])), catchUpMessages, raftNewEntry),
+        trace: raftChangeTrace(raftElection, at(455, append(2, 2, [entry(1, 2)])), raftCatchUp, raftNewEntry),
         metrics: changeMetrics,
-        because: 'A Raft entry keeps its term under a new leader, so no entry is re-stamped.',
         explains: ['change.entriesRestamped'],
+        because: 'A Raft entry keeps its term under a new leader, so no entry is re-stamped.',
       }),
       metricsRow({
         name: 'Multi-Paxos, where the new leader proposes the reported values again',
         trace: paxosChangeTrace(paxosElection, reproposals, paxosNewEntry),
         metrics: changeMetrics,
+        explains: ['change.messages', 'change.entriesCarried', 'change.entriesRestamped'],
         because:
           'The new leader proposes the reported values again under its own ballot. These proposals are part of the leader change.',
-        explains: ['change.messages', 'change.entriesCarried', 'change.entriesRestamped'],
       }),
       metricsRow({
         name: 'Multi-Paxos, where two messages propose the same old value again',
         trace: paxosChangeTrace(paxosElection, reproposals, at(470, accept(n2, 3, command(3), 'S1')), paxosNewEntry),
         metrics: changeMetrics,
-        because: 'A slot counts once, even if two messages carry it.',
         explains: ['change.entriesRestamped'],
+        because: 'A slot counts once, even if two messages carry it.',
       }),
       metricsRow({
         name: 'Multi-Paxos, where an old value is proposed again under two new ballots',
@@ -928,8 +762,8 @@ test('measures a leader change until the first new entry is committed', async ()
           newSlotUnder(n3),
         ),
         metrics: changeMetrics,
-        because: 'A slot counts once, even if it gets two new ballots.',
         explains: ['change.entriesRestamped'],
+        because: 'A slot counts once, even if it gets two new ballots.',
       }),
       metricsRow({
         name: 'Multi-Paxos, where a value was sent under two ballots before the crash',
@@ -943,10 +777,10 @@ test('measures a leader change until the first new entry is committed', async ()
           ...newSlotUnder(n3),
         ]),
         metrics: changeMetrics,
+        explains: ['change.entriesRestamped'],
         because:
           'The promise reports the older ballot of slot 1. A message already carried this command with that ballot, so the ' +
           'entry is not re-stamped.',
-        explains: ['change.entriesRestamped'],
       }),
       metricsRow({
         name: 'Multi-Paxos, where a no-op fills a slot',
@@ -957,8 +791,8 @@ test('measures a leader change until the first new entry is committed', async ()
           paxosNewEntry,
         ),
         metrics: changeMetrics,
-        because: 'No message carried this no-op before the leader change, so it does not count as re-stamped.',
         explains: ['change.entriesRestamped'],
+        because: 'No message carried this no-op before the leader change, so it does not count as re-stamped.',
       }),
       metricsRow({
         name: 'Multi-Paxos, where a server catches up on chosen values',
@@ -969,8 +803,8 @@ test('measures a leader change until the first new entry is committed', async ()
           paxosNewEntry,
         ),
         metrics: changeMetrics,
-        because: 'Sending entries in a catch-up reply does not re-stamp them.',
         explains: ['change.entriesRestamped'],
+        because: 'Sending entries in a catch-up reply does not re-stamp them.',
       }),
       metricsRow({
         name: 'Multi-Paxos, where a value was sent without a ballot before the crash',
@@ -988,8 +822,8 @@ test('measures a leader change until the first new entry is committed', async ()
           ...commitAtS2(2, 480, [accept(n2, 3, command(2))]),
         ]),
         metrics: changeMetrics,
-        because: 'No message before the crash carries slot 1 with a stamp, so it does not count as re-stamped.',
         explains: ['change.entriesRestamped'],
+        because: 'No message before the crash carries slot 1 with a stamp, so it does not count as re-stamped.',
       }),
       metricsRow({
         name: 'Multi-Paxos, with prepares from several servers',
@@ -1005,8 +839,8 @@ test('measures a leader change until the first new entry is committed', async ()
           paxosNewEntry,
         ),
         metrics: changeMetrics,
-        because: 'Each pair of server and ballot is one attempt, however many prepares the server sends.',
         explains: ['change.electionsTried'],
+        because: 'Each pair of server and ballot is one attempt, however many prepares the server sends.',
       }),
       metricsRow({
         name: 'Multi-Paxos, with heartbeats in between',
@@ -1017,8 +851,8 @@ test('measures a leader change until the first new entry is committed', async ()
           paxosNewEntry,
         ),
         metrics: changeMetrics,
-        because: "Heartbeats don't count towards change.messages, in either stack.",
         explains: ['change.messages'],
+        because: "Heartbeats don't count towards change.messages, in either stack.",
       }),
       metricsRow({
         name: 'Multi-Paxos, where equal ballots list their fields in a different order',
@@ -1037,20 +871,18 @@ test('measures a leader change until the first new entry is committed', async ()
           paxosNewEntry,
         ),
         metrics: changeMetrics,
+        explains: ['change.entriesRestamped', 'change.electionsTried'],
         because:
           "The order of a ballot's fields makes neither a new attempt nor a new stamp. countDistinct ignores it.",
-        explains: ['change.entriesRestamped', 'change.electionsTried'],
       }),
-      tagged(
-        'large-backlog',
-        metricsRow({
-          name: 'Raft, with five servers and seven uncommitted entries',
-          trace: largeBacklogTrace(),
-          metrics: changeMetrics,
-          because: 'A message counts once, however many entries it carries. An entry counts each time it is sent.',
-          explains: ['change.messages', 'change.entriesCarried'],
-        }),
-      ),
+      metricsRow({
+        name: 'Raft, with five servers and seven uncommitted entries',
+        tags: ['large-backlog'],
+        trace: largeBacklogTrace(),
+        metrics: changeMetrics,
+        explains: ['change.messages', 'change.entriesCarried'],
+        because: 'A message counts once, however many entries it carries. An entry counts each time it is sent.',
+      }),
       metricsRow({
         name: 'a leader change with no uncommitted entries',
         trace: traceOf('raft', [
@@ -1068,8 +900,8 @@ test('measures a leader change until the first new entry is committed', async ()
         name: 'Raft, with a commit that is confirmed just before the crash',
         trace: lateReplyTrace,
         metrics: changeMetrics,
-        because: 'Every commit that is confirmed before the crash counts, even after the steady phase.',
         explains: ['change.uncommitted'],
+        because: 'Every commit that is confirmed before the crash counts, even after the steady phase.',
       }),
       metricsRow({
         name: 'Raft, with a message in the same millisecond as the crash, but before it',
@@ -1079,7 +911,7 @@ test('measures a leader change until the first new entry is committed', async ()
           ...raftUntilCrash.slice(0, -1),
           ...at(300, append(1, 2, [entry(1, 2), entry(1, 3)]), crashed),
           ...raftElection,
-          ...catchUpMessages,
+          ...raftCatchUp,
           ...raftNewEntry,
         ]),
         metrics: changeMetrics,
@@ -1088,9 +920,13 @@ test('measures a leader change until the first new entry is committed', async ()
       metricsRow({
         name: 'Raft, with a pre-vote before the election',
         trace: raftChangeTrace(
-          at(430, vote(2, { preVote: true }), sentReply(vote(2, { preVote: true }), { term: 1, voteGranted: true })),
+          at(
+            430,
+            requestVote(2, { preVote: true }),
+            sentReply(requestVote(2, { preVote: true }), { term: 1, voteGranted: true }),
+          ),
           raftElection,
-          catchUpMessages,
+          raftCatchUp,
           raftNewEntry,
         ),
         metrics: changeMetrics,
@@ -1110,8 +946,8 @@ test('measures a leader change until the first new entry is committed', async ()
           ...commitAtS2(2, 480, [accept(3, 1, command(1)), accept(3, 2, command(2))]),
         ]),
         metrics: changeMetrics,
-        because: 'The ballot 0 is an attempt too. Only `undefined` means that a message is none.',
         explains: ['change.electionsTried'],
+        because: 'The ballot 0 is an attempt too. Only `undefined` means that a message is none.',
       }),
       metricsRow({
         name: 'Raft, with an entry that is submitted in the steady phase, and is still not committed at the crash',
@@ -1125,13 +961,13 @@ test('measures a leader change until the first new entry is committed', async ()
           ...at(201, append(1, 2, [entry(1, 2), entry(1, 3)])),
           ...at(300, crashed),
           ...raftElection,
-          ...catchUpMessages,
+          ...raftCatchUp,
           ...raftNewEntry,
         ]),
         metrics: changeMetrics,
+        explains: ['change.uncommitted'],
         because:
           "Entries 2 and 3 both count as uncommitted. It doesn't matter how long before the crash they were submitted.",
-        explains: ['change.uncommitted'],
       }),
     ],
   });

@@ -1,6 +1,8 @@
-import { drawCluster, drawList, type Random } from '#harness/suite';
+// Random messages and traces for `fuzz.ts`. Unlike the hand-written traces, these need not be possible runs.
+
+import { drawCluster, drawList, noop, type Random } from '#harness/suite';
 import type { Carried, LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
-import { command, noop, sentReply, sentRequest, type Fields } from './rows.ts';
+import { command, sentReply, sentRequest, type Fields } from './calls.ts';
 
 /** Builds the term or ballot that server `id` uses in election round `round`. */
 type StampFormat = (round: number, id: string) => Plain;
