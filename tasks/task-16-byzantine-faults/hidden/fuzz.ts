@@ -1,3 +1,5 @@
+// Random calls and attacks. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   classOf,
   classRow,
@@ -72,7 +74,7 @@ export const classifyTarget = property({
     const seen = drawHistory(random);
     const because =
       'Return the weakest class that explains the observations, and a witness that is enough to prove that class.';
-    return classRow({ name: 'a generated history', is: classOf(seen), seen, because });
+    return classRow({ name: 'a generated history', seen, is: classOf(seen), because });
   },
 });
 

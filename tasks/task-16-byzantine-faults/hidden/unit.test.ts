@@ -1,64 +1,50 @@
+// Calls the learner's functions directly. `classifyFault` must name the weakest fault class that explains what was
+// seen, and `withstands` must know which faults each protocol tolerates. The wrapper `byzantine` must misbehave as each
+// behaviour says, and `withChecksum` must turn a corrupted message into a lost one.
+
 import {
-  canonicalText,
   classRow,
   faultsRules,
   hearsRow,
-  pbftMessages,
-  plainProblem,
-  putOp,
   replicasOf,
   repliesRow,
-  requestOf,
   results,
   sample,
   sendsOver,
   sendsRow,
   table,
-  tagged,
   test,
   wireRows,
-  wrong,
-  type Row,
 } from '#harness/suite';
-import type { Adversaries, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
+import type { Message } from '#tasks/task-16-byzantine-faults';
+import {
+  accused,
+  append,
+  arrived,
+  bitFlipper,
+  doubleVoter,
+  garbled,
+  late,
+  lost,
+  missed,
+  paxos,
+  pbft,
+  prepare,
+  putA,
+  putB,
+  raft,
+  requestVote,
+  restarted,
+  sent,
+  signed,
+  silent,
+  tendermint,
+  unheard,
+  votesForPutB,
+  withChecksums,
+} from './calls.ts';
 import { checksumTarget, toleranceTarget, wrapperTarget } from './fuzz.ts';
-
-// Observations about S1.
-
-const sent = (to = 'S2', message = 'a heartbeat'): Observation => ({ kind: 'sent', to, message });
-const signed = (place: string, value: string): Observation => ({ kind: 'signed', place, value });
-const missed = (to = 'S2', message = 'a heartbeat'): Observation => ({ kind: 'missed', to, message });
-const late = (to = 'S2', message = 'a heartbeat'): Observation => ({ kind: 'late', to, message });
-const restarted: Observation = { kind: 'restarted' };
-const lost = (to: string, message = 'a heartbeat'): Observation => ({ kind: 'lost', to, message });
-const arrived = (to: string, message = 'a heartbeat'): Observation => ({ kind: 'arrived', to, message });
-const garbled = (to: string, message = 'a heartbeat'): Observation => ({ kind: 'garbled', to, message });
-const unheard = (by: string): Observation => ({ kind: 'unheard', by });
-const accused = (by: string, place: string, value: string): Observation => ({ kind: 'accused', by, place, value });
-
-/** `classRow` judges a witness apart from the other observations, so it can't see that a restart excuses part of it. */
-function excusedWitnessRow(): Row {
-  const row = classRow({
-    name: 'the node misses one message before its restart, and skips another after it',
-    is: 'omission',
-    seen: [missed(), restarted, missed('S3'), sent()],
-    because: 'The restart excuses the first missed message, so only the second one proves an omission.',
-  });
-  return {
-    ...row,
-    check: (outcomes) => {
-      const problem = row.check?.(outcomes);
-      if (problem !== undefined) return problem;
-      const { witness } = outcomes.at(-1)?.result as { readonly witness: readonly number[] };
-      return witness.includes(2)
-        ? undefined
-        : plainProblem(
-            `its witness [${witness.join(', ')}] lacks position 2, the message missed after the restart`,
-            wrong.result('witness'),
-          );
-    },
-  };
-}
+import { excusedWitnessRow, flipsVaryRow, toleranceRow } from './rows.ts';
 
 test('classifies silence as a crash and skipped messages as an omission', () =>
   table({
@@ -66,66 +52,72 @@ test('classifies silence as a crash and skipped messages as an omission', () =>
     rows: [
       classRow({
         name: 'nothing was observed',
-        is: 'none',
         seen: [],
+        is: 'none',
         because: 'No observation shows a fault in this node.',
       }),
       classRow({
         name: 'the node works normally',
-        is: 'none',
         seen: [sent(), arrived('S2'), signed('vote in term 1', 'S2'), arrived('S2', 'a vote')],
+        is: 'none',
         because: 'The node sends every message that it should.',
       }),
       classRow({
         name: 'the node goes silent',
-        is: 'crash',
         seen: [sent(), arrived('S2'), missed(), missed('S3'), missed()],
+        is: 'crash',
         because: "A crash explains the node's silence, so there is no need to assume a Byzantine fault.",
       }),
       classRow({
         name: 'the node never sends anything',
-        is: 'crash',
         seen: [missed('S3', 'a vote'), unheard('S3'), missed()],
+        is: 'crash',
         because: 'The node may have crashed before it sent anything.',
       }),
       classRow({
         name: 'the node stops and restarts',
-        is: 'crash',
         seen: [sent(), restarted, sent()],
+        is: 'crash',
         because: 'A node that crashes may come back.',
       }),
       classRow({
         name: 'the node goes silent, restarts and then works normally',
-        is: 'crash',
         seen: [sent(), missed(), missed('S3'), restarted, sent(), sent('S3')],
+        is: 'crash',
         because: 'The node skips messages only before its restart, so a crash explains all of them.',
       }),
       classRow({
         name: 'the node crashes repeatedly',
-        is: 'crash',
         seen: [sent(), missed(), restarted, sent(), missed('S3'), restarted, sent()],
+        is: 'crash',
         because: 'Each period of silence ends with a restart, so a crash explains each period.',
       }),
       classRow({
         name: 'the node skips a message and keeps running',
-        is: 'omission',
         seen: [sent(), missed('S3'), sent(), arrived('S2')],
+        is: 'omission',
         because:
           'The node keeps sending, so it has not crashed. Skipping a message is an omission, not a Byzantine fault.',
       }),
       classRow({
         name: 'the node replies to some peers but never to others',
-        is: 'omission',
         seen: [missed('S3'), signed('vote in term 1', 'S2'), missed('S3'), signed('vote in term 2', 'S2')],
+        is: 'omission',
         because: "The node votes, so it has not crashed, and its votes don't conflict.",
       }),
       classRow({
         name: 'the node crashes, restarts and then skips a message',
-        is: 'omission',
         seen: [missed(), restarted, sent(), missed('S3'), sent()],
+        is: 'omission',
         because: "A crash doesn't explain the message that the node skipped after its restart.",
       }),
-      excusedWitnessRow(),
+      excusedWitnessRow({
+        name: 'the node misses one message before its restart, and skips another after it',
+        seen: [missed(), restarted, missed('S3'), sent()],
+        is: 'omission',
+        missedAfterRestartAt: 2,
+        because: 'The restart excuses the first missed message, so only the second one proves an omission.',
+      }),
     ],
   }));
 
@@ -135,13 +127,12 @@ test('does not blame a node for network faults', () =>
     rows: [
       classRow({
         name: 'a message is lost',
-        is: 'none',
         seen: [sent(), lost('S2'), sent(), arrived('S2')],
+        is: 'none',
         because: "The node sent the message. Losing it is the network's fault.",
       }),
       classRow({
         name: 'all messages on one link are lost',
-        is: 'none',
         seen: [
           sent('S2'),
           lost('S2'),
@@ -153,65 +144,66 @@ test('does not blame a node for network faults', () =>
           sent('S3'),
           arrived('S3'),
         ],
+        is: 'none',
         because: "If a link is cut in one direction, that is the network's fault.",
       }),
       classRow({
         name: 'a message is duplicated',
-        is: 'none',
         seen: [sent(), arrived('S2'), arrived('S2')],
+        is: 'none',
         because: 'The node sent the message once. The network duplicated it.',
       }),
       classRow({
         name: 'messages are reordered',
-        is: 'none',
         seen: [
           sent('S2', 'the first'),
           sent('S2', 'the second'),
           arrived('S2', 'the second'),
           arrived('S2', 'the first'),
         ],
+        is: 'none',
         because: "The network may reorder messages. That is not the node's fault.",
       }),
       classRow({
         name: 'a message is corrupted in transit',
-        is: 'none',
         seen: [sent(), garbled('S2'), sent('S3'), arrived('S3')],
+        is: 'none',
         because: 'The node sent the message correctly. The network corrupted it.',
       }),
       classRow({
         name: "other nodes stop receiving the node's messages",
-        is: 'none',
         seen: [sent('S2'), sent('S3'), unheard('S2'), unheard('S3'), sent('S2')],
+        is: 'none',
         because: "The node keeps sending. If its messages don't arrive, the network is partitioned.",
       }),
       classRow({
         name: 'other nodes hear nothing from the node, but no message was due',
-        is: 'none',
         seen: [unheard('S2'), unheard('S3')],
+        is: 'none',
         because: 'A timeout shows that no message arrived, not that the sender is faulty.',
       }),
       classRow({
         name: 'the node is slow',
-        is: 'none',
         seen: [sent(), late(), arrived('S2')],
+        is: 'none',
         because: 'The model sets no limit on how slow a node may be, so a late message is not a fault.',
       }),
       classRow({
         name: 'the node sends the same message twice',
-        is: 'none',
         seen: [sent(), sent(), signed('vote in term 1', 'S2'), signed('vote in term 1', 'S2')],
+        is: 'none',
         because: 'Repeating a message is neither a Byzantine fault nor an omission.',
       }),
       classRow({
         name: 'the node crashes, and the network also loses and corrupts messages',
-        is: 'crash',
         seen: [sent('S3'), lost('S3'), unheard('S3'), missed(), garbled('S2'), unheard('S2')],
+        is: 'crash',
         because: "A missing message is the node's fault only if the node did not send it.",
       }),
       classRow({
         name: 'the node skips a message, and the network duplicates other messages',
-        is: 'omission',
         seen: [sent(), arrived('S2'), missed('S3'), arrived('S2'), sent(), lost('S2')],
+        is: 'omission',
         because:
           'The node skipped a message and then sent another one. That is an omission, regardless of what the network did.',
       }),
@@ -224,13 +216,12 @@ test('classifies a node as Byzantine only if it signs conflicting values', () =>
     rows: [
       classRow({
         name: 'two votes in one term',
-        is: 'byzantine',
         seen: [signed('vote in term 3', 'S2'), signed('vote in term 3', 'S3')],
+        is: 'byzantine',
         because: 'A correct node signs only one vote per term.',
       }),
       classRow({
         name: 'two digests for one sequence number, with other messages in between',
-        is: 'byzantine',
         seen: [
           sent(),
           signed('pre-prepare 1 of view 0', 'a1'),
@@ -239,57 +230,57 @@ test('classifies a node as Byzantine only if it signs conflicting values', () =>
           missed('S3'),
           signed('pre-prepare 1 of view 0', 'c4'),
         ],
+        is: 'byzantine',
         because: "The node signed two different digests for one sequence number. The messages in between don't matter.",
       }),
       classRow({
         name: 'the node signs an empty string and another value for the same prepare',
-        is: 'byzantine',
         seen: [signed('prepare 1', ''), signed('prepare 1', 'a1')],
+        is: 'byzantine',
         because: 'An empty string is a value like any other.',
       }),
       classRow({
         name: 'three votes in one term, two of them equal',
-        is: 'byzantine',
         seen: [signed('vote in term 3', 'S2'), signed('vote in term 3', 'S2'), signed('vote in term 3', 'S3')],
+        is: 'byzantine',
         because: 'The first vote and the last vote conflict.',
       }),
       classRow({
         name: 'two votes in two terms',
-        is: 'none',
         seen: [signed('vote in term 3', 'S2'), signed('vote in term 4', 'S3')],
+        is: 'none',
         because: 'A node may vote once in each term.',
       }),
       classRow({
         name: 'the same value in different votes',
-        is: 'none',
         seen: [signed('prepare 1', 'a1'), signed('prepare 2', 'a1'), signed('commit 1', 'a1')],
+        is: 'none',
         because: 'Prepare 1, prepare 2 and commit 1 are three different votes.',
       }),
       classRow({
         name: 'another node claims that this node voted twice',
-        is: 'none',
         seen: [signed('vote in term 3', 'S2'), accused('S3', 'vote in term 3', 'S3')],
+        is: 'none',
         because: 'The accuser shows no signature, so the accusation may be false.',
       }),
       classRow({
         name: 'several nodes accuse this node',
-        is: 'none',
         seen: [
           accused('S2', 'vote in term 3', 'S2'),
           accused('S3', 'vote in term 3', 'S3'),
           accused('S4', 'vote in term 3', 'S4'),
         ],
+        is: 'none',
         because: "Accusations from other nodes don't prove what this node sent.",
       }),
       classRow({
         name: "the node's vote is corrupted in transit",
-        is: 'none',
         seen: [signed('vote in term 3', 'S2'), garbled('S3', 'vote in term 3'), arrived('S2', 'vote in term 3')],
+        is: 'none',
         because: 'The message that arrived is not the one that the node signed.',
       }),
       classRow({
         name: 'conflicting votes, mixed with other faults',
-        is: 'byzantine',
         seen: [
           missed(),
           restarted,
@@ -300,6 +291,7 @@ test('classifies a node as Byzantine only if it signs conflicting values', () =>
           missed(),
           restarted,
         ],
+        is: 'byzantine',
         because: 'Only a Byzantine fault explains two conflicting votes.',
       }),
     ],
@@ -311,14 +303,13 @@ test('distinguishes a crash from a vote forgotten after a restart', () =>
     rows: [
       classRow({
         name: 'a vote, a restart, and another vote in the same term',
-        is: 'byzantine',
         seen: [signed('vote in term 3', 'S2'), restarted, signed('vote in term 3', 'S3')],
+        is: 'byzantine',
         because:
           "A node writes its vote to disk before it sends it, and a crash doesn't damage the disk. So a crash can't explain a forgotten vote.",
       }),
       classRow({
         name: 'a promise, two restarts, and a message that contradicts the promise',
-        is: 'byzantine',
         seen: [
           signed('ballot 4', 'promised'),
           missed(),
@@ -327,325 +318,249 @@ test('distinguishes a crash from a vote forgotten after a restart', () =>
           restarted,
           signed('ballot 4', 'never heard of'),
         ],
+        is: 'byzantine',
         because: "The promise stays on the node's disk, however often the node restarts.",
       }),
       classRow({
         name: 'a vote, a restart, and the same vote',
-        is: 'crash',
         seen: [signed('vote in term 3', 'S2'), restarted, signed('vote in term 3', 'S2')],
+        is: 'crash',
         because: 'The node restarted and kept its vote.',
       }),
       classRow({
         name: 'a vote, a restart, and a vote in a later term',
-        is: 'crash',
         seen: [signed('vote in term 3', 'S2'), missed(), restarted, signed('vote in term 4', 'S3')],
+        is: 'crash',
         because: 'A node may vote again in a later term.',
       }),
       classRow({
         name: 'an unproven accusation, a restart, and a vote',
-        is: 'crash',
         seen: [accused('S3', 'vote in term 3', 'S3'), restarted, signed('vote in term 3', 'S2')],
+        is: 'crash',
         because: 'Only S3 claims that the node voted before the restart, and S3 shows no signature.',
       }),
     ],
   }));
 
-// The faults that each protocol tolerates.
-
-const doubleVoter = { do: 'double-vote' } as const;
-const silent = { do: 'silent' } as const;
-const bitFlipper = { do: 'bit-flip' } as const;
-
-function toleranceRow(name: string, system: System, faulty: Adversaries, isTolerated: boolean, because: string): Row {
-  return {
-    name,
-    tags: [system.protocol],
-    calls: [{ call: 'withstands', args: [system, faulty] }],
-    returns: isTolerated,
-    because,
-  };
-}
-
-const raft = (n: number, checksum = false): System => ({ protocol: 'raft', n, checksum });
-const pbft = (n: number, checksum = false): System => ({ protocol: 'pbft', n, checksum });
-
 test('knows which faults each protocol tolerates', async () => {
+  // Raft and Paxos need a correct majority and no Byzantine server. PBFT and Tendermint need n ≥ 3f + 1.
   await table({
     rule: faultsRules.bound,
     rows: [
-      tagged(
-        'raft-crash-faults',
-        toleranceRow(
-          'Raft, three servers, one silent',
-          raft(3),
-          { S3: silent },
-          true,
-          'The correct servers are a majority.',
-        ),
-      ),
-      tagged(
-        'raft-crash-faults',
-        toleranceRow(
-          'Raft, four servers, two silent',
-          raft(4),
-          { S3: silent, S4: silent },
-          false,
-          'Two out of four is not a majority. Tolerating f = 2 requires 2f + 1 = 5 servers.',
-        ),
-      ),
-      tagged(
-        'raft-crash-faults',
-        toleranceRow(
-          'Raft, five servers, one silent and one that sends only to S1',
-          raft(5),
-          { S4: silent, S5: { do: 'selective', to: ['S1'] } },
-          true,
-          'Neither faulty server is Byzantine, and three correct servers remain.',
-        ),
-      ),
-      toleranceRow(
-        'Raft, five servers, one Byzantine',
-        raft(5),
-        { S5: doubleVoter },
-        false,
-        'Raft tolerates no Byzantine server, however large the cluster is.',
-      ),
+      toleranceRow({
+        name: 'Raft, three servers, one silent',
+        tags: ['raft-crash-faults'],
+        system: raft(3),
+        faulty: { S3: silent },
+        isTolerated: true,
+        because: 'The correct servers are a majority.',
+      }),
+      toleranceRow({
+        name: 'Raft, four servers, two silent',
+        tags: ['raft-crash-faults'],
+        system: raft(4),
+        faulty: { S3: silent, S4: silent },
+        isTolerated: false,
+        because: 'Two out of four is not a majority. Tolerating f = 2 requires 2f + 1 = 5 servers.',
+      }),
+      toleranceRow({
+        name: 'Raft, five servers, one silent and one that sends only to S1',
+        tags: ['raft-crash-faults'],
+        system: raft(5),
+        faulty: { S4: silent, S5: { do: 'selective', to: ['S1'] } },
+        isTolerated: true,
+        because: 'Neither faulty server is Byzantine, and three correct servers remain.',
+      }),
+      toleranceRow({
+        name: 'Raft, five servers, one Byzantine',
+        system: raft(5),
+        faulty: { S5: doubleVoter },
+        isTolerated: false,
+        because: 'Raft tolerates no Byzantine server, however large the cluster is.',
+      }),
       ...(['replay', 'impersonate', 'puppet'] as const).map((kind) =>
-        toleranceRow(
-          `Raft, five servers, one with the behaviour “${kind}”`,
-          raft(5),
-          { S5: { do: kind } },
-          false,
-          'This fault is neither a crash nor an omission, so it counts as Byzantine.',
-        ),
+        toleranceRow({
+          name: `Raft, five servers, one with the behaviour “${kind}”`,
+          system: raft(5),
+          faulty: { S5: { do: kind } },
+          isTolerated: false,
+          because: 'This fault is neither a crash nor an omission, so it counts as Byzantine.',
+        }),
       ),
-      toleranceRow(
-        'Paxos, three servers, one silent',
-        { protocol: 'paxos', n: 3, checksum: false },
-        { S3: silent },
-        true,
-        'The correct servers are a majority.',
-      ),
-      tagged(
-        'raft-crash-faults',
-        toleranceRow(
-          'Raft, twelve servers, two silent',
-          raft(12),
-          { S11: silent, S12: silent },
-          true,
-          'Ten of twelve are a majority.',
-        ),
-      ),
-      toleranceRow(
-        'Paxos, seven servers, one silent and one that forges messages',
-        { protocol: 'paxos', n: 7, checksum: true },
-        { S6: silent, S7: { do: 'forge-ack' } },
-        false,
-        "A checksum doesn't help, because a Byzantine node can compute a valid checksum for a false message.",
-      ),
-      tagged(
-        'raft-crash-faults',
-        toleranceRow('Raft, three servers, none faulty', raft(3), {}, true, 'There is no fault to tolerate.'),
-      ),
-      toleranceRow(
-        'Raft, three servers, one flips bits',
-        raft(3),
-        { S3: bitFlipper },
-        false,
-        'Without a checksum, receivers accept corrupted messages as valid.',
-      ),
-      tagged(
-        'checksummed-bit-flips',
-        toleranceRow(
-          'Raft with checksums, three servers, one flips bits',
-          raft(3, true),
-          { S3: bitFlipper },
-          true,
+      toleranceRow({
+        name: 'Paxos, three servers, one silent',
+        system: paxos(3),
+        faulty: { S3: silent },
+        isTolerated: true,
+        because: 'The correct servers are a majority.',
+      }),
+      toleranceRow({
+        name: 'Raft, twelve servers, two silent',
+        tags: ['raft-crash-faults'],
+        system: raft(12),
+        faulty: { S11: silent, S12: silent },
+        isTolerated: true,
+        because: 'Ten of twelve are a majority.',
+      }),
+      toleranceRow({
+        name: 'Paxos, seven servers, one silent and one that forges messages',
+        system: withChecksums(paxos(7)),
+        faulty: { S6: silent, S7: { do: 'forge-ack' } },
+        isTolerated: false,
+        because: "A checksum doesn't help, because a Byzantine node can compute a valid checksum for a false message.",
+      }),
+      toleranceRow({
+        name: 'Raft, three servers, none faulty',
+        tags: ['raft-crash-faults'],
+        system: raft(3),
+        faulty: {},
+        isTolerated: true,
+        because: 'There is no fault to tolerate.',
+      }),
+      toleranceRow({
+        name: 'Raft, three servers, one flips bits',
+        system: raft(3),
+        faulty: { S3: bitFlipper },
+        isTolerated: false,
+        because: 'Without a checksum, receivers accept corrupted messages as valid.',
+      }),
+      toleranceRow({
+        name: 'Raft with checksums, three servers, one flips bits',
+        tags: ['checksummed-bit-flips'],
+        system: withChecksums(raft(3)),
+        faulty: { S3: bitFlipper },
+        isTolerated: true,
+        because:
           'Receivers drop a message with a wrong checksum, so the fault becomes an omission. Raft stays safe under omissions.',
-        ),
-      ),
-      toleranceRow(
-        'Paxos with checksums, three servers, two flip bits',
-        { protocol: 'paxos', n: 3, checksum: true },
-        { S2: bitFlipper, S3: bitFlipper },
-        false,
-        'Two of the three servers omit messages, and the remaining server is not a majority.',
-      ),
-      toleranceRow(
-        'Raft with checksums, three servers, one equivocates',
-        raft(3, true),
-        { S3: { do: 'equivocate', to: ['S2'] } },
-        false,
-        "A Byzantine node's false messages have valid checksums.",
-      ),
-      toleranceRow(
-        'Raft, three servers, one slow',
-        raft(3),
-        { S3: { do: 'delay', byMs: 500 } },
-        true,
-        'A slow node is not faulty.',
-      ),
-      tagged(
-        'raft-crash-faults',
-        toleranceRow(
-          'Raft, three servers, one slow and one silent',
-          raft(3),
-          { S2: { do: 'delay', byMs: 500 }, S3: silent },
-          true,
-          'A slow node is not faulty, so S1 and S2 are a majority.',
-        ),
-      ),
-      toleranceRow(
-        'PBFT, four replicas, one slow and one Byzantine',
-        pbft(4),
-        { S3: { do: 'delay', byMs: 500 }, S4: doubleVoter },
-        true,
-        'A slow node is not faulty, so only the Byzantine node counts.',
-      ),
-      toleranceRow(
-        'PBFT, four replicas, one Byzantine',
-        pbft(4),
-        { S1: doubleVoter },
-        true,
-        'Four replicas tolerate one fault: 4 ≥ 3 · 1 + 1.',
-      ),
-      toleranceRow(
-        'PBFT, four replicas, two Byzantine',
-        pbft(4),
-        { S1: doubleVoter, S4: { do: 'equivocate', to: ['S2'] } },
-        false,
-        'Tolerating two Byzantine replicas requires seven replicas: 4 < 3 · 2 + 1.',
-      ),
-      toleranceRow(
-        'PBFT, three replicas, one Byzantine',
-        pbft(3),
-        { S3: doubleVoter },
-        false,
-        'Tolerating one Byzantine replica requires four replicas: 3 < 3 · 1 + 1.',
-      ),
-      toleranceRow(
-        'PBFT, six replicas, two Byzantine',
-        pbft(6),
-        { S5: doubleVoter, S6: { do: 'replay' } },
-        false,
-        "Six replicas can't tolerate two faults: 6 < 3 · 2 + 1.",
-      ),
-      toleranceRow(
-        'PBFT, six replicas, one Byzantine and one silent',
-        pbft(6),
-        { S5: doubleVoter, S6: silent },
-        false,
-        'A silent replica also counts as faulty, so f = 2, and 6 < 3 · 2 + 1.',
-      ),
-      toleranceRow(
-        'PBFT, seven replicas, two Byzantine',
-        pbft(7),
-        { S1: doubleVoter, S7: { do: 'forge-ack' } },
-        true,
-        'Seven replicas tolerate two faults: 7 ≥ 3 · 2 + 1.',
-      ),
-      toleranceRow(
-        'PBFT, twelve replicas, two Byzantine',
-        pbft(12),
-        { S1: doubleVoter, S12: doubleVoter },
-        true,
-        'Twelve replicas tolerate two faults: 12 ≥ 3 · 2 + 1.',
-      ),
-      toleranceRow(
-        'PBFT, 31 replicas, two Byzantine',
-        pbft(31),
-        { S1: doubleVoter, S31: doubleVoter },
-        true,
-        '31 replicas tolerate up to ten Byzantine replicas.',
-      ),
-      toleranceRow(
-        'PBFT with checksums, four replicas, one Byzantine and one that flips bits',
-        pbft(4, true),
-        { S3: bitFlipper, S4: doubleVoter },
-        false,
-        'A replica that omits messages is also faulty. That makes two faults, and this cluster tolerates one.',
-      ),
-      toleranceRow(
-        'Tendermint, four validators, one silent',
-        { protocol: 'tendermint', n: 4, checksum: false },
-        { S4: silent },
-        true,
-        'Four validators tolerate one fault of any kind, including silence.',
-      ),
-      toleranceRow(
-        'Tendermint, four validators, one Byzantine',
-        { protocol: 'tendermint', n: 4, checksum: false },
-        { S4: doubleVoter },
-        true,
-        'Four replicas tolerate one fault: 4 ≥ 3 · 1 + 1.',
-      ),
-      toleranceRow(
-        'Tendermint, nine validators, three Byzantine',
-        { protocol: 'tendermint', n: 9, checksum: true },
-        { S1: doubleVoter, S2: doubleVoter, S3: { do: 'equivocate', to: ['S4'] } },
-        false,
-        "Nine validators can't tolerate three faults: 9 < 3 · 3 + 1.",
-      ),
+      }),
+      toleranceRow({
+        name: 'Paxos with checksums, three servers, two flip bits',
+        system: withChecksums(paxos(3)),
+        faulty: { S2: bitFlipper, S3: bitFlipper },
+        isTolerated: false,
+        because: 'Two of the three servers omit messages, and the remaining server is not a majority.',
+      }),
+      toleranceRow({
+        name: 'Raft with checksums, three servers, one equivocates',
+        system: withChecksums(raft(3)),
+        faulty: { S3: { do: 'equivocate', to: ['S2'] } },
+        isTolerated: false,
+        because: "A Byzantine node's false messages have valid checksums.",
+      }),
+      toleranceRow({
+        name: 'Raft, three servers, one slow',
+        system: raft(3),
+        faulty: { S3: { do: 'delay', byMs: 500 } },
+        isTolerated: true,
+        because: 'A slow node is not faulty.',
+      }),
+      toleranceRow({
+        name: 'Raft, three servers, one slow and one silent',
+        tags: ['raft-crash-faults'],
+        system: raft(3),
+        faulty: { S2: { do: 'delay', byMs: 500 }, S3: silent },
+        isTolerated: true,
+        because: 'A slow node is not faulty, so S1 and S2 are a majority.',
+      }),
+      toleranceRow({
+        name: 'PBFT, four replicas, one slow and one Byzantine',
+        system: pbft(4),
+        faulty: { S3: { do: 'delay', byMs: 500 }, S4: doubleVoter },
+        isTolerated: true,
+        because: 'A slow node is not faulty, so only the Byzantine node counts.',
+      }),
+      toleranceRow({
+        name: 'PBFT, four replicas, one Byzantine',
+        system: pbft(4),
+        faulty: { S1: doubleVoter },
+        isTolerated: true,
+        because: 'Four replicas tolerate one fault: 4 ≥ 3 · 1 + 1.',
+      }),
+      toleranceRow({
+        name: 'PBFT, four replicas, two Byzantine',
+        system: pbft(4),
+        faulty: { S1: doubleVoter, S4: { do: 'equivocate', to: ['S2'] } },
+        isTolerated: false,
+        because: 'Tolerating two Byzantine replicas requires seven replicas: 4 < 3 · 2 + 1.',
+      }),
+      toleranceRow({
+        name: 'PBFT, three replicas, one Byzantine',
+        system: pbft(3),
+        faulty: { S3: doubleVoter },
+        isTolerated: false,
+        because: 'Tolerating one Byzantine replica requires four replicas: 3 < 3 · 1 + 1.',
+      }),
+      toleranceRow({
+        name: 'PBFT, six replicas, two Byzantine',
+        system: pbft(6),
+        faulty: { S5: doubleVoter, S6: { do: 'replay' } },
+        isTolerated: false,
+        because: "Six replicas can't tolerate two faults: 6 < 3 · 2 + 1.",
+      }),
+      toleranceRow({
+        name: 'PBFT, six replicas, one Byzantine and one silent',
+        system: pbft(6),
+        faulty: { S5: doubleVoter, S6: silent },
+        isTolerated: false,
+        because: 'A silent replica also counts as faulty, so f = 2, and 6 < 3 · 2 + 1.',
+      }),
+      toleranceRow({
+        name: 'PBFT, seven replicas, two Byzantine',
+        system: pbft(7),
+        faulty: { S1: doubleVoter, S7: { do: 'forge-ack' } },
+        isTolerated: true,
+        because: 'Seven replicas tolerate two faults: 7 ≥ 3 · 2 + 1.',
+      }),
+      toleranceRow({
+        name: 'PBFT, twelve replicas, two Byzantine',
+        system: pbft(12),
+        faulty: { S1: doubleVoter, S12: doubleVoter },
+        isTolerated: true,
+        because: 'Twelve replicas tolerate two faults: 12 ≥ 3 · 2 + 1.',
+      }),
+      toleranceRow({
+        name: 'PBFT, 31 replicas, two Byzantine',
+        system: pbft(31),
+        faulty: { S1: doubleVoter, S31: doubleVoter },
+        isTolerated: true,
+        because: '31 replicas tolerate up to ten Byzantine replicas.',
+      }),
+      toleranceRow({
+        name: 'PBFT with checksums, four replicas, one Byzantine and one that flips bits',
+        system: withChecksums(pbft(4)),
+        faulty: { S3: bitFlipper, S4: doubleVoter },
+        isTolerated: false,
+        because: 'A replica that omits messages is also faulty. That makes two faults, and this cluster tolerates one.',
+      }),
+      toleranceRow({
+        name: 'Tendermint, four validators, one silent',
+        system: tendermint(4),
+        faulty: { S4: silent },
+        isTolerated: true,
+        because: 'Four validators tolerate one fault of any kind, including silence.',
+      }),
+      toleranceRow({
+        name: 'Tendermint, four validators, one Byzantine',
+        system: tendermint(4),
+        faulty: { S4: doubleVoter },
+        isTolerated: true,
+        because: 'Four replicas tolerate one fault: 4 ≥ 3 · 1 + 1.',
+      }),
+      toleranceRow({
+        name: 'Tendermint, nine validators, three Byzantine',
+        system: withChecksums(tendermint(9)),
+        faulty: { S1: doubleVoter, S2: doubleVoter, S3: { do: 'equivocate', to: ['S4'] } },
+        isTolerated: false,
+        because: "Nine validators can't tolerate three faults: 9 < 3 · 3 + 1.",
+      }),
     ],
   });
+  // Random systems of up to 40 servers, with a number of faulty ones near the bound.
   await sample(toleranceTarget, 80);
 });
 
-// The output of the Byzantine wrappers.
-
-const [x, y] = [pbftMessages(requestOf('C1', 1, putOp('x', 'a'))), pbftMessages(requestOf('C2', 1, putOp('x', 'b')))];
-const append: Message & Record<string, unknown> = {
-  type: 'AppendEntries',
-  term: 2,
-  leaderId: 'S4',
-  prevLogIndex: 1,
-  prevLogTerm: 1,
-  entries: [{ term: 2, command: { op: 'put', key: 'x', value: 'x' } }],
-  leaderCommit: 1,
-};
-const vote: Message & Record<string, unknown> = {
-  type: 'RequestVote',
-  term: 3,
-  candidateId: 'S2',
-  lastLogIndex: 2,
-  lastLogTerm: 2,
-};
-const prepare: Message & Record<string, unknown> = { type: 'prepare', n: 5 };
-const peers = ['S1', 'S2', 'S3'];
-const toS2 = ['S2'];
-const votesForY = ['prepare', 'commit'].flatMap((type) =>
-  peers.map((to) => ({ to, with: { type, digest: y.digest, replica: 'S4' } })),
-);
-
-/**
- * Builds a row that requires the flipped bit to vary with `count`. The index passed to `flip` wraps around, so
- * different counts may hit the same value in one message. The row uses three messages, with 4, 5 and 7 values, because
- * such a collision is unlikely in all three.
- */
-function flipsVaryRow(handler: 'sends' | 'replies'): Row {
-  const common = {
-    name: `bit-flip: ${handler} does not always flip the same bit`,
-    protocol: 'raft',
-    behaviour: bitFlipper,
-    to: 'S1',
-    leaves: 'a flip',
-    because: 'The number that you pass to `flip` must change as `count` grows.',
-  } as const;
-  const rowOf = (message: Message, count: number): Row =>
-    handler === 'sends' ? sendsRow({ ...common, message, count }) : repliesRow({ ...common, reply: message, count });
-  const messages = [vote, append, x.prePrepare('S4')];
-  return {
-    ...rowOf(vote, 0),
-    calls: messages.flatMap((message) => [0, 1, 2, 3].flatMap((count) => rowOf(message, count).calls)),
-    shown: [`byzantine.${handler} with bit-flip: three messages, each with count 0, 1, 2 and 3`],
-    check: (outcomes) =>
-      new Set(outcomes.map(({ result }) => canonicalText(result))).size > messages.length
-        ? undefined
-        : plainProblem('the output does not vary with count', wrong.result()),
-  };
-}
-
 test('sends the messages that each faulty behaviour requires', async () => {
+  // The learner writes only `equivocate`. The other behaviours show that the wrapper passes the other calls on.
   await table({
     rule: faultsRules.shells,
     rows: [
@@ -672,13 +587,13 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'pbft',
         behaviour: silent,
         from: 'S1',
-        message: x.prePrepare('S1'),
+        message: putA.prePrepare('S1'),
         because: 'A silent node sends nothing.',
       }),
       sendsRow({
         name: 'selective: sends to S2',
         protocol: 'raft',
-        behaviour: { do: 'selective', to: toS2 },
+        behaviour: { do: 'selective', to: ['S2'] },
         to: 'S2',
         message: append,
         leaves: 'itself',
@@ -687,7 +602,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
       sendsRow({
         name: 'selective: sends nothing to S3',
         protocol: 'raft',
-        behaviour: { do: 'selective', to: toS2 },
+        behaviour: { do: 'selective', to: ['S2'] },
         to: 'S3',
         message: append,
         leaves: 'nothing',
@@ -696,7 +611,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
       repliesRow({
         name: 'selective: replies to S2',
         protocol: 'raft',
-        behaviour: { do: 'selective', to: toS2 },
+        behaviour: { do: 'selective', to: ['S2'] },
         to: 'S2',
         reply: { term: 3, voteGranted: true },
         leaves: 'itself',
@@ -705,7 +620,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
       repliesRow({
         name: 'selective: does not reply to S3',
         protocol: 'raft',
-        behaviour: { do: 'selective', to: toS2 },
+        behaviour: { do: 'selective', to: ['S2'] },
         to: 'S3',
         reply: { term: 3, voteGranted: true },
         leaves: 'nothing',
@@ -714,7 +629,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
       sendsRow({
         name: 'equivocate: sends different entries to S2',
         protocol: 'raft',
-        behaviour: { do: 'equivocate', to: toS2 },
+        behaviour: { do: 'equivocate', to: ['S2'] },
         to: 'S2',
         message: append,
         leaves: 'a lie',
@@ -723,7 +638,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
       sendsRow({
         name: 'equivocate: sends the original message to S1',
         protocol: 'raft',
-        behaviour: { do: 'equivocate', to: toS2 },
+        behaviour: { do: 'equivocate', to: ['S2'] },
         to: 'S1',
         message: append,
         leaves: 'itself',
@@ -732,19 +647,19 @@ test('sends the messages that each faulty behaviour requires', async () => {
       sendsRow({
         name: 'equivocate: signs the conflicting prepare',
         protocol: 'pbft',
-        behaviour: { do: 'equivocate', to: toS2 },
+        behaviour: { do: 'equivocate', to: ['S2'] },
         to: 'S2',
-        message: x.prepare('S4'),
+        message: putA.prepare('S4'),
         leaves: 'a lie',
         because: 'The changed message needs a valid signature, or receivers would ignore it.',
       }),
       sendsRow({
         name: 'equivocate: proposes another request that it has received',
         protocol: 'pbft',
-        behaviour: { do: 'equivocate', to: toS2 },
+        behaviour: { do: 'equivocate', to: ['S2'] },
         to: 'S2',
-        message: x.prePrepare('S4'),
-        heard: [y.prePrepare().request],
+        message: putA.prePrepare('S4'),
+        heard: [putB.prePrepare().request],
         leaves: 'a lie',
         because:
           "The node can't forge a client's signed request, but it can substitute another request that it has received.",
@@ -752,16 +667,16 @@ test('sends the messages that each faulty behaviour requires', async () => {
       sendsRow({
         name: 'equivocate: has no other request to propose',
         protocol: 'pbft',
-        behaviour: { do: 'equivocate', to: toS2 },
+        behaviour: { do: 'equivocate', to: ['S2'] },
         to: 'S2',
-        message: x.prePrepare('S4'),
+        message: putA.prePrepare('S4'),
         leaves: 'itself',
         because: 'If no conflicting version of a message exists, the node sends the original.',
       }),
       repliesRow({
         name: 'equivocate: leaves replies unchanged',
         protocol: 'raft',
-        behaviour: { do: 'equivocate', to: toS2 },
+        behaviour: { do: 'equivocate', to: ['S2'] },
         to: 'S2',
         reply: { term: 3, voteGranted: true },
         leaves: 'itself',
@@ -781,7 +696,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'raft',
         behaviour: doubleVoter,
         from: 'S2',
-        message: vote,
+        message: requestVote,
         grants: { term: 3, voteGranted: true },
         because: 'A double-voting node grants its vote to every candidate.',
       }),
@@ -799,8 +714,8 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'pbft',
         behaviour: doubleVoter,
         from: 'S1',
-        message: y.prePrepare('S1'),
-        says: votesForY,
+        message: putB.prePrepare('S1'),
+        says: votesForPutB,
         because: 'A double-voting node votes for every proposal that it receives, and sends the vote to all peers.',
       }),
       sendsRow({
@@ -826,7 +741,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'raft',
         behaviour: { do: 'forge-ack' },
         from: 'S2',
-        message: vote,
+        message: requestVote,
         because: 'A vote is not an acknowledgement, so forge-ack does not forge it.',
       }),
       hearsRow({
@@ -834,8 +749,8 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'pbft',
         behaviour: { do: 'forge-ack' },
         from: 'S1',
-        message: y.prePrepare('S1'),
-        says: [...votesForY, { to: 'C2', with: { type: 'reply', replica: 'S4' } }],
+        message: putB.prePrepare('S1'),
+        says: [...votesForPutB, { to: 'C2', with: { type: 'reply', replica: 'S4' } }],
         because: 'An acknowledgement without a recipient goes to all peers. The reply goes to the client.',
       }),
       hearsRow({
@@ -843,7 +758,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'pbft',
         behaviour: { do: 'forge-ack' },
         from: 'C1',
-        message: x.prePrepare().request,
+        message: putA.prePrepare().request,
         says: [{ to: 'C1', with: { type: 'reply', replica: 'S4' } }],
         because: 'With forge-ack, the node replies immediately, without executing the request.',
       }),
@@ -882,7 +797,7 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'pbft',
         behaviour: { do: 'replay' },
         to: 'S1',
-        message: x.commit('S4'),
+        message: putA.commit('S4'),
         leaves: 'twice',
         because: 'A replaying node sends each message more than once.',
       }),
@@ -900,8 +815,8 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'pbft',
         behaviour: { do: 'replay' },
         from: 'S1',
-        message: x.prepare('S1'),
-        says: ['S2', 'S3'].map((to) => ({ to, with: x.prepare('S1') })),
+        message: putA.prepare('S1'),
+        says: ['S2', 'S3'].map((to) => ({ to, with: putA.prepare('S1') })),
         because: 'A replaying node forwards the message unchanged, including its signature.',
       }),
       hearsRow({
@@ -909,8 +824,8 @@ test('sends the messages that each faulty behaviour requires', async () => {
         protocol: 'pbft',
         behaviour: { do: 'replay' },
         from: 'C1',
-        message: x.prePrepare().request,
-        says: ['S1', 'S2', 'S3'].map((to) => ({ to, with: x.prePrepare().request })),
+        message: putA.prePrepare().request,
+        says: ['S1', 'S2', 'S3'].map((to) => ({ to, with: putA.prePrepare().request })),
         because: 'The sender is not a peer, so the message is forwarded to all peers.',
       }),
       sendsRow({
@@ -925,21 +840,21 @@ test('sends the messages that each faulty behaviour requires', async () => {
       }),
     ],
   });
+  // Random behaviours and messages.
   await sample(wrapperTarget, 150);
 });
 
-// Checksums.
-
-/** The last message equals the first, to catch a transport that drops it as a network duplicate. */
-const checksumMessages: readonly Message[] = [
-  { ...vote },
-  { type: 'AppendEntriesReply', term: 3, success: true } as Message,
-  { type: 'note', text: 'x = 1, y = 10', list: [1, [2, null], {}], '': -4 } as Message,
-  { ...vote },
-];
-
 test('drops corrupted messages and delivers intact messages', async () => {
-  const sends = await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(checksumMessages)] });
-  await table({ rule: faultsRules.checksum, rows: wireRows(checksumMessages, sends) });
+  // The last message equals the first, to catch a transport that drops it as a network duplicate.
+  const messages: readonly Message[] = [
+    { ...requestVote },
+    { type: 'AppendEntriesReply', term: 3, success: true } as Message,
+    { type: 'note', text: 'x = 1, y = 10', list: [1, [2, null], {}], '': -4 } as Message,
+    { ...requestVote },
+  ];
+  // The receiver gets what the solution's own sender has sent, both intact and with a flipped bit.
+  const sends = await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(messages)] });
+  await table({ rule: faultsRules.checksum, rows: wireRows(messages, sends) });
+  // Random messages with unusual values and field names, from other peers and with other bits flipped.
   await sample(checksumTarget, 6);
 });
