@@ -1,3 +1,7 @@
+// Checks the learner's bounds and verdicts for every small cluster, and then explores PBFT with the learner's smallest
+// quorum. Whatever a Byzantine primary sends, correct replicas must not prepare (PREP-AGREE) or execute (BFT-AGREE)
+// different requests at one sequence number.
+
 import {
   configured,
   explore,
@@ -16,50 +20,44 @@ import {
 } from '#harness/suite';
 import type { QuorumRange } from '#tasks/task-19-fault-threshold';
 import { quorumRangeTarget } from './fuzz.ts';
-
-const upTo = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
+import { clustersUpTo } from './rows.ts';
 
 test('computes the right bounds for every cluster of up to 13 replicas', async () => {
+  // Each number of replicas, with zero to three faulty ones.
   await table({
     rule: thresholdRules.threshold,
-    rows: upTo(13).flatMap((n) =>
-      [0, 1, 2, 3]
-        .filter((f) => f < n)
-        .map((f) =>
-          rangeRow({
-            n,
-            f,
-            because:
-              'Any two quorums must share at least f + 1 replicas, and n - f replicas must be enough for a quorum.',
-          }),
-        ),
+    rows: clustersUpTo(13).map(({ n, f }) =>
+      rangeRow({
+        n,
+        f,
+        because: 'Any two quorums must share at least f + 1 replicas, and n - f replicas must be enough for a quorum.',
+      }),
     ),
   });
+  // Random clusters, in which more than three replicas may be faulty.
   await sample(quorumRangeTarget, 80);
 });
 
 test('verifies every quorum size for clusters of up to eight replicas', () =>
   table({
     rule: thresholdRules.overlap,
-    rows: upTo(8).flatMap((n) =>
-      [0, 1, 2, 3]
-        .filter((f) => f < n)
-        .flatMap((f) => [
-          verdictsRow({ n, f, looksAt: 'safe', because: 'Quorums are safe if any two share at least f + 1 replicas.' }),
-          verdictsRow({ n, f, looksAt: 'live', because: 'Quorums are live if n - f replicas are enough to form one.' }),
-        ]),
-    ),
+    rows: clustersUpTo(8).flatMap(({ n, f }) => [
+      verdictsRow({ n, f, looksAt: 'safe', because: 'Quorums are safe if any two share at least f + 1 replicas.' }),
+      verdictsRow({ n, f, looksAt: 'live', because: 'Quorums are live if n - f replicas are enough to form one.' }),
+    ]),
     once: true,
   }));
 
 test('chooses a quorum that is safe against every attack by the primary', async () => {
   const [n, f] = [4, 1];
+  // The model below needs a size between 1 and n.
   await table({
     rule: thresholdRules.threshold,
     rows: [sizeRow({ n, f, because: 'A quorum size that is both safe and live exists if n > 3f.' })],
   });
   const [range] = await results({ rule: thresholdRules.threshold, calls: [{ call: 'quorumRange', args: [n, f] }] });
   const quorum = (range?.result as QuorumRange).least;
+  // The primary may send each backup either request. Some order must also let each backup execute one.
   await explore({
     name: `four replicas with quorums of ${quorum}; the primary sends arbitrary messages to S2 and S3; S4 is silent; messages may be reordered, duplicated or lost`,
     servers: n,

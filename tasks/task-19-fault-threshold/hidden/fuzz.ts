@@ -1,3 +1,5 @@
+// Random cluster sizes and system models. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   attacks,
   property,
@@ -8,6 +10,7 @@ import {
   type FuzzTarget,
   type Random,
 } from '#harness/suite';
+import { maxFaultsRow, modelRow } from './rows.ts';
 
 /** A solution may try all subsets of the replicas, so sizes stay small. */
 const REPLICAS_MAX = 13;
@@ -33,13 +36,7 @@ export const maxFaultsTarget = property({
   weight: 1,
   row: (random) => {
     const n = random.between(1, REPLICAS_MAX);
-    return {
-      name: `n = ${n}`,
-      inputs: { n },
-      calls: [{ call: 'maxFaults', args: [n] }],
-      returns: Math.floor((n - 1) / 3),
-      because: `The answer is the largest f with 3f + 1 ≤ ${n}.`,
-    };
+    return maxFaultsRow(n, Math.floor((n - 1) / 3), `The answer is the largest f with 3f + 1 ≤ ${n}.`);
   },
 });
 
@@ -72,13 +69,13 @@ const modelTarget = property({
   weight: 1,
   row: (random) => {
     const [isSynchronous, isSigned] = [random.chance(0.5), random.chance(0.5)];
-    return {
+    return modelRow({
       name: 'a generated system model',
-      calls: [{ call: 'needsThirds', args: [{ isSynchronous, isSigned }] }],
+      model: { isSynchronous, isSigned },
       returns: !(isSynchronous && isSigned),
       because:
         'To tolerate a third or more faulty replicas, a system needs signatures and also a known bound on delays.',
-    };
+    });
   },
 });
 

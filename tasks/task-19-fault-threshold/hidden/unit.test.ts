@@ -1,15 +1,12 @@
-import { rangeRow, sample, table, tagged, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
-import { livenessTarget, maxFaultsTarget, safetyTarget } from './fuzz.ts';
+// Calls `maxFaults`, `quorumRange`, `verify` and `needsThirds` directly. Among n replicas with f faulty ones, a quorum
+// size is safe if any two quorums share a correct replica, and live if the n − f correct replicas can form a quorum.
 
-const maxFaultsRow = (n: number, f: number, because: string): Row => ({
-  name: `n = ${n}`,
-  inputs: { n },
-  calls: [{ call: 'maxFaults', args: [n] }],
-  returns: f,
-  because,
-});
+import { sample, table, test, thresholdRules } from '#harness/suite';
+import { livenessTarget, maxFaultsTarget, safetyTarget } from './fuzz.ts';
+import { livenessRow, maxFaultsRow, modelRow, quorumRangeRow, safetyRow } from './rows.ts';
 
 test('computes how many faults n replicas tolerate', async () => {
+  // The answer rises at n = 3f + 1, so the rows have sizes on both sides of each step.
   await table({
     rule: thresholdRules.threshold,
     rows: [
@@ -25,10 +22,9 @@ test('computes how many faults n replicas tolerate', async () => {
       maxFaultsRow(13, 4, 'Thirteen replicas tolerate four faults: 13 = 3 · 4 + 1.'),
     ],
   });
+  // Random clusters of up to 13 replicas.
   await sample(maxFaultsTarget, 40);
 });
-
-const quorumRangeRow = (n: number, f: number, because: string): Row => rangeRow({ n, f, because });
 
 test('computes the range of safe and live quorum sizes', () =>
   table({
@@ -99,107 +95,89 @@ test('returns null only when no quorum size is both safe and live', () =>
     ],
   }));
 
-const verdictRowFor =
-  (aspect: 'safe' | 'live') =>
-  (n: number, f: number, quorum: number, because: string): Row =>
-    verdictsRow({ n, f, quorums: [quorum], looksAt: aspect, because });
-
 test('checks that a quorum size is safe, or gives a counterexample', async () => {
-  const row = verdictRowFor('safe');
+  // Sizes on both sides of the bound, and clusters with no faulty replica or with mostly faulty ones.
   await table({
     rule: thresholdRules.overlap,
     rows: [
-      row(4, 1, 3, 'Two quorums of 3 share at least two replicas, and at most one is Byzantine.'),
-      row(4, 1, 2, "The quorums {S1, S2} and {S3, S4} don't overlap."),
-      row(5, 1, 3, 'Two quorums of 3 may share only one replica, and it may be Byzantine.'),
-      row(5, 1, 4, 'Two quorums of 4 share at least three of the five replicas.'),
-      row(3, 1, 2, 'Two quorums of 2 may share only one replica, and it may be Byzantine.'),
-      row(3, 1, 3, 'Each quorum contains all three replicas, and two of them are correct.'),
-      row(7, 2, 4, 'Two quorums of 4 may share only one replica, and it may be Byzantine.'),
-      row(7, 2, 5, 'Two quorums of 5 share at least three replicas, and at most two are Byzantine.'),
-      row(6, 2, 4, 'Two quorums of 4 may share only two replicas, and both may be Byzantine.'),
-      row(8, 2, 5, 'Two quorums of 5 may share only two replicas, and both may be Byzantine.'),
-      row(5, 0, 3, 'With no faulty replicas, an overlap of one replica is enough.'),
-      row(4, 0, 2, 'Quorums must overlap even if no replica is faulty.'),
-      row(11, 9, 10, 'Two quorums of 10 may share only nine replicas, and all nine may be Byzantine.'),
-      row(11, 0, 2, 'No replica is faulty, but two quorums of 2 need not overlap.'),
-      row(10, 2, 10, 'Each quorum contains all ten replicas, and eight of them are correct.'),
+      safetyRow(4, 1, 3, 'Two quorums of 3 share at least two replicas, and at most one is Byzantine.'),
+      safetyRow(4, 1, 2, "The quorums {S1, S2} and {S3, S4} don't overlap."),
+      safetyRow(5, 1, 3, 'Two quorums of 3 may share only one replica, and it may be Byzantine.'),
+      safetyRow(5, 1, 4, 'Two quorums of 4 share at least three of the five replicas.'),
+      safetyRow(3, 1, 2, 'Two quorums of 2 may share only one replica, and it may be Byzantine.'),
+      safetyRow(3, 1, 3, 'Each quorum contains all three replicas, and two of them are correct.'),
+      safetyRow(7, 2, 4, 'Two quorums of 4 may share only one replica, and it may be Byzantine.'),
+      safetyRow(7, 2, 5, 'Two quorums of 5 share at least three replicas, and at most two are Byzantine.'),
+      safetyRow(6, 2, 4, 'Two quorums of 4 may share only two replicas, and both may be Byzantine.'),
+      safetyRow(8, 2, 5, 'Two quorums of 5 may share only two replicas, and both may be Byzantine.'),
+      safetyRow(5, 0, 3, 'With no faulty replicas, an overlap of one replica is enough.'),
+      safetyRow(4, 0, 2, 'Quorums must overlap even if no replica is faulty.'),
+      safetyRow(11, 9, 10, 'Two quorums of 10 may share only nine replicas, and all nine may be Byzantine.'),
+      safetyRow(11, 0, 2, 'No replica is faulty, but two quorums of 2 need not overlap.'),
+      safetyRow(10, 2, 10, 'Each quorum contains all ten replicas, and eight of them are correct.'),
     ],
   });
+  // Random clusters of up to 13 replicas, with extra weight on the quorum sizes near a bound.
   await sample(safetyTarget, 20);
 });
 
 test('checks that a quorum size is live, or gives a counterexample', async () => {
-  const row = verdictRowFor('live');
+  // Sizes on both sides of the bound n − f.
   await table({
     rule: thresholdRules.availability,
     rows: [
-      row(4, 1, 3, 'Three replicas remain if any one is silent.'),
-      row(4, 1, 4, 'The quorum needs every replica, so one silent replica blocks it.'),
-      row(3, 1, 3, 'The quorum needs every replica, so one silent replica blocks it.'),
-      row(3, 1, 2, 'Two replicas remain if one is silent.'),
-      row(7, 2, 5, 'Five replicas remain if two are silent.'),
-      row(7, 2, 6, 'If two replicas are silent, the other five are not a quorum.'),
-      row(6, 1, 5, 'Five replicas remain if one is silent.'),
-      row(6, 2, 5, 'Four replicas remain if two are silent.'),
-      row(4, 0, 4, 'With f = 0, every replica responds.'),
-      row(10, 2, 1, 'Eight replicas remain if two are silent, and each is a quorum by itself.'),
-      row(11, 1, 9, 'Ten replicas remain if one is silent.'),
+      livenessRow(4, 1, 3, 'Three replicas remain if any one is silent.'),
+      livenessRow(4, 1, 4, 'The quorum needs every replica, so one silent replica blocks it.'),
+      livenessRow(3, 1, 3, 'The quorum needs every replica, so one silent replica blocks it.'),
+      livenessRow(3, 1, 2, 'Two replicas remain if one is silent.'),
+      livenessRow(7, 2, 5, 'Five replicas remain if two are silent.'),
+      livenessRow(7, 2, 6, 'If two replicas are silent, the other five are not a quorum.'),
+      livenessRow(6, 1, 5, 'Five replicas remain if one is silent.'),
+      livenessRow(6, 2, 5, 'Four replicas remain if two are silent.'),
+      livenessRow(4, 0, 4, 'With f = 0, every replica responds.'),
+      livenessRow(10, 2, 1, 'Eight replicas remain if two are silent, and each is a quorum by itself.'),
+      livenessRow(11, 1, 9, 'Ten replicas remain if one is silent.'),
     ],
   });
+  // Random clusters of up to 13 replicas, with extra weight on the quorum sizes near a bound.
   await sample(livenessTarget, 20);
-});
-
-const modelRow = (name: string, isSynchronous: boolean, isSigned: boolean, returns: boolean, because: string): Row => ({
-  name,
-  calls: [{ call: 'needsThirds', args: [{ isSynchronous, isSigned }] }],
-  returns,
-  because,
 });
 
 test('knows which system models require 3f + 1 replicas', () =>
   table({
     rule: thresholdRules.model,
     rows: [
-      tagged(
-        'bound-holds',
-        modelRow(
-          'synchronous, unsigned',
-          true,
-          false,
-          true,
+      modelRow({
+        name: 'synchronous, unsigned',
+        tags: ['bound-holds'],
+        model: { isSynchronous: true, isSigned: false },
+        returns: true,
+        because:
           "Without signatures, a replica can't prove what another replica sent. This is the model of Pease, Shostak & Lamport.",
-        ),
-      ),
-      tagged(
-        'bound-holds',
-        modelRow(
-          'partially synchronous, unsigned',
-          false,
-          false,
-          true,
+      }),
+      modelRow({
+        name: 'partially synchronous, unsigned',
+        tags: ['bound-holds'],
+        model: { isSynchronous: false, isSigned: false },
+        returns: true,
+        because:
           'Without signatures, even a synchronous system needs 3f + 1 replicas. So does a system with late messages.',
-        ),
-      ),
-      tagged(
-        'bound-holds',
-        modelRow(
-          'partially synchronous, signed',
-          false,
-          true,
-          true,
+      }),
+      modelRow({
+        name: 'partially synchronous, signed',
+        tags: ['bound-holds'],
+        model: { isSynchronous: false, isSigned: true },
+        returns: true,
+        because:
           'A slow replica looks like a silent one, so the others must proceed without f replicas. Another f replicas may be Byzantine, even with signatures.',
-        ),
-      ),
-      tagged(
-        'bound-lifted',
-        modelRow(
-          'synchronous, signed',
-          true,
-          true,
-          false,
+      }),
+      modelRow({
+        name: 'synchronous, signed',
+        tags: ['bound-lifted'],
+        model: { isSynchronous: true, isSigned: true },
+        returns: false,
+        because:
           'A silent replica is known to be faulty, and signed messages can be shown to others. So more than a third may be faulty.',
-        ),
-      ),
+      }),
     ],
   }));
