@@ -1,25 +1,27 @@
+// Runs a cluster of the learner's replicas through view changes and restarts. A committed operation must keep its
+// position in every later view (OPERATION-KEPT), and the cluster must then serve requests again. The random runs also
+// forbid a recovering replica to take part in the protocol (RECOVER-FIRST).
+
 import {
+  ask,
   connect,
   crash,
   idleRuns,
   inOrder,
   outlastingRuns,
-  restart,
+  put,
   simulate,
   simulateAll,
   simulationOf,
   sizedRuns,
   test,
+  timeout,
   vrSpace,
   wait,
   type Configuration,
-  type ScriptStep,
 } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/viewstamped';
-import { ask, checkers, partitionedViewChanges, scripted, timeout, untilCommitted, untilNormal } from './scenarios.ts';
+import { checkers, partitionedViewChanges, reboot, scripted, untilCommitted, untilNormal } from './scenarios.ts';
 import { sizes } from './sizes.ts';
-
-const reboot = (node: NodeId): ScriptStep[] => [crash(node), restart(node)];
 
 /** A copy of S1's response to S3's first recovery. */
 const earlierResponse = {
@@ -36,12 +38,14 @@ test('keeps committed operations through view changes and restarts', () =>
     checkers,
     seeds: 2,
     scenarios: [
+      // View 1 cannot start, so the replicas must time out again during the view change.
       {
         name: 'the primaries of views 0 and 1 are down',
         servers: 5,
-        script: [ask('S1', 'a'), untilCommitted('S1', 1), crash('S1'), crash('S2'), untilNormal('S5', 2)],
+        script: [ask('S1', put('a')), untilCommitted('S1', 1), crash('S1'), crash('S2'), untilNormal('S5', 2)],
         settleWithinMs: 10_000,
       },
+      // View changes in which the most recent log is not the longest, or in which a replica has missed a view.
       ...partitionedViewChanges,
     ],
   }));
@@ -51,24 +55,26 @@ test('recovers without losing operations that it acknowledged', () =>
     checkers,
     seeds: 2,
     scenarios: [
+      // Each replica loses its memory once, including the primary, so the operation survives only through recovery.
       {
         name: 'every replica restarts in turn',
         servers: 3,
         settleWithinMs: 10_000,
         script: [
-          ask('S1', 'a'),
+          ask('S1', put('a')),
           untilCommitted('S1', 1),
           ...['S3', 'S1', 'S2'].flatMap((node) => [...reboot(node), untilNormal(node, 0), wait(100)]),
         ],
       },
+      // If S3's empty log counted in the view change, view 1 would start without the committed operation.
       {
         ...scripted('the only backup that holds an operation restarts during a view change', [
           connect(['S1', 'S3']),
-          ask('S1', 'a'),
+          ask('S1', put('a')),
           untilCommitted('S1', 1),
           connect(['S2', 'S3']),
           ...reboot('S3'),
-          timeout('S2'),
+          timeout('S2', 'view'),
           wait(60),
         ]),
         situations: [
@@ -79,18 +85,19 @@ test('recovers without losing operations that it acknowledged', () =>
           }),
         ],
       },
+      // If S3 accepted the old response, it would recover with an empty log, and view 1 would lose the operation.
       {
         ...scripted('a response to an earlier recovery arrives late', [
           ...reboot('S3'),
           untilNormal('S3', 0),
           connect(['S1', 'S3']),
-          ask('S1', 'a'),
+          ask('S1', put('a')),
           untilCommitted('S1', 1),
           connect(['S2', 'S3']),
           ...reboot('S3'),
           { do: 'inject', from: 'S1', to: 'S3', message: earlierResponse },
           wait(30),
-          timeout('S2'),
+          timeout('S2', 'view'),
           wait(60),
         ]),
         situations: [
@@ -105,15 +112,20 @@ test('recovers without losing operations that it acknowledged', () =>
     ],
   }));
 
-const configurations: readonly Configuration[] = [
-  { servers: 3, faults: ['isolate', 'one-way'], levels: ['very late messages'] },
-  { servers: 3, faults: ['reboot', 'pause'], levels: ['many duplicates', 'lasting faults'] },
-  { servers: 5, faults: ['crash', 'split', 'isolate'], levels: ['unreliable links'] },
-];
-
 test('stays correct under random crashes and partitions', async () => {
+  const configurations: readonly Configuration[] = [
+    // Three replicas are cut off in one or both directions, and some messages arrive very late.
+    { servers: 3, faults: ['isolate', 'one-way'], levels: ['very late messages'] },
+    // Three replicas reboot and pause, with long gaps between the faults and many duplicated messages.
+    { servers: 3, faults: ['reboot', 'pause'], levels: ['many duplicates', 'lasting faults'] },
+    // Five replicas crash and are partitioned, over unreliable links.
+    { servers: 5, faults: ['crash', 'split', 'isolate'], levels: ['unreliable links'] },
+  ];
   for (const configuration of configurations) await simulate({ ...simulationOf(vrSpace, configuration), seeds: 4 });
+  // Every replica must execute the last operation, although no further request arrives.
   await simulateAll(idleRuns(vrSpace));
+  // A message or a timer is delayed until a later view.
   await simulateAll(outlastingRuns(vrSpace));
+  // Clusters of three, five and seven replicas, with up to 1,100 operations.
   await simulateAll(sizedRuns(sizes));
 });

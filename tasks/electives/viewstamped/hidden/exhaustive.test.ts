@@ -1,17 +1,12 @@
-import { explore, put, test, vrInvariants, vrRules, type Explored } from '#harness/suite';
+// Tries every order of events among three replicas. A committed operation must keep its position in every later view
+// (OPERATION-KEPT), and a recovering replica must take no part in the protocol (RECOVER-FIRST). Some order must also
+// reach each model's goal, so that code that never changes views fails too.
 
-/** S1 has committed an operation that only S1 and S3 have in their logs. */
-const afterCommit: Omit<Explored, 'name' | 'may' | 'network'> = {
-  servers: 3,
-  setup: [
-    { do: 'ask', node: 'S1', message: put('a') },
-    { do: 'deliver', among: ['S1', 'S3'] },
-  ],
-  checkers: vrInvariants,
-  statesMax: 60_000,
-};
+import { explore, put, test, vrRules } from '#harness/suite';
+import { afterCommit } from './models.ts';
 
 test('loses no operation, even if a replica restarts during view changes', async () => {
+  // The primary of view 1, S2, lacks the committed operation, which must still reach view 2.
   await explore({
     ...afterCommit,
     name: 'two view changes and another request; messages arrive at once or are lost',
@@ -32,6 +27,7 @@ test('loses no operation, even if a replica restarts during view changes', async
       },
     ],
   });
+  // The only backup that holds the operation may forget it at any point of the view change.
   await explore({
     ...afterCommit,
     name: 'S3 restarts, and S2 begins a view change; messages may be reordered, duplicated or lost',

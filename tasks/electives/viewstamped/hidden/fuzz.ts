@@ -1,5 +1,8 @@
+// Random series of events, and random clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed
+// sample.
+
 import { drawList, property, shuffled, swarm, vrRules, vrSpace, type FuzzTarget, type Random } from '#harness/suite';
-import { ReplicaHistory, type LogShape } from './replica-history.ts';
+import { historyRow, ReplicaHistory, type LogShape } from './rows.ts';
 import { sizes } from './sizes.ts';
 
 /** The lesson step that introduces each kind of event. A generator that takes a `step` leaves out later events. */
@@ -40,11 +43,12 @@ export const anyBackup = ({ step = LAST_STEP } = {}): FuzzTarget =>
       );
       drawEvent(random, history, step);
       drawList(random, 14, () => drawEvent(random, history, step));
-      return history.row(
-        'generated',
-        'a generated series of events',
-        'A replica must handle each event as the lesson says, and must change and send nothing else.',
-      );
+      return historyRow({
+        name: 'a generated series of events',
+        tags: ['generated'],
+        history,
+        because: 'A replica must handle each event as the lesson says, and must change and send nothing else.',
+      });
     },
   });
 
@@ -67,11 +71,13 @@ export const anyPrimary = ({ step = LAST_STEP } = {}): FuzzTarget =>
           if (random.chance(0.2) && step >= STEP_OF.peerRestart) history.peerRestarted(from);
         }
       }
-      return history.row(
-        'generated',
-        'generated logs',
-        'Among f + 1 current DoViewChanges, the primary chooses the highest lastNormalView, and then the longest log.',
-      );
+      return historyRow({
+        name: 'generated logs',
+        tags: ['generated'],
+        history,
+        because:
+          'Among f + 1 current DoViewChanges, the primary chooses the highest lastNormalView, and then the longest log.',
+      });
     },
   });
 
@@ -88,11 +94,13 @@ export const anyRecovery = ({ step = LAST_STEP } = {}): FuzzTarget =>
         else if (random.chance(0.1) && step >= STEP_OF.peerRestart) history.peerRestarted(random.pick(history.others));
         else history.response(random.pick(history.others), view, random.chance(0.15) ? { nonce: 1, length: 2 } : {});
       });
-      return history.row(
-        'generated',
-        'generated responses',
-        'Recovery needs f + 1 current responses. One must come from the primary of the highest view among them.',
-      );
+      return historyRow({
+        name: 'generated responses',
+        tags: ['generated'],
+        history,
+        because:
+          'Recovery needs f + 1 current responses. One must come from the primary of the highest view among them.',
+      });
     },
   });
 

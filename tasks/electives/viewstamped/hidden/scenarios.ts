@@ -1,12 +1,24 @@
-import { connect, note, put, stepsWithin, vrRules, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  ask,
+  connect,
+  crash,
+  note,
+  put,
+  restart,
+  stepsWithin,
+  timeout,
+  vrRules,
+  wait,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 import type { NodeId } from '#tasks/electives/viewstamped';
 
 /** The scripts check only for lost operations, so that a failing run continues until it shows the bug's consequence. */
 export const checkers = ['OPERATION-KEPT'];
 const { until } = stepsWithin(3000);
 
-export const ask = (node: NodeId, key: string): ScriptStep => ({ do: 'ask', node, message: put(key) });
-export const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'view' });
+export const reboot = (node: NodeId): ScriptStep[] => [crash(node), restart(node)];
 
 export const untilCommitted = (node: NodeId, count: number): ScriptStep =>
   until([{ node, field: 'commitNumber', atLeast: count }], `${node} must commit operation ${count}`, vrRules.progress);
@@ -21,6 +33,7 @@ export const untilNormal = (node: NodeId, view: number): ScriptStep =>
     vrRules.progress,
   );
 
+/** Three replicas time out only when the script says so. Afterwards, the timers run, and the cluster must settle. */
 export function scripted(name: string, script: readonly ScriptStep[]): Scenario {
   return {
     name,
@@ -33,29 +46,31 @@ export function scripted(name: string, script: readonly ScriptStep[]): Scenario 
 
 /** No replica crashes in these runs, so they need no recovery. */
 export const partitionedViewChanges: readonly Scenario[] = [
+  // S1 holds two uncommitted operations of view 0, and view 1 commits another. View 2 must keep the shorter log.
   scripted('a deposed primary has the longest log', [
     connect(['S2', 'S3']),
-    ask('S1', 'b'),
-    ask('S1', 'c'),
-    timeout('S3'),
+    ask('S1', put('b')),
+    ask('S1', put('c')),
+    timeout('S3', 'view'),
     untilNormal('S3', 1),
-    ask('S2', 'x'),
+    ask('S2', put('x')),
     untilCommitted('S2', 1),
     connect(['S1', 'S3']),
-    timeout('S3'),
+    timeout('S3', 'view'),
     untilNormal('S1', 2),
   ]),
+  // S1 has missed view 2, and must keep its log while it waits, because view 3 may need it.
   scripted('a view change interrupts a state transfer', [
     note('S2 starts view 1 without S3, and commits a with S1'),
     connect(['S1', 'S2']),
-    timeout('S2'),
+    timeout('S2', 'view'),
     untilNormal('S1', 1),
-    ask('S2', 'a'),
+    ask('S2', put('a')),
     untilCommitted('S2', 1),
     note('S3 starts view 2 with S2, but its StartView is lost'),
     connect(['S2', 'S3']),
-    timeout('S3'),
-    timeout('S3'),
+    timeout('S3', 'view'),
+    timeout('S3', 'view'),
     untilNormal('S3', 2),
     connect(['S1']),
     wait(20),
@@ -69,14 +84,7 @@ export const partitionedViewChanges: readonly Scenario[] = [
     },
     wait(70),
     connect(['S1', 'S2']),
-    timeout('S2'),
+    timeout('S2', 'view'),
     untilNormal('S2', 3),
   ]),
 ];
-
-export const unreachablePrimaries: Scenario = {
-  name: 'the primaries of views 0 and 1 are unreachable',
-  servers: 5,
-  script: [ask('S1', 'a'), untilCommitted('S1', 1), connect(['S3', 'S4', 'S5']), untilNormal('S5', 2)],
-  settleWithinMs: 10_000,
-};

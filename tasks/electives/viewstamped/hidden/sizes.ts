@@ -29,18 +29,23 @@ type VrSize = Size<typeof axes>;
 
 const STALL_MS = 10_000;
 
-const logOf = (length: number, prefix: string): VrState['log'] =>
+const operationsOf = (length: number, prefix: string): VrState['log'] =>
   Array.from({ length }, (_, i) => ({ op: 'put', key: `${prefix}${i + 1}`, value: i + 1 }));
 
 /** S1 is the primary for the second time. Only half of the log is known to be committed. */
 function startOf({ servers, operations, log }: VrSize): NonNullable<Scenario['start']> {
-  const current = { view: servers, lastNormalView: servers, log: logOf(operations, 'a'), commitNumber: operations / 2 };
-  const longer = { ...current, log: logOf(operations + 1, 'a') };
+  const current = {
+    view: servers,
+    lastNormalView: servers,
+    log: operationsOf(operations, 'a'),
+    commitNumber: operations / 2,
+  };
+  const longer = { ...current, log: operationsOf(operations + 1, 'a') };
   const stateOfS2 = {
     matching: current,
     short: {},
     longer,
-    conflicting: { view: 1, lastNormalView: 1, log: logOf(operations + 1, 'b') },
+    conflicting: { view: 1, lastNormalView: 1, log: operationsOf(operations + 1, 'b') },
   }[log];
   return {
     ...Object.fromEntries(replicasOf(servers).map((id) => [id, current])),

@@ -1,4 +1,4 @@
-import { canonicalText, isEqual, wrong, type Call, type CallOutcome, type Problem } from '#harness/suite';
+import { canonicalText, isEqual, sentBy, wrong, type Call, type CallOutcome, type Problem } from '#harness/suite';
 import type { Command, NodeId, VrMessage, VrState } from '#tasks/electives/viewstamped';
 
 export type ExpectedState = Pick<VrState, 'status' | 'view' | 'log' | 'lastNormalView' | 'commitNumber'>;
@@ -37,6 +37,7 @@ export const formatMessage = (message: { readonly type: string }): string =>
 const findDifference = (actual: object, expected: object): string | undefined =>
   Object.entries(expected).find(([name, value]) => !isEqual(Reflect.get(actual, name), value))?.[0];
 
+/** Requires the state in `after` and every required message, and allows no other messages but the optional ones. */
 export function checkStep(
   { after, required, optional }: Step,
   { state, effects }: CallOutcome<VrState>,
@@ -50,7 +51,7 @@ export function checkStep(
       message: `${field} is ${formatValue(state[field])}; expected ${formatValue(after[field])}`,
       wrong: wrong.state(field),
     };
-  const sent = effects.filter((effect) => effect.kind === 'send');
+  const sent = sentBy([{ effects }]);
   const isSent = ({ to, message }: Send): boolean =>
     sent.some((send) => send.to === to && send.message.type === message.type);
   for (const { to, message } of sent) {

@@ -8,7 +8,7 @@ import {
   type ExpectedState,
   type Send,
   type Step,
-} from './judge-step.ts';
+} from './checks.ts';
 
 const NONCE = 2;
 
@@ -35,7 +35,9 @@ const normalStateWith = ([view, length, commitNumber]: LogShape): ExpectedState 
   commitNumber,
 });
 
-/** Builds a row that delivers events to one replica, and tracks the state and the messages of a correct replica. */
+type RowDescription = Pick<Row, 'name' | 'tags' | 'explains' | 'because'>;
+
+/** Records a series of events at one replica, with the state and the messages of a correct replica after each. */
 export class ReplicaHistory {
   expected: ExpectedState;
   readonly others: readonly NodeId[];
@@ -173,13 +175,12 @@ export class ReplicaHistory {
     return this.#record({ call: 'onPeerRestarted', with: peer }, `it learns that ${peer} has restarted`);
   }
 
-  row(tag: string, name: string, reason: string | Pick<Row, 'because' | 'explains'>): Row<VrState> {
+  toRow(description: RowDescription): Row<VrState> {
     const steps = this.#steps.slice(0, this.#stepsMax);
     const start =
       this.#start.status === 'recovering' ? `is recovering with nonce ${NONCE}` : `has ${formatFields(this.#start)}`;
     return {
-      name,
-      ...(typeof reason === 'string' ? { because: reason } : reason),
+      ...description,
       reasons: {
         'missing-StartViewChange': 'A replica that moves to a new view broadcasts a StartViewChange.',
         'StartViewChange-view': 'A StartViewChange names the view that the replica has moved to.',
@@ -191,7 +192,6 @@ export class ReplicaHistory {
         commitNumber: 'The commit number never decreases. It rises only with the log of a new view, or of a recovery.',
         lastNormalView: 'lastNormalView changes only when the replica gets the status normal, and is then its view.',
       },
-      tags: [tag],
       self: this.#self,
       servers: replicasOf(2 * this.#f + 1),
       state: { ...this.#start, nonce: NONCE },
@@ -295,4 +295,21 @@ export class ReplicaHistory {
     this.#appended = undefined;
     return this;
   }
+}
+
+/** A replica in normal status, in a cluster of three. */
+export const ofThree = (self: NodeId, log: LogShape = [0, 3, 1]): ReplicaHistory => new ReplicaHistory(1, self, log);
+
+/** A replica in normal status, in a cluster of five. */
+export const ofFive = (self: NodeId, log: LogShape = [0, 3, 1]): ReplicaHistory => new ReplicaHistory(2, self, log);
+
+/** A replica that has restarted and had its first timeout, in a cluster of 2f + 1. */
+export const recovering = (self: NodeId, f = 1): ReplicaHistory => new ReplicaHistory(f, self, 'recovering');
+
+/** After each event of `history`, the replica's state and messages must match those of a correct replica. */
+export function historyRow({
+  history,
+  ...description
+}: RowDescription & { readonly history: ReplicaHistory }): Row<VrState> {
+  return history.toRow(description);
 }
