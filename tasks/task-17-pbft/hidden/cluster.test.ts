@@ -1,3 +1,8 @@
+// Runs the learner's replicas and clients in a cluster with up to f Byzantine replicas. No signature may be forged
+// (UNFORGED), and no correct replica may contradict itself (NO-EQUIV). Correct replicas must prepare (PREP-AGREE) and
+// execute (BFT-AGREE) the same request at each sequence number, in order and once (EXECUTION). A client may accept only
+// a result that a correct replica has computed (BFT-RESULT).
+
 import {
   ask,
   expect,
@@ -5,12 +10,10 @@ import {
   inOrder,
   invoke,
   note,
-  pbftMessages,
   pbftRules,
   pbftSpace,
   putOp,
   release,
-  requestOf,
   say,
   signedBy,
   simulate,
@@ -18,17 +21,23 @@ import {
   simulationOf,
   sizedRuns,
   slowDisk,
-  stepsWithin,
   test,
   wait,
-  type Scenario,
-  type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import type { NodeId } from '#tasks/task-17-pbft';
+import { fourReplicas } from './calls.ts';
+import {
+  faultyScenario,
+  mustComplete,
+  primary,
+  puppetScenario,
+  underLoad,
+  until,
+  untilExecuted,
+  x,
+  y,
+} from './scenarios.ts';
 import { sizes } from './sizes.ts';
-
-const { until } = stepsWithin(5000);
 
 const checkers = [
   'UNFORGED',
@@ -39,98 +48,46 @@ const checkers = [
   'BFT-RESULT',
 ] as const satisfies Simulated['checkers'];
 
-type Adversaries = NonNullable<Scenario['adversaries']>;
-type Behaviour = Adversaries[NodeId];
-
-const runScenarios = (scenarios: readonly Scenario[], seeds: number): Promise<void> =>
-  simulateAll({ scenarios, checkers, seeds });
-
-/**
- * Two clients send requests over a network that reorders and duplicates. It loses nothing, because replicas do not
- * retransmit.
- */
-const underLoad: Omit<Scenario, 'name' | 'servers'> = {
-  clients: 2,
-  network: { duplication: 0.1, late: 0.2, lateMsMax: 150 },
-  faults: { kinds: [], episodes: 0, forMs: 200 },
-  workload: { everyMs: 80, command: (count) => invoke(putOp(count % 3 === 0 ? 'x' : 'y', count)) },
-};
-
-const mustComplete: Partial<Scenario> = { settleWithinMs: 8000, mustAnswer: true };
-
-const behaviourDescriptions: Readonly<Record<Behaviour['do'], string>> = {
-  'silent': 'is silent',
-  'selective': 'sends only to S2',
-  'delay': 'is slow',
-  'equivocate': 'equivocates, sending S2 conflicting messages',
-  'forge-ack': 'forges acknowledgements',
-  'double-vote': 'votes for every proposal',
-  'impersonate': "votes under other replicas' names",
-  'bit-flip': 'flips a bit in every message',
-  'replay': "replays its own and other replicas' messages",
-  'puppet': 'is controlled by an attacker',
-};
-
-const faultyScenario = (node: NodeId, behaviour: Behaviour, overrides: Partial<Scenario> = {}): Scenario => ({
-  ...underLoad,
-  name: `four replicas; ${node} ${behaviourDescriptions[behaviour.do]}`,
-  servers: 4,
-  adversaries: { [node]: behaviour },
-  ...overrides,
-});
-
-const untilExecuted = (nodes: readonly NodeId[], count: number): ScriptStep =>
-  until(
-    nodes.map((node) => ({ node, field: 'lastExecuted', atLeast: count })),
-    `${nodes.join(', ')} must execute the requests up to sequence number ${count}`,
-    pbftRules.progress,
-  );
-
-const allReplicas: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
-const correctReplicas: readonly NodeId[] = ['S1', 'S2', 'S3'];
-
-/**
- * Catches code that awaits between checking the high watermark and assigning a sequence number, and so admits both
- * requests.
- */
-const lastSequenceNumber: Scenario = {
-  name: 'one sequence number is left, and two clients send requests at once',
-  servers: 4,
-  clients: 2,
-  start: Object.fromEntries(allReplicas.map((node) => [node, { high: 1 }])),
-  script: [
-    slowDisk('S1', 30),
-    ask('C1', invoke(putOp('x', 1))),
-    ask('C2', invoke(putOp('y', 2))),
-    wait(200),
-    expect(
-      [{ node: 'S1', field: 'seq', atMost: 1 }],
-      'S1 must not raise state.seq above the high watermark',
-      pbftRules.requests,
-    ),
-  ],
-};
-
-// Progress.
-
 test('serves clients and executes the same requests on all replicas', async () => {
-  await runScenarios(
-    [
+  await simulateAll({
+    scenarios: [
+      // Without a faulty replica, every request must be answered, although messages are reordered and duplicated.
       { ...underLoad, ...mustComplete, name: 'four replicas, two clients', servers: 4 },
       { ...underLoad, ...mustComplete, name: 'seven replicas, one client', servers: 7, clients: 1 },
+      // A client needs only f + 1 replies, so this script requires all replicas to execute.
       {
         name: 'five requests, one after the other',
         servers: 4,
         clients: 2,
         script: [
           ...[1, 2, 3, 4, 5].flatMap((n) => [ask(n % 2 === 0 ? 'C2' : 'C1', invoke(putOp('x', n))), wait(100)]),
-          untilExecuted(allReplicas, 5),
+          untilExecuted(fourReplicas, 5),
         ],
       },
-      lastSequenceNumber,
+      // Catches code that awaits between checking the high watermark and assigning a sequence number, and so admits
+      // both requests.
+      {
+        name: 'one sequence number is left, and two clients send requests at once',
+        servers: 4,
+        clients: 2,
+        start: Object.fromEntries(fourReplicas.map((node) => [node, { high: 1 }])),
+        script: [
+          slowDisk('S1', 30),
+          ask('C1', invoke(putOp('x', 1))),
+          ask('C2', invoke(putOp('y', 2))),
+          wait(200),
+          expect(
+            [{ node: 'S1', field: 'seq', atMost: 1 }],
+            'S1 must not raise state.seq above the high watermark',
+            pbftRules.requests,
+          ),
+        ],
+      },
     ],
-    2,
-  );
+    checkers,
+    seeds: 2,
+  });
+  // Clients repeat one and the same write, from sequence number 9 on, while one of four replicas is silent.
   await simulate(
     simulationOf(pbftSpace, {
       servers: 4,
@@ -140,8 +97,9 @@ test('serves clients and executes the same requests on all replicas', async () =
 });
 
 test('makes progress while a backup is silent or slow', () =>
-  runScenarios(
-    [
+  simulateAll({
+    scenarios: [
+      // The correct replicas must answer every request without waiting for the faulty ones.
       faultyScenario('S4', { do: 'silent' }, mustComplete),
       faultyScenario('S4', { do: 'selective', to: ['S2'] }, mustComplete),
       faultyScenario('S4', { do: 'delay', byMs: 200 }, mustComplete),
@@ -153,6 +111,7 @@ test('makes progress while a backup is silent or slow', () =>
         clients: 1,
         adversaries: { S6: { do: 'silent' }, S7: { do: 'delay', byMs: 100 } },
       },
+      // All three correct replicas must execute, although a client needs only two replies.
       {
         name: 'S4 is silent, and a client sends two requests',
         servers: 4,
@@ -162,16 +121,18 @@ test('makes progress while a backup is silent or slow', () =>
           ask('C1', invoke(putOp('x', 1))),
           wait(100),
           ask('C1', invoke(putOp('x', 2))),
-          untilExecuted(correctReplicas, 2),
+          untilExecuted(['S1', 'S2', 'S3'], 2),
         ],
       },
     ],
-    1,
-  ));
+    checkers,
+    seeds: 1,
+  }));
 
 test('makes progress while a backup is Byzantine', () =>
-  runScenarios(
-    [
+  simulateAll({
+    scenarios: [
+      // Whatever one backup sends, it must neither break an invariant nor keep a client's request from being answered.
       faultyScenario('S4', { do: 'equivocate', to: ['S2'] }, mustComplete),
       faultyScenario('S4', { do: 'equivocate', to: ['S1', 'S2', 'S3', 'C1', 'C2'] }, mustComplete),
       faultyScenario('S4', { do: 'forge-ack' }, mustComplete),
@@ -179,6 +140,7 @@ test('makes progress while a backup is Byzantine', () =>
       faultyScenario('S4', { do: 'impersonate' }, mustComplete),
       faultyScenario('S4', { do: 'bit-flip' }, mustComplete),
       faultyScenario('S4', { do: 'replay' }, mustComplete),
+      // Seven replicas must tolerate two Byzantine backups at once.
       {
         ...underLoad,
         ...mustComplete,
@@ -188,80 +150,14 @@ test('makes progress while a backup is Byzantine', () =>
         adversaries: { S6: { do: 'double-vote' }, S7: { do: 'impersonate' } },
       },
     ],
-    1,
-  ));
+    checkers,
+    seeds: 1,
+  }));
 
-// Two requests for one sequence number. The primary is a puppet: it sends only scripted messages.
-
-const [x, y] = [pbftMessages(requestOf('C1', 1, putOp('x', 'a'))), pbftMessages(requestOf('C2', 1, putOp('x', 'b')))];
-const primary = 'S1';
-
-const puppetScenario = (name: string, script: readonly ScriptStep[]): Scenario => ({
-  name,
-  servers: 4,
-  clients: 2,
-  adversaries: { S1: { do: 'puppet' } },
-  script: [ask('C1', invoke(putOp('x', 'a'))), ask('C2', invoke(putOp('x', 'b'))), wait(20), ...script, wait(200)],
-});
-
-const splitProposals: Scenario = puppetScenario(
-  'the primary proposes one request to S2 and S3, another to S4, and votes for both',
-  [
-    ...say(primary, ['S2', 'S3'], x.prePrepare()),
-    ...say(primary, ['S4'], y.prePrepare()),
-    ...say(primary, ['S2', 'S3', 'S4'], x.prepare(primary), y.prepare(primary), x.commit(primary), y.commit(primary)),
-  ],
-);
-
-const secondProposal: Scenario = puppetScenario(
-  'the primary proposes one request to S2 and another to S3 and S4, then also the first to S3',
-  [
-    ...hold(['S4'], ['S2', 'S3']),
-    ...say(primary, ['S2'], x.prePrepare()),
-    ...say(primary, ['S3', 'S4'], y.prePrepare()),
-    wait(30),
-    ...say(primary, ['S3'], x.prePrepare()),
-    wait(30),
-    ...say(primary, ['S2', 'S3', 'S4'], x.commit(primary), y.commit(primary)),
-    wait(30),
-    release,
-  ],
-);
-
-/** Catches code that awaits between checking that a sequence number is free and claiming it. */
-const simultaneousProposals: Scenario = puppetScenario(
-  'the primary proposes two requests to all backups at the same moment',
-  [...say(primary, ['S2', 'S3', 'S4'], x.prePrepare(), y.prePrepare())],
-);
-
-const impersonation: Scenario = puppetScenario("the primary sends prepares under other replicas' names", [
-  ...say(primary, ['S2', 'S3'], x.prePrepare()),
-  ...say(primary, ['S4'], y.prePrepare()),
-  ...['S2', 'S3', 'S4'].flatMap((name) =>
-    [x, y].flatMap((messages) =>
-      say(
-        primary,
-        ['S2', 'S3', 'S4'],
-        signedBy(primary, { ...messages.prepare(name) }),
-        signedBy(primary, { ...messages.commit(name) }),
-      ),
-    ),
-  ),
-]);
-
-/** A quorum must not be so large that the correct replicas can't form it. */
-const twoSilentBackups: Scenario = {
-  name: 'seven replicas; the primary is correct, and S6 and S7 are silent',
-  servers: 7,
-  clients: 1,
-  adversaries: { S6: { do: 'silent' }, S7: { do: 'silent' } },
-  script: [ask('C1', invoke(putOp('x', 1))), untilExecuted([...allReplicas, 'S5'], 1)],
-};
-
-/** Only the last scenario requires progress, because a Byzantine primary can prevent it. */
 test('keeps replicas in agreement when the primary equivocates', () =>
-  runScenarios(
-    [
+  simulateAll({
+    scenarios: [
+      // A Byzantine primary under load. It can prevent progress, so only the last scenario requires any.
       ...([['S2'], ['S2', 'S3'], ['S3', 'C1', 'C2']] as const).map((to) =>
         faultyScenario(
           'S1',
@@ -277,102 +173,145 @@ test('keeps replicas in agreement when the primary equivocates', () =>
       faultyScenario('S1', { do: 'double-vote' }),
       faultyScenario('S1', { do: 'impersonate' }),
       faultyScenario('S1', { do: 'replay' }),
-      splitProposals,
-      secondProposal,
-      simultaneousProposals,
-      impersonation,
+      // S4 must not prepare its request on the primary's votes, or on the prepares for the other request.
+      puppetScenario('the primary proposes one request to S2 and S3, another to S4, and votes for both', [
+        ...say(primary, ['S2', 'S3'], x.prePrepare()),
+        ...say(primary, ['S4'], y.prePrepare()),
+        ...say(
+          primary,
+          ['S2', 'S3', 'S4'],
+          x.prepare(primary),
+          y.prepare(primary),
+          x.commit(primary),
+          y.commit(primary),
+        ),
+      ]),
+      // If S3 also accepted its second pre-prepare, both requests could reach a quorum.
+      puppetScenario('the primary proposes one request to S2 and another to S3 and S4, then also the first to S3', [
+        ...hold(['S4'], ['S2', 'S3']),
+        ...say(primary, ['S2'], x.prePrepare()),
+        ...say(primary, ['S3', 'S4'], y.prePrepare()),
+        wait(30),
+        ...say(primary, ['S3'], x.prePrepare()),
+        wait(30),
+        ...say(primary, ['S2', 'S3', 'S4'], x.commit(primary), y.commit(primary)),
+        wait(30),
+        release,
+      ]),
+      // Catches code that awaits between checking that a sequence number is free and claiming it.
+      puppetScenario('the primary proposes two requests to all backups at the same moment', [
+        ...say(primary, ['S2', 'S3', 'S4'], x.prePrepare(), y.prePrepare()),
+      ]),
+      // If S4 counted these votes, it would prepare a different request than S2 and S3.
+      puppetScenario("the primary sends prepares under other replicas' names", [
+        ...say(primary, ['S2', 'S3'], x.prePrepare()),
+        ...say(primary, ['S4'], y.prePrepare()),
+        ...['S2', 'S3', 'S4'].flatMap((name) =>
+          [x, y].flatMap((messages) =>
+            say(
+              primary,
+              ['S2', 'S3', 'S4'],
+              signedBy(primary, { ...messages.prepare(name) }),
+              signedBy(primary, { ...messages.commit(name) }),
+            ),
+          ),
+        ),
+      ]),
+      // Two majorities of seven may share only Byzantine replicas, so a quorum must be 2f + 1.
       {
         ...underLoad,
         name: 'seven replicas; the primary sends S2, S3 and S4 conflicting messages, and S7 votes for every proposal',
         servers: 7,
         adversaries: { S1: { do: 'equivocate', to: ['S2', 'S3', 'S4'] }, S7: { do: 'double-vote' } },
       },
-      twoSilentBackups,
+      // A quorum must not be so large that the correct replicas can't form it.
+      {
+        name: 'seven replicas; the primary is correct, and S6 and S7 are silent',
+        servers: 7,
+        clients: 1,
+        adversaries: { S6: { do: 'silent' }, S7: { do: 'silent' } },
+        script: [ask('C1', invoke(putOp('x', 1))), untilExecuted([...fourReplicas, 'S5'], 1)],
+      },
     ],
-    2,
-  ));
-
-// Execution order.
-
-const lateVotes: Scenario = {
-  name: 'the votes for a request reach S3 late',
-  situations: [
-    inOrder(
-      'S3 executed the request after its votes had been held back',
-      { what: 'held', from: 'S2', to: 'S3' },
-      { node: 'S3', after: { lastExecuted: 1 } },
-    ),
-  ],
-  servers: 4,
-  clients: 2,
-  script: [
-    ask('C1', invoke(putOp('x', 'a'))),
-    wait(6),
-    note('the messages of the others about number 1 reach S3 late'),
-    until(
-      [{ node: 'S1', field: 'seq', atLeast: 1 }],
-      "S1 must assign sequence number 1 to C1's request",
-      pbftRules.requests,
-    ),
-    ...hold(['S1', 'S2', 'S4'], ['S3']),
-    untilExecuted(['S1'], 1),
-    wait(40),
-    release,
-    wait(0),
-  ],
-};
-
-/** S3's incoming messages are held and then delivered newest first, so sequence number 2 arrives before 1. */
-const reversedDelivery: Scenario = {
-  name: 'S3 receives the messages for sequence number 2 before those for 1',
-  servers: 4,
-  clients: 2,
-  script: [
-    ...hold(['S1', 'S2', 'S4'], ['S3']),
-    ask('C1', invoke(putOp('x', 'a'))),
-    untilExecuted(['S1', 'S2', 'S4'], 1),
-    ask('C2', invoke(putOp('x', 'b'))),
-    untilExecuted(['S1', 'S2', 'S4'], 2),
-    wait(30),
-    note('what was sent last arrives first'),
-    { do: 'release', order: 'newest-first' },
-    untilExecuted(allReplicas, 2),
-    wait(50),
-  ],
-};
-
-/** The request is delayed until C1 times out and resends it to all replicas. */
-const clientRetries: Scenario = {
-  name: 'a client retries a slow request several times',
-  situations: [
-    inOrder(
-      'C1 retried before S1 executed its request',
-      { node: 'S2', event: { from: 'C1', kind: 'message' } },
-      { node: 'S1', after: { lastExecuted: 1 }, before: { lastExecuted: 0 } },
-    ),
-  ],
-  servers: 4,
-  clients: 2,
-  adversaries: {},
-  script: [
-    ...hold(['S2', 'S3'], allReplicas),
-    ask('C1', invoke(putOp('x', 1))),
-    wait(1000),
-    release,
-    untilExecuted(allReplicas, 1),
-    ask('C1', invoke(putOp('x', 2))),
-    ask('C2', invoke(putOp('x', 3))),
-    wait(300),
-  ],
-  ...mustComplete,
-};
+    checkers,
+    seeds: 2,
+  }));
 
 test('executes in the same order on all replicas despite late messages', async () => {
-  await runScenarios(
-    [
-      lateVotes,
-      reversedDelivery,
-      clientRetries,
+  await simulateAll({
+    scenarios: [
+      // S3 gets the votes only after the primary has executed the request.
+      {
+        name: 'the votes for a request reach S3 late',
+        situations: [
+          inOrder(
+            'S3 executed the request after its votes had been held back',
+            { what: 'held', from: 'S2', to: 'S3' },
+            { node: 'S3', after: { lastExecuted: 1 } },
+          ),
+        ],
+        servers: 4,
+        clients: 2,
+        script: [
+          ask('C1', invoke(putOp('x', 'a'))),
+          wait(6),
+          note('the messages of the others about number 1 reach S3 late'),
+          until(
+            [{ node: 'S1', field: 'seq', atLeast: 1 }],
+            "S1 must assign sequence number 1 to C1's request",
+            pbftRules.requests,
+          ),
+          ...hold(['S1', 'S2', 'S4'], ['S3']),
+          untilExecuted(['S1'], 1),
+          wait(40),
+          release,
+          wait(0),
+        ],
+      },
+      // S3 can commit sequence number 2 first, but must execute 1 first.
+      {
+        name: 'S3 receives the messages for sequence number 2 before those for 1',
+        servers: 4,
+        clients: 2,
+        script: [
+          ...hold(['S1', 'S2', 'S4'], ['S3']),
+          ask('C1', invoke(putOp('x', 'a'))),
+          untilExecuted(['S1', 'S2', 'S4'], 1),
+          ask('C2', invoke(putOp('x', 'b'))),
+          untilExecuted(['S1', 'S2', 'S4'], 2),
+          wait(30),
+          note('what was sent last arrives first'),
+          { do: 'release', order: 'newest-first' },
+          untilExecuted(fourReplicas, 2),
+          wait(50),
+        ],
+      },
+      // The votes are delayed until C1 resends its request to all replicas, which must still execute it only once.
+      {
+        name: 'a client retries a slow request several times',
+        situations: [
+          inOrder(
+            'C1 retried before S1 executed its request',
+            { node: 'S2', event: { from: 'C1', kind: 'message' } },
+            { node: 'S1', after: { lastExecuted: 1 }, before: { lastExecuted: 0 } },
+          ),
+        ],
+        servers: 4,
+        clients: 2,
+        adversaries: {},
+        script: [
+          ...hold(['S2', 'S3'], fourReplicas),
+          ask('C1', invoke(putOp('x', 1))),
+          wait(1000),
+          release,
+          untilExecuted(fourReplicas, 1),
+          ask('C1', invoke(putOp('x', 2))),
+          ask('C2', invoke(putOp('x', 3))),
+          wait(300),
+        ],
+        ...mustComplete,
+      },
+      // Random reordering while four clients write to one key.
       {
         ...underLoad,
         ...mustComplete,
@@ -383,72 +322,68 @@ test('executes in the same order on all replicas despite late messages', async (
         clients: 4,
       },
     ],
-    2,
-  );
+    checkers,
+    seeds: 2,
+  });
+  // Four or seven replicas, up to ten clients at once, and a backup that is up to 40 sequence numbers behind.
   await simulateAll(sizedRuns(sizes));
 });
 
-// The client.
-
-const forgedReplyFirst: Scenario = {
-  name: 'the Byzantine replica replies at once, and the correct replicas reply late',
-  situations: [
-    inOrder(
-      "S4's reply arrived before C1 finished its first request",
-      { node: 'C1', event: { from: 'S4' } },
-      { node: 'C1', departure: { kind: 'answer' } },
-      { node: 'C1', event: { kind: 'client' } },
-    ),
-  ],
-  servers: 4,
-  clients: 1,
-  adversaries: { S4: { do: 'forge-ack' } },
-  script: [
-    ...hold(['S1', 'S2', 'S3'], ['C1']),
-    ask('C1', invoke(putOp('x', 1))),
-    wait(200),
-    note('S4 has replied, nobody else'),
-    release,
-    wait(100),
-    ask('C1', invoke(putOp('x', 2))),
-    wait(100),
-  ],
-  ...mustComplete,
-};
-
-/**
- * Catches a client that awaits between checking a reply's timestamp and counting it, and so counts old replies for its
- * next request.
- */
-const simultaneousReplies: Scenario = {
-  name: 'all replies arrive at once at a client with a slow disk, which then sends its next request',
-  situations: [
-    inOrder(
-      'C1 began its second request',
-      { node: 'C1', event: { kind: 'client' } },
-      { node: 'C1', event: { kind: 'client' } },
-    ),
-  ],
-  servers: 4,
-  clients: 1,
-  script: [
-    ...hold(allReplicas, ['C1']),
-    ask('C1', invoke(putOp('x', 1))),
-    untilExecuted(allReplicas, 1),
-    wait(30),
-    slowDisk('C1', 20),
-    release,
-    wait(50),
-    ask('C1', invoke(putOp('x', 2))),
-    wait(200),
-  ],
-};
-
 test("never lets a client accept a Byzantine replica's false result", () =>
-  runScenarios(
-    [
-      forgedReplyFirst,
-      simultaneousReplies,
+  simulateAll({
+    scenarios: [
+      // For 200 ms, the false result is the only one that C1 has.
+      {
+        name: 'the Byzantine replica replies at once, and the correct replicas reply late',
+        situations: [
+          inOrder(
+            "S4's reply arrived before C1 finished its first request",
+            { node: 'C1', event: { from: 'S4' } },
+            { node: 'C1', departure: { kind: 'answer' } },
+            { node: 'C1', event: { kind: 'client' } },
+          ),
+        ],
+        servers: 4,
+        clients: 1,
+        adversaries: { S4: { do: 'forge-ack' } },
+        script: [
+          ...hold(['S1', 'S2', 'S3'], ['C1']),
+          ask('C1', invoke(putOp('x', 1))),
+          wait(200),
+          note('S4 has replied, nobody else'),
+          release,
+          wait(100),
+          ask('C1', invoke(putOp('x', 2))),
+          wait(100),
+        ],
+        ...mustComplete,
+      },
+      // Catches a client that awaits between checking a reply's timestamp and counting it, and so counts old replies
+      // for its next request.
+      {
+        name: 'all replies arrive at once at a client with a slow disk, which then sends its next request',
+        situations: [
+          inOrder(
+            'C1 began its second request',
+            { node: 'C1', event: { kind: 'client' } },
+            { node: 'C1', event: { kind: 'client' } },
+          ),
+        ],
+        servers: 4,
+        clients: 1,
+        script: [
+          ...hold(fourReplicas, ['C1']),
+          ask('C1', invoke(putOp('x', 1))),
+          untilExecuted(fourReplicas, 1),
+          wait(30),
+          slowDisk('C1', 20),
+          release,
+          wait(50),
+          ask('C1', invoke(putOp('x', 2))),
+          wait(200),
+        ],
+      },
+      // Under load, false replies race with the correct ones.
       faultyScenario(
         'S4',
         { do: 'forge-ack' },
@@ -464,5 +399,6 @@ test("never lets a client accept a Byzantine replica's false result", () =>
         { ...mustComplete, name: 'four replicas; S4 sends false results to clients' },
       ),
     ],
-    2,
-  ));
+    checkers,
+    seeds: 2,
+  }));

@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   attributeToCall,
   canonicalText,
@@ -23,7 +25,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { NodeId, PbftClientState, PbftReply, PbftRequest, PbftState, Plain, Signed } from '#tasks/task-17-pbft';
-import { createReplicaCheck, type Incoming, type Replica } from './replica-judge.ts';
+import { createReplicaCheck, type Incoming, type Replica } from './replica-checks.ts';
 import { sizes } from './sizes.ts';
 
 const clients: readonly NodeId[] = ['C1', 'C2', 'C11'];
@@ -53,7 +55,7 @@ function drawByzantineMessage(random: Random, replica: Replica, request: Signed<
   const [byzantineId, victim] = [random.pick(replica.byzantineIds), random.pick(servers)];
   const vote = random.pick(['prepare', 'commit'] as const);
   const proposer = self === primary ? byzantineId : primary;
-  const tampered = { ...request, op: putOp('x', 'forged') };
+  const changedRequest = { ...request, op: putOp('x', 'forged') };
   const messagesFor = (clientRequest: Signed<PbftRequest>, overrides = {}) =>
     pbftMessages(clientRequest, { view, seq, ...overrides });
   const rivalMessages = (overrides = {}) => messagesFor(requestOf('C2', 1), overrides);
@@ -69,14 +71,17 @@ function drawByzantineMessage(random: Random, replica: Replica, request: Signed<
     () => rivalMessages().prePrepare(random.pick([proposer, byzantineId])),
     () => rivalMessages({ view: otherView() }).prePrepare(proposer),
     () => rivalMessages({ seq: random.pick([low, high + 1, -1]) }).prePrepare(proposer),
-    () => messagesFor(random.pick([tampered, signedBy(byzantineId, request)])).prePrepare(proposer),
+    () => messagesFor(random.pick([changedRequest, signedBy(byzantineId, request)])).prePrepare(proposer),
     () =>
       signedBy(proposer, {
         ...messagesFor(request).prePrepare(),
-        request: random.pick([tampered, requestOf('C2', 2)]),
+        request: random.pick([changedRequest, requestOf('C2', 2)]),
       }),
-    () => ({ ...rivalMessages().prePrepare(primary), signature: messagesFor(tampered).prePrepare(primary).signature }),
-    () => random.pick([tampered, signedBy(byzantineId, { ...request, timestamp: request.timestamp + 5 })]),
+    () => ({
+      ...rivalMessages().prePrepare(primary),
+      signature: messagesFor(changedRequest).prePrepare(primary).signature,
+    }),
+    () => random.pick([changedRequest, signedBy(byzantineId, { ...request, timestamp: request.timestamp + 5 })]),
   ])();
 }
 
@@ -116,9 +121,9 @@ function drawReplicaRow(random: Random, f: number): Row<PbftState> {
     ];
   });
   const order = self === primary ? 'ascending' : random.pick(['ascending', 'descending', 'mixed']);
-  const inOrder = (order === 'descending' ? slots.toReversed() : slots).flat();
+  const slotBySlot = (order === 'descending' ? slots.toReversed() : slots).flat();
   const messages = [
-    ...(order === 'mixed' ? shuffled(inOrder, random) : inOrder),
+    ...(order === 'mixed' ? shuffled(slotBySlot, random) : slotBySlot),
     requestOf('C1', firstTimestamp + (self === primary ? slots.length : 0)),
   ];
   return {

@@ -1,3 +1,6 @@
+// Checks a replica in a generated row. It records the messages that the replica receives, and works out from them what
+// the replica may and must have done.
+
 import {
   canonicalText,
   differingFieldPath,
@@ -5,14 +8,13 @@ import {
   isSignedBy,
   plainProblem,
   wrong,
-  type CallOutcome,
   type CheckResult,
   type WrongFact,
 } from '#harness/suite';
 import type { NodeId, PbftCommit, PbftPrepare, PbftRequest, PbftState, PrePrepare, Signed } from '#tasks/task-17-pbft';
+import { findWrongExecution, type Outcome } from './checks.ts';
 
 export type Incoming = Signed<PbftRequest | PrePrepare | PbftPrepare | PbftCommit>;
-type Outcome = CallOutcome<PbftState>;
 
 const phaseTypes: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
 
@@ -148,22 +150,6 @@ function committedPrefix(history: History, strictness: Strictness): readonly Pre
     slots.push(slot);
   }
   return slots;
-}
-
-export interface Executed {
-  readonly seq: number;
-  readonly request: PbftRequest;
-}
-
-/** Finds the first difference between the executions that happened and those that were due. */
-export function findWrongExecution(executed: readonly Executed[], due: readonly Executed[]): WrongFact {
-  const isSameRequest = ({ request }: Executed, other: Executed | undefined): boolean =>
-    request.client === other?.request.client && request.timestamp === other.request.timestamp;
-  const index = executed.findIndex((one, i) => one.seq !== due[i]?.seq || !isSameRequest(one, due[i]));
-  const [actual, expected] = [executed[index], due[index]];
-  if (!actual) return wrong.missing('execute', { index: due[executed.length]?.seq });
-  if (isSameRequest(actual, expected)) return wrong.action('execute', { index: actual.seq }, 'index');
-  return wrong.action('execute', { index: actual.seq }, actual.seq === expected?.seq ? 'entry' : undefined);
 }
 
 function checkExecution(history: History, lastExecuted: number): CheckResult {
