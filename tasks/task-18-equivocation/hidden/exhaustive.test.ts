@@ -1,26 +1,11 @@
-import { explore, forgeriesOf, pbftMessages, pbftRules, requestOf, say, test, type Explored } from '#harness/suite';
-import type { NodeId } from '#tasks/task-18-equivocation';
+// Tries every order of events while a Byzantine primary proposes two requests for sequence number 1. Correct replicas
+// must report only valid evidence (ACCURACY), never contradict themselves (NO-EQUIV), and agree on what they prepare
+// (PREP-AGREE) and execute (BFT-AGREE). Some order must reach each goal, so that code that never certifies or never
+// accuses fails too.
 
-const checkers = ['NO-EQUIV', 'ACCURACY', 'PREP-AGREE', 'BFT-AGREE'] as const satisfies Explored['checkers'];
-
-/** Two requests for sequence number 1. The Byzantine primary may propose either to S2 or S3 at any time. */
-const [x, y] = [pbftMessages(requestOf('C1', 1)), pbftMessages(requestOf('C2', 1))];
-
-type Goal = NonNullable<Explored['goals']>[number];
-
-const canExecute = (node: NodeId): Goal => ({
-  node,
-  when: [{ field: 'lastExecuted', is: 1 }],
-  otherwise: `${node} never reaches lastExecuted = 1`,
-  rule: pbftRules.progress,
-});
-
-const canGetEvidence = (node: NodeId): Goal => ({
-  node,
-  when: [{ field: 'reported.0.first.signer', is: 'S1' }],
-  otherwise: `${node} never reports evidence against the primary`,
-  rule: pbftRules.detection,
-});
+import { explore, forgeriesOf, say, test } from '#harness/suite';
+import { a, b } from './calls.ts';
+import { canExecute, canGetEvidence } from './models.ts';
 
 test('tolerates and detects an equivocating primary, regardless of message order', () =>
   explore({
@@ -29,12 +14,13 @@ test('tolerates and detects an equivocating primary, regardless of message order
     clients: 2,
     adversaries: { S1: { do: 'puppet' } },
     network: 'reordering',
-    setup: [{ do: 'crash', node: 'S4' }, ...say('S1', ['S2', 'S3'], x.commit('S1')), { do: 'deliver' }],
+    setup: [{ do: 'crash', node: 'S4' }, ...say('S1', ['S2', 'S3'], a.commit('S1')), { do: 'deliver' }],
     may: [],
     anyTimerBut: [],
-    lies: forgeriesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
+    // The primary may propose either request to S2 or S3 at any time.
+    lies: forgeriesOf('S1', [a, b], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
     goals: [canExecute('S2'), canExecute('S3'), canGetEvidence('S2'), canGetEvidence('S3')],
-    checkers,
+    checkers: ['NO-EQUIV', 'ACCURACY', 'PREP-AGREE', 'BFT-AGREE'],
     statesMax: 200_000,
     // Limits the search to about a second for solutions that store and forward more.
     runsMax: 5000,

@@ -1,10 +1,10 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   attributeToCall,
-  ballotsIn,
   canonicalText,
   drawList,
   inSteps,
-  isSignedBy,
   pbftMessages,
   pbftRules,
   pbftSpace,
@@ -17,7 +17,6 @@ import {
   shuffled,
   signedBy,
   simulate,
-  stepsWithin,
   swarm,
   wait,
   wrong,
@@ -28,25 +27,12 @@ import {
   type Random,
   type Row,
 } from '#harness/suite';
-import type {
-  Candidate,
-  Evidence,
-  EvidenceState,
-  Gossip,
-  NodeId,
-  PbftBallot,
-  Signed,
-} from '#tasks/task-18-equivocation';
-import { checkEvidence, deliver, reordered } from './evidence.ts';
+import type { Candidate, EvidenceState, NodeId } from '#tasks/task-18-equivocation';
+import { deliver, reordered, type Ballot } from './calls.ts';
+import { checkEvidence, checkGeneratedReport, conflictsIn, culpritsIn, keyOf } from './checks.ts';
+import { checkers, until } from './scenarios.ts';
 
-type Ballot = Signed<PbftBallot>;
 type Replica = ReturnType<typeof drawReplica>;
-
-export const checkers = ['NO-EQUIV', 'ACCURACY', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'] as const;
-
-/** The task allows a timer of up to five seconds, which may delay evidence at each replica in turn. */
-const AUDIT_MS_MAX = 5000;
-export const { until } = stepsWithin(8 * AUDIT_MS_MAX);
 
 const requests = [requestOf('C1', 1), requestOf('C2', 1), requestOf('C1', 2)] as const;
 const kinds = ['prepare', 'commit', 'prePrepare'] as const;
@@ -107,24 +93,6 @@ function drawBallots(random: Random, replica: Replica, pairsMax: number): readon
   const morePairs = drawList(random, random.pick([3, 10, pairsMax]), () => drawPair(random, replica));
   return shuffled([...drawPair(random, replica), ...morePairs.flat()], random);
 }
-
-const keyOf = ({ signer, type, view, seq }: Ballot): string =>
-  `${type}s from ${signer} for sequence number ${seq} of view ${view}`;
-
-/** Returns a map from the key of each conflict to the index of the ballot that first reveals it. */
-function conflictsIn(received: readonly Ballot[]): ReadonlyMap<string, number> {
-  const [digests, conflicts] = [new Map<string, string>(), new Map<string, number>()];
-  for (const [i, ballot] of received.entries()) {
-    const key = keyOf(ballot);
-    if (conflicts.has(key) || !isSignedBy(ballot.signer, ballot)) continue;
-    if ((digests.get(key) ?? ballot.digest) !== ballot.digest) conflicts.set(key, i);
-    digests.set(key, ballot.digest);
-  }
-  return conflicts;
-}
-
-export const culpritsIn = (received: readonly Ballot[]): readonly NodeId[] =>
-  [...conflictsIn(received).values()].map((i) => (received[i] as Ballot).signer);
 
 function drawObserveRow(random: Random): Row<EvidenceState> {
   const replica = drawReplica(random);
@@ -195,35 +163,9 @@ function drawReportRow(random: Random, relayedMax = 3): Row<EvidenceState> {
     ...replica.node,
     name: 'generated messages',
     calls: shuffled([...direct, ...relayed], random).flatMap(deliverAndReport),
-    check: (outcomes) => checkReport(culpritsIn(direct), replica.byzantineIds, outcomes),
+    check: (outcomes) => checkGeneratedReport(culpritsIn(direct), replica.byzantineIds, outcomes),
     because: 'A replica stores, reports and forwards evidence against every equivocator, and accuses no other replica.',
   };
-}
-
-function checkReport(
-  culprits: readonly NodeId[],
-  byzantineIds: readonly NodeId[],
-  outcomes: readonly CallOutcome<EvidenceState>[],
-): CheckResult {
-  const report = outcomes.at(-1)?.result;
-  if (!Array.isArray(report))
-    return plainProblem(`report returned ${canonicalText(report)}; expected a list`, wrong.result());
-  const accused = report.map((evidence: Evidence) =>
-    byzantineIds.find((id) => checkEvidence(evidence, id) === undefined),
-  );
-  if (accused.includes(undefined))
-    return plainProblem(
-      `its report has invalid evidence: ${canonicalText(report[accused.indexOf(undefined)])}`,
-      wrong.result(accused.indexOf(undefined)),
-    );
-  const unreported = culprits.find((id) => !accused.includes(id));
-  if (unreported !== undefined) return plainProblem(`its report has no evidence against ${unreported}`, wrong.result());
-  const effects = outcomes.flatMap((outcome) => outcome.effects);
-  const forwardedCulprits = culpritsIn(
-    effects.flatMap((effect) => (effect.kind === 'send' ? ballotsIn(effect.message as Gossip) : [])),
-  );
-  const unforwarded = culprits.find((id) => !forwardedCulprits.includes(id));
-  return unforwarded && plainProblem(`it has not forwarded the evidence against ${unforwarded}`, wrong.missing('send'));
 }
 
 /**
