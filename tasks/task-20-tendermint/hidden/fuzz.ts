@@ -1,3 +1,5 @@
+// Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
+
 import {
   drawFaulty,
   drawList,
@@ -17,7 +19,7 @@ import {
 } from '#harness/suite';
 import type { NodeId, Plain, Step, ValidatorState } from '#tasks/task-20-tendermint';
 import { sizes } from './sizes.ts';
-import { createValidatorCheck, exceedsThirds, proposerOf, type Input, type Validator } from './validator-judge.ts';
+import { createValidatorCheck, exceedsThirds, proposerOf, type Input, type Validator } from './validator-checks.ts';
 
 /** The `peers` form a quorum by themselves, so the course of a height does not depend on the solution's votes. */
 interface Cluster extends Validator {
@@ -48,7 +50,7 @@ function drawValidators(random: Random): Cluster {
   return { servers, self, peers, powers, byzantineValidators: drawFaulty(random, peers, powers) };
 }
 
-const timeout = ({ height, round }: RoundContext, step: Step): Input => ({ type: 'timeout', step, height, round });
+const timeoutInput = ({ height, round }: RoundContext, step: Step): Input => ({ type: 'timeout', step, height, round });
 
 /** Draws extra messages from the Byzantine validators: votes for this and other rounds, and proposals out of turn. */
 function drawByzantineMessages(random: Random, context: RoundContext): readonly Input[] {
@@ -85,7 +87,9 @@ function drawProposals(
   });
 }
 
-/** Draws a round in which all peers precommit nil. Returns the inputs that arrive during it, and those that are late. */
+/**
+ * Draws a round in which all peers precommit nil. Returns the inputs that arrive during it, and those that are late.
+ */
 function drawFailedRound(
   random: Random,
   context: RoundContext,
@@ -108,7 +112,7 @@ function drawFailedRound(
     const startIndex = now.findIndex((_, i) => isStarted(now.slice(0, i + 1)));
     if (startIndex < 0 || !random.chance(0.7)) return false;
     timeoutIndex = random.between(Math.max(timeoutIndex, startIndex) + 1, now.length);
-    now.splice(timeoutIndex, 0, timeout(context, step));
+    now.splice(timeoutIndex, 0, timeoutInput(context, step));
     return true;
   };
   const hasQuorumOf = (votes: readonly (Input & { readonly signer: NodeId })[], arrived: readonly Input[]): boolean =>
@@ -155,12 +159,12 @@ function drawHeight(
   const prevoteQuorums: PrevoteQuorum[] = [];
   let context: RoundContext = { ...cluster, height, round: random.pick([0, 0, 0, 8]) };
   let delayed: readonly Input[] =
-    height > 1 && random.chance(0.3) ? [timeout({ ...context, height: height - 1 }, 'propose')] : [];
+    height > 1 && random.chance(0.3) ? [timeoutInput({ ...context, height: height - 1 }, 'propose')] : [];
   const rounds = drawList(random, roundsMax, () => {
     const { now, late } = drawFailedRound(random, context, prevoteQuorums);
     const insertIndex = random.between(0, now.length);
     const inputs = now.toSpliced(insertIndex, 0, ...delayed);
-    const precommitTimeout = timeout(context, 'precommit');
+    const precommitTimeout = timeoutInput(context, 'precommit');
     const isSkipped = random.chance(0.3);
     delayed = isSkipped ? [...late, precommitTimeout] : late;
     context = { ...context, round: context.round + random.pick([1, 1, 1, 2]) };
@@ -220,7 +224,7 @@ function drawValidatorRow(random: Random, endsWithRestart = false): Row<Validato
 }
 
 export const validatorInputs = property({ rule: tendermintRules.everyOrder, row: drawValidatorRow, weight: 4 });
-export const restarts = property({
+export const inputsWithRestart = property({
   rule: tendermintRules.keeping,
   row: (random) => drawValidatorRow(random, true),
   weight: 1,
@@ -229,5 +233,5 @@ export const restarts = property({
 export const targets: readonly FuzzTarget[] = [
   swarm(tendermintSpace, { outlasts: true, sizes: [sizes] }),
   validatorInputs,
-  restarts,
+  inputsWithRestart,
 ];

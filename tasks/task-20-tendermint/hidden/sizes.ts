@@ -12,10 +12,11 @@ import {
   type Size,
   type SizeTable,
 } from '#harness/suite';
-import type { NodeId, Signed, TendermintMessage } from '#tasks/task-20-tendermint';
-import { deliver } from './puppets.ts';
+import type { NodeId } from '#tasks/task-20-tendermint';
+import type { Message } from './calls.ts';
+import { deliver } from './scenarios.ts';
 
-// There are no clients and no log of entries. `last-writes.ts` has the states at a crash.
+// There are no clients and no log of entries. `last-write-scenarios.ts` has the states at a crash.
 const axes = {
   // A single validator gets no messages.
   servers: [2, 3, 4, 5, 6, 7],
@@ -23,12 +24,11 @@ const axes = {
   heightsBehind: [0, 10],
   // In round 1,100, a timeout that doubles would overflow.
   roundsBehind: [0, 10, 130],
-  // Votes that can never be used. The lesson's design reads all stored messages for each new one, so 1,100 are too slow.
+  // Votes that can never be used. The lesson's design reads all stored messages for each new one, so 1,100 are too
+  // slow.
   uselessVotes: [0, 10, 130],
   order: ['oldest first', 'newest first'],
 } as const;
-
-type Message = Signed<TendermintMessage>;
 
 const FIRST_USELESS_ROUND = 200;
 

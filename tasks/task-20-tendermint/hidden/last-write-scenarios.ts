@@ -6,24 +6,25 @@
 import {
   crash,
   crashesAfterWrites,
+  restart,
   simulateAll,
   tendermintRules,
   timersOf,
   timeUp,
   traces,
   votesOn,
-  wait,
   wrong,
   type Scenario,
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
 import type { NodeId, TendermintMessage } from '#tasks/task-20-tendermint';
-import { amongPuppets, deliver } from './puppets.ts';
+import { aInRound0, nil } from './calls.ts';
+import { amongPuppets, deliver, settle } from './scenarios.ts';
 
 type Reactions = NonNullable<Scenario['reactions']>;
 type ObservedRun = Parameters<Reactions>[0];
-type Outcome = Generator<ReturnType<Reactions> extends Iterable<infer Step> ? Step : never, boolean>;
+type Attempt = Generator<ReturnType<Reactions> extends Iterable<infer Step> ? Step : never, boolean>;
 
 /** A message that the validator must send, or its decision. Without a `value`, any vote will do. */
 interface Due {
@@ -40,8 +41,6 @@ interface Stage {
 }
 
 const DUE_WITHIN_MS = 5000;
-/** Leaves time for writes and deferred work. */
-const settle = wait(100);
 
 const due = (type: Due['type'], height: number, round: number, value?: string): Due => ({
   type,
@@ -51,8 +50,7 @@ const due = (type: Due['type'], height: number, round: number, value?: string): 
 });
 const decisionOfA: Due = { type: 'decision', height: 1, value: 'A' };
 
-const [a, nil] = [votesOn('A', 0), votesOn(null, 0)];
-const messagesLockingA = [a.proposal('S1'), a.prevote('S1'), a.prevote('S3')];
+const messagesLockingA = [aInRound0.proposal('S1'), aInRound0.prevote('S1'), aInRound0.prevote('S3')];
 
 /** The quorums for a value include the validator's own vote, so that vote must survive the crash. */
 const lockA = (node: NodeId): readonly Stage[] => [
@@ -61,7 +59,7 @@ const lockA = (node: NodeId): readonly Stage[] => [
 ];
 
 const endRound0 = (node: NodeId): readonly ScriptStep[] => [
-  ...deliver(node, a.precommit('S1'), nil.precommit('S3')),
+  ...deliver(node, aInRound0.precommit('S1'), nil(0).precommit('S3')),
   settle,
   ...timeUp([node], 'precommit', 0),
 ];
@@ -85,7 +83,7 @@ const voterStages: readonly Stage[] = [
     ],
     due: [due('prevote', 1, 2), due('precommit', 1, 2)],
   },
-  { steps: deliver('S4', a.precommit('S2')), due: [decisionOfA] },
+  { steps: deliver('S4', aInRound0.precommit('S2')), due: [decisionOfA] },
   { steps: deliver('S4', votesOn('C', 0, { height: 2 }).proposal('S2')), due: [due('prevote', 2, 0, 'C')] },
   voteAtHeight2('S4', 'C'),
 ];
@@ -96,7 +94,7 @@ const proposerStages: readonly Stage[] = [
   ...lockA('S2'),
   // Any write of `onStart` can be the last one too.
   {
-    steps: [crash('S2'), { do: 'restart', node: 'S2' }, settle, ...deliver('S2', ...messagesLockingA)],
+    steps: [crash('S2'), restart('S2'), settle, ...deliver('S2', ...messagesLockingA)],
     due: [],
   },
   {
@@ -124,8 +122,10 @@ function hasHappened(run: ObservedRun, node: NodeId, { type, height, round, valu
   });
 }
 
-/** A crash may cost the validator one round, provided that a timeout makes it vote. The others need that vote to go on. */
-function* votesAfterTimeout(run: ObservedRun, node: NodeId, { type, height, round = 0 }: Due): Outcome {
+/**
+ * A crash may cost the validator one round, provided that a timeout makes it vote. The others need that vote to go on.
+ */
+function* votesAfterTimeout(run: ObservedRun, node: NodeId, { type, height, round = 0 }: Due): Attempt {
   const hasVoted = (): boolean => hasHappened(run, node, due(type === 'proposal' ? 'prevote' : type, height, round));
   if (type === 'decision' || hasVoted()) return false;
   yield { do: 'free-timers' };
@@ -134,22 +134,22 @@ function* votesAfterTimeout(run: ObservedRun, node: NodeId, { type, height, roun
 }
 
 /** Returns false if the validator has done something else that is correct too. The later stages then don't fit. */
-function* requireDue(run: ObservedRun, node: NodeId, one: Due): Outcome {
+function* requireDue(run: ObservedRun, node: NodeId, one: Due): Attempt {
   const { type, height, round, value, otherValue } = one;
   const hasOtherValue = (): boolean =>
     otherValue !== undefined && hasHappened(run, node, { ...one, value: otherValue });
   yield { do: 'await', isReached: () => hasHappened(run, node, one) || hasOtherValue(), withinMs: DUE_WITHIN_MS };
   if (hasHappened(run, node, one)) return true;
-  const restart = run.events.findLast((event) => event.kind === 'restart')?.state;
-  if (hasOtherValue() || (restart && (yield* votesAfterTimeout(run, node, one)))) return false;
+  const restartState = run.events.findLast((event) => event.kind === 'restart')?.state;
+  if (hasOtherValue() || (restartState && (yield* votesAfterTimeout(run, node, one)))) return false;
   const verb = type === 'decision' ? 'decide' : type === 'proposal' ? 'propose' : type;
   const place = `${round === undefined ? 'at' : `in round ${round} of`} height ${height}`;
   const action = `${verb}${value === undefined ? '' : ` "${value}"`} ${place}`;
   yield {
     do: 'fail',
-    rule: restart ? tendermintRules.resuming : tendermintRules.everyOrder,
-    summary: `${node} does not ${action}${restart ? ' after its restart' : ''}`,
-    ...(restart && { got: `a restart from ${describePosition(restart)}` }),
+    rule: restartState ? tendermintRules.resuming : tendermintRules.everyOrder,
+    summary: `${node} does not ${action}${restartState ? ' after its restart' : ''}`,
+    ...(restartState && { got: `a restart from ${describePosition(restartState)}` }),
     expected: `${node} has everything that it needs to ${action}`,
     nodes: [node],
     wrong: round === undefined ? wrong.missing('decide', { height }) : wrong.missing('send', { type, height, round }),

@@ -1,3 +1,6 @@
+// Checks a validator in a generated row. It records the inputs that the validator gets, and works out from them what
+// the validator may and must have done.
+
 import {
   canonicalText,
   differingFieldPath,
@@ -5,7 +8,6 @@ import {
   isSignedBy,
   plainProblem,
   wrong,
-  type CallOutcome,
   type Problem,
   type WrongFact,
 } from '#harness/suite';
@@ -14,14 +16,13 @@ import type {
   Plain,
   Proposal,
   Signed,
-  TendermintMessage,
   TendermintVote,
   Timeout,
   ValidatorState,
 } from '#tasks/task-20-tendermint';
+import type { Message } from './calls.ts';
+import type { Outcome } from './checks.ts';
 
-type Message = Signed<TendermintMessage>;
-type Outcome = CallOutcome<ValidatorState>;
 export type Input = Message | ({ readonly type: 'timeout' } & Timeout) | { readonly type: 'start' | 'restart' };
 
 /** The validator under test and its cluster. */

@@ -6,7 +6,6 @@
 import {
   crash,
   restart,
-  stepsWithin,
   tendermintRules,
   timersOf,
   timeUp,
@@ -16,12 +15,12 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { NodeId, Plain, Step } from '#tasks/task-20-tendermint';
-import { amongPuppets, deliver, untilTimeout } from './puppets.ts';
+import { amongPuppets, deliver, until, untilTimeout } from './scenarios.ts';
 
 type Script = readonly ScriptStep[];
 
 /** A script that brings S4 into a round. The default is round 0 of height 1, with equal voting power. */
-interface Situation {
+interface Prelude {
   readonly name: string;
   readonly script: Script;
   readonly height?: number;
@@ -29,25 +28,24 @@ interface Situation {
   readonly powers?: readonly number[];
 }
 
-const { until } = stepsWithin(5000);
 /** Leaves time for deferred work, but less than the suggested duration of a timeout. */
-const settle = wait(60);
+const settleBriefly = wait(60);
 
 const voteSteps =
   (type: 'prevote' | 'precommit') =>
   (values: Readonly<Record<NodeId, Plain>>, round = 0, height = 1): Script => [
     ...deliver('S4', ...Object.entries(values).map(([id, value]) => votesOn(value, round, { height })[type](id))),
-    settle,
+    settleBriefly,
   ];
-const prevotes = voteSteps('prevote');
-const precommits = voteSteps('precommit');
+const deliverPrevotes = voteSteps('prevote');
+const deliverPrecommits = voteSteps('precommit');
 
-const proposerOf = (round: number, height: number): NodeId => `S${((height - 1 + round) % 4) + 1}`;
-const proposal = (value: Plain, round = 0, { height = 1, validRound = -1 } = {}): Script => [
-  ...deliver('S4', votesOn(value, round, { height, validRound }).proposal(proposerOf(round, height))),
-  settle,
+const proposerAmongFour = (round: number, height: number): NodeId => `S${((height - 1 + round) % 4) + 1}`;
+const deliverProposal = (value: Plain, round = 0, { height = 1, validRound = -1 } = {}): Script => [
+  ...deliver('S4', votesOn(value, round, { height, validRound }).proposal(proposerAmongFour(round, height))),
+  settleBriefly,
 ];
-const expire = (step: Step, round = 0, height = 1): Script => [...timeUp(['S4'], step, round, height), settle];
+const expire = (step: Step, round = 0, height = 1): Script => [...timeUp(['S4'], step, round, height), settleBriefly];
 
 const twoForA = { S1: 'A', S2: 'A' };
 const split = { ...twoForA, S3: null };
@@ -60,7 +58,7 @@ const requirements: Readonly<Record<Step, { readonly reason: string; readonly ac
 };
 
 /** Requires the timeout of `step` to expire after the script, without any further message. */
-function timesOut(step: Step, { name, script, height = 1, round = 0, powers }: Situation): Scenario {
+function timesOut(step: Step, { name, script, height = 1, round = 0, powers }: Prelude): Scenario {
   const { reason, action } = requirements[step];
   const timers = Array.from({ length: height }, (_, i) => timersOf(6, i + 1)).flat();
   return amongPuppets('S4', {
@@ -92,41 +90,43 @@ function timesOut(step: Step, { name, script, height = 1, round = 0, powers }: S
 }
 
 /** Tests each timeout of the round that the script enters. */
-function eachTimeout(entry: Situation): readonly Scenario[] {
+function eachTimeout(entry: Prelude): readonly Scenario[] {
   const { script, height = 1, round = 0 } = entry;
-  const isProposer = proposerOf(round, height) === 'S4';
+  const isProposer = proposerAmongFour(round, height) === 'S4';
   const prevoted = isProposer ? script : [...script, ...expire('propose', round, height)];
   return [
     ...(isProposer ? [] : [timesOut('propose', entry)]),
-    timesOut('prevote', { ...entry, script: [...prevoted, ...prevotes(twoForA, round, height)] }),
-    timesOut('precommit', { ...entry, script: [...script, ...precommits(split, round, height)] }),
+    timesOut('prevote', { ...entry, script: [...prevoted, ...deliverPrevotes(twoForA, round, height)] }),
+    timesOut('precommit', { ...entry, script: [...script, ...deliverPrecommits(split, round, height)] }),
   ];
 }
 
 /** Makes all three timeouts of a round due, so that a solution's record of them is stale in the next round. */
 const startAllTimeouts = (round = 0, height = 1): Script => [
-  ...prevotes(split, round, height),
+  ...deliverPrevotes(split, round, height),
   ...expire('propose', round, height),
-  ...precommits(split, round, height),
+  ...deliverPrecommits(split, round, height),
 ];
 /** Completes a quorum of precommits after `startAllTimeouts`. */
 const decide = (round = 0, height = 1): Script => [
-  ...proposal('A', round, { height }),
-  ...precommits({ S3: 'A' }, round, height),
+  ...deliverProposal('A', round, { height }),
+  ...deliverPrecommits({ S3: 'A' }, round, height),
 ];
 
-/** The calls of StartRound in lines 54, 56 and 67. Each skip ends with a quorum, because a solution may wait for one. */
-const roundEntries: readonly Situation[] = [
-  { name: 'S4 skips from round 0 to round 2', round: 2, script: [...startAllTimeouts(), ...prevotes(split, 2)] },
+/**
+ * The calls of StartRound in lines 54, 56 and 67. Each skip ends with a quorum, because a solution may wait for one.
+ */
+const roundEntries: readonly Prelude[] = [
+  { name: 'S4 skips from round 0 to round 2', round: 2, script: [...startAllTimeouts(), ...deliverPrevotes(split, 2)] },
   {
     name: 'S4 gets precommits and prevotes for round 1, and skips to it',
     round: 1,
-    script: [...startAllTimeouts(), ...precommits(twoForA, 1), ...prevotes(split, 1)],
+    script: [...startAllTimeouts(), ...deliverPrecommits(twoForA, 1), ...deliverPrevotes(split, 1)],
   },
   {
     name: 'S4 skips to round 3, where it is the proposer',
     round: 3,
-    script: [...startAllTimeouts(), ...prevotes(split, 3)],
+    script: [...startAllTimeouts(), ...deliverPrevotes(split, 3)],
   },
   {
     name: 'round 0 times out before S4 has precommitted',
@@ -136,7 +136,12 @@ const roundEntries: readonly Situation[] = [
   {
     name: 'S4 precommits a value in round 0, and that round times out',
     round: 1,
-    script: [...proposal('B'), ...prevotes(allFor('B')), ...precommits(allFor(null)), ...expire('precommit')],
+    script: [
+      ...deliverProposal('B'),
+      ...deliverPrevotes(allFor('B')),
+      ...deliverPrecommits(allFor(null)),
+      ...expire('precommit'),
+    ],
   },
   {
     name: 'round 2 times out, and S4 is the proposer of round 3',
@@ -147,13 +152,13 @@ const roundEntries: readonly Situation[] = [
   {
     name: 'S4 decides on a late proposal in round 1, and begins height 2',
     height: 2,
-    script: [...startAllTimeouts(1), ...precommits({ S3: 'A' }, 1), ...proposal('A', 1)],
+    script: [...startAllTimeouts(1), ...deliverPrecommits({ S3: 'A' }, 1), ...deliverProposal('A', 1)],
   },
   {
     name: 'S4 decides in round 1, and skips to round 1 of height 2',
     height: 2,
     round: 1,
-    script: [...startAllTimeouts(1), ...decide(1), ...prevotes(split, 1, 2)],
+    script: [...startAllTimeouts(1), ...decide(1), ...deliverPrevotes(split, 1, 2)],
   },
   {
     name: 'S4 decides three heights, and is the first proposer of height 4',
@@ -163,59 +168,59 @@ const roundEntries: readonly Situation[] = [
 ];
 
 /** Other ways in which the condition of line 34 becomes true. */
-const prevoteQuorums: readonly Situation[] = [
+const prevoteQuorums: readonly Prelude[] = [
   {
     name: 'S4 gets three prevotes for a value, but no proposal',
-    script: [...prevotes(allFor('A')), ...expire('propose')],
+    script: [...deliverPrevotes(allFor('A')), ...expire('propose')],
   },
   {
     name: 'S4 gets two prevotes, and then an invalid proposal',
-    script: [...prevotes(twoForA), ...proposal('invalid')],
+    script: [...deliverPrevotes(twoForA), ...deliverProposal('invalid')],
   },
   {
     name: 'S4 gets a prevote, the proposal and two more prevotes for round 2, and skips to it',
     round: 2,
     script: [
       ...startAllTimeouts(),
-      ...prevotes({ S1: null }, 2),
-      ...proposal('B', 2),
-      ...prevotes({ S2: null, S3: 'B' }, 2),
+      ...deliverPrevotes({ S1: null }, 2),
+      ...deliverProposal('B', 2),
+      ...deliverPrevotes({ S2: null, S3: 'B' }, 2),
     ],
   },
   {
     name: 'S4 skips to round 2 on a prevote from S1, which has 7 of 10 units of power',
     round: 2,
     powers: [7, 1, 1, 1],
-    script: [...proposal('B', 2), ...prevotes({ S1: 'A' }, 2)],
+    script: [...deliverProposal('B', 2), ...deliverPrevotes({ S1: 'A' }, 2)],
   },
 ];
 
 /** Other ways in which the condition of line 47 becomes true. */
-const precommitQuorums: readonly Situation[] = [
-  { name: 'S4 gets three precommits for nil', script: precommits(allFor(null)) },
-  { name: 'S4 gets three precommits for a value, but no proposal', script: precommits(allFor('A')) },
+const precommitQuorums: readonly Prelude[] = [
+  { name: 'S4 gets three precommits for nil', script: deliverPrecommits(allFor(null)) },
+  { name: 'S4 gets three precommits for a value, but no proposal', script: deliverPrecommits(allFor('A')) },
   { name: 'S4 gets split precommits while it waits for more prevotes', script: startAllTimeouts() },
   {
     name: 'S4 gets two precommits, and its prevote timeout expires',
-    script: [...expire('propose'), ...prevotes(twoForA), ...precommits(twoForA), ...expire('prevote')],
+    script: [...expire('propose'), ...deliverPrevotes(twoForA), ...deliverPrecommits(twoForA), ...expire('prevote')],
   },
   {
     name: 'S4 gets two precommits, and a quorum of prevotes for nil',
-    script: [...proposal('A'), ...precommits({ S1: null, S2: null }), ...prevotes(allFor(null))],
+    script: [...deliverProposal('A'), ...deliverPrecommits({ S1: null, S2: null }), ...deliverPrevotes(allFor(null))],
   },
   {
     name: 'S4 gets two different precommits, and a quorum of prevotes for the proposal',
-    script: [...proposal('A'), ...precommits({ S1: 'A', S2: null }), ...prevotes(twoForA)],
+    script: [...deliverProposal('A'), ...deliverPrecommits({ S1: 'A', S2: null }), ...deliverPrevotes(twoForA)],
   },
   {
     name: 'S4 gets two different precommits, two prevotes for a value, and its proposal',
-    script: [...precommits({ S1: 'A', S2: null }), ...prevotes(twoForA), ...proposal('A')],
+    script: [...deliverPrecommits({ S1: 'A', S2: null }), ...deliverPrevotes(twoForA), ...deliverProposal('A')],
   },
   {
     name: 'S4 skips to round 2 on a precommit from S1, which has 7 of 10 units of power',
     round: 2,
     powers: [7, 1, 1, 1],
-    script: precommits({ S1: null }, 2),
+    script: deliverPrecommits({ S1: null }, 2),
   },
 ];
 
@@ -224,16 +229,16 @@ export const timeoutsInEveryRound: readonly Scenario[] = [
   timesOut('propose', {
     name: 'round 0 times out before S4 has prevoted',
     round: 1,
-    script: [...precommits(allFor(null)), ...expire('precommit')],
+    script: [...deliverPrecommits(allFor(null)), ...expire('precommit')],
   }),
-  ...prevoteQuorums.map((situation) => timesOut('prevote', situation)),
-  ...precommitQuorums.map((situation) => timesOut('precommit', situation)),
+  ...prevoteQuorums.map((prelude) => timesOut('prevote', prelude)),
+  ...precommitQuorums.map((prelude) => timesOut('precommit', prelude)),
 ];
 
 const skipWithoutProof: Script = [
-  ...prevotes({ S1: 'A' }, 2),
-  ...proposal('B', 2, { validRound: 1 }),
-  ...prevotes({ S2: 'A', S3: null }, 2),
+  ...deliverPrevotes({ S1: 'A' }, 2),
+  ...deliverProposal('B', 2, { validRound: 1 }),
+  ...deliverPrevotes({ S2: 'A', S3: null }, 2),
 ];
 
 export const timeoutsWithValidRound: readonly Scenario[] = [
@@ -245,33 +250,33 @@ export const timeoutsWithValidRound: readonly Scenario[] = [
   timesOut('prevote', {
     name: "S4 gets split prevotes in round 2, and the proof for the proposal's validRound arrives last",
     round: 2,
-    script: [...skipWithoutProof, ...prevotes(allFor('B'), 1)],
+    script: [...skipWithoutProof, ...deliverPrevotes(allFor('B'), 1)],
   }),
 ];
 
-const reboot: Script = [crash('S4'), restart('S4'), settle];
-const prevotedInRound2: Script = [...prevotes(split, 2), ...expire('propose', 2)];
+const reboot: Script = [crash('S4'), restart('S4'), settleBriefly];
+const prevotedInRound2: Script = [...deliverPrevotes(split, 2), ...expire('propose', 2)];
 
 export const timeoutsAfterRestart: readonly Scenario[] = [
   timesOut('propose', {
     name: "S4 votes in round 0, skips to round 2, restarts, and gets that round's prevotes again",
     round: 2,
-    script: [...expire('propose'), ...prevotes(split, 2), ...reboot, ...prevotes(split, 2)],
+    script: [...expire('propose'), ...deliverPrevotes(split, 2), ...reboot, ...deliverPrevotes(split, 2)],
   }),
   timesOut('prevote', {
     name: 'S4 prevotes in round 2, restarts, and gets two prevotes again',
     round: 2,
-    script: [...prevotedInRound2, ...reboot, ...prevotes(twoForA, 2)],
+    script: [...prevotedInRound2, ...reboot, ...deliverPrevotes(twoForA, 2)],
   }),
   timesOut('precommit', {
     name: 'S4 precommits in round 2, restarts, and gets two precommits again',
     round: 2,
     script: [
       ...prevotedInRound2,
-      ...precommits(twoForA, 2),
+      ...deliverPrecommits(twoForA, 2),
       ...expire('prevote', 2),
       ...reboot,
-      ...precommits(twoForA, 2),
+      ...deliverPrecommits(twoForA, 2),
     ],
   }),
 ];
@@ -282,7 +287,7 @@ const precommitsAlone = (event: string, script: Script): Scenario =>
 
 export const timeoutsOnOwnVotes: readonly Scenario[] = [
   precommitsAlone('and its propose timeout expires', expire('propose')),
-  precommitsAlone('and gets an invalid proposal', proposal('invalid')),
+  precommitsAlone('and gets an invalid proposal', deliverProposal('invalid')),
 ];
 
 export const timeoutOnOwnVotesAfterRestart = precommitsAlone('precommits nil, and restarts', [
