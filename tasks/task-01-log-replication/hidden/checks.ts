@@ -1,14 +1,5 @@
-import {
-  canonicalText,
-  checkFields,
-  plainProblem,
-  sentBy,
-  wrong,
-  type CallOutcome,
-  type Check,
-  type Problem,
-  type WrongFact,
-} from '#harness/suite';
+import { canonicalText, checkFields, plainProblem, sentBy, wrong } from '#harness/suite';
+import type { CallOutcome, Check, Problem, WrongFact } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, Term } from '#tasks/task-01-log-replication';
 import { heartbeatsFor2s, longLog, putCommand, type Log } from './calls.ts';
 

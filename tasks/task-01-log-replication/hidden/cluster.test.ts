@@ -3,42 +3,13 @@
 // (LM), every later leader must have each committed entry (LC), and no two servers may apply different entries at one
 // index (SMS).
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  expect,
-  figure7Peers,
-  figure7Start,
-  hold,
-  idleRuns,
-  inOrder,
-  note,
-  outlastingRuns,
-  overtakenByTerm,
-  put,
-  raftRules,
-  release,
-  sample,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  test,
-  timeout,
-  wait,
-  writesOvertaken,
-} from '#harness/suite';
+import { allHoldEntry1, figure7Peers, figure7Start, idleRuns, inOrder, outlastingRuns } from '#harness/suite';
+import { overtakenByTerm, put, raftRules, sample, simulate, simulateAll } from '#harness/suite';
+import { simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, expect, hold, note, release, timeout, wait } from '#harness/suite';
 import { leaderCalls, space } from './fuzz.ts';
-import {
-  deposedWhileWriting,
-  elect,
-  entriesLostInTransit,
-  keepsTermOfAnswer,
-  openOnly,
-  rejectionBurst,
-  until,
-} from './scenarios.ts';
+import { deposedWhileWriting, elect, entriesLostInTransit, keepsTermOfAnswer } from './scenarios.ts';
+import { openOnly, rejectionBurst, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 test('repairs followers with missing or conflicting entries', async () => {

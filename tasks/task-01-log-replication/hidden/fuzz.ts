@@ -1,38 +1,12 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  checkFields,
-  drawCluster,
-  drawEntries,
-  drawFollowerLog,
-  drawIndex,
-  drawLaterTerm,
-  drawList,
-  drawLogCommand,
-  inSteps,
-  property,
-  raftCoreSpace,
-  raftRules,
-  swarm,
-  wrong,
-  type Call,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-  type RowStep,
-} from '#harness/suite';
+import { checkFields, drawCluster, drawEntries, drawFollowerLog, drawIndex, drawLaterTerm } from '#harness/suite';
+import { drawList, drawLogCommand, inSteps, property, raftCoreSpace, raftRules, swarm, wrong } from '#harness/suite';
+import type { Call, ConfigurationSpace, FuzzTarget, Random, Row, RowStep } from '#harness/suite';
 import type { AppendEntriesReply, LogEntry, NodeId, Term } from '#tasks/task-01-log-replication';
-import {
-  countsSuccess,
-  isFollowerIn,
-  keepsMatchIndex,
-  probesBefore,
-  resetsProgress,
-  sendsNewEntry,
-  staysLeader,
-  type StepCheck,
-} from './leader-checks.ts';
+import { countsSuccess, isFollowerIn, keepsMatchIndex, probesBefore } from './leader-checks.ts';
+import { resetsProgress, sendsNewEntry, staysLeader } from './leader-checks.ts';
+import type { StepCheck } from './leader-checks.ts';
 import { sizes } from './sizes.ts';
 
 /**

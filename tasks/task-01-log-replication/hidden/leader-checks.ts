@@ -1,13 +1,5 @@
-import {
-  checkFields,
-  checkPersisted,
-  findWrongField,
-  plainProblem,
-  sentBy,
-  wrong,
-  type RowStep,
-  type StepOutcome,
-} from '#harness/suite';
+import { checkFields, checkPersisted, findWrongField, plainProblem, sentBy, wrong } from '#harness/suite';
+import type { RowStep, StepOutcome } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState, Term } from '#tasks/task-01-log-replication';
 import { findMessageProblem, messagesOf, wrongMessage } from './checks.ts';
 

@@ -1,32 +1,11 @@
 import { allOf, figure7, logOf, type Call, type Check, type Row } from '#harness/suite';
 import type { Index, RaftState, Term } from '#tasks/task-01-log-replication';
-import {
-  appendEntries,
-  backlog,
-  becomeLeader,
-  clientPut,
-  confirmEntry1,
-  confirmLongLog,
-  heartbeat,
-  heartbeatsFor2s,
-  logInTerm2,
-  logInTerm4,
-  longLog,
-  putCommand,
-  putXInTerm2,
-  rejections,
-  replyTo,
-  type Log,
-} from './calls.ts';
-import {
-  heartbeatsAreWellFormed,
-  matchIndexIs,
-  prevIndexBetween,
-  probesBetween,
-  resendsLostEntry,
-  sendsEntry,
-  wellFormed,
-} from './checks.ts';
+import { appendEntries, backlog, becomeLeader, clientPut, confirmEntry1, confirmLongLog } from './calls.ts';
+import { heartbeat, heartbeatsFor2s, logInTerm2, logInTerm4, longLog } from './calls.ts';
+import { putCommand, putXInTerm2, rejections, replyTo } from './calls.ts';
+import type { Log } from './calls.ts';
+import { heartbeatsAreWellFormed, matchIndexIs, prevIndexBetween } from './checks.ts';
+import { probesBetween, resendsLostEntry, sendsEntry, wellFormed } from './checks.ts';
 
 interface LeaderCase extends Pick<Row, 'name' | 'tags' | 'inputs' | 'servers' | 'leaves' | 'shown' | 'because'> {
   readonly log: Log;

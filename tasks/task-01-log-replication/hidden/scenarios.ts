@@ -1,21 +1,6 @@
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  hold,
-  inOrder,
-  logOf,
-  note,
-  put,
-  raftRules,
-  say,
-  slowDisk,
-  stepsWithin,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, inOrder, logOf, put, raftRules } from '#harness/suite';
+import { ask, connect, crash, hold, note, say, slowDisk, stepsWithin, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { AppendEntries } from '#tasks/task-01-log-replication';
 
 export const { until, elect, keepsTermOfAnswer } = stepsWithin(3000);

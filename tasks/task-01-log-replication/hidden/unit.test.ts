@@ -3,34 +3,11 @@
 // nextIndex must stay above it, and a higher term must make the leader step down (Raft §5.1, §5.3).
 
 import { figure7, logOf, overlapping, raftRules, results, table, test, type Call } from '#harness/suite';
-import {
-  appendEntries,
-  backlog,
-  becomeLeader,
-  clientPut,
-  confirmEntry1,
-  emptyFollowerCatchesUp,
-  heartbeat,
-  logInTerm2,
-  logInTerm4,
-  putXInTerm2,
-  replyTo,
-} from './calls.ts';
-import {
-  appended,
-  leaderCommitIs,
-  matchIndexAtMost,
-  matchIndexIs,
-  matchIndexStays,
-  nextIsAboveMatch,
-  persistsTerm,
-  prevIndexBetween,
-  probesBetween,
-  progressIsReset,
-  returnsMessage,
-  sendsEntry,
-  wellFormed,
-} from './checks.ts';
+import { appendEntries, backlog, becomeLeader, clientPut, confirmEntry1, emptyFollowerCatchesUp } from './calls.ts';
+import { heartbeat, logInTerm2, logInTerm4, putXInTerm2, replyTo } from './calls.ts';
+import { appended, leaderCommitIs, matchIndexAtMost, matchIndexIs, matchIndexStays } from './checks.ts';
+import { nextIsAboveMatch, persistsTerm, prevIndexBetween, probesBetween } from './checks.ts';
+import { progressIsReset, returnsMessage, sendsEntry, wellFormed } from './checks.ts';
 import { backlogRows, figure7Row, leaderRow, nextMessageRows, reelectedRow } from './rows.ts';
 
 test('resets nextIndex and matchIndex after every election', () =>

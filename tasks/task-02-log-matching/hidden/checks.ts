@@ -1,12 +1,5 @@
-import {
-  checkFields,
-  checkPersisted,
-  plainProblem,
-  wrong,
-  type Check,
-  type Problem,
-  type StepOutcome,
-} from '#harness/suite';
+import { checkFields, checkPersisted, plainProblem, wrong } from '#harness/suite';
+import type { Check, Problem, StepOutcome } from '#harness/suite';
 import type { AppendEntries, AppendEntriesReply, Index, LogEntry, RaftState } from '#tasks/task-02-log-matching';
 import type { Log } from './calls.ts';
 

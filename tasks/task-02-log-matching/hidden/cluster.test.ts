@@ -3,48 +3,15 @@
 // entries at one index (SMS). commitIndex must never decrease (COMMIT-MONO), and a reply must wait until the state is
 // on disk (DUR).
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  expect,
-  figure7Peers,
-  figure7Start,
-  idleRuns,
-  inOrder,
-  logOf,
-  note,
-  outlastingRuns,
-  put,
-  raftRules,
-  restart,
-  sample,
-  say,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  test,
-  timeout,
-  wait,
-  writesOvertaken,
-} from '#harness/suite';
+import { allHoldEntry1, figure7Peers, figure7Start, idleRuns, inOrder, logOf, outlastingRuns } from '#harness/suite';
+import { put, raftRules, sample, simulate, simulateAll, simulationOf } from '#harness/suite';
+import { sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, expect, note, restart, say, slowDisk, timeout, wait } from '#harness/suite';
 import { appendFromLog } from './calls.ts';
 import { receiverCalls, space } from './fuzz.ts';
 import { crashAfterEachWrite } from './last-write-scenarios.ts';
-import {
-  checkedEntryReplaced,
-  crashWhileConfirming,
-  elect,
-  shorterMessageLast,
-  staleLeaderInQueue,
-  staleLeaderLast,
-  twoTermsAtOnce,
-  until,
-  voteWhileWriting,
-} from './scenarios.ts';
+import { checkedEntryReplaced, crashWhileConfirming, elect, shorterMessageLast } from './scenarios.ts';
+import { staleLeaderInQueue, staleLeaderLast, twoTermsAtOnce, until, voteWhileWriting } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 test('repairs a log with missing, extra or conflicting entries', () =>

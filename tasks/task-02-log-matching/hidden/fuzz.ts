@@ -1,23 +1,8 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  drawCluster,
-  drawEntryCount,
-  drawIndex,
-  drawLeaderships,
-  drawList,
-  inSteps,
-  property,
-  raftCoreSpace,
-  raftRules,
-  swarm,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Leadership,
-  type Random,
-  type Row,
-  type RowStep,
-} from '#harness/suite';
+import { drawCluster, drawEntryCount, drawIndex, drawLeaderships, drawList } from '#harness/suite';
+import { inSteps, property, raftCoreSpace, raftRules, swarm } from '#harness/suite';
+import type { ConfigurationSpace, FuzzTarget, Leadership, Random, Row, RowStep } from '#harness/suite';
 import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './calls.ts';
 import { checkReceiver } from './checks.ts';

@@ -1,17 +1,8 @@
 // Runs in which each write for one AppendEntries is the last before a crash. S2 hears nothing else, because the
 // leader's next message would hide a wrong log.
 
-import {
-  crashesAfterWrites,
-  logOf,
-  raftRules,
-  say,
-  simulateAll,
-  traces,
-  wait,
-  wrong,
-  type Scenario,
-} from '#harness/suite';
+import { crashesAfterWrites, logOf, raftRules, say, simulateAll, traces, wait, wrong } from '#harness/suite';
+import type { Scenario } from '#harness/suite';
 import type { RaftState, Term } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './calls.ts';
 

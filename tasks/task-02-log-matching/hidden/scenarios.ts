@@ -1,23 +1,7 @@
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  hold,
-  inOrder,
-  logOf,
-  note,
-  put,
-  release,
-  restart,
-  say,
-  slowDisk,
-  stepsWithin,
-  timeout,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, inOrder, logOf, put } from '#harness/suite';
+import { ask, connect, crash, hold, note, release, restart } from '#harness/suite';
+import { say, slowDisk, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { AppendEntries } from '#tasks/task-02-log-matching';
 
 export const { until, elect } = stepsWithin(1500);

@@ -5,22 +5,9 @@
 import { figure7, logOf, raftRules, table, test } from '#harness/suite';
 import type { LogEntry, Term } from '#tasks/task-02-log-matching';
 import { appendFromLog, figure7Leader } from './calls.ts';
-import {
-  aboutLog,
-  commitRow,
-  deposedLeader,
-  entryRows,
-  firstEntryRow,
-  hasKnownEntries,
-  heartbeatRows,
-  hintRow,
-  mismatchRows,
-  onlyReply,
-  receiverRow,
-  reelectedLeader,
-  withoutSuccess,
-  writeRow,
-} from './rows.ts';
+import { aboutLog, commitRow, deposedLeader, entryRows, firstEntryRow, hasKnownEntries } from './rows.ts';
+import { heartbeatRows, hintRow, mismatchRows, onlyReply, receiverRow } from './rows.ts';
+import { reelectedLeader, withoutSuccess, writeRow } from './rows.ts';
 
 test('rejects stale leaders and follows the current leader', () =>
   table({

@@ -2,27 +2,9 @@
 // the log of every later leader (LC), no two servers may apply different entries at one index (SMS), and commitIndex
 // must never decrease (COMMIT-MONO).
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  idleRuns,
-  inOrder,
-  note,
-  outlastingRuns,
-  put,
-  raftRules,
-  restart,
-  sample,
-  simulate,
-  simulateAll,
-  sizedRuns,
-  slowDisk,
-  test,
-  timeout,
-  wait,
-} from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, outlastingRuns, put, raftRules } from '#harness/suite';
+import { sample, simulate, simulateAll, sizedRuns, test } from '#harness/suite';
+import { ask, connect, crash, note, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { commits, space } from './fuzz.ts';
 import { firstEntry, s5CampaignsInTerm5, until, untilElected, upToFigure8c } from './scenarios.ts';
 import { sizes } from './sizes.ts';

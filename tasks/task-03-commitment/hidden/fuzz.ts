@@ -1,23 +1,8 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  drawCluster,
-  drawCounter,
-  drawEntryCount,
-  drawIndex,
-  drawLaterTerm,
-  drawList,
-  lookup,
-  property,
-  raftCoreSpace,
-  raftRules,
-  shuffled,
-  swarm,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { drawCluster, drawCounter, drawEntryCount, drawIndex, drawLaterTerm, drawList } from '#harness/suite';
+import { lookup, property, raftCoreSpace, raftRules, shuffled, swarm } from '#harness/suite';
+import type { ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import type { CommitView, Index, QuorumView, Term } from '#tasks/task-03-commitment';
 import { sizes } from './sizes.ts';
 

@@ -1,17 +1,5 @@
-import {
-  ask,
-  connect,
-  crash,
-  note,
-  put,
-  raftRules,
-  restart,
-  stepsWithin,
-  timeout,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { ask, connect, crash, note, put, raftRules, restart, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 
 export const { until } = stepsWithin(500);
 export const { untilElected } = stepsWithin(300);

@@ -1,12 +1,5 @@
-import {
-  canonicalText,
-  plainProblem,
-  wrong,
-  type CallOutcome,
-  type Check,
-  type Problem,
-  type WrongFact,
-} from '#harness/suite';
+import { canonicalText, plainProblem, wrong } from '#harness/suite';
+import type { CallOutcome, Check, Problem, WrongFact } from '#harness/suite';
 import type { ApplyResult, Command, Index, LogEntry, Plain } from '#tasks/task-04-state-machine';
 import { anyFailure, found, get, type DigestStep, type ExpectedResult, type Step } from './calls.ts';
 

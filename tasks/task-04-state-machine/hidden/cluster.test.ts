@@ -3,39 +3,13 @@
 // (REPLICAS) must agree everywhere. A reply must have the shape that its request requires (REPLIES), and a client may
 // get only the result of its own, committed command (ANSWER).
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  hold,
-  idleRuns,
-  inOrder,
-  note,
-  outlastingRuns,
-  release,
-  restart,
-  sample,
-  simulate,
-  simulateAll,
-  sizedRuns,
-  slowDisk,
-  test,
-  wait,
-} from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, outlastingRuns } from '#harness/suite';
+import { sample, simulate, simulateAll, sizedRuns, test } from '#harness/suite';
+import { ask, connect, crash, hold, note, release, restart, slowDisk, wait } from '#harness/suite';
 import { cas, get, logWith, set } from './calls.ts';
 import { committedLogs, machineCalls, manyKeys, space } from './fuzz.ts';
-import {
-  backlogSimulation,
-  edgeCaseCommand,
-  elect,
-  fiveServers,
-  haveApplied,
-  slowScenario,
-  threeServers,
-  unknownIncrement,
-  until,
-} from './scenarios.ts';
+import { backlogSimulation, edgeCaseCommand, elect, fiveServers, haveApplied } from './scenarios.ts';
+import { slowScenario, threeServers, unknownIncrement, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 const checkers = ['REPLIES', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER'] as const;

@@ -1,26 +1,8 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  canonicalText,
-  checkFields,
-  drawCluster,
-  drawCounter,
-  drawIndex,
-  drawList,
-  inSteps,
-  plainProblem,
-  property,
-  raftCoreSpace,
-  raftRules,
-  simulate,
-  swarm,
-  wrong,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-  type RowStep,
-} from '#harness/suite';
+import { canonicalText, checkFields, drawCluster, drawCounter, drawIndex, drawList, inSteps } from '#harness/suite';
+import { plainProblem, property, raftCoreSpace, raftRules, simulate, swarm, wrong } from '#harness/suite';
+import type { ConfigurationSpace, FuzzTarget, Random, Row, RowStep } from '#harness/suite';
 import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
 import { apply, get, set, type Step } from './calls.ts';
 import { checkResult } from './checks.ts';

@@ -1,32 +1,10 @@
 import { canonicalText, overlapping, raftRules, results, type Call, type Row } from '#harness/suite';
 import type { Command, Index, Plain, RaftState } from '#tasks/task-04-state-machine';
-import {
-  anyFailure,
-  apply,
-  cas,
-  found,
-  get,
-  logWith,
-  noop,
-  okNull,
-  readDigest,
-  remove,
-  round,
-  set,
-  threePuts,
-  unknownCommand,
-  type DigestStep,
-  type Step,
-} from './calls.ts';
-import {
-  appliedIn,
-  comparesDigests,
-  ignoresEntry,
-  keepsValue,
-  reportsApplied,
-  returnsResults,
-  sendsNoReplies,
-} from './checks.ts';
+import { anyFailure, apply, cas, found, get, logWith, noop, okNull } from './calls.ts';
+import { readDigest, remove, round, set, threePuts, unknownCommand } from './calls.ts';
+import type { DigestStep, Step } from './calls.ts';
+import { appliedIn, comparesDigests, ignoresEntry, keepsValue } from './checks.ts';
+import { reportsApplied, returnsResults, sendsNoReplies } from './checks.ts';
 
 type Described = Pick<Row, 'name' | 'tags' | 'because'>;
 

@@ -1,15 +1,5 @@
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  raftRules,
-  say,
-  stepsWithin,
-  wait,
-  type Scenario,
-  type ScriptStep,
-  type Simulated,
-} from '#harness/suite';
+import { allHoldEntry1, ask, connect, raftRules, say, stepsWithin, wait } from '#harness/suite';
+import type { Scenario, ScriptStep, Simulated } from '#harness/suite';
 import type { Command, Index, Plain } from '#tasks/task-04-state-machine';
 import { cas, get, set } from './calls.ts';
 

@@ -4,41 +4,12 @@
 
 import { canonicalText, raftRules, table, test } from '#harness/suite';
 import type { Command } from '#tasks/task-04-state-machine';
-import {
-  anyFailure,
-  cas,
-  fieldsIn,
-  found,
-  get,
-  inAnyOrder,
-  noop,
-  okNull,
-  remove,
-  round,
-  set,
-  threePuts,
-  unknownCommand,
-  type DigestStep,
-} from './calls.ts';
-import {
-  aboutDistinctDigests,
-  aboutEqualDigests,
-  casRow,
-  collisionRows,
-  commandsRow,
-  confusablePairs,
-  digestRow,
-  failingCommands,
-  growingLogRow,
-  logRow,
-  mutatedResultRow,
-  noReplyRow,
-  outOfOrderRow,
-  overlappingCallsRow,
-  repeatedRoundsRow,
-  roundTripRow,
-  throwsRow,
-} from './rows.ts';
+import { anyFailure, cas, fieldsIn, found, get, inAnyOrder, noop } from './calls.ts';
+import { okNull, remove, round, set, threePuts, unknownCommand } from './calls.ts';
+import type { DigestStep } from './calls.ts';
+import { aboutDistinctDigests, aboutEqualDigests, casRow, collisionRows, commandsRow } from './rows.ts';
+import { confusablePairs, digestRow, failingCommands, growingLogRow, logRow, mutatedResultRow } from './rows.ts';
+import { noReplyRow, outOfOrderRow, overlappingCallsRow, repeatedRoundsRow, roundTripRow, throwsRow } from './rows.ts';
 
 test('returns the correct result for put, get, delete, cas and noop', () =>
   table({

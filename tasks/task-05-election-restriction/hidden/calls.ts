@@ -1,13 +1,6 @@
 import { logOf, type Call } from '#harness/suite';
-import type {
-  LogEnd,
-  LogEntry,
-  NodeId,
-  RaftState,
-  RequestVote,
-  RequestVoteReply,
-  Term,
-} from '#tasks/task-05-election-restriction';
+import type { LogEnd, LogEntry, NodeId, RaftState } from '#tasks/task-05-election-restriction';
+import type { RequestVote, RequestVoteReply, Term } from '#tasks/task-05-election-restriction';
 
 export type Log = readonly LogEntry[];
 

@@ -1,28 +1,8 @@
-import {
-  logOf,
-  plainProblem,
-  results,
-  table,
-  wrong,
-  type Call,
-  type CallOutcome,
-  type Row,
-  type Table,
-} from '#harness/suite';
+import { logOf, plainProblem, results, table, wrong } from '#harness/suite';
+import type { Call, CallOutcome, Row, Table } from '#harness/suite';
 import type { NodeId, RaftState, RequestVote, Term } from '#tasks/task-05-election-restriction';
-import {
-  AFTER_STICKINESS_MS,
-  campaign,
-  candidateInTerm5,
-  commonLog,
-  deliverPreVoteReply,
-  deliverReply,
-  deliverRequest,
-  followerOfS3,
-  rejectionInTerm5,
-  voteInTerm5,
-  voteRequest,
-} from './calls.ts';
+import { AFTER_STICKINESS_MS, campaign, candidateInTerm5, commonLog, deliverPreVoteReply } from './calls.ts';
+import { deliverReply, deliverRequest, followerOfS3, rejectionInTerm5, voteInTerm5, voteRequest } from './calls.ts';
 import { asksForPreVotes, checkRequests, clearsOldLeader, doesNotLead, persistsOwnVote } from './checks.ts';
 import { usesPreVote } from './design-checks.ts';
 

@@ -1,14 +1,5 @@
-import {
-  checkFields,
-  plainProblem,
-  sentBy,
-  wrong,
-  type CallOutcome,
-  type Check,
-  type CheckResult,
-  type Problem,
-  type StepOutcome,
-} from '#harness/suite';
+import { checkFields, plainProblem, sentBy, wrong } from '#harness/suite';
+import type { CallOutcome, Check, CheckResult, Problem, StepOutcome } from '#harness/suite';
 import type { LogEnd, NodeId, RequestVote, RequestVoteReply, Term } from '#tasks/task-05-election-restriction';
 
 /** Returns whether the candidate's log is at least as up-to-date as the voter's, and an explanation. */

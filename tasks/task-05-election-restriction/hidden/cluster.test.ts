@@ -2,56 +2,16 @@
 // leader (ES), and a reply must wait until the state is on disk (DUR). Every later leader must have each committed
 // entry (LC), and no two servers may apply different entries at one index (SMS).
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  expect,
-  idleRuns,
-  inOrder,
-  logOf,
-  note,
-  outlastingRuns,
-  put,
-  raftRules,
-  sample,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  test,
-  timeout,
-  wait,
-  writesOvertaken,
-} from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, expect, note, slowDisk, timeout, wait } from '#harness/suite';
 import { usesPreVote } from './design-checks.ts';
 import { electionCalls, space } from './fuzz.ts';
-import {
-  duplicatedVotes,
-  evenSplit,
-  repliesFromOtherTerms,
-  replyThenNewLeader,
-  requestToLeader,
-  requestToLoser,
-  splitDuringElection,
-  staleVotes,
-} from './rival-scenarios.ts';
-import {
-  clusterInTerm,
-  crashWhileVoting,
-  electS1AndCommit,
-  fiveServers,
-  ownVoteNotPersisted,
-  requestVoteFromS2,
-  s3CampaignsAgain,
-  threeServers,
-  until,
-  untilLeader,
-  votesAndWaits,
-  winnerCrashes,
-} from './scenarios.ts';
+import { duplicatedVotes, evenSplit, repliesFromOtherTerms, replyThenNewLeader } from './rival-scenarios.ts';
+import { requestToLeader, requestToLoser, splitDuringElection, staleVotes } from './rival-scenarios.ts';
+import { clusterInTerm, crashWhileVoting, electS1AndCommit, fiveServers, ownVoteNotPersisted } from './scenarios.ts';
+import { requestVoteFromS2, s3CampaignsAgain, threeServers } from './scenarios.ts';
+import { until, untilLeader, votesAndWaits, winnerCrashes } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 import { checkTimers, preVoteTimerScenarios } from './timer-scenarios.ts';
 

@@ -1,22 +1,9 @@
 // A table row sees that a write happens, but not what it contains. These runs isolate S2, so they need no vote
 // counting.
 
-import {
-  connect,
-  crash,
-  crashesAfterWrites,
-  logOf,
-  raftRules,
-  restart,
-  say,
-  simulateAll,
-  timeout,
-  traces,
-  wait,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { crashesAfterWrites, logOf, raftRules, simulateAll, traces, wrong } from '#harness/suite';
+import { connect, crash, restart, say, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId, Term } from '#tasks/task-05-election-restriction';
 import { voteRequest } from './calls.ts';
 import { until } from './scenarios.ts';

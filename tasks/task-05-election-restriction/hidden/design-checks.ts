@@ -2,15 +2,8 @@
 
 import { raftRules, results } from '#harness/suite';
 import type { RaftState } from '#tasks/task-05-election-restriction';
-import {
-  AFTER_STICKINESS_MS,
-  campaign,
-  commonLog,
-  deliverPreVoteReply,
-  deliverRequest,
-  followerOfS3,
-  voteRequest,
-} from './calls.ts';
+import { AFTER_STICKINESS_MS, campaign, commonLog, deliverPreVoteReply } from './calls.ts';
+import { deliverRequest, followerOfS3, voteRequest } from './calls.ts';
 import { asksForPreVotes } from './checks.ts';
 
 /** Returns whether the solution asks for pre-votes before it starts an election (thesis §9.6). */

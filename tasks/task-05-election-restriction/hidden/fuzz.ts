@@ -1,21 +1,8 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  drawCluster,
-  drawCounter,
-  drawFollowerLog,
-  drawList,
-  inSteps,
-  property,
-  raftCoreSpace,
-  raftRules,
-  swarm,
-  table,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { drawCluster, drawCounter, drawFollowerLog, drawList, inSteps } from '#harness/suite';
+import { property, raftCoreSpace, raftRules, swarm, table } from '#harness/suite';
+import type { ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import { campaign } from './calls.ts';
 import { requirePreVotes } from './candidate-rows.ts';
 import { usesPreVote, winsInUnitTest } from './design-checks.ts';

@@ -1,25 +1,8 @@
-import {
-  checkFields,
-  checkPersisted,
-  drawCounter,
-  drawEntries,
-  drawIndex,
-  drawLaterTerm,
-  drawList,
-  shuffled,
-  wrong,
-  type Call,
-  type Random,
-  type RowStep,
-} from '#harness/suite';
-import type {
-  LogEnd,
-  NodeId,
-  RaftState,
-  RequestVote,
-  RequestVoteReply,
-  Term,
-} from '#tasks/task-05-election-restriction';
+import { checkFields, checkPersisted, drawCounter, drawEntries } from '#harness/suite';
+import { drawIndex, drawLaterTerm, drawList, shuffled, wrong } from '#harness/suite';
+import type { Call, Random, RowStep } from '#harness/suite';
+import type { LogEnd, NodeId, RaftState, RequestVote } from '#tasks/task-05-election-restriction';
+import type { RequestVoteReply, Term } from '#tasks/task-05-election-restriction';
 import { campaign, deliverPreVoteReply, deliverRequest, logEndOf, voteRequest } from './calls.ts';
 import { checkRequests, expectedVote } from './checks.ts';
 

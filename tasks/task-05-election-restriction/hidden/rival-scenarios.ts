@@ -1,20 +1,8 @@
 // Runs in which a miscounted or repeated vote could elect a second leader in one term.
 
-import {
-  allHoldEntry1,
-  connect,
-  expect,
-  hold,
-  inOrder,
-  note,
-  overtakenByTerm,
-  raftRules,
-  release,
-  timeout,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, inOrder, overtakenByTerm, raftRules } from '#harness/suite';
+import { connect, expect, hold, note, release, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import { fiveServers, requestVoteFromS2, s1CampaignsIn, threeServers, until, untilLeader } from './scenarios.ts';
 
 /** S2's vote reaches S1 more than once, while S3 wins the same term with the other three votes. */

@@ -1,22 +1,10 @@
 import { figure7, logOf, persistsBeforeReply, tagged, type Check, type Row } from '#harness/suite';
 import type { LogEnd, RaftState, RequestVote, Term } from '#tasks/task-05-election-restriction';
-import {
-  AFTER_STICKINESS_MS,
-  commonLog,
-  deliverRequest,
-  followerOfS3,
-  formatLogEnd,
-  logEndOf,
-  voteRequest,
-  type Log,
-} from './calls.ts';
-import {
-  clearsOldLeader,
-  expectedVote,
-  grantsOneVotePerTerm,
-  repliesWithTerm,
-  staysLeaderOrStepsDown,
-} from './checks.ts';
+import { AFTER_STICKINESS_MS, commonLog, deliverRequest, followerOfS3 } from './calls.ts';
+import { formatLogEnd, logEndOf, voteRequest } from './calls.ts';
+import type { Log } from './calls.ts';
+import { clearsOldLeader, expectedVote, grantsOneVotePerTerm } from './checks.ts';
+import { repliesWithTerm, staysLeaderOrStepsDown } from './checks.ts';
 
 /**
  * Returns how far the candidate's log is ahead of the voter's, as `inputs` for a row. `Evidence.wrongVotes` reads them.

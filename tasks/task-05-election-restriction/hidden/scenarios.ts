@@ -1,23 +1,6 @@
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  expect,
-  inOrder,
-  logOf,
-  note,
-  put,
-  raftRules,
-  restart,
-  say,
-  slowDisk,
-  stepsWithin,
-  timeout,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, inOrder, logOf, put, raftRules } from '#harness/suite';
+import { ask, connect, crash, expect, note, restart, say, slowDisk, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
 
 export const { until } = stepsWithin(1500);

@@ -1,15 +1,5 @@
-import {
-  connect,
-  logOf,
-  raftRules,
-  say,
-  simulateAll,
-  stepsWithin,
-  wait,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { connect, logOf, raftRules, say, simulateAll, stepsWithin, wait, wrong } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId, RaftState, RequestVote } from '#tasks/task-05-election-restriction';
 import { commonLog, voteRequest } from './calls.ts';
 import { usesPreVote } from './design-checks.ts';

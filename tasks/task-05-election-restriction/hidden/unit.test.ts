@@ -2,66 +2,22 @@
 // gives only to a candidate whose log is at least as up-to-date. A candidate leads only with a majority of this term's
 // votes (Raft §5.2, §5.4.1). The rows adapt to solutions with PreVote or leader stickiness.
 
-import {
-  logOf,
-  persistsBeforeReply,
-  raftRules,
-  sample,
-  simulate,
-  simulateAll,
-  table,
-  test,
-  type Row,
-} from '#harness/suite';
+import { logOf, persistsBeforeReply, raftRules, sample, simulate, simulateAll, table, test } from '#harness/suite';
+import type { Row } from '#harness/suite';
 import type { RaftState } from '#tasks/task-05-election-restriction';
-import {
-  AFTER_STICKINESS_MS,
-  campaign,
-  candidateInTerm5,
-  commonLog,
-  deliverPreVoteReply,
-  deliverReply,
-  deliverRequest,
-  followerOfS3,
-  preVotesForTerm5,
-  rejectionInTerm5,
-  voteInTerm5,
-  voteRequest,
-  type Log,
-} from './calls.ts';
-import {
-  alreadyVotedRows,
-  candidacyRow,
-  hasCandidacy,
-  majorityRow,
-  noMajorityRow,
-  replyTermRows,
-  tableWithCandidacies,
-  tableWithPresetRoles,
-} from './candidate-rows.ts';
-import {
-  clearsOldLeader,
-  doesNotLead,
-  keepsVoteForS4,
-  persistsOwnVote,
-  persistsTerm7,
-  requestsNoVotesAsFollower,
-  termNeverDecreases,
-} from './checks.ts';
+import { AFTER_STICKINESS_MS, campaign, candidateInTerm5, commonLog, deliverPreVoteReply } from './calls.ts';
+import { deliverReply, deliverRequest, followerOfS3, preVotesForTerm5 } from './calls.ts';
+import { rejectionInTerm5, voteInTerm5, voteRequest } from './calls.ts';
+import type { Log } from './calls.ts';
+import { alreadyVotedRows, candidacyRow, hasCandidacy, majorityRow, noMajorityRow } from './candidate-rows.ts';
+import { replyTermRows, tableWithCandidacies, tableWithPresetRoles } from './candidate-rows.ts';
+import { clearsOldLeader, doesNotLead, keepsVoteForS4, persistsOwnVote } from './checks.ts';
+import { persistsTerm7, requestsNoVotesAsFollower, termNeverDecreases } from './checks.ts';
 import { candidateCrashes, crashVoterAfterEachWrite, voterCrashes } from './crash-scenarios.ts';
 import { isSticky, usesPreVote, winsInUnitTest } from './design-checks.ts';
 import { logComparisons } from './fuzz.ts';
-import {
-  comparisonRows,
-  figure7Names,
-  figure7Row,
-  isDecidedByLength,
-  lengthRow,
-  oneVoteRows,
-  requestDuringWriteRow,
-  requestTermRows,
-  voteRow,
-} from './rows.ts';
+import { comparisonRows, figure7Names, figure7Row, isDecidedByLength, lengthRow } from './rows.ts';
+import { oneVoteRows, requestDuringWriteRow, requestTermRows, voteRow } from './rows.ts';
 
 test('compares logs by last term first, then by length', async () => {
   // Every pair of ten log ends, among them an empty log, a very long one, and numbers whose order as strings differs.

@@ -3,66 +3,20 @@
 // to its matchIndex (MATCH-SOUND), and commitIndex must never decrease (COMMIT-MONO). Log Matching (LM), Leader
 // Completeness (LC) and State Machine Safety (SMS) must hold.
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  expect,
-  hold,
-  idleRuns,
-  inOrder,
-  logOf,
-  note,
-  outlastingRuns,
-  put,
-  raftRules,
-  release,
-  restart,
-  sample,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  stepsWithin,
-  table,
-  test,
-  wait,
-  writesOvertaken,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, table, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, expect, hold, note, release, restart, slowDisk, stepsWithin, wait } from '#harness/suite';
+import type { ScriptStep } from '#harness/suite';
 import { allFive, COMMIT_DEADLINE_MS } from './calls.ts';
 import { appendsEqualCommands } from './checks.ts';
-import {
-  idleRows,
-  isOnSteppedDownWritten,
-  stepDownRows,
-  writesAsFollowerBeforeStep4Row,
-  writesAsFollowerRow,
-} from './commit-rows.ts';
+import { idleRows, isOnSteppedDownWritten, stepDownRows, writesAsFollowerBeforeStep4Row } from './commit-rows.ts';
+import { writesAsFollowerRow } from './commit-rows.ts';
 import { noEarlyReply, space } from './fuzz.ts';
 import { otherEntryRows } from './rows.ts';
-import {
-  committed,
-  crashAfterCommand,
-  deposedInMinority,
-  elect,
-  fiveServers,
-  followerBehind,
-  followerPairs,
-  impairedCluster,
-  isolate,
-  isolatedFor2s,
-  majorityOnLastReply,
-  majorityOnOwnWrite,
-  majorityOnPartialReply,
-  oneServer,
-  oneServerApplies,
-  sameIndexConfirmedAgain,
-  threeServers,
-  until,
-} from './scenarios.ts';
+import { committed, crashAfterCommand, deposedInMinority, elect, fiveServers, followerBehind } from './scenarios.ts';
+import { followerPairs, impairedCluster, isolate, isolatedFor2s, majorityOnLastReply } from './scenarios.ts';
+import { majorityOnOwnWrite, majorityOnPartialReply, oneServer, oneServerApplies } from './scenarios.ts';
+import { sameIndexConfirmedAgain, threeServers, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 const safetyCheckers = ['MATCH-SOUND', 'COMMIT-MONO', 'LM', 'MAJORITY', 'LC', 'SMS', 'ANSWER'] as const;

@@ -3,14 +3,8 @@
 // order must reach each model's goal, so that code that does nothing fails too.
 
 import { explore, logOf, put, raftRules, test } from '#harness/suite';
-import {
-  appendFromTerm5,
-  leadsTerm6,
-  s1LeadsTerm4,
-  s2VotesForS3,
-  s3CampaignsInTerm5,
-  sharedOptions,
-} from './models.ts';
+import { appendFromTerm5, leadsTerm6, s1LeadsTerm4, s2VotesForS3 } from './models.ts';
+import { s3CampaignsInTerm5, sharedOptions } from './models.ts';
 
 const checkers = ['MATCH-SOUND', 'COMMIT-MONO', 'LAO', 'LM', 'MAJORITY', 'LC', 'SMS', 'ANSWER'] as const;
 

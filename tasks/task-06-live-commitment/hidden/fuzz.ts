@@ -1,29 +1,9 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  allOf,
-  commonDimensions,
-  crash,
-  drawCluster,
-  drawCounter,
-  drawList,
-  drawOperations,
-  drawStableLeader,
-  drawStoredValue,
-  logOf,
-  property,
-  raftRules,
-  raftSpace,
-  simulate,
-  swarm,
-  wait,
-  type Call,
-  type CallOutcome,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { allOf, commonDimensions, crash, drawCluster, drawCounter, drawList } from '#harness/suite';
+import { drawOperations, drawStableLeader, drawStoredValue, logOf, property } from '#harness/suite';
+import { raftRules, raftSpace, simulate, swarm, wait } from '#harness/suite';
+import type { Call, CallOutcome, ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import type { Applied, ApplyResult } from '#tasks/task-06-live-commitment';
 import { perPeer, unknownOutcome, waiter } from './calls.ts';
 import { expectReplies, expectWaiting, type ClientReply } from './checks.ts';

@@ -1,19 +1,6 @@
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  expect,
-  inOrder,
-  note,
-  put,
-  raftRules,
-  slowDisk,
-  stepsWithin,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, inOrder, put, raftRules } from '#harness/suite';
+import { ask, connect, crash, expect, note, slowDisk, stepsWithin, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import { allFive, COMMIT_DEADLINE_MS } from './calls.ts';
 
 export const { until, elect } = stepsWithin(1500);

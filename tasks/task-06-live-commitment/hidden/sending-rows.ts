@@ -1,17 +1,7 @@
 // The rows of step 2. No follower replies in them, because step 3 handles the replies.
 
-import {
-  allOf,
-  canonicalText,
-  logOf,
-  plainProblem,
-  sentBy,
-  wrong,
-  type Call,
-  type CallOutcome,
-  type Check,
-  type Row,
-} from '#harness/suite';
+import { allOf, canonicalText, logOf, plainProblem, sentBy, wrong } from '#harness/suite';
+import type { Call, CallOutcome, Check, Row } from '#harness/suite';
 import type { NodeId } from '#tasks/task-06-live-commitment';
 import { perPeer, type Command } from './calls.ts';
 import { expectReplies } from './checks.ts';

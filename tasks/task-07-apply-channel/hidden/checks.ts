@@ -1,13 +1,5 @@
-import {
-  canonicalText,
-  describeDifferences,
-  plainProblem,
-  wrong,
-  type CallOutcome,
-  type Check,
-  type CheckResult,
-  type WrongFact,
-} from '#harness/suite';
+import { canonicalText, describeDifferences, plainProblem, wrong } from '#harness/suite';
+import type { CallOutcome, Check, CheckResult, WrongFact } from '#harness/suite';
 import type { ApplyResult, LogEntry, Plain } from '#tasks/task-07-apply-channel';
 
 /** Matches a result with `ok: false` and any error message. */

@@ -3,41 +3,14 @@
 // must get its original result (RESULT), servers at the same lastApplied must have equal machines and sessions
 // (REPLICAS), a successful reply must be true (ANSWER), and commitIndex must never decrease (COMMIT-MONO).
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  expect,
-  idleRuns,
-  inOrder,
-  note,
-  outlastingRuns,
-  raftRules,
-  restart,
-  sample,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  test,
-  wait,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, outlastingRuns, raftRules, sample } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
+import { ask, connect, crash, expect, note, restart, wait } from '#harness/suite';
+import type { ScriptStep } from '#harness/suite';
 import { cas, fromClient, get, requestWithRetries, retriedRequests, set } from './calls.ts';
 import { randomStepDown, space } from './fuzz.ts';
-import {
-  backlog,
-  committed,
-  crashInABatch,
-  elect,
-  haveApplied,
-  largeCommits,
-  ROUND_TRIP_MS,
-  slowMachines,
-  threeServers,
-  until,
-} from './scenarios.ts';
+import { backlog, committed, crashInABatch, elect, haveApplied, largeCommits } from './scenarios.ts';
+import { ROUND_TRIP_MS, slowMachines, threeServers, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 /** The most specific checkers for this task come first. */

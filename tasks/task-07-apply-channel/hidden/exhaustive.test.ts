@@ -4,19 +4,9 @@
 // fails too.
 
 import { explore, logOf, raftRules, staleFields, test } from '#harness/suite';
-import {
-  anyTimerBut,
-  appendFromTerm5,
-  casOnEntry1,
-  firstPutOf,
-  heartbeatWithCommit,
-  leadsTerm6,
-  logWithRetry,
-  machineTimers,
-  requestVoteInTerm3,
-  s3CampaignsInTerm5,
-  type AllowedAction,
-} from './models.ts';
+import { anyTimerBut, appendFromTerm5, casOnEntry1, firstPutOf, heartbeatWithCommit, leadsTerm6 } from './models.ts';
+import { logWithRetry, machineTimers, requestVoteInTerm3, s3CampaignsInTerm5 } from './models.ts';
+import type { AllowedAction } from './models.ts';
 
 const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER'] as const;
 

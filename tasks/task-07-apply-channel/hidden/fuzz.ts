@@ -1,45 +1,14 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  allOf,
-  canonicalText,
-  drawCounter,
-  drawList,
-  drawOperations,
-  drawRequests,
-  drawStableLeader,
-  expectedOutcomes,
-  property,
-  raftRules,
-  raftSpace,
-  results,
-  sessionDimensions,
-  simulate,
-  swarm,
-  table,
-  tagged,
-  type Call,
-  type CallOutcome,
-  type Check,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { allOf, canonicalText, drawCounter, drawList, drawOperations, drawRequests } from '#harness/suite';
+import { drawStableLeader, expectedOutcomes, property, raftRules, raftSpace } from '#harness/suite';
+import { results, sessionDimensions, simulate, swarm, table, tagged } from '#harness/suite';
+import type { Call, CallOutcome, Check, ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import type { Command, LogEntry, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
 import { TIMERS_PER_CALL, timeToApply } from './calls.ts';
-import {
-  anyFailure,
-  anyResult,
-  applies,
-  dropsNoRequest,
-  expectReplies,
-  removesAnswered,
-  repeatsResults,
-  unknownOutcome,
-  type ExpectedReply,
-  type ExpectedResult,
-} from './checks.ts';
+import { anyFailure, anyResult, applies, dropsNoRequest, expectReplies } from './checks.ts';
+import { removesAnswered, repeatsResults, unknownOutcome } from './checks.ts';
+import type { ExpectedReply, ExpectedResult } from './checks.ts';
 import { sizes } from './sizes.ts';
 
 const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'REFUSAL', 'COMMIT-MONO', 'LAO', 'LM'];

@@ -1,18 +1,9 @@
 import { allOf, wrong, type Call, type CallOutcome, type Check, type Row } from '#harness/suite';
 import type { Command, Index } from '#tasks/task-07-apply-channel';
 import { cas, commitTo, entriesOf, fromClient, get, set, stepDown, waiter } from './calls.ts';
-import {
-  anyFailure,
-  anyResult,
-  appliedIn,
-  applies,
-  expectReplies,
-  found,
-  okNull,
-  removesAnswered,
-  unknownOutcome,
-  type ExpectedResult,
-} from './checks.ts';
+import { anyFailure, anyResult, appliedIn, applies, expectReplies } from './checks.ts';
+import { found, okNull, removesAnswered, unknownOutcome } from './checks.ts';
+import type { ExpectedResult } from './checks.ts';
 
 /** Waiting requests get ids above this value, so that they don't collide with the ids of a row's own calls. */
 const REQUEST_ID_BASE = 100;

@@ -1,15 +1,5 @@
-import {
-  ask,
-  crash,
-  expect,
-  inOrder,
-  raftRules,
-  restart,
-  stepsWithin,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { ask, crash, expect, inOrder, raftRules, restart, stepsWithin, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { Index } from '#tasks/task-07-apply-channel';
 import { cas, entriesOf, fromClient, get, retriedRequests, set } from './calls.ts';
 

@@ -1,28 +1,12 @@
 // Rows in which a snapshot is installed while an entry is being applied. Task 9 introduces snapshots, and task 10
 // combines them with this module. These rows report such a bug here, in the task whose code needs the fix.
 
-import {
-  allOf,
-  canonicalText,
-  plainProblem,
-  raftRules,
-  results,
-  wrong,
-  type CallOutcome,
-  type Check,
-  type Row,
-} from '#harness/suite';
+import { allOf, canonicalText, plainProblem, raftRules, results, wrong } from '#harness/suite';
+import type { CallOutcome, Check, Row } from '#harness/suite';
 import type { Index, LogEntry, RaftState } from '#tasks/task-07-apply-channel';
 import { commitTo, entriesOf, fromClient, get, set, stepDown, waiter } from './calls.ts';
-import {
-  anyResult,
-  appliedIn,
-  expectReplies,
-  formatExpected,
-  found,
-  matchesExpected,
-  removesAnswered,
-} from './checks.ts';
+import { anyResult, appliedIn, expectReplies, formatExpected } from './checks.ts';
+import { found, matchesExpected, removesAnswered } from './checks.ts';
 import { deposedRow } from './rows.ts';
 
 const snapshottedLog = entriesOf([set('x', 1), set('x', 2), fromClient('c1', 1, set('x', 3)), get('x'), set('x', 5)]);

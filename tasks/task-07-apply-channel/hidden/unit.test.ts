@@ -4,56 +4,17 @@
 
 import { allOf, raftRules, sample, table, test } from '#harness/suite';
 import type { Command, RaftState } from '#tasks/task-07-apply-channel';
-import {
-  cas,
-  commitTo,
-  entriesOf,
-  fromClient,
-  get,
-  noopCommand,
-  set,
-  stepDown,
-  TIMERS_PER_CALL,
-  timeToApply,
-  waiter,
-} from './calls.ts';
-import {
-  anyFailure,
-  anyResult,
-  applies,
-  dropsNoRequest,
-  expectReplies,
-  found,
-  hasSessions,
-  okNull,
-  removesAnswered,
-  repliesNoUnknown,
-  unknownOutcome,
-} from './checks.ts';
+import { cas, commitTo, entriesOf, fromClient, get, noopCommand } from './calls.ts';
+import { set, stepDown, TIMERS_PER_CALL, timeToApply, waiter } from './calls.ts';
+import { anyFailure, anyResult, applies, dropsNoRequest, expectReplies, found, hasSessions } from './checks.ts';
+import { okNull, removesAnswered, repliesNoUnknown, unknownOutcome } from './checks.ts';
 import { randomBacklog, randomCommits, randomSnapshot } from './fuzz.ts';
-import {
-  basicExamples,
-  busyMachineRow,
-  commitDuringApplyRow,
-  deposedRow,
-  deposedWhileApplyingRow,
-  followerAndLeaderRows,
-  followerRow,
-  idleLeaderRow,
-  lateRetry,
-  leaderRow,
-  replacedDuringApplyRow,
-  retriedInTerm4,
-  threeEntries,
-} from './rows.ts';
-import {
-  buildSnapshotState,
-  retriesAfterSnapshot,
-  retryAfterSnapshotRow,
-  snapshotAfterStepDownRow,
-  snapshotDuringApplyRow,
-  type Retry,
-} from './snapshot-rows.ts';
+import { basicExamples, busyMachineRow, commitDuringApplyRow, deposedRow, deposedWhileApplyingRow } from './rows.ts';
+import { followerAndLeaderRows, followerRow, idleLeaderRow, lateRetry, leaderRow } from './rows.ts';
+import { replacedDuringApplyRow, retriedInTerm4, threeEntries } from './rows.ts';
+import { buildSnapshotState, retriesAfterSnapshot, retryAfterSnapshotRow } from './snapshot-rows.ts';
+import { snapshotAfterStepDownRow, snapshotDuringApplyRow } from './snapshot-rows.ts';
+import type { Retry } from './snapshot-rows.ts';
 
 test('applies each committed entry once and in order', async () => {
   const manyPuts = Array.from({ length: 110 }, (_, i) => set('x', i));

@@ -3,48 +3,14 @@
 // every entry committed before the read (READ-INDEX). The other checkers require that the safety properties of the
 // earlier tasks still hold.
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  hold,
-  idleRuns,
-  inOrder,
-  logOf,
-  note,
-  outlastingRuns,
-  put,
-  raftRules,
-  release,
-  restart,
-  sample,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  test,
-  timeout,
-  wait,
-  writesOvertaken,
-} from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { readRequest } from './calls.ts';
 import { safetyCheckers } from './checks.ts';
 import { leadershipsTarget, space } from './fuzz.ts';
-import {
-  collectVotes,
-  elect,
-  expectNoSessions,
-  figure8UntilTerm4,
-  fiveServers,
-  keepOnlyLinks,
-  s2WinsWhileS1Writes,
-  s5TriesTerm5,
-  until,
-  untilCommitted,
-  untilLeader,
-} from './scenarios.ts';
+import { collectVotes, elect, expectNoSessions, figure8UntilTerm4, fiveServers, keepOnlyLinks } from './scenarios.ts';
+import { s2WinsWhileS1Writes, s5TriesTerm5, until, untilCommitted, untilLeader } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 test('commits entries from earlier terms without any client request', () =>

@@ -1,29 +1,8 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  allOf,
-  canonicalText,
-  drawCluster,
-  drawCounter,
-  drawList,
-  inSteps,
-  logOf,
-  plainProblem,
-  property,
-  put,
-  raftRules,
-  raftSpace,
-  sessionDimensions,
-  shuffled,
-  swarm,
-  wrong,
-  type Call,
-  type Check,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { allOf, canonicalText, drawCluster, drawCounter, drawList, inSteps, logOf, plainProblem } from '#harness/suite';
+import { property, put, raftRules, raftSpace, sessionDimensions, shuffled, swarm, wrong } from '#harness/suite';
+import type { Call, Check, ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import type { LogEntry, RaftState, Term } from '#tasks/task-08-no-op';
 import { noopOf } from './calls.ts';
 import { appendsNoop, appendsOneEntry, persistsState } from './checks.ts';

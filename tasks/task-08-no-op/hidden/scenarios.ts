@@ -1,18 +1,6 @@
-import {
-  ask,
-  connect,
-  crash,
-  expect,
-  note,
-  raftRules,
-  restart,
-  slowDisk,
-  stepsWithin,
-  timeout,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { raftRules } from '#harness/suite';
+import { ask, connect, crash, expect, note, restart, slowDisk, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 
 export const { until, elect } = stepsWithin(1500);
 

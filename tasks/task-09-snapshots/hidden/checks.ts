@@ -1,12 +1,5 @@
-import {
-  canonicalText,
-  describeDifferences,
-  isEqual,
-  plainProblem,
-  wrong,
-  type CallOutcome,
-  type Check,
-} from '#harness/suite';
+import { canonicalText, describeDifferences, isEqual, plainProblem, wrong } from '#harness/suite';
+import type { CallOutcome, Check } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry } from '#tasks/task-09-snapshots';
 import { machineAt, RETAINED_MAX, sessionsAt, termOf, type History } from './calls.ts';
 

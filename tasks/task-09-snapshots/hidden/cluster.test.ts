@@ -3,55 +3,17 @@
 // up to its matchIndex (MATCH-SOUND). Servers must apply entries in order (APPLY-ORDER), keep equal machines and
 // sessions (REPLICAS), and give a retry its original result (RESULT). The rest are Raft's safety properties.
 
-import {
-  ask,
-  connect,
-  crash,
-  expect,
-  hold,
-  idleRuns,
-  inOrder,
-  note,
-  outlastingRuns,
-  overtakenByTerm,
-  put,
-  raftRules,
-  release,
-  restart,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  test,
-  timeout,
-  wait,
-  writesOvertaken,
-} from '#harness/suite';
+import { idleRuns, inOrder, outlastingRuns, overtakenByTerm, put, raftRules, simulate } from '#harness/suite';
+import { simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, expect, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { clientCas, initialPut, MANY_COMMANDS, requestOfClient } from './calls.ts';
 import { allCheckers } from './checks.ts';
 import { space } from './fuzz.ts';
 import { crashesWithLongerLog } from './interrupted-install-scenarios.ts';
-import {
-  absences,
-  campaignInTurn,
-  crashWhileCompacting,
-  crashWhileInstalling,
-  elect,
-  expectBoundedLogs,
-  keepsTermOfAnswer,
-  laggingFollower,
-  leaveS3Behind,
-  restartAll,
-  s3HasTwoEntries,
-  sendPuts,
-  servers,
-  simultaneousSnapshots,
-  threeServers,
-  until,
-  untilApplied,
-  untilCompacted,
-} from './scenarios.ts';
+import { absences, campaignInTurn, crashWhileCompacting, crashWhileInstalling, elect } from './scenarios.ts';
+import { expectBoundedLogs, keepsTermOfAnswer, laggingFollower, leaveS3Behind, restartAll } from './scenarios.ts';
+import { s3HasTwoEntries, sendPuts, servers, simultaneousSnapshots } from './scenarios.ts';
+import { threeServers, until, untilApplied, untilCompacted } from './scenarios.ts';
 import { interruptedInstalls, sizes } from './sizes.ts';
 
 test('keeps the log short and restarts from its snapshot', () =>

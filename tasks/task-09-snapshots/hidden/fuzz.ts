@@ -1,18 +1,7 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  property,
-  raftRules,
-  raftSpace,
-  sessionDimensions,
-  swarm,
-  table,
-  tagged,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { property, raftRules, raftSpace, sessionDimensions, swarm, table, tagged } from '#harness/suite';
+import type { ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import { drawAccessorsRow, drawCompactionRows, drawTrimRow } from './random-log-rows.ts';
 import { drawLateReplyRow, drawReceiverRow } from './random-transfer-rows.ts';
 import { sizes } from './sizes.ts';

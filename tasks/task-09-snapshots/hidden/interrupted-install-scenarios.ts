@@ -2,24 +2,9 @@
 // The sizes don't reach this, because their leader's snapshot soon covers the follower's whole log. And the leader's
 // next AppendEntries would hide a wrong log, so the follower restarts in isolation.
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  heal,
-  hold,
-  logOf,
-  note,
-  put,
-  raftRules,
-  release,
-  restart,
-  wait,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, logOf, put, raftRules, wrong } from '#harness/suite';
+import { ask, connect, crash, heal, hold, note, release, restart, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { Index, RaftState, Term } from '#tasks/task-09-snapshots';
 import { RETAINED_MAX } from './calls.ts';
 import { elect, until } from './scenarios.ts';

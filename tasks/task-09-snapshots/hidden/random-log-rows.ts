@@ -1,30 +1,11 @@
 // Random rows about one server: its log, trimming and compaction.
 
-import {
-  allOf,
-  describeDifferences,
-  drawCluster,
-  drawList,
-  isEqual,
-  wrong,
-  type Call,
-  type Check,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { allOf, describeDifferences, drawCluster, drawList, isEqual, wrong } from '#harness/suite';
+import type { Call, Check, Random, Row } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
 import { followerState, RETAINED_MAX, type History } from './calls.ts';
-import {
-  appliedUpTo,
-  commitIndexIs,
-  compactionReasons,
-  hasBoundedLog,
-  hasValidSnapshot,
-  last,
-  logEndsAt,
-  restoreReasons,
-  trimsTo,
-} from './checks.ts';
+import { appliedUpTo, commitIndexIs, compactionReasons, hasBoundedLog } from './checks.ts';
+import { hasValidSnapshot, last, logEndsAt, restoreReasons, trimsTo } from './checks.ts';
 import { appliedState, drawHistory, drawNear, storedState } from './random-calls.ts';
 
 /** Requires the call at `callIndex` to return `expected`. */

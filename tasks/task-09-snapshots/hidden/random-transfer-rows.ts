@@ -1,16 +1,7 @@
 // Random rows in which a leader sends its snapshot to a follower, and gets a reply.
 
-import {
-  allOf,
-  drawCluster,
-  persistsBeforeReply,
-  raftRules,
-  results,
-  table,
-  type Check,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { allOf, drawCluster, persistsBeforeReply, raftRules, results, table } from '#harness/suite';
+import type { Check, Random, Row } from '#harness/suite';
 import type { Index, InstallSnapshot, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
 import { compactTwice, RETAINED_MAX, type History } from './calls.ts';
 import { appliedUpTo, commitIndexIs, hasValidSnapshot, last, logEndsAt } from './checks.ts';

@@ -1,44 +1,14 @@
 // Rows about one server: its log, its own snapshots, compaction and trimming.
 
-import {
-  allOf,
-  canonicalText,
-  plainProblem,
-  raftRules,
-  results,
-  wrong,
-  type Call,
-  type Check,
-  type Row,
-} from '#harness/suite';
+import { allOf, canonicalText, plainProblem, raftRules, results, wrong } from '#harness/suite';
+import type { Call, Check, Row } from '#harness/suite';
 import type { AppendEntries, Index, RaftState, Snapshot } from '#tasks/task-09-snapshots';
-import {
-  afterRestart,
-  beforeApplying,
-  beforeRequests,
-  callLastIndex,
-  callTakeSnapshot,
-  compactedTo10,
-  compactedTo22,
-  compactTwice,
-  entries,
-  fullyCompacted,
-  history,
-  RETAINED_MAX,
-  stateAfterApplying,
-  uncompacted,
-  type History,
-} from './calls.ts';
-import {
-  appliedUpTo,
-  commitIndexIs,
-  last,
-  logEndsAt,
-  machineAsAfterCall,
-  restoreReasons,
-  rollsBackSessions,
-  trimsTo,
-} from './checks.ts';
+import { afterRestart, beforeApplying, beforeRequests, callLastIndex, callTakeSnapshot } from './calls.ts';
+import { compactedTo10, compactedTo22, compactTwice, entries, fullyCompacted } from './calls.ts';
+import { history, RETAINED_MAX, stateAfterApplying, uncompacted } from './calls.ts';
+import type { History } from './calls.ts';
+import { appliedUpTo, commitIndexIs, last, logEndsAt, machineAsAfterCall } from './checks.ts';
+import { restoreReasons, rollsBackSessions, trimsTo } from './checks.ts';
 
 interface AccessorCase extends Pick<Row, 'name' | 'tags' | 'state' | 'because'> {
   readonly call: Call;

@@ -1,21 +1,6 @@
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  expect,
-  hold,
-  inOrder,
-  note,
-  put,
-  raftRules,
-  restart,
-  stepsWithin,
-  timeout,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, inOrder, put, raftRules } from '#harness/suite';
+import { ask, connect, crash, expect, hold, note, restart, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { Index } from '#tasks/task-09-snapshots';
 import { MANY_COMMANDS, RETAINED_MAX } from './calls.ts';
 

@@ -2,17 +2,8 @@
 
 import { allOf, canonicalText, plainProblem, raftRules, results, wrong, type Check, type Row } from '#harness/suite';
 import type { Index, InstallSnapshot, InstallSnapshotReply, RaftState, Term } from '#tasks/task-09-snapshots';
-import {
-  buildMessageCalls,
-  callTermAt,
-  compactTwice,
-  entries,
-  followerState,
-  history,
-  leaderFields,
-  leaderState,
-  stateAfterApplying,
-} from './calls.ts';
+import { buildMessageCalls, callTermAt, compactTwice, entries, followerState } from './calls.ts';
+import { history, leaderFields, leaderState, stateAfterApplying } from './calls.ts';
 import { last, logEndsAt } from './checks.ts';
 import { installReasons } from './transfer-checks.ts';
 

@@ -2,93 +2,24 @@
 // applied state, and InstallSnapshot must bring a follower up to date without losing an entry that the leader may have
 // counted (Raft §7). The fixed rows share one log, with term 1 up to entry 20, term 2 up to entry 23, and then term 3.
 
-import {
-  allOf,
-  logOf,
-  persistsBeforeReply,
-  plainProblem,
-  raftRules,
-  sample,
-  simulate,
-  table,
-  test,
-  wrong,
-  type Row,
-} from '#harness/suite';
+import { allOf, logOf, persistsBeforeReply, plainProblem } from '#harness/suite';
+import { raftRules, sample, simulate, table, test, wrong } from '#harness/suite';
+import type { Row } from '#harness/suite';
 import type { Term } from '#tasks/task-09-snapshots';
-import {
-  afterRestart,
-  appendEntries,
-  beforeRequests,
-  buildMessageCalls,
-  callEntriesFrom,
-  callLastIndex,
-  callTakeSnapshot,
-  callTermAt,
-  compactedTo10,
-  compactedTo22,
-  compactTwice,
-  entries,
-  followerState,
-  fullyCompacted,
-  history,
-  leaderFields,
-  leaderState,
-  machineAt,
-  RETAINED_MAX,
-  sessionsAt,
-  sessionsInMap,
-  stateAfterApplying,
-  terms,
-  uncompacted,
-} from './calls.ts';
-import {
-  appliedUpTo,
-  commitIndexIs,
-  compactionReasons,
-  hasBoundedLog,
-  hasValidSnapshot,
-  last,
-  logEndsAt,
-  machineAsAfterCall,
-  rollsBackSessions,
-  sharesNothing,
-  snapshotReasons,
-  termsAt,
-} from './checks.ts';
+import { afterRestart, appendEntries, beforeRequests, buildMessageCalls, callEntriesFrom } from './calls.ts';
+import { callLastIndex, callTakeSnapshot, callTermAt, compactedTo10, compactedTo22, compactTwice } from './calls.ts';
+import { entries, followerState, fullyCompacted, history, leaderFields, leaderState, machineAt } from './calls.ts';
+import { RETAINED_MAX, sessionsAt, sessionsInMap, stateAfterApplying, terms, uncompacted } from './calls.ts';
+import { appliedUpTo, commitIndexIs, compactionReasons, hasBoundedLog, hasValidSnapshot, last } from './checks.ts';
+import { logEndsAt, machineAsAfterCall, rollsBackSessions, sharesNothing, snapshotReasons, termsAt } from './checks.ts';
 import { anyCompaction, anyLogAccess, anyReceiver, anyReply, anyTrim } from './fuzz.ts';
-import {
-  accessorRow,
-  changeRows,
-  isCopiedByCompact,
-  persistedAfter,
-  restartAfterCompactRows,
-  restoreRow,
-  stopsWritingRow,
-  trimRow,
-  trimUnchangedRow,
-} from './rows.ts';
+import { accessorRow, changeRows, isCopiedByCompact, persistedAfter, restartAfterCompactRows } from './rows.ts';
+import { restoreRow, stopsWritingRow, trimRow, trimUnchangedRow } from './rows.ts';
 import { compactsAlone, installsOnce } from './scenarios.ts';
-import {
-  countsSnapshot,
-  installedChecks,
-  keepsWaitingClient,
-  roleIs,
-  sendsNothing,
-  sendsSnapshot,
-  snapshotIs,
-  unchangedChecks,
-} from './transfer-checks.ts';
-import {
-  buildAcknowledgement,
-  duringLastWrite,
-  extendedDuringInstallRow,
-  firstRetainedEntryRow,
-  installRow,
-  overtakenReplyRow,
-  replyRow,
-  sendRow,
-} from './transfer-rows.ts';
+import { countsSnapshot, installedChecks, keepsWaitingClient, roleIs } from './transfer-checks.ts';
+import { sendsNothing, sendsSnapshot, snapshotIs, unchangedChecks } from './transfer-checks.ts';
+import { buildAcknowledgement, duringLastWrite, extendedDuringInstallRow } from './transfer-rows.ts';
+import { firstRetainedEntryRow, installRow, overtakenReplyRow, replyRow, sendRow } from './transfer-rows.ts';
 
 test('finds log entries by index before and after compaction', async () => {
   // The rows call each accessor on logs from which no, some or all entries were discarded.

@@ -1,13 +1,6 @@
 import { logOf } from '#harness/suite';
-import type {
-  Command,
-  KvOperation,
-  KvRequest,
-  NodeId,
-  Plain,
-  ProposalOutcome,
-  RaftState,
-} from '#tasks/task-10-linearizable-kv';
+import type { Command, KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
+import type { Plain, ProposalOutcome, RaftState } from '#tasks/task-10-linearizable-kv';
 
 export const fromClient = (clientId: string, seq: number, operation: KvOperation): KvRequest => ({
   ...operation,

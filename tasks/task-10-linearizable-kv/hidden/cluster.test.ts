@@ -3,92 +3,28 @@
 // error must never take effect (DEFINITE), and a client may report only what it knows (OUTCOME). The remaining
 // `checkers` are the invariants of tasks 1 to 9.
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  heal,
-  hold,
-  idleRuns,
-  inOrder,
-  logOf,
-  note,
-  outlastingRuns,
-  release,
-  restart,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  test,
-  timeout,
-  wait,
-  type Scenario,
-} from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
+import { ask, connect, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
+import type { Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/task-10-linearizable-kv';
 import { casOp, mixedOperation, readOp, serverIds, writeOp } from './calls.ts';
-import {
-  deposedDuringRound,
-  leaseScenarios,
-  outdatedConfirmation,
-  readsAfterRestart,
-  readWithBareMajority,
-  rejectedConfirmation,
-  requestInMinority,
-  simulateDirectly,
-  slowLeaderClockRates,
-} from './direct-read-scenarios.ts';
-import {
-  becomes,
-  begins,
-  crashes,
-  finishes,
-  receives,
-  receivesReply,
-  sends,
-  successFor,
-  undelivered,
-} from './event-checks.ts';
+import { deposedDuringRound, leaseScenarios, outdatedConfirmation } from './direct-read-scenarios.ts';
+import { readsAfterRestart, readWithBareMajority, rejectedConfirmation } from './direct-read-scenarios.ts';
+import { requestInMinority, simulateDirectly, slowLeaderClockRates } from './direct-read-scenarios.ts';
+import { becomes, begins, crashes, finishes, receives, receivesReply } from './event-checks.ts';
+import { sends, successFor, undelivered } from './event-checks.ts';
 import { changesOfLeader, laggingServers, leaseAtFollower } from './every-server-scenarios.ts';
 import { space } from './fuzz.ts';
-import {
-  deposedThenLeaderless,
-  deposedThenRetried,
-  duplicatedErrors,
-  duplicatedResult,
-  failover,
-  overwrittenBeforeRetry,
-  resultLostThenRejected,
-  resultLostThenSilence,
-  twoResultsAtOnce,
-  writeAfterLostResult,
-} from './retry-scenarios.ts';
+import { deposedThenLeaderless, deposedThenRetried, duplicatedErrors, duplicatedResult } from './retry-scenarios.ts';
+import { failover, overwrittenBeforeRetry, resultLostThenRejected, resultLostThenSilence } from './retry-scenarios.ts';
+import { twoResultsAtOnce, writeAfterLostResult } from './retry-scenarios.ts';
 import { checkers, clientCheckers, dropRepliesToC1, elect, LEASE_EXPIRY_MS, takeOver } from './scenarios.ts';
 import { sizes } from './sizes.ts';
-import {
-  askReads,
-  askWrites,
-  deposedWithPendingCommand,
-  deposeS1WithoutTellingS2,
-  earliestTakeover,
-  FAILOVER_MS,
-  fixedDelay,
-  GIVE_UP_MS,
-  healAll,
-  lateConfirmation,
-  lateReply,
-  LEADERLESS_MS,
-  leaderLost,
-  OPERATION_MS,
-  partition,
-  sendOnceToS2,
-  startWithBothClients,
-  startWithC1,
-  timedCluster,
-  untilProgress,
-} from './timed-scenarios.ts';
+import { askReads, askWrites, deposedWithPendingCommand, deposeS1WithoutTellingS2 } from './timed-scenarios.ts';
+import { earliestTakeover, FAILOVER_MS, fixedDelay, GIVE_UP_MS, healAll, lateConfirmation } from './timed-scenarios.ts';
+import { lateReply, LEADERLESS_MS, leaderLost, OPERATION_MS, partition, sendOnceToS2 } from './timed-scenarios.ts';
+import { startWithBothClients, startWithC1, timedCluster, untilProgress } from './timed-scenarios.ts';
 
 // The scripts in this file wait for fixed times, and must stay as they are so that released seeds replay. Their
 // situations state only what every design reaches. The scenarios of direct-read-scenarios.ts and retry-scenarios.ts

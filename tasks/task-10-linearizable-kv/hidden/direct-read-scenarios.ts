@@ -2,40 +2,14 @@
 // scenarios hand each request directly to a server, and the solution's own client takes no part. C2 writes, and C1 and
 // C3 read.
 
-import {
-  allHoldEntry1,
-  connect,
-  crash,
-  hold,
-  inOrder,
-  logOf,
-  note,
-  raftRules,
-  release,
-  restart,
-  simulateAll,
-  timeout,
-  wait,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, inOrder, logOf, raftRules, simulateAll, wrong } from '#harness/suite';
+import { connect, crash, hold, note, release, restart, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
 import { readOp, serverIds, writeOp } from './calls.ts';
-import {
-  becomes,
-  commits,
-  crashes,
-  receives,
-  replyTo,
-  sends,
-  successFor,
-  undelivered,
-  waitFor,
-  type ObservedRun,
-  type Situation,
-  type Steps,
-} from './event-checks.ts';
+import { becomes, commits, crashes, receives, replyTo } from './event-checks.ts';
+import { sends, successFor, undelivered, waitFor } from './event-checks.ts';
+import type { ObservedRun, Situation, Steps } from './event-checks.ts';
 import { checkers, elect, LEASE_EXPIRY_MS, takeOver } from './scenarios.ts';
 
 const clientIds: readonly NodeId[] = ['C1', 'C2', 'C3'];

@@ -4,30 +4,11 @@
 
 import { connect, crash, hold, note, release, restart, slowDisk, timeout, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/task-10-linearizable-kv';
-import {
-  arrivesAfterWrite,
-  call,
-  directCluster,
-  initialize,
-  newWrite,
-  readTwice,
-  readX,
-  replaceLeader,
-  REPLY_MS,
-  request,
-  ROUND_TRIP_MS,
-  slowLeaderClockRates,
-} from './direct-read-scenarios.ts';
-import {
-  becomes,
-  commits,
-  receives,
-  replyTo,
-  waitFor,
-  type ObservedRun,
-  type Reaction,
-  type Steps,
-} from './event-checks.ts';
+import { arrivesAfterWrite, call, directCluster, initialize, newWrite } from './direct-read-scenarios.ts';
+import { readTwice, readX, replaceLeader, REPLY_MS, request } from './direct-read-scenarios.ts';
+import { ROUND_TRIP_MS, slowLeaderClockRates } from './direct-read-scenarios.ts';
+import { becomes, commits, receives, replyTo, waitFor } from './event-checks.ts';
+import type { ObservedRun, Reaction, Steps } from './event-checks.ts';
 import { LEASE_EXPIRY_MS } from './scenarios.ts';
 
 const majority: readonly NodeId[] = ['S3', 'S4', 'S5'];

@@ -1,36 +1,10 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  allHoldEntry1,
-  allOf,
-  ask,
-  canonicalText,
-  commonDimensions,
-  connect,
-  crash,
-  drawCluster,
-  drawCounter,
-  drawKvOperations,
-  drawList,
-  drawSimilarValue,
-  drawStoredValue,
-  oddKeys,
-  property,
-  raftRules,
-  raftSpace,
-  sessionDimensions,
-  shuffled,
-  simulate,
-  swarm,
-  wait,
-  withFieldsReversed,
-  type ConfigurationSpace,
-  type FuzzTarget,
-  type Random,
-  type Row,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, allOf, canonicalText, commonDimensions, drawCluster, drawCounter } from '#harness/suite';
+import { drawKvOperations, drawList, drawSimilarValue, drawStoredValue, oddKeys, property } from '#harness/suite';
+import { raftRules, raftSpace, sessionDimensions, shuffled, simulate, swarm, withFieldsReversed } from '#harness/suite';
+import { ask, connect, crash, wait } from '#harness/suite';
+import type { ConfigurationSpace, FuzzTarget, Random, Row, Scenario, ScriptStep } from '#harness/suite';
 import type { Command, KvOperation, Plain } from '#tasks/task-10-linearizable-kv';
 import { casOp, failed, fromClient, leaderState, ok, readOp, writeOp } from './calls.ts';
 import { appends, asReply, casOk, errorReply, noEarlyResult, readOk, writeOk } from './checks.ts';

@@ -1,21 +1,9 @@
 // These scenarios hand many requests directly to the leader, and nobody retries them. No request changes x or y, so the
 // result of each is known. That is much cheaper to check than a history with so many concurrent operations.
 
-import {
-  ask,
-  canonicalText,
-  connect,
-  crash,
-  isEqual,
-  isResultCode,
-  note,
-  raftRules,
-  replicasOf,
-  timeout,
-  wait,
-  wrong,
-  type Scenario,
-} from '#harness/suite';
+import { canonicalText, isEqual, isResultCode, raftRules, replicasOf, wrong } from '#harness/suite';
+import { ask, connect, crash, note, timeout, wait } from '#harness/suite';
+import type { Scenario } from '#harness/suite';
 import type { KvOperation, KvReply, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
 import { casOp, fromClient, readOp, writeOp } from './calls.ts';
 import { asReply } from './checks.ts';

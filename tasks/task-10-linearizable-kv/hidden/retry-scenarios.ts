@@ -1,44 +1,14 @@
 // Each fault in these scenarios follows an event of C1's operation, so it strikes at the same point whichever server
 // the client asks first, and whatever its timeouts.
 
-import {
-  allHoldEntry1,
-  ask,
-  connect,
-  crash,
-  heal,
-  hold,
-  inOrder,
-  note,
-  raftRules,
-  release,
-  restart,
-  slowDisk,
-  timeout,
-  wait,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, inOrder, raftRules, wrong } from '#harness/suite';
+import { ask, connect, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/task-10-linearizable-kv';
 import { casOp, readOp, serverIds, writeOp } from './calls.ts';
-import {
-  appendsUpdate,
-  becomes,
-  begins,
-  commits,
-  crashes,
-  finishes,
-  receivesReply,
-  sends,
-  successFor,
-  undelivered,
-  waitFor,
-  type EventTest,
-  type ObservedRun,
-  type Reaction,
-  type Steps,
-} from './event-checks.ts';
+import { appendsUpdate, becomes, begins, commits, crashes, finishes } from './event-checks.ts';
+import { receivesReply, sends, successFor, undelivered, waitFor } from './event-checks.ts';
+import type { EventTest, ObservedRun, Reaction, Steps } from './event-checks.ts';
 import { dropRepliesToC1, elect, LEASE_EXPIRY_MS, takeOver } from './scenarios.ts';
 
 /** How long a scenario waits for a client. */

@@ -1,14 +1,5 @@
-import {
-  allOf,
-  canonicalText,
-  isEqual,
-  plainProblem,
-  raftRules,
-  results,
-  wrong,
-  type Check,
-  type Row,
-} from '#harness/suite';
+import { allOf, canonicalText, isEqual, plainProblem, raftRules, results, wrong } from '#harness/suite';
+import type { Check, Row } from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId, Plain, ProposalOutcome, RaftState } from '#tasks/task-10-linearizable-kv';
 import { casOp, fromClient, leaderState, notLeader, ok, readOp, serverIds, storedValue, writeOp } from './calls.ts';
 import { appends, asReply, errorReply, lastOf, noEarlyResult, wrongPartOf, type ExpectedReply } from './checks.ts';

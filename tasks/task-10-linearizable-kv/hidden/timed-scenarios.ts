@@ -1,20 +1,8 @@
 // The steps and the shared scenarios of the scripts in cluster.test.ts. They wait for fixed times, and must stay as
 // they are so that released seeds replay.
 
-import {
-  allHoldEntry1,
-  ask,
-  heal,
-  hold,
-  inOrder,
-  note,
-  raftRules,
-  release,
-  timeout,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { allHoldEntry1, ask, heal, hold, inOrder, note, raftRules, release, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
 import { readOp, serverIds, writeOp } from './calls.ts';
 import { appendsUpdate, becomes, commits } from './event-checks.ts';

@@ -3,38 +3,13 @@
 // definite error only if the command can never take effect (Raft §8).
 
 import { allOf, canonicalText, raftRules, sample, table, test } from '#harness/suite';
-import {
-  casOp,
-  failed,
-  followerState,
-  fromClient,
-  leaderState,
-  ok,
-  readOp,
-  storedValue,
-  unknownOutcome,
-  writeOp,
-} from './calls.ts';
-import {
-  appends,
-  casOk,
-  errorReply,
-  indefiniteError,
-  noEarlyResult,
-  readOk,
-  readsStoredValue,
-  writeOk,
-} from './checks.ts';
+import { casOp, failed, followerState, fromClient, leaderState } from './calls.ts';
+import { ok, readOp, storedValue, unknownOutcome, writeOp } from './calls.ts';
+import { appends, casOk, errorReply, indefiniteError, noEarlyResult } from './checks.ts';
+import { readOk, readsStoredValue, writeOk } from './checks.ts';
 import { anyOperation, anyOutcome, anyUpdates } from './fuzz.ts';
-import {
-  failedCasRow,
-  notDroppedRows,
-  notLeaderRows,
-  replyRow,
-  requestRow,
-  specRow,
-  writeAtLeaderRow,
-} from './rows.ts';
+import { failedCasRow, notDroppedRows, notLeaderRows, replyRow } from './rows.ts';
+import { requestRow, specRow, writeAtLeaderRow } from './rows.ts';
 
 test('appends each write and cas with its clientId and seq', async () => {
   // A leader must append an update whatever its value, and give no result yet.

@@ -1,34 +1,8 @@
-import {
-  ballotText,
-  canonicalText,
-  drawCluster,
-  drawList,
-  drawSubset,
-  edgeValues,
-  inSteps,
-  isBelowBallot,
-  orderOf,
-  paxosRules,
-  plainProblem,
-  results,
-  shuffled,
-  wrong,
-  type CheckResult,
-  type Random,
-  type RowStep,
-} from '#harness/suite';
-import type {
-  Accept,
-  AcceptorState,
-  Ballot,
-  From,
-  Nack,
-  NodeId,
-  Prepare,
-  Promised,
-  PromiseReply,
-  ProposerState,
-} from '#tasks/task-11-paxos-prepare';
+import { ballotText, canonicalText, drawCluster, drawList, drawSubset, edgeValues, inSteps } from '#harness/suite';
+import { isBelowBallot, orderOf, paxosRules, plainProblem, results, shuffled, wrong } from '#harness/suite';
+import type { CheckResult, Random, RowStep } from '#harness/suite';
+import type { Accept, AcceptorState, Ballot, From, Nack, NodeId } from '#tasks/task-11-paxos-prepare';
+import type { Prepare, Promised, PromiseReply, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { acceptedState, makeBallot, preparesSentBy, startPrepare, type Outcome } from './calls.ts';
 import { missingPrepare, returnedQuorum, wrongBallotSent } from './checks.ts';
 import type { ProposerRow } from './rows.ts';

@@ -1,15 +1,6 @@
-import {
-  ballotText,
-  canonicalText,
-  differingFieldPath,
-  orderOf,
-  persistsBeforeReply,
-  plainProblem,
-  wrong,
-  type Check,
-  type CheckResult,
-  type WrongFact,
-} from '#harness/suite';
+import { ballotText, canonicalText, differingFieldPath, orderOf } from '#harness/suite';
+import { persistsBeforeReply, plainProblem, wrong } from '#harness/suite';
+import type { Check, CheckResult, WrongFact } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { acceptedState, preparesSentBy, type Outcome } from './calls.ts';
 

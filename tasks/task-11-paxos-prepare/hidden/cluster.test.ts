@@ -2,47 +2,16 @@
 // and an acceptor must persist and keep its promises (PAXOS-DUR, PROMISE-MONO). Each ballot may propose one value
 // (ONE-VALUE) that a majority's promises allow (P2C), and only one value may be chosen (AGREE).
 
-import {
-  ask,
-  crash,
-  heal,
-  hold,
-  inOrder,
-  learns,
-  note,
-  onlyHears,
-  outlastingRuns,
-  paxosSpace,
-  propose,
-  release,
-  restart,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  test,
-  timeout,
-  wait,
-  writesOvertaken,
-  type Scenario,
-} from '#harness/suite';
+import { inOrder, learns, onlyHears, outlastingRuns, paxosSpace, propose, simulate } from '#harness/suite';
+import { simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
+import type { Scenario } from '#harness/suite';
 import { threeAcceptors } from './calls.ts';
 import { crashAcceptorAfterEachWrite, crashProposerAfterEachWrite } from './last-write-scenarios.ts';
 import { expectRandomWaits, rejectionsUntilRetry, simultaneousRejections } from './random-wait-scenarios.ts';
-import {
-  automaticRetries,
-  checkers,
-  checkersWithoutDurability,
-  competitorCrashed,
-  crashWhilePromising,
-  crashWhileProposing,
-  duplicatePromise,
-  duplicatePromisesOfFive,
-  initiallyIsolated,
-  manualRetries,
-  preparesDuringWrite,
-} from './scenarios.ts';
+import { automaticRetries, checkers, checkersWithoutDurability, competitorCrashed } from './scenarios.ts';
+import { crashWhilePromising, crashWhileProposing, duplicatePromise, duplicatePromisesOfFive } from './scenarios.ts';
+import { initiallyIsolated, manualRetries, preparesDuringWrite } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 test('never reuses a ballot, even after a crash', async () => {

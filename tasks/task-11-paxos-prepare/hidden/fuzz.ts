@@ -1,29 +1,9 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  ballotText,
-  canonicalText,
-  drawCluster,
-  drawCounter,
-  drawList,
-  drawRisingBallot,
-  edgeValues,
-  findAcceptorProblem,
-  inSteps,
-  isBelowBallot,
-  orderOf,
-  paxosRules,
-  paxosSpace,
-  plainProblem,
-  swarm,
-  table,
-  wrong,
-  type Call,
-  type CheckResult,
-  type FuzzTarget,
-  type Random,
-  type RowStep,
-} from '#harness/suite';
+import { ballotText, canonicalText, drawCluster, drawCounter, drawList, drawRisingBallot } from '#harness/suite';
+import { edgeValues, findAcceptorProblem, inSteps, isBelowBallot, orderOf } from '#harness/suite';
+import { paxosRules, paxosSpace, plainProblem, swarm, table, wrong } from '#harness/suite';
+import type { Call, CheckResult, FuzzTarget, Random, RowStep } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { drawAttemptsRow } from './attempt-rows.ts';
 import { acceptedState, makeBallot, prepare } from './calls.ts';

@@ -1,21 +1,9 @@
 // Scenarios in which each write of a proposer or an acceptor is the last before a crash.
 
-import {
-  ask,
-  crash,
-  crashesAfterWrites,
-  learns,
-  onlyHears,
-  paxosRules,
-  propose,
-  requireProgress,
-  simulateAll,
-  timeout,
-  traces,
-  wait,
-  type Scenario,
-  type Simulated,
-} from '#harness/suite';
+import { crashesAfterWrites, learns, onlyHears, paxosRules } from '#harness/suite';
+import { propose, requireProgress, simulateAll, traces } from '#harness/suite';
+import { ask, crash, timeout, wait } from '#harness/suite';
+import type { Scenario, Simulated } from '#harness/suite';
 import { threeAcceptors } from './calls.ts';
 
 type Checkers = Simulated['checkers'];

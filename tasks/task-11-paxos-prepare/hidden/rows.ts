@@ -1,14 +1,6 @@
-import {
-  attributeToCall,
-  ballotText,
-  canonicalText,
-  orderOf,
-  paxosRules,
-  plainProblem,
-  results,
-  wrong,
-  type Row,
-} from '#harness/suite';
+import { attributeToCall, ballotText, canonicalText, orderOf } from '#harness/suite';
+import { paxosRules, plainProblem, results, wrong } from '#harness/suite';
+import type { Row } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { atC1, callNextBallot, prepare, proposal, startPrepare, type Outcome } from './calls.ts';
 import { checkBallotAbove, rejectsPrepare, returnedQuorum } from './checks.ts';

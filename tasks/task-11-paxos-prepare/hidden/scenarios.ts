@@ -1,21 +1,6 @@
-import {
-  ask,
-  crash,
-  heal,
-  hold,
-  inOrder,
-  learns,
-  note,
-  onlyHears,
-  propose,
-  release,
-  restart,
-  slowDisk,
-  timeout,
-  wait,
-  type Scenario,
-  type Simulated,
-} from '#harness/suite';
+import { inOrder, learns, onlyHears, propose } from '#harness/suite';
+import { ask, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
+import type { Scenario, Simulated } from '#harness/suite';
 import type { NodeId } from '#tasks/task-11-paxos-prepare';
 import { threeAcceptors } from './calls.ts';
 

@@ -2,67 +2,20 @@
 // acceptor must promise only higher ballots, persist its promise, and report its last vote. Once a majority has
 // promised, a proposer must start phase 2 exactly once. It must retry above every nack (Paxos Made Simple §2.2).
 
-import {
-  ask,
-  ballotText,
-  canonicalText,
-  crash,
-  differingFieldPath,
-  onlyHears,
-  orderOf,
-  overlapping,
-  paxosRules,
-  plainProblem,
-  propose,
-  restart,
-  sample,
-  simulate,
-  table,
-  test,
-  wait,
-  wrong,
-} from '#harness/suite';
+import { ballotText, canonicalText, differingFieldPath, onlyHears, orderOf, overlapping } from '#harness/suite';
+import { paxosRules, plainProblem, propose, sample, simulate, table, test, wrong } from '#harness/suite';
+import { ask, crash, restart, wait } from '#harness/suite';
 import type { AcceptorState, Ballot, PromiseReply } from '#tasks/task-11-paxos-prepare';
-import {
-  acceptedState,
-  atC1,
-  attemptAfter,
-  ballotAfter,
-  makeBallot,
-  makeIncreasingBallots,
-  nack,
-  prepare,
-  preparesSentBy,
-  promise,
-  proposal,
-  sampleValues,
-  startPrepare,
-  threeAcceptors,
-  twelveTimesC1,
-  type Outcome,
-} from './calls.ts';
-import {
-  checkBallotAbove,
-  checkCurrentBallot,
-  missingPrepare,
-  passesOnVote,
-  persistsPromise,
-  rejectsPrepare,
-  wrongBallotSent,
-} from './checks.ts';
+import { acceptedState, atC1, attemptAfter, ballotAfter, makeBallot, makeIncreasingBallots } from './calls.ts';
+import { nack, prepare, preparesSentBy, promise, proposal, sampleValues } from './calls.ts';
+import { startPrepare, threeAcceptors, twelveTimesC1 } from './calls.ts';
+import type { Outcome } from './calls.ts';
+import { checkBallotAbove, checkCurrentBallot, missingPrepare, passesOnVote } from './checks.ts';
+import { persistsPromise, rejectsPrepare, wrongBallotSent } from './checks.ts';
 import { acceptorTarget, ballotTarget, moderateRound, proposerTarget } from './fuzz.ts';
-import {
-  compareRow,
-  higherBallotRow,
-  promiseRow,
-  proposerIds,
-  quorumRow,
-  rejectionRow,
-  retryRow,
-  uniqueBallotsRow,
-  type AcceptorRow,
-  type ProposerRow,
-} from './rows.ts';
+import { compareRow, higherBallotRow, promiseRow, proposerIds } from './rows.ts';
+import { quorumRow, rejectionRow, retryRow, uniqueBallotsRow } from './rows.ts';
+import type { AcceptorRow, ProposerRow } from './rows.ts';
 
 test('compares ballots in the correct order', async () => {
   const chain = await makeIncreasingBallots(...twelveTimesC1);

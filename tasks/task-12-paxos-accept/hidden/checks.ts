@@ -1,15 +1,6 @@
-import {
-  attributeToCall,
-  ballotText,
-  canonicalText,
-  differingFieldPath,
-  isEqual,
-  plainProblem,
-  sentBy,
-  wrong,
-  type Check,
-  type WrongFact,
-} from '#harness/suite';
+import { attributeToCall, ballotText, canonicalText, differingFieldPath } from '#harness/suite';
+import { isEqual, plainProblem, sentBy, wrong } from '#harness/suite';
+import type { Check, WrongFact } from '#harness/suite';
 import type { Accept, AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
 import type { Outcome } from './calls.ts';
 

@@ -2,50 +2,16 @@
 // (PAXOS-DUR) and keep its promises (PROMISE-MONO). Each ballot may propose one value (ONE-VALUE) that a majority's
 // promises allow (P2C). Only one value may be chosen, and no other learned (AGREE).
 
-import {
-  ask,
-  crash,
-  heal,
-  hold,
-  inOrder,
-  learns,
-  note,
-  onlyHears,
-  outlastingRuns,
-  paxosRules,
-  paxosSpace,
-  propose,
-  release,
-  restart,
-  sample,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  test,
-  timeout,
-  wait,
-  writesOvertaken,
-  type Scenario,
-} from '#harness/suite';
+import { inOrder, learns, onlyHears, outlastingRuns, paxosRules, paxosSpace, propose, sample } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
+import type { Scenario } from '#harness/suite';
 import type { Plain } from '#tasks/task-12-paxos-accept';
 import { ballot, fiveAcceptors, threeAcceptors, votedFor } from './calls.ts';
 import { ballotFormats, learnerTarget } from './fuzz.ts';
-import {
-  acceptedByOne,
-  automaticRetries,
-  checkers,
-  crashAfterEachWrite,
-  crashWhileAccepting,
-  injectAccept,
-  manualRetries,
-  promiseWhileWriting,
-  retryDuringWrite,
-  sendOnlyTo,
-  thirdBallot,
-  until,
-} from './scenarios.ts';
+import { acceptedByOne, automaticRetries, checkers, crashAfterEachWrite, crashWhileAccepting } from './scenarios.ts';
+import { injectAccept, manualRetries, promiseWhileWriting } from './scenarios.ts';
+import { retryDuringWrite, sendOnlyTo, thirdBallot, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 test('keeps a chosen value when another proposer starts a ballot', () =>

@@ -1,34 +1,10 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  ballotText,
-  canonicalText,
-  drawCluster,
-  drawCounter,
-  drawList,
-  drawPromisers,
-  drawRisingBallot,
-  edgeValues,
-  findAcceptorProblem,
-  highestVote,
-  inSteps,
-  isBelowBallot,
-  isEqual,
-  orderOf,
-  paxosRules,
-  paxosSpace,
-  plainProblem,
-  property,
-  results,
-  shuffled,
-  swarm,
-  table,
-  wrong,
-  type CheckResult,
-  type FuzzTarget,
-  type Random,
-  type RowStep,
-} from '#harness/suite';
+import { ballotText, canonicalText, drawCluster, drawCounter, drawList, drawPromisers } from '#harness/suite';
+import { drawRisingBallot, edgeValues, findAcceptorProblem, highestVote, inSteps } from '#harness/suite';
+import { isBelowBallot, isEqual, orderOf, paxosRules, paxosSpace, plainProblem } from '#harness/suite';
+import { property, results, shuffled, swarm, table, wrong } from '#harness/suite';
+import type { CheckResult, FuzzTarget, Random, RowStep } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
 import { accept, toPromises, type Outcome } from './calls.ts';
 import { acceptsSentBy, decisionsIn, wrongAccept } from './checks.ts';

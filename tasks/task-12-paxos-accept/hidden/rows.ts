@@ -1,16 +1,7 @@
 import { canonicalText, overlapping, persistsBeforeReply, wrong, type Call, type Row } from '#harness/suite';
 import type { AcceptorState, Ballot, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
-import {
-  accept,
-  atC1,
-  ballot,
-  fiveAcceptors,
-  startAcceptCalls,
-  threeAcceptors,
-  toPromises,
-  type ReportedVote,
-  type Vote,
-} from './calls.ts';
+import { accept, atC1, ballot, fiveAcceptors, startAcceptCalls, threeAcceptors, toPromises } from './calls.ts';
+import type { ReportedVote, Vote } from './calls.ts';
 import { announces, rejectsAccept, sendsAccepts } from './checks.ts';
 
 type ProposerRow = Row<ProposerState>;

@@ -1,25 +1,6 @@
-import {
-  ask,
-  crash,
-  crashesAfterWrites,
-  hold,
-  inOrder,
-  learns,
-  note,
-  onlyHears,
-  propose,
-  release,
-  restart,
-  simulateAll,
-  slowDisk,
-  stepsWithin,
-  timeout,
-  traces,
-  wait,
-  type Scenario,
-  type ScriptStep,
-  type Simulated,
-} from '#harness/suite';
+import { crashesAfterWrites, inOrder, learns, onlyHears, propose, simulateAll, traces } from '#harness/suite';
+import { ask, crash, hold, note, release, restart, slowDisk, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep, Simulated } from '#harness/suite';
 import type { Accept, Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
 import { ballot, threeAcceptors, votedFor } from './calls.ts';
 

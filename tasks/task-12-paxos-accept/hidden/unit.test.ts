@@ -2,37 +2,13 @@
 // acceptor must vote unless it has promised a higher ballot, and persist its vote (PAXOS-DUR) and the promise that this
 // implies (PROMISE-MONO). A value is learned once a majority votes for it under one ballot.
 
-import {
-  ballotText,
-  canonicalText,
-  crash,
-  overlapping,
-  paxosRules,
-  plainProblem,
-  restart,
-  sample,
-  simulateAll,
-  slowDisk,
-  table,
-  test,
-  wrong,
-} from '#harness/suite';
+import { ballotText, canonicalText, overlapping, paxosRules, plainProblem } from '#harness/suite';
+import { sample, simulateAll, table, test, wrong } from '#harness/suite';
+import { crash, restart, slowDisk } from '#harness/suite';
 import type { AcceptorState } from '#tasks/task-12-paxos-accept';
-import {
-  accept,
-  acceptedState,
-  atC1,
-  ballot,
-  ballot1,
-  ballot2,
-  ballot3,
-  edgeCaseValues,
-  fiveAcceptors,
-  prepare,
-  threeAcceptors,
-  toPromises,
-  type Vote,
-} from './calls.ts';
+import { accept, acceptedState, atC1, ballot, ballot1, ballot2, ballot3, edgeCaseValues } from './calls.ts';
+import { fiveAcceptors, prepare, threeAcceptors, toPromises } from './calls.ts';
+import type { Vote } from './calls.ts';
 import { acceptsSentBy, wrongAccept } from './checks.ts';
 import { acceptorTarget, ballotFormats, valueChoiceTarget } from './fuzz.ts';
 import { acceptanceRow, choiceRow, falsyTags, persistenceRow, proposalRow, rejectionRow, votesRow } from './rows.ts';

@@ -1,18 +1,8 @@
 // The histories of step 2, which a test of step 3 repeats.
 
 import type { PaxosEvent } from '#tasks/task-13-paxos-safety';
-import {
-  accept,
-  ballot3Promises,
-  elevenAcceptors,
-  fiveAcceptors,
-  fourAcceptors,
-  openBallot,
-  promise,
-  untilBIsChosen,
-  vote,
-  votes,
-} from './calls.ts';
+import { accept, ballot3Promises, elevenAcceptors, fiveAcceptors, fourAcceptors } from './calls.ts';
+import { openBallot, promise, untilBIsChosen, vote, votes } from './calls.ts';
 import { historyRow } from './rows.ts';
 
 /** S2 has voted for "a" in ballot 1, but its next promise omits that vote. */

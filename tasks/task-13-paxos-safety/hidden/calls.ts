@@ -1,12 +1,5 @@
-import type {
-  BallotNumber,
-  NodeId,
-  PaxosEvent,
-  PromiseGiven,
-  Value,
-  ValueProposed,
-  VoteCast,
-} from '#tasks/task-13-paxos-safety';
+import type { BallotNumber, NodeId, PaxosEvent, PromiseGiven } from '#tasks/task-13-paxos-safety';
+import type { Value, ValueProposed, VoteCast } from '#tasks/task-13-paxos-safety';
 
 export const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
 export const fourAcceptors: readonly NodeId[] = [...threeAcceptors, 'S4'];

@@ -1,34 +1,11 @@
 // Random histories and models. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  canonicalText,
-  chosenValues,
-  drawCluster,
-  drawList,
-  drawPromisers,
-  drawSubset,
-  findHistoryViolations,
-  paxosEventText,
-  paxosRules,
-  property,
-  searchRow,
-  shuffled,
-  verdictRow,
-  type FuzzTarget,
-  type Random,
-  type Searched,
-} from '#harness/suite';
-import type {
-  BallotNumber,
-  NodeId,
-  PaxosEvent,
-  PaxosRule,
-  PaxosTrace,
-  PromiseGiven,
-  Value,
-  ValueProposed,
-  VoteCast,
-} from '#tasks/task-13-paxos-safety';
+import { canonicalText, chosenValues, drawCluster, drawList, drawPromisers } from '#harness/suite';
+import { drawSubset, findHistoryViolations, paxosEventText, paxosRules } from '#harness/suite';
+import { property, searchRow, shuffled, verdictRow } from '#harness/suite';
+import type { FuzzTarget, Random, Searched } from '#harness/suite';
+import type { BallotNumber, NodeId, PaxosEvent, PaxosRule, PaxosTrace } from '#tasks/task-13-paxos-safety';
+import type { PromiseGiven, Value, ValueProposed, VoteCast } from '#tasks/task-13-paxos-safety';
 import { accept, promise, vote } from './calls.ts';
 import type { ExpectedExplanation } from './checks.ts';
 import { explainRow, ignoringRules } from './rows.ts';

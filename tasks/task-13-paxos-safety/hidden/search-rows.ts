@@ -1,14 +1,5 @@
-import {
-  canonicalText,
-  drawnProtocol,
-  firstSeed,
-  lookup,
-  plainProblem,
-  searchRow,
-  wrong,
-  type Row,
-  type Searched,
-} from '#harness/suite';
+import { canonicalText, drawnProtocol, firstSeed, lookup, plainProblem, searchRow, wrong } from '#harness/suite';
+import type { Row, Searched } from '#harness/suite';
 import type { PaxosEvent, PaxosRule, SearchResult } from '#tasks/task-13-paxos-safety';
 import { twoBallots, type Fork, type ProtocolOptions } from './models.ts';
 

@@ -4,18 +4,8 @@
 
 import { canonicalText, paxosRules, sample, table, test } from '#harness/suite';
 import { secondChoiceRows, voteCountRows } from './agreement-rows.ts';
-import {
-  accept,
-  ballot3Promises,
-  fiveAcceptors,
-  fourAcceptors,
-  openBallot,
-  promise,
-  untilBIsChosen,
-  upToBallot11Promises,
-  vote,
-  votes,
-} from './calls.ts';
+import { accept, ballot3Promises, fiveAcceptors, fourAcceptors, openBallot } from './calls.ts';
+import { promise, untilBIsChosen, upToBallot11Promises, vote, votes } from './calls.ts';
 import { checkTraceTarget, explainTarget } from './fuzz.ts';
 import { promiseAndValueRows, unusualRows } from './promise-rows.ts';
 import { checkHistories, explainRow, historyRow } from './rows.ts';

@@ -1,23 +1,8 @@
-import {
-  ballotText,
-  canonicalText,
-  describeDifferences,
-  differingFieldPath,
-  overlapping,
-  plainProblem,
-  roundOf,
-  wrong,
-  type Call,
-} from '#harness/suite';
-import type {
-  AcceptSlot,
-  Ballot,
-  PrepareSlots,
-  PromiseSlots,
-  ReplicaState,
-  Slot,
-  SlotVote,
-} from '#tasks/task-14-multi-paxos';
+import { ballotText, canonicalText, describeDifferences, differingFieldPath } from '#harness/suite';
+import { overlapping, plainProblem, roundOf, wrong } from '#harness/suite';
+import type { Call } from '#harness/suite';
+import type { AcceptSlot, Ballot, PrepareSlots, PromiseSlots } from '#tasks/task-14-multi-paxos';
+import type { ReplicaState, Slot, SlotVote } from '#tasks/task-14-multi-paxos';
 import { highBallot, prepare, threeServerDefaults, vote, type ReplicaRow } from './calls.ts';
 import { describeWrongVote, keepsLeading } from './checks.ts';
 

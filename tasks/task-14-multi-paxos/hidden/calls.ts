@@ -1,30 +1,9 @@
 // The calls for a leader use the ballot and the prepares that the solution itself produces; see `startBallot`.
 
-import {
-  canonicalText,
-  multiPaxosRules,
-  results,
-  roundOf,
-  sentBy,
-  write,
-  type Call,
-  type CallOutcome,
-  type Random,
-  type Row,
-} from '#harness/suite';
-import type {
-  AcceptSlot,
-  Ballot,
-  Command,
-  Decide,
-  NodeId,
-  PrepareSlots,
-  PromiseSlots,
-  ReplicaState,
-  Slot,
-  SlotVote,
-  Vote,
-} from '#tasks/task-14-multi-paxos';
+import { canonicalText, multiPaxosRules, results, roundOf, sentBy, write } from '#harness/suite';
+import type { Call, CallOutcome, Random, Row } from '#harness/suite';
+import type { AcceptSlot, Ballot, Command, Decide, NodeId, PrepareSlots } from '#tasks/task-14-multi-paxos';
+import type { PromiseSlots, ReplicaState, Slot, SlotVote, Vote } from '#tasks/task-14-multi-paxos';
 
 export type ReplicaRow = Row<ReplicaState>;
 

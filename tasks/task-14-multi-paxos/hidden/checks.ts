@@ -1,27 +1,8 @@
-import {
-  ballotText,
-  canonicalText,
-  describeDifferences,
-  differingFieldPath,
-  isEqual,
-  orderOf,
-  plainProblem,
-  wrong,
-  type Check,
-  type CheckResult,
-  type WrongFact,
-} from '#harness/suite';
-import type {
-  AcceptSlot,
-  Ballot,
-  Command,
-  Decide,
-  PrepareSlots,
-  PromiseSlots,
-  ReplicaState,
-  Slot,
-  SlotVote,
-} from '#tasks/task-14-multi-paxos';
+import { ballotText, canonicalText, describeDifferences, differingFieldPath } from '#harness/suite';
+import { isEqual, orderOf, plainProblem, wrong } from '#harness/suite';
+import type { Check, CheckResult, WrongFact } from '#harness/suite';
+import type { AcceptSlot, Ballot, Command, Decide, PrepareSlots } from '#tasks/task-14-multi-paxos';
+import type { PromiseSlots, ReplicaState, Slot, SlotVote } from '#tasks/task-14-multi-paxos';
 import { acceptsOf, decidesOf, highBallot, slotVotesOf, type Outcome, type Sent } from './calls.ts';
 
 export type ReplicaCheck = Check<ReplicaState>;

@@ -3,60 +3,17 @@
 // must execute the slots in order (SLOT-ORDER) and each request once (RESULT), and reach the same state (REPLICAS). A
 // client must get its own command's result, and only once that command is chosen (ANSWER).
 
-import {
-  ask,
-  connect,
-  crash,
-  heal,
-  hold,
-  idleRuns,
-  inOrder,
-  multiPaxosSpace,
-  noop,
-  note,
-  outlastingRuns,
-  read,
-  release,
-  restart,
-  roundOf,
-  sample,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  swap,
-  test,
-  timeout,
-  wait,
-  write,
-  writesOvertaken,
-  type Scenario,
-} from '#harness/suite';
+import { idleRuns, inOrder, multiPaxosSpace, noop, outlastingRuns, read, roundOf, sample } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, swap, test, write, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, heal, hold, note, release, restart, timeout, wait } from '#harness/suite';
+import type { Scenario } from '#harness/suite';
 import { commandIn, fiveServers, oldBallot, threeServers } from './calls.ts';
 import { leaderTarget } from './fuzz.ts';
 import { crashAfterEachWrite, crashWhileReplacingVotes } from './last-write-scenarios.ts';
-import {
-  acceptThenPrepare,
-  checkers,
-  elect,
-  keepOnlyLinks,
-  newBallotDuringWrite,
-  persistedState,
-  preemptedWhileWriting,
-  retriedCommand,
-  retryAtNewLeader,
-  scripted,
-  submitRange,
-  takeoverScenarios,
-  threeOpenSlots,
-  untilAccepted,
-  untilExecuted,
-  untilFollower,
-  v1,
-  v2,
-  v3,
-  v4,
-} from './scenarios.ts';
+import { acceptThenPrepare, checkers, elect, keepOnlyLinks, newBallotDuringWrite } from './scenarios.ts';
+import { persistedState, preemptedWhileWriting, retriedCommand, retryAtNewLeader } from './scenarios.ts';
+import { scripted, submitRange, takeoverScenarios, threeOpenSlots, untilAccepted } from './scenarios.ts';
+import { untilExecuted, untilFollower, v1, v2, v3, v4 } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 test('completes the slots that a crashed leader left open', async () => {

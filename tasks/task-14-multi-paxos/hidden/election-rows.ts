@@ -1,27 +1,9 @@
 import { ballotText, canonicalText, orderOf, plainProblem, wrong, type Call } from '#harness/suite';
 import type { Ballot, PrepareSlots, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
-import {
-  a,
-  accept,
-  acceptsOf,
-  b,
-  ballot1,
-  electionCalls,
-  highBallot,
-  highPromise,
-  prepare,
-  preparesOf,
-  promises,
-  proposeCommand,
-  setupOf,
-  slotVote,
-  startBallot,
-  startPrepare,
-  threeServerDefaults,
-  type BallotAttempt,
-  type ReplicaRow,
-  type Sent,
-} from './calls.ts';
+import { a, accept, acceptsOf, b, ballot1, electionCalls, highBallot, highPromise } from './calls.ts';
+import { prepare, preparesOf, promises, proposeCommand, setupOf, slotVote } from './calls.ts';
+import { startBallot, startPrepare, threeServerDefaults } from './calls.ts';
+import type { BallotAttempt, ReplicaRow, Sent } from './calls.ts';
 import { covers, hasSteppedDown, isLeader } from './checks.ts';
 
 interface PrepareExample {

@@ -1,14 +1,5 @@
-import {
-  attributeToCall,
-  canonicalText,
-  describeDifferences,
-  isEqual,
-  plainProblem,
-  wrong,
-  type Call,
-  type CheckResult,
-  type WrongFact,
-} from '#harness/suite';
+import { attributeToCall, canonicalText, describeDifferences, isEqual, plainProblem, wrong } from '#harness/suite';
+import type { Call, CheckResult, WrongFact } from '#harness/suite';
 import type { Slot, SlotVote } from '#tasks/task-14-multi-paxos';
 import { threeServerDefaults, type Outcome, type ReplicaRow } from './calls.ts';
 

@@ -1,32 +1,9 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  ballotText,
-  canonicalText,
-  drawCluster,
-  drawCounter,
-  drawList,
-  drawRisingBallot,
-  edgeValues,
-  findAcceptorProblem,
-  inSteps,
-  multiPaxosRules,
-  multiPaxosSpace,
-  noop,
-  orderOf,
-  property,
-  read,
-  roundOf,
-  shuffled,
-  swap,
-  swarm,
-  table,
-  tagged,
-  write,
-  type FuzzTarget,
-  type Random,
-  type RowStep,
-} from '#harness/suite';
+import { ballotText, canonicalText, drawCluster, drawCounter, drawList, drawRisingBallot } from '#harness/suite';
+import { edgeValues, findAcceptorProblem, inSteps, multiPaxosRules, multiPaxosSpace, noop } from '#harness/suite';
+import { orderOf, property, read, roundOf, shuffled, swap, swarm, table, tagged, write } from '#harness/suite';
+import type { FuzzTarget, Random, RowStep } from '#harness/suite';
 import type { Ballot, Command, PrepareSlots, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
 import { accept, commandIn, drawLogLength, learn, learnUpTo, prepare, seeBallot, votesUpTo } from './calls.ts';
 import { checkReported } from './checks.ts';

@@ -1,15 +1,5 @@
-import {
-  ask,
-  connect,
-  crash,
-  crashesAfterWrites,
-  roundOf,
-  simulateAll,
-  traces,
-  write,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { ask, connect, crash, crashesAfterWrites, roundOf, simulateAll, traces, write } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/task-14-multi-paxos';
 import { oldBallot } from './calls.ts';
 import { checkers, elect, persistedState, untilExecuted, v1, v3, v4 } from './scenarios.ts';

@@ -1,25 +1,7 @@
-import {
-  ballotText,
-  canonicalText,
-  highestVote,
-  isEqual,
-  noop,
-  orderOf,
-  plainProblem,
-  wrong,
-  type Call,
-  type CheckResult,
-} from '#harness/suite';
-import type {
-  AcceptedSlot,
-  Ballot,
-  Command,
-  From,
-  NodeId,
-  PromiseSlots,
-  Slot,
-  SlotVote,
-} from '#tasks/task-14-multi-paxos';
+import { ballotText, canonicalText, highestVote, isEqual, noop, orderOf, plainProblem, wrong } from '#harness/suite';
+import type { Call, CheckResult } from '#harness/suite';
+import type { AcceptedSlot, Ballot, Command, From, NodeId } from '#tasks/task-14-multi-paxos';
+import type { PromiseSlots, Slot, SlotVote } from '#tasks/task-14-multi-paxos';
 import { acceptsOf, decidesOf, preparesOf, slotsBetween, slotVotesOf, type Outcome } from './calls.ts';
 import { findAnnouncement, wrongAnnouncement } from './checks.ts';
 

@@ -1,41 +1,11 @@
-import {
-  ballotText,
-  canonicalText,
-  drawCluster,
-  drawCounter,
-  drawList,
-  drawPromisers,
-  drawSubset,
-  highestVote,
-  inSteps,
-  multiPaxosRules,
-  noop,
-  results,
-  roundOf,
-  shuffled,
-  write,
-  type Call,
-  type Random,
-} from '#harness/suite';
+import { ballotText, canonicalText, drawCluster, drawCounter, drawList, drawPromisers } from '#harness/suite';
+import { drawSubset, highestVote, inSteps, multiPaxosRules } from '#harness/suite';
+import { noop, results, roundOf, shuffled, write } from '#harness/suite';
+import type { Call, Random } from '#harness/suite';
 import type { AcceptSlot, NodeId, PrepareSlots, ReplicaState, Slot, SlotVote } from '#tasks/task-14-multi-paxos';
-import {
-  accept,
-  accepted,
-  acceptsOf,
-  drawLogLength,
-  heartbeat,
-  learnUpTo,
-  preparesOf,
-  promises,
-  proposeCommand,
-  seeBallot,
-  slotVotesOf,
-  startPrepare,
-  votesUpTo,
-  type Outcome,
-  type ReplicaRow,
-  type Sent,
-} from './calls.ts';
+import { accept, accepted, acceptsOf, drawLogLength, heartbeat, learnUpTo, preparesOf } from './calls.ts';
+import { promises, proposeCommand, seeBallot, slotVotesOf, startPrepare, votesUpTo } from './calls.ts';
+import type { Outcome, ReplicaRow, Sent } from './calls.ts';
 import { LeaderChecker } from './leader-checks.ts';
 
 type Disk = ReplicaState['accepted'];

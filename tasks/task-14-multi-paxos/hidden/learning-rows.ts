@@ -1,39 +1,11 @@
 import { multiPaxosRules, orderOf, plainProblem, results, roundOf, table, wrong, type Call } from '#harness/suite';
 import type { ReplicaState, Vote } from '#tasks/task-14-multi-paxos';
-import {
-  a,
-  accept,
-  accepted,
-  acceptsOf,
-  b,
-  c,
-  commandIn,
-  decisionsOf,
-  deliverDecide,
-  electionCalls,
-  fiveServers,
-  highBallot,
-  learn,
-  proposeCommand,
-  seeBallot,
-  setupOf,
-  slotVote,
-  startBallot,
-  startInLargeClusters,
-  threeServerDefaults,
-  threeServers,
-  vote,
-  type BallotAttempt,
-  type ReplicaRow,
-} from './calls.ts';
-import {
-  announcesOnly,
-  hasSteppedDown,
-  learnsExactly,
-  learnsNoOtherValue,
-  treatsSlot1As,
-  type ReplicaCheck,
-} from './checks.ts';
+import { a, accept, accepted, acceptsOf, b, c, commandIn, decisionsOf, deliverDecide, electionCalls } from './calls.ts';
+import { fiveServers, highBallot, learn, proposeCommand, seeBallot, setupOf, slotVote } from './calls.ts';
+import { startBallot, startInLargeClusters, threeServerDefaults, threeServers, vote } from './calls.ts';
+import type { BallotAttempt, ReplicaRow } from './calls.ts';
+import { announcesOnly, hasSteppedDown, learnsExactly, learnsNoOtherValue, treatsSlot1As } from './checks.ts';
+import type { ReplicaCheck } from './checks.ts';
 
 interface OtherVoteExample extends Pick<ReplicaRow, 'name' | 'tags' | 'because'> {
   /** The follower's vote in slot 1, for a value other than the chosen one. It must not learn that value. */

@@ -1,43 +1,11 @@
-import {
-  attributeToCall,
-  ballotText,
-  canonicalText,
-  isEqual,
-  multiPaxosRules,
-  noop,
-  plainProblem,
-  results,
-  roundOf,
-  write,
-  wrong,
-  type CheckResult,
-} from '#harness/suite';
+import { attributeToCall, ballotText, canonicalText, isEqual, multiPaxosRules } from '#harness/suite';
+import { noop, plainProblem, results, roundOf, write, wrong } from '#harness/suite';
+import type { CheckResult } from '#harness/suite';
 import type { AcceptSlot, Ballot, Command, NodeId, ReplicaState, Slot, SlotVote } from '#tasks/task-14-multi-paxos';
-import {
-  a,
-  accepted,
-  acceptsOf,
-  b,
-  ballot1,
-  ballot2,
-  c,
-  electionCalls,
-  fiveServers,
-  heartbeats,
-  highPromise,
-  preparesOf,
-  promisesForNextBatch,
-  proposeCommand,
-  setupOf,
-  slotVote,
-  startBallot,
-  startBallotAfterSlot,
-  vote,
-  type BallotAttempt,
-  type Outcome,
-  type ReplicaRow,
-  type Sent,
-} from './calls.ts';
+import { a, accepted, acceptsOf, b, ballot1, ballot2, c, electionCalls, fiveServers } from './calls.ts';
+import { heartbeats, highPromise, preparesOf, promisesForNextBatch, proposeCommand } from './calls.ts';
+import { setupOf, slotVote, startBallot, startBallotAfterSlot, vote } from './calls.ts';
+import type { BallotAttempt, Outcome, ReplicaRow, Sent } from './calls.ts';
 import { resendsSlot1 } from './checks.ts';
 
 const slotNotProposed = (slot: Slot): CheckResult => ({

@@ -1,25 +1,7 @@
-import {
-  ask,
-  connect,
-  crash,
-  heal,
-  hold,
-  inOrder,
-  multiPaxosRules,
-  read,
-  release,
-  replicasWithin,
-  restart,
-  slowDisk,
-  stepsWithin,
-  swap,
-  timeout,
-  wait,
-  write,
-  type Scenario,
-  type ScriptStep,
-  type Simulated,
-} from '#harness/suite';
+import { inOrder, multiPaxosRules, read, replicasWithin, swap, write } from '#harness/suite';
+import { ask, connect, crash, heal, hold, release, restart } from '#harness/suite';
+import { slowDisk, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep, Simulated } from '#harness/suite';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
 import { commandIn, oldBallot, threeServers } from './calls.ts';
 

@@ -1,20 +1,8 @@
 // A table can't see what a write contains. These runs crash S1 to find out, and lose the messages that would reach the
 // functions of later steps.
 
-import {
-  ask,
-  crash,
-  expect,
-  multiPaxosRules,
-  restart,
-  roundOf,
-  slowDisk,
-  timeout,
-  wait,
-  write,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { ask, crash, expect, multiPaxosRules, restart, roundOf, slowDisk, timeout, wait, write } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { AcceptSlot, PrepareSlots } from '#tasks/task-14-multi-paxos';
 import { until } from './scenarios.ts';
 

@@ -1,24 +1,10 @@
 // The sizes at which a takeover must finish without help. The leader S1 restarts with nothing executed, and S2 takes
 // over. No message is lost, no other election begins, and no client sends a request twice to S2.
 
-import {
-  ask,
-  crash,
-  LARGE_COUNTS,
-  multiPaxosRules,
-  multiPaxosSpace,
-  replicasOf,
-  requireProgress,
-  restart,
-  roundOf,
-  say,
-  swap,
-  write,
-  wrong,
-  type Scenario,
-  type Size,
-  type SizeTable,
-} from '#harness/suite';
+import { LARGE_COUNTS, multiPaxosRules, multiPaxosSpace, replicasOf } from '#harness/suite';
+import { requireProgress, roundOf, swap, write, wrong } from '#harness/suite';
+import { ask, crash, restart, say } from '#harness/suite';
+import type { Scenario, Size, SizeTable } from '#harness/suite';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
 import { elect } from './scenarios.ts';
 

@@ -3,84 +3,22 @@
 // two values in one slot (SLOT-ONE-VALUE), that promises and votes are on disk before the reply (SLOT-DUR), and that
 // promises are kept (SLOT-PROMISE-MONO).
 
-import {
-  multiPaxosRules,
-  noop,
-  overlapping,
-  read,
-  results,
-  roundOf,
-  sample,
-  simulate,
-  simulateAll,
-  swap,
-  table,
-  test,
-  write,
-  type Call,
-} from '#harness/suite';
+import { multiPaxosRules, noop, overlapping, read, results, roundOf } from '#harness/suite';
+import { sample, simulate, simulateAll, swap, table, test, write } from '#harness/suite';
+import type { Call } from '#harness/suite';
 import type { Command, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
-import {
-  acceptanceRow,
-  overtakenByPrepareRow,
-  ownBallot,
-  promiseRow,
-  rejectionRow,
-  seenBallotRows,
-} from './acceptor-rows.ts';
-import {
-  a,
-  accept,
-  accepted,
-  acceptedState,
-  acceptsOf,
-  b,
-  ballot1,
-  ballot2,
-  c,
-  decisionsOf,
-  deliverDecide,
-  electionCalls,
-  fiveServers,
-  heartbeat,
-  highBallot,
-  highPromise,
-  learn,
-  learnSlots,
-  prepare,
-  promises,
-  proposeCommand,
-  seeBallot,
-  setupOf,
-  slotVote,
-  startBallot,
-  startBallotAfterSlot,
-  startInLargeClusters,
-  startPrepare,
-  threeServerDefaults,
-  threeServers,
-  vote,
-  type ReplicaRow,
-} from './calls.ts';
-import {
-  isLeader,
-  isNotLeader,
-  keepsChosenInSlot1,
-  keepsEmptyPromise,
-  laterPromiseReportsVote,
-  learnsExactly,
-  proposesOneValuePerSlot,
-  proposesOnly,
-  requestsOnly,
-  yieldsToHighBallot,
-} from './checks.ts';
-import {
-  deposedAcceptorRows,
-  latePromiseForBatchRow,
-  prepareRow,
-  staysLeaderRow,
-  stepsDownRow,
-} from './election-rows.ts';
+import { acceptanceRow, overtakenByPrepareRow, ownBallot } from './acceptor-rows.ts';
+import { promiseRow, rejectionRow, seenBallotRows } from './acceptor-rows.ts';
+import { a, accept, accepted, acceptedState, acceptsOf, b, ballot1, ballot2, c, decisionsOf } from './calls.ts';
+import { deliverDecide, electionCalls, fiveServers, heartbeat, highBallot, highPromise, learn } from './calls.ts';
+import { learnSlots, prepare, promises, proposeCommand, seeBallot, setupOf, slotVote } from './calls.ts';
+import { startBallot, startBallotAfterSlot, startInLargeClusters, startPrepare } from './calls.ts';
+import { threeServerDefaults, threeServers, vote } from './calls.ts';
+import type { ReplicaRow } from './calls.ts';
+import { isLeader, isNotLeader, keepsChosenInSlot1, keepsEmptyPromise, laterPromiseReportsVote } from './checks.ts';
+import { learnsExactly, proposesOneValuePerSlot, proposesOnly, requestsOnly, yieldsToHighBallot } from './checks.ts';
+import { deposedAcceptorRows, latePromiseForBatchRow } from './election-rows.ts';
+import { prepareRow, staysLeaderRow, stepsDownRow } from './election-rows.ts';
 import { executedRow, ok } from './execution-rows.ts';
 import { acceptorTarget, executionTarget, ordinaryClients } from './fuzz.ts';
 import { runLearningTables } from './learning-rows.ts';

@@ -1,17 +1,8 @@
 // Random messages, traces and comparisons. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  compare,
-  comparisonRules,
-  drawCluster,
-  entriesRow,
-  measureRow,
-  messageClassifiers,
-  property,
-  shuffled,
-  type FuzzTarget,
-  type Row,
-} from '#harness/suite';
+import { compare, comparisonRules, drawCluster, entriesRow, measureRow } from '#harness/suite';
+import { messageClassifiers, property, shuffled } from '#harness/suite';
+import type { FuzzTarget, Row } from '#harness/suite';
 import type { Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
 import { drawTrace, drawTraffic } from './generated-calls.ts';
 import { attemptRow, changeMetrics, kindRow, steadyMetrics } from './rows.ts';

@@ -2,64 +2,16 @@
 // metric of a hand-written trace must equal the grader's own count.
 
 import { comparisonRules, entriesRow, noop, sample, table, test } from '#harness/suite';
-import {
-  accept,
-  append,
-  ballot,
-  catchUp,
-  command,
-  decide,
-  entry,
-  heartbeat,
-  n1,
-  n2,
-  n3,
-  prepare,
-  requestVote,
-  sentReply,
-  sentRequest,
-  snapshot,
-  success,
-} from './calls.ts';
+import { accept, append, ballot, catchUp, command, decide, entry, heartbeat, n1, n2 } from './calls.ts';
+import { n3, prepare, requestVote, sentReply, sentRequest, snapshot, success } from './calls.ts';
 import { classifierTarget } from './fuzz.ts';
 import { attemptRow, changeMetrics, kindRow, metricsRow, perCommandMetrics, steadyMetrics } from './rows.ts';
-import {
-  acknowledged,
-  at,
-  atS2,
-  clientReply,
-  clientRequest,
-  commitAtS2,
-  crashed,
-  deafened,
-  exchangesWithPeers,
-  heartbeatRound,
-  largeBacklogTrace,
-  lateReplyTrace,
-  learnsSlot1,
-  newSlotUnder,
-  oneEntry,
-  paxosChangeTrace,
-  paxosElection,
-  paxosNewEntry,
-  paxosStartup,
-  paxosUntilCrash,
-  raftAfterChange,
-  raftCatchUp,
-  raftCatchUpIn,
-  raftChangeTrace,
-  raftElection,
-  raftEnding,
-  raftNewEntry,
-  raftNewEntryIn,
-  raftStartup,
-  raftUntilCrash,
-  reproposals,
-  traceOf,
-  votesOfS3,
-  winsBallot,
-  winsElection,
-} from './trace-calls.ts';
+import { acknowledged, at, atS2, clientReply, clientRequest, commitAtS2, crashed, deafened } from './trace-calls.ts';
+import { exchangesWithPeers, heartbeatRound, largeBacklogTrace, lateReplyTrace, learnsSlot1 } from './trace-calls.ts';
+import { newSlotUnder, oneEntry, paxosChangeTrace, paxosElection, paxosNewEntry, paxosStartup } from './trace-calls.ts';
+import { paxosUntilCrash, raftAfterChange, raftCatchUp, raftCatchUpIn, raftChangeTrace } from './trace-calls.ts';
+import { raftElection, raftEnding, raftNewEntry, raftNewEntryIn, raftStartup, raftUntilCrash } from './trace-calls.ts';
+import { reproposals, traceOf, votesOfS3, winsBallot, winsElection } from './trace-calls.ts';
 
 test('classifies Raft messages by their purpose', async () => {
   // Each type of request, and its replies. AppendEntries has two kinds, depending on whether it carries entries.

@@ -2,19 +2,8 @@
 // server of three must be enough for two leaders in a term (ES), the loss of a committed entry (LC), different entries
 // applied at one index (SMS), and two values in Paxos (AGREE). PBFT must withstand one faulty replica of four.
 
-import {
-  ask,
-  connect,
-  expectTolerance,
-  expectViolation,
-  faultsRules,
-  loneAttack,
-  put,
-  sendsRow,
-  table,
-  test,
-  wait,
-} from '#harness/suite';
+import { expectTolerance, expectViolation, faultsRules, loneAttack, put, sendsRow, table, test } from '#harness/suite';
+import { ask, connect, wait } from '#harness/suite';
 import { putA } from './calls.ts';
 import { campaign, toleranceCase, twoValues, violationCase } from './scenarios.ts';
 

@@ -1,27 +1,9 @@
 // Random calls and attacks. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  classOf,
-  classRow,
-  drawAdversaries,
-  drawCounter,
-  drawList,
-  drawMessage,
-  drawWrapperRow,
-  edgeValues,
-  faultsRules,
-  loneAttack,
-  property,
-  replicasOf,
-  results,
-  sendsOver,
-  shuffled,
-  table,
-  wireRows,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { classOf, classRow, drawAdversaries, drawCounter, drawList, drawMessage, drawWrapperRow } from '#harness/suite';
+import { edgeValues, faultsRules, loneAttack, property, replicasOf } from '#harness/suite';
+import { results, sendsOver, shuffled, table, wireRows } from '#harness/suite';
+import type { FuzzTarget, Random, Row } from '#harness/suite';
 import type { Behaviour, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
 
 /** Strings for the `place` and `value` fields. Many collide if a solution joins, trims or converts them to numbers. */

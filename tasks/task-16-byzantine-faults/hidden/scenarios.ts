@@ -1,16 +1,5 @@
-import {
-  ask,
-  faultsRules,
-  invoke,
-  onlyHears,
-  propose,
-  putOp,
-  timeout,
-  wait,
-  type ScriptStep,
-  type ToleranceCase,
-  type ViolationCase,
-} from '#harness/suite';
+import { ask, faultsRules, invoke, onlyHears, propose, putOp, timeout, wait } from '#harness/suite';
+import type { ScriptStep, ToleranceCase, ViolationCase } from '#harness/suite';
 import type { Behaviour, NodeId } from '#tasks/task-16-byzantine-faults';
 
 /** Fires the election timer and waits briefly, whether or not the server wins. */

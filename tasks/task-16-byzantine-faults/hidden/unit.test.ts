@@ -2,47 +2,12 @@
 // seen, and `withstands` must know which faults each protocol tolerates. The wrapper `byzantine` must misbehave as each
 // behaviour says, and `withChecksum` must turn a corrupted message into a lost one.
 
-import {
-  classRow,
-  faultsRules,
-  hearsRow,
-  replicasOf,
-  repliesRow,
-  results,
-  sample,
-  sendsOver,
-  sendsRow,
-  table,
-  test,
-  wireRows,
-} from '#harness/suite';
+import { classRow, faultsRules, hearsRow, replicasOf, repliesRow, results } from '#harness/suite';
+import { sample, sendsOver, sendsRow, table, test, wireRows } from '#harness/suite';
 import type { Message } from '#tasks/task-16-byzantine-faults';
-import {
-  accused,
-  append,
-  arrived,
-  bitFlipper,
-  doubleVoter,
-  garbled,
-  late,
-  lost,
-  missed,
-  paxos,
-  pbft,
-  prepare,
-  putA,
-  putB,
-  raft,
-  requestVote,
-  restarted,
-  sent,
-  signed,
-  silent,
-  tendermint,
-  unheard,
-  votesForPutB,
-  withChecksums,
-} from './calls.ts';
+import { accused, append, arrived, bitFlipper, doubleVoter, garbled, late, lost, missed } from './calls.ts';
+import { paxos, pbft, prepare, putA, putB, raft, requestVote, restarted, sent, signed } from './calls.ts';
+import { silent, tendermint, unheard, votesForPutB, withChecksums } from './calls.ts';
 import { checksumTarget, toleranceTarget, wrapperTarget } from './fuzz.ts';
 import { excusedWitnessRow, flipsVaryRow, toleranceRow } from './rows.ts';
 

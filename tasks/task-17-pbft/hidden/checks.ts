@@ -1,28 +1,8 @@
-import {
-  attributeToCall,
-  canonicalText,
-  describeDifferences,
-  differingFieldPath,
-  digest,
-  isSignedBy,
-  plainProblem,
-  sentBy,
-  wrong,
-  type CallOutcome,
-  type Check,
-  type CheckResult,
-  type WrongFact,
-} from '#harness/suite';
-import type {
-  NodeId,
-  PbftClientState,
-  PbftReply,
-  PbftRequest,
-  PbftState,
-  Plain,
-  PrePrepare,
-  Signed,
-} from '#tasks/task-17-pbft';
+import { attributeToCall, canonicalText, describeDifferences, differingFieldPath } from '#harness/suite';
+import { digest, isSignedBy, plainProblem, sentBy, wrong } from '#harness/suite';
+import type { CallOutcome, Check, CheckResult, WrongFact } from '#harness/suite';
+import type { NodeId, PbftClientState, PbftReply, PbftRequest } from '#tasks/task-17-pbft';
+import type { PbftState, Plain, PrePrepare, Signed } from '#tasks/task-17-pbft';
 import { fourReplicas } from './calls.ts';
 
 export type Outcome = CallOutcome<PbftState>;

@@ -3,40 +3,13 @@
 // execute (BFT-AGREE) the same request at each sequence number, in order and once (EXECUTION). A client may accept only
 // a result that a correct replica has computed (BFT-RESULT).
 
-import {
-  ask,
-  expect,
-  hold,
-  inOrder,
-  invoke,
-  note,
-  pbftRules,
-  pbftSpace,
-  putOp,
-  release,
-  say,
-  signedBy,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  test,
-  wait,
-  type Simulated,
-} from '#harness/suite';
+import { inOrder, invoke, pbftRules, pbftSpace, putOp, signedBy } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
+import { ask, expect, hold, note, release, say, slowDisk, wait } from '#harness/suite';
+import type { Simulated } from '#harness/suite';
 import { fourReplicas } from './calls.ts';
-import {
-  faultyScenario,
-  mustComplete,
-  primary,
-  puppetScenario,
-  underLoad,
-  until,
-  untilExecuted,
-  x,
-  y,
-} from './scenarios.ts';
+import { faultyScenario, mustComplete, primary, puppetScenario } from './scenarios.ts';
+import { underLoad, until, untilExecuted, x, y } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 const checkers = [

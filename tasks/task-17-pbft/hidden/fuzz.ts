@@ -1,29 +1,9 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  attributeToCall,
-  canonicalText,
-  drawCounter,
-  drawList,
-  edgeValues,
-  inSteps,
-  pbftMessages,
-  pbftRules,
-  pbftSpace,
-  plainProblem,
-  primaryOf,
-  property,
-  putOp,
-  replicasOf,
-  requestOf,
-  shuffled,
-  signedBy,
-  swarm,
-  wrong,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { attributeToCall, canonicalText, drawCounter, drawList, edgeValues, inSteps } from '#harness/suite';
+import { pbftMessages, pbftRules, pbftSpace, plainProblem, primaryOf, property } from '#harness/suite';
+import { putOp, replicasOf, requestOf, shuffled, signedBy, swarm, wrong } from '#harness/suite';
+import type { FuzzTarget, Random, Row } from '#harness/suite';
 import type { NodeId, PbftClientState, PbftReply, PbftRequest, PbftState, Plain, Signed } from '#tasks/task-17-pbft';
 import { createReplicaCheck, type Incoming, type Replica } from './replica-checks.ts';
 import { sizes } from './sizes.ts';

@@ -1,16 +1,8 @@
 // Checks a replica in a generated row. It records the messages that the replica receives, and works out from them what
 // the replica may and must have done.
 
-import {
-  canonicalText,
-  differingFieldPath,
-  digest,
-  isSignedBy,
-  plainProblem,
-  wrong,
-  type CheckResult,
-  type WrongFact,
-} from '#harness/suite';
+import { canonicalText, differingFieldPath, digest, isSignedBy, plainProblem, wrong } from '#harness/suite';
+import type { CheckResult, WrongFact } from '#harness/suite';
 import type { NodeId, PbftCommit, PbftPrepare, PbftRequest, PbftState, PrePrepare, Signed } from '#tasks/task-17-pbft';
 import { findWrongExecution, type Outcome } from './checks.ts';
 

@@ -1,16 +1,9 @@
 import { allOf, digest, requestOf, type Call, type Check, type Row } from '#harness/suite';
 import type { PbftClientState, PbftRequest, PbftState, Plain, PrePrepare, Signed } from '#tasks/task-17-pbft';
 import { deliverPrePrepare, deliverReply, fourReplicas, requestA, type ReplySpec } from './calls.ts';
-import {
-  checkAccepted,
-  checkAssigned,
-  checkClientResult,
-  checkCommit,
-  checkExecuted,
-  checkRejected,
-  type Assignment,
-  type Executed,
-} from './checks.ts';
+import { checkAccepted, checkAssigned, checkClientResult } from './checks.ts';
+import { checkCommit, checkExecuted, checkRejected } from './checks.ts';
+import type { Assignment, Executed } from './checks.ts';
 
 /** What every row for a replica has. `self` defaults to S2, and `servers` to four replicas. */
 type ReplicaCase = Pick<

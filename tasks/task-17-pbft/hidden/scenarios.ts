@@ -1,15 +1,5 @@
-import {
-  ask,
-  invoke,
-  pbftMessages,
-  pbftRules,
-  putOp,
-  requestOf,
-  stepsWithin,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { ask, invoke, pbftMessages, pbftRules, putOp, requestOf, stepsWithin, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/task-17-pbft';
 
 export const { until } = stepsWithin(5000);

@@ -1,24 +1,9 @@
 // The sizes at which all correct replicas must execute each request, although no client retries. The last backup first
 // gets a backlog of messages, for requests that the others have executed. They start from a checkpoint after those.
 
-import {
-  ask,
-  expect,
-  heal,
-  invoke,
-  pbftMessages,
-  pbftRules,
-  putOp,
-  replicasOf,
-  requestOf,
-  requireProgress,
-  say,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-  type Size,
-  type SizeTable,
-} from '#harness/suite';
+import { invoke, pbftMessages, pbftRules, putOp, replicasOf, requestOf, requireProgress, wrong } from '#harness/suite';
+import { ask, expect, heal, say } from '#harness/suite';
+import type { Scenario, ScriptStep, Size, SizeTable } from '#harness/suite';
 import type { NodeId } from '#tasks/task-17-pbft';
 
 // Replicas never restart, so there are no states at a crash.

@@ -3,49 +3,13 @@
 // (Castro & Liskov 1999, §4.1, §4.2). By default, there are four replicas, and S1 is the primary. `a` and `b` build the
 // messages for two requests that compete for sequence number 1.
 
-import {
-  allOf,
-  overlapping,
-  pbftMessages,
-  pbftRules,
-  plainProblem,
-  sample,
-  sentBy,
-  signedBy,
-  table,
-  test,
-  wrong,
-} from '#harness/suite';
+import { allOf, overlapping, pbftMessages, pbftRules, plainProblem } from '#harness/suite';
+import { sample, sentBy, signedBy, table, test, wrong } from '#harness/suite';
 import type { PbftReply } from '#tasks/task-17-pbft';
-import {
-  a,
-  b,
-  backupVotes,
-  bAtSeq2,
-  commitCalls,
-  commitsBy,
-  deliverCommit,
-  deliverPrepare,
-  deliverPrePrepare,
-  deliverReply,
-  deliverRequest,
-  impersonatedVotes,
-  messagesAt,
-  prepareCalls,
-  preparesBy,
-  preparesByAllPeers,
-  prePrepareA,
-  request10,
-  request9,
-  requestA,
-  requestB,
-  sevenReplicas,
-  tampered,
-  tamperedReply,
-  thirtyOneReplicas,
-  victims,
-  viewOneCalls,
-} from './calls.ts';
+import { a, b, backupVotes, bAtSeq2, commitCalls, commitsBy, deliverCommit, deliverPrepare } from './calls.ts';
+import { deliverPrePrepare, deliverReply, deliverRequest, impersonatedVotes, messagesAt } from './calls.ts';
+import { prepareCalls, preparesBy, preparesByAllPeers, prePrepareA, request10, request9, requestA } from './calls.ts';
+import { requestB, sevenReplicas, tampered, tamperedReply, thirtyOneReplicas, victims, viewOneCalls } from './calls.ts';
 import { checkNoGaps, checkNoReuse, checkReply, preparedDigests, type PhaseMessage } from './checks.ts';
 import { clientTarget, fourReplicaTarget, replicaTarget } from './fuzz.ts';
 import { backupRow, clientRow, executionRow, preparedRow, primaryRow, replicaRow } from './rows.ts';

@@ -1,16 +1,5 @@
-import {
-  attributeToCall,
-  ballotsIn,
-  canonicalText,
-  isSignedBy,
-  plainProblem,
-  sentBy,
-  wrong,
-  type CallOutcome,
-  type Check,
-  type CheckResult,
-  type Problem,
-} from '#harness/suite';
+import { attributeToCall, ballotsIn, canonicalText, isSignedBy, plainProblem, sentBy, wrong } from '#harness/suite';
+import type { CallOutcome, Check, CheckResult, Problem } from '#harness/suite';
 import type { Candidate, Evidence, EvidenceState, Gossip, NodeId } from '#tasks/task-18-equivocation';
 import type { Ballot } from './calls.ts';
 

@@ -3,50 +3,14 @@
 // don't contradict themselves (NO-EQUIV), agree on what they prepare and execute (PREP-AGREE, BFT-AGREE), and execute
 // in order and once (EXECUTION), and clients accept only correct results (BFT-RESULT).
 
-import {
-  ask,
-  hold,
-  inOrder,
-  invoke,
-  pbftMessages,
-  pbftRules,
-  putOp,
-  release,
-  replicasOf,
-  requestOf,
-  sample,
-  say,
-  simulateAll,
-  test,
-  wait,
-} from '#harness/suite';
+import { inOrder, invoke, pbftMessages, pbftRules, putOp, replicasOf } from '#harness/suite';
+import { requestOf, sample, simulateAll, test } from '#harness/suite';
+import { ask, hold, release, say, wait } from '#harness/suite';
 import { detectionTarget } from './fuzz.ts';
-import {
-  checkers,
-  equivocatesAgain,
-  equivocatingPrimary,
-  evidenceSpreads,
-  falseEvidence,
-  faultyScenario,
-  framingScenario,
-  gossipOf,
-  mustComplete,
-  opX,
-  opY,
-  puppetScenario,
-  realEquivocation,
-  relayedForgeries,
-  requestX,
-  requestY,
-  submitBoth,
-  swappedSignatures,
-  underLoad,
-  until,
-  untilEvidence,
-  x,
-  y,
-  y2,
-} from './scenarios.ts';
+import { checkers, equivocatesAgain, equivocatingPrimary, evidenceSpreads, falseEvidence } from './scenarios.ts';
+import { faultyScenario, framingScenario, gossipOf, mustComplete, opX, opY, puppetScenario } from './scenarios.ts';
+import { realEquivocation, relayedForgeries, requestX, requestY, submitBoth } from './scenarios.ts';
+import { swappedSignatures, underLoad, until, untilEvidence, x, y, y2 } from './scenarios.ts';
 
 test('accuses no replica unless one equivocates', () =>
   simulateAll({

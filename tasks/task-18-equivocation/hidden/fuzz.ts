@@ -1,32 +1,9 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  attributeToCall,
-  canonicalText,
-  drawList,
-  inSteps,
-  pbftMessages,
-  pbftRules,
-  pbftSpace,
-  plainProblem,
-  primaryOf,
-  property,
-  replicasOf,
-  requestOf,
-  say,
-  shuffled,
-  signedBy,
-  simulate,
-  swarm,
-  wait,
-  wrong,
-  type Call,
-  type CallOutcome,
-  type CheckResult,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { attributeToCall, canonicalText, drawList, inSteps, pbftMessages, pbftRules } from '#harness/suite';
+import { pbftSpace, plainProblem, primaryOf, property, replicasOf, requestOf } from '#harness/suite';
+import { say, shuffled, signedBy, simulate, swarm, wait, wrong } from '#harness/suite';
+import type { Call, CallOutcome, CheckResult, FuzzTarget, Random, Row } from '#harness/suite';
 import type { Candidate, EvidenceState, NodeId } from '#tasks/task-18-equivocation';
 import { deliver, reordered, type Ballot } from './calls.ts';
 import { checkEvidence, checkGeneratedReport, conflictsIn, culpritsIn, keyOf } from './checks.ts';

@@ -1,25 +1,10 @@
 import { canonicalText, pbftRules, results, type Call, type Check, type Row } from '#harness/suite';
 import type { Candidate, EvidenceState, NodeId } from '#tasks/task-18-equivocation';
-import {
-  a,
-  deliver,
-  forgedCommit,
-  fourReplicas,
-  observeCall,
-  realCommit,
-  sevenReplicas,
-  waitForTimers,
-  type Ballot,
-} from './calls.ts';
-import {
-  checkCertified,
-  checkDetected,
-  checkForwarded,
-  checkNoEvidence,
-  checkOnlyValidEvidence,
-  checkReported,
-  messagesTo,
-} from './checks.ts';
+import { a, deliver, forgedCommit, fourReplicas, observeCall } from './calls.ts';
+import { realCommit, sevenReplicas, waitForTimers } from './calls.ts';
+import type { Ballot } from './calls.ts';
+import { checkCertified, checkDetected, checkForwarded, checkNoEvidence } from './checks.ts';
+import { checkOnlyValidEvidence, checkReported, messagesTo } from './checks.ts';
 
 type Case = Pick<Row<EvidenceState>, 'name' | 'tags' | 'because'>;
 

@@ -1,18 +1,6 @@
-import {
-  ask,
-  invoke,
-  pbftMessages,
-  pbftRules,
-  putOp,
-  release,
-  requestOf,
-  say,
-  signedBy,
-  stepsWithin,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { invoke, pbftMessages, pbftRules, putOp, requestOf, signedBy } from '#harness/suite';
+import { ask, release, say, stepsWithin, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/task-18-equivocation';
 import type { Ballot } from './calls.ts';
 

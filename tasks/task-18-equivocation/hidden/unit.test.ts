@@ -4,34 +4,12 @@
 // compete for sequence number 1, and S1 is the primary.
 
 import { pbftMessages, pbftRules, plainProblem, requestOf, sample, signedBy, table, test, wrong } from '#harness/suite';
-import {
-  a,
-  b,
-  c,
-  commitsOn,
-  deliver,
-  exposeCalls,
-  observeCall,
-  preparesOn,
-  reordered,
-  requestA,
-  requestBAt,
-  sevenReplicas,
-  tenReplicas,
-  wrongSignature,
-} from './calls.ts';
+import { a, b, c, commitsOn, deliver, exposeCalls, observeCall, preparesOn, reordered } from './calls.ts';
+import { requestA, requestBAt, sevenReplicas, tenReplicas, wrongSignature } from './calls.ts';
 import { hasSentEvidence } from './checks.ts';
 import { certificateTarget, directReportTarget, observeTarget, reportTarget, verifyTarget } from './fuzz.ts';
-import {
-  certificateRow,
-  forgedAfterConflictRows,
-  forwardingRow,
-  observeRow,
-  relayedByS3,
-  replicaRow,
-  reportRow,
-  verifyRow,
-} from './rows.ts';
+import { certificateRow, forgedAfterConflictRows, forwardingRow, observeRow } from './rows.ts';
+import { relayedByS3, replicaRow, reportRow, verifyRow } from './rows.ts';
 
 test('reports evidence and passes it on to all peers', async () => {
   // The report must cover every conflict, whether its votes arrive directly or embedded in another vote.

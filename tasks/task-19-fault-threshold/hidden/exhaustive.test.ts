@@ -2,22 +2,8 @@
 // quorum. Whatever a Byzantine primary sends, correct replicas must not prepare (PREP-AGREE) or execute (BFT-AGREE)
 // different requests at one sequence number.
 
-import {
-  configured,
-  explore,
-  forgeriesOf,
-  pbftMessages,
-  pbftRules,
-  rangeRow,
-  requestOf,
-  results,
-  sample,
-  sizeRow,
-  table,
-  test,
-  thresholdRules,
-  verdictsRow,
-} from '#harness/suite';
+import { configured, explore, forgeriesOf, pbftMessages, pbftRules, rangeRow, requestOf } from '#harness/suite';
+import { results, sample, sizeRow, table, test, thresholdRules, verdictsRow } from '#harness/suite';
 import type { QuorumRange } from '#tasks/task-19-fault-threshold';
 import { quorumRangeTarget } from './fuzz.ts';
 import { clustersUpTo } from './rows.ts';

@@ -1,15 +1,7 @@
 // Random cluster sizes and system models. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  attacks,
-  property,
-  rangeRow,
-  thresholdRules,
-  verdictsRow,
-  type AttackedSizes,
-  type FuzzTarget,
-  type Random,
-} from '#harness/suite';
+import { attacks, property, rangeRow, thresholdRules, verdictsRow } from '#harness/suite';
+import type { AttackedSizes, FuzzTarget, Random } from '#harness/suite';
 import { maxFaultsRow, modelRow } from './rows.ts';
 
 /** A solution may try all subsets of the replicas, so sizes stay small. */

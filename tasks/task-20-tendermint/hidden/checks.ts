@@ -1,23 +1,6 @@
-import {
-  attributeToCall,
-  canonicalText,
-  differingFieldPath,
-  isEqual,
-  isSignedBy,
-  plainProblem,
-  replicasOf,
-  results,
-  sentBy,
-  tendermintRules,
-  votesOn,
-  wrong,
-  type Call,
-  type CallOutcome,
-  type Check,
-  type CheckResult,
-  type Problem,
-  type WrongFact,
-} from '#harness/suite';
+import { attributeToCall, canonicalText, differingFieldPath, isEqual, isSignedBy, plainProblem } from '#harness/suite';
+import { replicasOf, results, sentBy, tendermintRules, votesOn, wrong } from '#harness/suite';
+import type { Call, CallOutcome, Check, CheckResult, Problem, WrongFact } from '#harness/suite';
 import type { NodeId, Plain, Signed, TendermintMessage, ValidatorState } from '#tasks/task-20-tendermint';
 import { prevotes, proposal, started, timedOut, valueOfS1, type Message } from './calls.ts';
 

@@ -3,100 +3,31 @@
 // decide a value without more than two thirds of the power (QUORUM). All must decide the same values (TM-AGREE). A
 // puppet is a Byzantine validator that sends only the script's messages.
 
-import {
-  crash,
-  heal,
-  hold,
-  inOrder,
-  note,
-  outlastingRuns,
-  release,
-  restart,
-  sample,
-  say,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  slowDisk,
-  tendermintRules,
-  tendermintSpace,
-  test,
-  timersOf,
-  timeUp,
-  votesOn,
-  wait,
-  type Simulated,
-} from '#harness/suite';
-import {
-  aInRound0,
-  bInRound1,
-  bWithUnprovenValidRound,
-  firstValueInRound0,
-  firstValueInRound1,
-  newValueOf,
-  nil,
-} from './calls.ts';
-import {
-  timeoutOnOwnVotesAfterRestart,
-  timeoutsAfterRestart,
-  timeoutsInEveryRound,
-  timeoutsOnOwnVotes,
-  timeoutsWithValidRound,
-} from './due-timeout-scenarios.ts';
+import { inOrder, outlastingRuns, sample, simulate, simulateAll, simulationOf, sizedRuns } from '#harness/suite';
+import { tendermintRules, tendermintSpace, test, timersOf, timeUp, votesOn } from '#harness/suite';
+import { crash, heal, hold, note, release, restart, say, slowDisk, wait } from '#harness/suite';
+import type { Simulated } from '#harness/suite';
+import { aInRound0, bInRound1, bWithUnprovenValidRound, firstValueInRound0 } from './calls.ts';
+import { firstValueInRound1, newValueOf, nil } from './calls.ts';
+import { timeoutOnOwnVotesAfterRestart, timeoutsAfterRestart, timeoutsInEveryRound } from './due-timeout-scenarios.ts';
+import { timeoutsOnOwnVotes, timeoutsWithValidRound } from './due-timeout-scenarios.ts';
 import { inputsWithRestart, validatorInputs } from './fuzz.ts';
 import { crashAfterEachWrite } from './last-write-scenarios.ts';
 import { roundsAfterDecision } from './late-event-scenarios.ts';
 import { misleadingValidRounds, onlyS4Locks, proposalWhileLocked } from './lock-scenarios.ts';
-import {
-  crashBeforePrecommitIsPersisted,
-  crashWhileLocking,
-  earlierRoundAfterRestart,
-  powerFailures,
-  restartAfterNilPrevote,
-  restartAfterPrecommit,
-  restartAfterPrevote,
-  restartDuringTimeout,
-  restartInRoundAfterLock,
-  restartInRoundOfLock,
-  skipAfterRestart,
-  validValueAfterRestart,
-} from './restart-scenarios.ts';
-import {
-  amongPuppets,
-  checkers,
-  crashAndRestart,
-  crashes,
-  deliver,
-  endRoundAt,
-  enterRound2,
-  lockAndEnterRound1,
-  mustComplete,
-  receives,
-  sends,
-  settle,
-  timerFires,
-  twoHeightCluster,
-  unstableNetwork,
-  until,
-  untilDecided,
-  untilLocked,
-  untilTimeout,
-  withFaultyValidator,
-  withOnePuppet,
-} from './scenarios.ts';
+import { crashBeforePrecommitIsPersisted, crashWhileLocking, earlierRoundAfterRestart } from './restart-scenarios.ts';
+import { powerFailures, restartAfterNilPrevote, restartAfterPrecommit } from './restart-scenarios.ts';
+import { restartAfterPrevote, restartDuringTimeout, restartInRoundAfterLock } from './restart-scenarios.ts';
+import { restartInRoundOfLock, skipAfterRestart, validValueAfterRestart } from './restart-scenarios.ts';
+import { amongPuppets, checkers, crashAndRestart, crashes, deliver, endRoundAt, enterRound2 } from './scenarios.ts';
+import { lockAndEnterRound1, mustComplete, receives, sends, settle, timerFires } from './scenarios.ts';
+import { twoHeightCluster, unstableNetwork, until, untilDecided, untilLocked } from './scenarios.ts';
+import { untilTimeout, withFaultyValidator, withOnePuppet } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 import { slowDiskScenarios } from './slow-disk-scenarios.ts';
-import {
-  lastToVote,
-  precommitTimeoutGrows,
-  proposeAndPrevoteTimeoutsGrow,
-  roundOfTimeouts,
-  slowNetwork,
-  timeoutKeepsGrowing,
-  untilPrevoteTimeout,
-  untilProposeTimeout,
-} from './timeout-scenarios.ts';
+import { lastToVote, precommitTimeoutGrows, proposeAndPrevoteTimeoutsGrow } from './timeout-scenarios.ts';
+import { roundOfTimeouts, slowNetwork, timeoutKeepsGrowing } from './timeout-scenarios.ts';
+import { untilPrevoteTimeout, untilProposeTimeout } from './timeout-scenarios.ts';
 
 /** For runs in which the code of an early step may still vote against its lock. */
 const checkersWithoutLocks = ['TM-NO-EQUIV', 'QUORUM'] as const satisfies Simulated['checkers'];

@@ -3,17 +3,8 @@
 // In each scenario, only the timeout under test can expire by itself. So no other timeout can hide that it is missing,
 // and a solution may choose any durations, or start its timeouts early.
 
-import {
-  crash,
-  restart,
-  tendermintRules,
-  timersOf,
-  timeUp,
-  votesOn,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { crash, restart, tendermintRules, timersOf, timeUp, votesOn, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId, Plain, Step } from '#tasks/task-20-tendermint';
 import { amongPuppets, deliver, until, untilTimeout } from './scenarios.ts';
 

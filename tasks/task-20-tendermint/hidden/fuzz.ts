@@ -1,22 +1,8 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  drawFaulty,
-  drawList,
-  drawSubset,
-  inSteps,
-  property,
-  replicasOf,
-  shuffled,
-  swarm,
-  tendermintRules,
-  tendermintSpace,
-  votesOn,
-  type Call,
-  type FuzzTarget,
-  type Random,
-  type Row,
-} from '#harness/suite';
+import { drawFaulty, drawList, drawSubset, inSteps, property, replicasOf } from '#harness/suite';
+import { shuffled, swarm, tendermintRules, tendermintSpace, votesOn } from '#harness/suite';
+import type { Call, FuzzTarget, Random, Row } from '#harness/suite';
 import type { NodeId, Plain, Step, ValidatorState } from '#tasks/task-20-tendermint';
 import { sizes } from './sizes.ts';
 import { createValidatorCheck, exceedsThirds, proposerOf, type Input, type Validator } from './validator-checks.ts';

@@ -3,21 +3,9 @@
 // The script leads the validator through two heights. After the restart, it sends all messages again from the
 // beginning, as the node's gossip would. The validator must send each due message, before the crash or after it.
 
-import {
-  crash,
-  crashesAfterWrites,
-  restart,
-  simulateAll,
-  tendermintRules,
-  timersOf,
-  timeUp,
-  traces,
-  votesOn,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-  type Simulated,
-} from '#harness/suite';
+import { crash, crashesAfterWrites, restart, simulateAll, tendermintRules } from '#harness/suite';
+import { timersOf, timeUp, traces, votesOn, wrong } from '#harness/suite';
+import type { Scenario, ScriptStep, Simulated } from '#harness/suite';
 import type { NodeId, TendermintMessage } from '#tasks/task-20-tendermint';
 import { aInRound0, nil } from './calls.ts';
 import { amongPuppets, deliver, settle } from './scenarios.ts';

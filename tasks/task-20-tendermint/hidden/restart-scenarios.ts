@@ -1,42 +1,14 @@
 // Scenarios in which validators crash at a chosen moment, and restart with only what they have persisted.
 
-import {
-  crash,
-  hold,
-  inOrder,
-  note,
-  release,
-  restart,
-  say,
-  slowDisk,
-  tendermintRules,
-  timersOf,
-  timeUp,
-  votesOn,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { inOrder, tendermintRules, timersOf, timeUp, votesOn } from '#harness/suite';
+import { crash, hold, note, release, restart, say, slowDisk } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId, Step } from '#tasks/task-20-tendermint';
 import { aInRound0, bInRound0, bInRound1, firstValueInRound0, nil } from './calls.ts';
 import { onlyS4Locks } from './lock-scenarios.ts';
-import {
-  amongPuppets,
-  crashAndRestart,
-  crashes,
-  deliver,
-  enterRound2,
-  lockAndEnterRound1,
-  mustComplete,
-  receives,
-  sends,
-  settle,
-  timerFires,
-  twoHeightCluster,
-  until,
-  untilLocked,
-  untilTimeout,
-  withOnePuppet,
-} from './scenarios.ts';
+import { amongPuppets, crashAndRestart, crashes, deliver, enterRound2, lockAndEnterRound1 } from './scenarios.ts';
+import { mustComplete, receives, sends, settle, timerFires, twoHeightCluster } from './scenarios.ts';
+import { until, untilLocked, untilTimeout, withOnePuppet } from './scenarios.ts';
 
 /** S4 must not prevote for the second value too. */
 export const restartAfterPrevote = withOnePuppet('S1', {

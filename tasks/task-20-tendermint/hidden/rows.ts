@@ -1,16 +1,8 @@
 import { replicasOf, type Call, type Check, type Row } from '#harness/suite';
 import type { Plain, ValidatorState } from '#tasks/task-20-tendermint';
 import { locks, precommits, started, twoHeights } from './calls.ts';
-import {
-  checkDecided,
-  checkInRound,
-  checkPersistedFirst,
-  checkProposed,
-  checkVote,
-  type ExpectedVote,
-  type MessageType,
-  type RowContext,
-} from './checks.ts';
+import { checkDecided, checkInRound, checkPersistedFirst, checkProposed, checkVote } from './checks.ts';
+import type { ExpectedVote, MessageType, RowContext } from './checks.ts';
 
 /**
  * What every row has. By default, the validator under test is S4 in a cluster of four. At height 1, S1 proposes in

@@ -1,17 +1,5 @@
-import {
-  crash,
-  restart,
-  say,
-  startWith,
-  stepsWithin,
-  tendermintRules,
-  timersOf,
-  timeUp,
-  wait,
-  type Scenario,
-  type ScriptStep,
-  type Simulated,
-} from '#harness/suite';
+import { crash, restart, say, startWith, stepsWithin, tendermintRules, timersOf, timeUp, wait } from '#harness/suite';
+import type { Scenario, ScriptStep, Simulated } from '#harness/suite';
 import type { NodeId, Plain, Step, TendermintMessage, ValidatorState } from '#tasks/task-20-tendermint';
 import { aInRound0, nil, type Message } from './calls.ts';
 

@@ -1,17 +1,8 @@
 // The sizes at which a validator must decide without a timeout. The script sends it all messages at once, and each
 // quorum of precommits needs the validator's own.
 
-import {
-  replicasOf,
-  requireProgress,
-  startWith,
-  tendermintRules,
-  timersOf,
-  votesOn,
-  wrong,
-  type Size,
-  type SizeTable,
-} from '#harness/suite';
+import { replicasOf, requireProgress, startWith, tendermintRules, timersOf, votesOn, wrong } from '#harness/suite';
+import type { Size, SizeTable } from '#harness/suite';
 import type { NodeId } from '#tasks/task-20-tendermint';
 import type { Message } from './calls.ts';
 import { deliver } from './scenarios.ts';

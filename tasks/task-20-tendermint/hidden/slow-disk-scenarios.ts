@@ -1,15 +1,7 @@
 // Scenarios in which a validator reaches another step, round or height while one of its writes is unfinished.
 
-import {
-  expect,
-  inOrder,
-  slowDisk,
-  tendermintRules,
-  votesOn,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { expect, inOrder, slowDisk, tendermintRules, votesOn, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/task-20-tendermint';
 import { aAtHeight2, aInRound0, newValueOf, nil } from './calls.ts';
 import { amongPuppets, deliver, receivesWhileWriting, sends } from './scenarios.ts';

@@ -1,16 +1,7 @@
 // Scenarios and steps in which the timeouts must expire by themselves, and must grow with the round.
 
-import {
-  expect,
-  say,
-  tendermintRules,
-  timeUp,
-  votesOn,
-  wait,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { expect, say, tendermintRules, timeUp, votesOn, wait, wrong } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/task-20-tendermint';
 import { nil } from './calls.ts';
 import { amongPuppets, deliver, twoHeightCluster, untilTimeout } from './scenarios.ts';

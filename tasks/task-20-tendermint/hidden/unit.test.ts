@@ -4,34 +4,12 @@
 // `prevotes('A', 0, 'S1', 'S2')` and similar calls, the value comes first, or null for nil, and then the round.
 
 import { plainProblem, replicasOf, simulate, table, tendermintRules, test, votesOn, wrong } from '#harness/suite';
-import {
-  aAtHeight2,
-  endRound,
-  lockedOnA,
-  locks,
-  precommits,
-  prevotes,
-  proposal,
-  proposed,
-  timedOut,
-  timeOutVotes,
-  twoHeights,
-  valueOfS1,
-  weighted,
-  withSlowWrite,
-} from './calls.ts';
+import { aAtHeight2, endRound, lockedOnA, locks, precommits, prevotes, proposal, proposed } from './calls.ts';
+import { timedOut, timeOutVotes, twoHeights, valueOfS1, weighted, withSlowWrite } from './calls.ts';
 import { idOfC, lastEffectKinds, prevotesForOwnProposal, sentInRound, votesIn, type Outcome } from './checks.ts';
 import { prevotesAfterDecision } from './late-event-scenarios.ts';
-import {
-  decisionRow,
-  nextHeightRow,
-  persistenceRow,
-  precommitRow,
-  prevoteRow,
-  proposalRow,
-  roundRow,
-  validatorRow,
-} from './rows.ts';
+import { decisionRow, nextHeightRow, persistenceRow, precommitRow } from './rows.ts';
+import { prevoteRow, proposalRow, roundRow, validatorRow } from './rows.ts';
 
 test('proposes its validValue again, with its validRound', async () => {
   // A prevote quorum sets validValue, even after a precommit for nil, and a later quorum replaces it.

@@ -1,25 +1,10 @@
 // Checks a validator in a generated row. It records the inputs that the validator gets, and works out from them what
 // the validator may and must have done.
 
-import {
-  canonicalText,
-  differingFieldPath,
-  digest,
-  isSignedBy,
-  plainProblem,
-  wrong,
-  type Problem,
-  type WrongFact,
-} from '#harness/suite';
-import type {
-  NodeId,
-  Plain,
-  Proposal,
-  Signed,
-  TendermintVote,
-  Timeout,
-  ValidatorState,
-} from '#tasks/task-20-tendermint';
+import { canonicalText, differingFieldPath, digest, isSignedBy, plainProblem, wrong } from '#harness/suite';
+import type { Problem, WrongFact } from '#harness/suite';
+import type { NodeId, Plain, Proposal, Signed, TendermintVote } from '#tasks/task-20-tendermint';
+import type { Timeout, ValidatorState } from '#tasks/task-20-tendermint';
 import type { Message } from './calls.ts';
 import type { Outcome } from './checks.ts';
 

@@ -1,13 +1,6 @@
 import { canonicalText, formatLockCommand, type Call } from '#harness/suite';
-import type {
-  LockCommand,
-  LockEntry,
-  LockState,
-  NodeId,
-  Plain,
-  StorageRead,
-  StorageWrite,
-} from '#tasks/electives/lock-service';
+import type { LockCommand, LockEntry, LockState, NodeId } from '#tasks/electives/lock-service';
+import type { Plain, StorageRead, StorageWrite } from '#tasks/electives/lock-service';
 
 /**
  * Builds the calls that apply a log on one replica. Entries are numbered from 1. The solution chooses the tokens, so

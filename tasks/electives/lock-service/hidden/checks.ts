@@ -1,16 +1,7 @@
 // Models of the lock table and of the storage server, with which the rows compare each result.
 
-import {
-  canonicalText,
-  checkLockResult,
-  isEqual,
-  noLocks,
-  wrong,
-  type Call,
-  type CallOutcome,
-  type Problem,
-  type RowStep,
-} from '#harness/suite';
+import { canonicalText, checkLockResult, isEqual, noLocks, wrong } from '#harness/suite';
+import type { Call, CallOutcome, Problem, RowStep } from '#harness/suite';
 import type { Expire, LockEntry, LockState, StorageReply, StorageState } from '#tasks/electives/lock-service';
 import type { StorageRequest } from './calls.ts';
 

@@ -2,23 +2,10 @@
 // must follow from the log (LOCK-RESULTS), no lease may end early (FULL-LEASE), the storage server must reject outdated
 // tokens (FENCING), and no increment may be lost (NO-LOST-UPDATE). `lockInvariants` lists these four.
 
-import {
-  crash,
-  hold,
-  inOrder,
-  lockInvariants,
-  lockSpace,
-  note,
-  release,
-  restart,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  test,
-  wait,
-  type ScriptStep,
-} from '#harness/suite';
+import { inOrder, lockInvariants, lockSpace, simulate } from '#harness/suite';
+import { simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
+import { crash, hold, note, release, restart, wait } from '#harness/suite';
+import type { ScriptStep } from '#harness/suite';
 import { ledByS1, startIncrement, untilPhase } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 

@@ -1,16 +1,7 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  drawCounter,
-  drawList,
-  edgeValues,
-  lockRules,
-  lockSpace,
-  property,
-  swarm,
-  type FuzzTarget,
-  type Random,
-} from '#harness/suite';
+import { drawCounter, drawList, edgeValues, lockRules, lockSpace, property, swarm } from '#harness/suite';
+import type { FuzzTarget, Random } from '#harness/suite';
 import type { LockRequest } from '#tasks/electives/lock-service';
 import { LogHistory, readWith, writeWith, type StorageEvent } from './calls.ts';
 import { historyRow, storageRow } from './rows.ts';

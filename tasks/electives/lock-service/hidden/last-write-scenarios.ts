@@ -1,15 +1,7 @@
 // Runs in which each disk write for one StorageWrite is the last before a crash. A row's restart follows all of them.
 
-import {
-  crashesAfterWrites,
-  lockRules,
-  simulateAll,
-  traces,
-  wait,
-  wrong,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { crashesAfterWrites, lockRules, simulateAll, traces, wait, wrong } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId, Plain, StorageState } from '#tasks/electives/lock-service';
 import { writeWith } from './calls.ts';
 

@@ -1,15 +1,8 @@
 // The sizes at which abandoned leases must end, although no client sends anything. The replicas start with a log in
 // which the first request is retried last.
 
-import {
-  LARGE_COUNTS,
-  lockRules,
-  replicasOf,
-  requireProgress,
-  stepsWithin,
-  type Size,
-  type SizeTable,
-} from '#harness/suite';
+import { LARGE_COUNTS, lockRules, replicasOf, requireProgress, stepsWithin } from '#harness/suite';
+import type { Size, SizeTable } from '#harness/suite';
 import type { LockRequest } from '#tasks/electives/lock-service';
 
 // Raft replicates the log and restores it after a crash, so the solution meets no lag and no other shape of log.

@@ -1,14 +1,5 @@
-import {
-  canonicalText,
-  isSameMembership,
-  wrong,
-  type Call,
-  type CallOutcome,
-  type Check,
-  type Problem,
-  type RowStep,
-  type WrongFact,
-} from '#harness/suite';
+import { canonicalText, isSameMembership, wrong } from '#harness/suite';
+import type { Call, CallOutcome, Check, Problem, RowStep, WrongFact } from '#harness/suite';
 import type { ChangeReply, Configuration, MembershipEntry, MembershipState, NodeId } from '#tasks/electives/membership';
 import { formatConfiguration, formatSet } from './calls.ts';
 

@@ -2,33 +2,10 @@
 // has the lesson's rules and Raft's safety properties. Among those, a committed entry must be in the log of every later
 // leader (LC), and no two servers may apply different entries at one index (SMS).
 
-import {
-  addServer,
-  ask,
-  connect,
-  crash,
-  expect,
-  foundedBy,
-  heal,
-  idleRuns,
-  inOrder,
-  membershipInvariants,
-  membershipRules,
-  membershipSpace,
-  note,
-  outlastingRuns,
-  put,
-  removeServer,
-  restart,
-  sample,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  test,
-  timeout,
-  wait,
-} from '#harness/suite';
+import { addServer, foundedBy, idleRuns, inOrder, membershipInvariants, membershipRules } from '#harness/suite';
+import { membershipSpace, outlastingRuns, put, removeServer, sample } from '#harness/suite';
+import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
+import { ask, connect, crash, expect, heal, note, restart, timeout, wait } from '#harness/suite';
 import { ids } from './calls.ts';
 import { anyChanges } from './fuzz.ts';
 import { ledByS1, puts, untilCommitted, untilConfiguration, untilSteppedDown, waitAndElect } from './scenarios.ts';

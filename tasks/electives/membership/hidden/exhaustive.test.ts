@@ -1,16 +1,8 @@
 // Tries every order of events in small clusters. No order may break the lesson's rules or Raft's safety properties
 // (`membershipInvariants`). Some order must reach each model's goal, so that code that rejects every change fails too.
 
-import {
-  addServer,
-  explore,
-  foundedBy,
-  membershipInvariants,
-  membershipRules,
-  removeServer,
-  staleFields,
-  test,
-} from '#harness/suite';
+import { addServer, explore, foundedBy, membershipInvariants } from '#harness/suite';
+import { membershipRules, removeServer, staleFields, test } from '#harness/suite';
 
 test('stays safe in every event order when configuration changes compete', async () => {
   // Two leaders' changes may compete, as in the bug published in 2015.

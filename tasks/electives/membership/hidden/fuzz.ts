@@ -1,19 +1,8 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  configurationAt,
-  drawCluster,
-  drawCounter,
-  drawList,
-  drawSubset,
-  membershipRules,
-  membershipSpace,
-  property,
-  shuffled,
-  swarm,
-  type FuzzTarget,
-  type Random,
-} from '#harness/suite';
+import { configurationAt, drawCluster, drawCounter, drawList, drawSubset } from '#harness/suite';
+import { membershipRules, membershipSpace, property, shuffled, swarm } from '#harness/suite';
+import type { FuzzTarget, Random } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/membership';
 import { allServers, emptyConfiguration, ids, stateOf, type StoredLog } from './calls.ts';
 import { LeaderHistory } from './leader-calls.ts';

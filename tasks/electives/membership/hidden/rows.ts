@@ -1,15 +1,8 @@
 import { configurationAt, inSteps, type Row } from '#harness/suite';
 import type { Configuration, MembershipState, NodeId, RequestVote } from '#tasks/electives/membership';
-import {
-  allServers,
-  describeLog,
-  formatConfiguration,
-  formatSet,
-  ids,
-  initialConfiguration,
-  stateOf,
-  type StoredLog,
-} from './calls.ts';
+import { allServers, describeLog, formatConfiguration, formatSet } from './calls.ts';
+import { ids, initialConfiguration, stateOf } from './calls.ts';
+import type { StoredLog } from './calls.ts';
 import { returnsConfiguration, sharedReasons, stageSteps } from './checks.ts';
 import { LeaderHistory } from './leader-calls.ts';
 

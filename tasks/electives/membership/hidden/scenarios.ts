@@ -1,14 +1,5 @@
-import {
-  ask,
-  foundedBy,
-  membershipRules,
-  put,
-  stepsWithin,
-  timeout,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { ask, foundedBy, membershipRules, put, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/membership';
 import { formatSet } from './calls.ts';
 

@@ -1,20 +1,7 @@
-import {
-  addServer,
-  ask,
-  crash,
-  foundedBy,
-  membershipInvariants,
-  membershipRules,
-  put,
-  removeServer,
-  replicasOf,
-  stepsWithin,
-  timeout,
-  wait,
-  type Scenario,
-  type Size,
-  type SizeTable,
-} from '#harness/suite';
+import { addServer, foundedBy, membershipInvariants, membershipRules } from '#harness/suite';
+import { put, removeServer, replicasOf } from '#harness/suite';
+import { ask, crash, stepsWithin, timeout, wait } from '#harness/suite';
+import type { Scenario, Size, SizeTable } from '#harness/suite';
 import { formatSet } from './calls.ts';
 
 /*

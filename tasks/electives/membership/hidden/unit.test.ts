@@ -2,21 +2,9 @@
 // carry out one change at a time, only after a commit in its own term, and add a server only once that has caught up
 // (Raft thesis §4.1, §4.2). In `entries`, a list of servers is a configuration, and null is an ordinary command.
 
-import {
-  ask,
-  foundedBy,
-  isEqual,
-  membershipInvariants,
-  membershipRules,
-  removeServer,
-  sample,
-  simulate,
-  table,
-  test,
-  timeout,
-  wait,
-  wrong,
-} from '#harness/suite';
+import { foundedBy, isEqual, membershipInvariants, membershipRules } from '#harness/suite';
+import { removeServer, sample, simulate, table, test, wrong } from '#harness/suite';
+import { ask, timeout, wait } from '#harness/suite';
 import { emptyConfiguration, ids, initialConfiguration } from './calls.ts';
 import { anyCampaign, anyLog, anyQuorum, anySnapshot, anyVote } from './fuzz.ts';
 import { LeaderHistory, leaderOf } from './leader-calls.ts';

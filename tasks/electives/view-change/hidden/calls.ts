@@ -1,26 +1,8 @@
-import {
-  digest,
-  drawSubset,
-  initialCheckpoint,
-  isEqual,
-  primaryOf,
-  replicasOf,
-  requestOf,
-  shuffled,
-  signedBy,
-  type Random,
-} from '#harness/suite';
-import type {
-  Assignment,
-  NewView,
-  NodeId,
-  PbftPrepare,
-  PreparedCertificate,
-  Signed,
-  StableCheckpoint,
-  ViewChange,
-  ViewPrePrepare,
-} from '#tasks/electives/view-change';
+import { digest, drawSubset, initialCheckpoint, isEqual, primaryOf } from '#harness/suite';
+import { replicasOf, requestOf, shuffled, signedBy } from '#harness/suite';
+import type { Random } from '#harness/suite';
+import type { Assignment, NewView, NodeId, PbftPrepare, PreparedCertificate } from '#tasks/electives/view-change';
+import type { Signed, StableCheckpoint, ViewChange, ViewPrePrepare } from '#tasks/electives/view-change';
 
 type Request = Assignment['request'];
 

@@ -1,17 +1,6 @@
-import {
-  differingFieldPath,
-  initialCheckpoint,
-  isEqual,
-  isNewView,
-  isSignedBy,
-  isViewChange,
-  sentBy,
-  wrong,
-  type Call,
-  type Problem,
-  type StepOutcome,
-  type WrongFact,
-} from '#harness/suite';
+import { differingFieldPath, initialCheckpoint, isEqual, isNewView } from '#harness/suite';
+import { isSignedBy, isViewChange, sentBy, wrong } from '#harness/suite';
+import type { Call, Problem, StepOutcome, WrongFact } from '#harness/suite';
 import type { NodeId, PreparedCertificate, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import { Cluster, formatCertificates, formatPlan } from './calls.ts';
 

@@ -2,28 +2,9 @@
 // replica equivocates (NO-EQUIV), that a committed request keeps its number (COMMIT-KEPT), that correct replicas
 // execute the same requests (BFT-AGREE), and that clients accept only their results (BFT-RESULT).
 
-import {
-  ask,
-  connect,
-  expect,
-  heal,
-  inOrder,
-  invoke,
-  note,
-  outlastingRuns,
-  pbftMessages,
-  putOp,
-  say,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  test,
-  viewChangeInvariants,
-  viewChangeRules,
-  viewChangeSpace,
-  wait,
-} from '#harness/suite';
+import { inOrder, invoke, outlastingRuns, pbftMessages, putOp, simulate, simulateAll } from '#harness/suite';
+import { simulationOf, sizedRuns, test, viewChangeInvariants, viewChangeRules, viewChangeSpace } from '#harness/suite';
+import { ask, connect, expect, heal, note, say, wait } from '#harness/suite';
 import { A, B, four } from './calls.ts';
 import { mustComplete, untilExecuted, viewTimeouts, withTwoRequests } from './scenarios.ts';
 import { sizes } from './sizes.ts';

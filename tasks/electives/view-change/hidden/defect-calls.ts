@@ -1,14 +1,8 @@
 // Ways to make a valid VIEW-CHANGE or NEW-VIEW invalid. Each becomes a row in which the replica must reject it.
 
 import { digest, requestOf } from '#harness/suite';
-import type {
-  NewView,
-  PbftPrepare,
-  PreparedCertificate,
-  Signed,
-  ViewChange,
-  ViewPrePrepare,
-} from '#tasks/electives/view-change';
+import type { NewView, PbftPrepare, PreparedCertificate } from '#tasks/electives/view-change';
+import type { Signed, ViewChange, ViewPrePrepare } from '#tasks/electives/view-change';
 import { changeAndSign, Cluster, forged } from './calls.ts';
 
 /** A change that makes a valid message invalid in exactly one way. */

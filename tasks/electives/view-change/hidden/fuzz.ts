@@ -1,15 +1,7 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import {
-  drawList,
-  property,
-  shuffled,
-  swarm,
-  viewChangeRules,
-  viewChangeSpace,
-  type FuzzTarget,
-  type Random,
-} from '#harness/suite';
+import { drawList, property, shuffled, swarm, viewChangeRules, viewChangeSpace } from '#harness/suite';
+import type { FuzzTarget, Random } from '#harness/suite';
 import type { Signed, ViewChange } from '#tasks/electives/view-change';
 import { Cluster } from './calls.ts';
 import { proofDefects, proposalDefects, viewChangeDefects } from './defect-calls.ts';

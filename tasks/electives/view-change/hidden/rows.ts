@@ -1,15 +1,7 @@
 import { canonicalText, inSteps, plainProblem, wrong, type Row } from '#harness/suite';
 import type { Assignment, NewView, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
-import {
-  C,
-  certificate,
-  Cluster,
-  expectedPlan,
-  formatCertificates,
-  formatPlan,
-  formatViewChange,
-  four,
-} from './calls.ts';
+import { C, certificate, Cluster, expectedPlan, formatCertificates } from './calls.ts';
+import { formatPlan, formatViewChange, four } from './calls.ts';
 import { checkOwnViewChange, checkStep, TIMEOUT_MS } from './checks.ts';
 import type { Defect } from './defect-calls.ts';
 import { ReplicaHistory } from './replica-calls.ts';

@@ -1,13 +1,5 @@
-import {
-  ask,
-  invoke,
-  stepsWithin,
-  timeout,
-  viewChangeRules,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { ask, invoke, stepsWithin, timeout, viewChangeRules, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/view-change';
 import { A, B } from './calls.ts';
 

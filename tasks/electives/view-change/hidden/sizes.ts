@@ -1,19 +1,9 @@
 // The sizes at which a faulty primary must be replaced, and each request answered, although no client retries.
 
-import {
-  ask,
-  invoke,
-  primaryOf,
-  replicasOf,
-  requestOf,
-  requireProgress,
-  say,
-  viewChangeInvariants,
-  viewChangeRules,
-  wait,
-  type Size,
-  type SizeTable,
-} from '#harness/suite';
+import { invoke, primaryOf, replicasOf, requestOf, requireProgress } from '#harness/suite';
+import { viewChangeInvariants, viewChangeRules } from '#harness/suite';
+import { ask, say, wait } from '#harness/suite';
+import type { Size, SizeTable } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/view-change';
 import { A, Cluster } from './calls.ts';
 

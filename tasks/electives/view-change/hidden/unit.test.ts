@@ -8,15 +8,8 @@ import { proofDefects, proposalDefects, viewChangeDefects } from './defect-calls
 import { anyEvents, anyMoves, anyNewView, anyPlan, anyTimedMoves, anyViewChange } from './fuzz.ts';
 import { joinReason, leavingRows } from './leaving-rows.ts';
 import { replica } from './replica-calls.ts';
-import {
-  acceptedRow,
-  defectAfterValidRow,
-  historyRow,
-  makeViewChangeRow,
-  planRow,
-  rejectedRow,
-  supersededCertificateRow,
-} from './rows.ts';
+import { acceptedRow, defectAfterValidRow, historyRow, makeViewChangeRow } from './rows.ts';
+import { planRow, rejectedRow, supersededCertificateRow } from './rows.ts';
 
 /** The state of a receiver whose view and checkpoint are later than the message's. */
 const laterState = { view: 5, checkpoint: four.checkpoint(8), lastExecuted: 8 };

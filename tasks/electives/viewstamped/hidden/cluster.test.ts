@@ -2,24 +2,10 @@
 // position in every later view (OPERATION-KEPT), and the cluster must then serve requests again. The random runs also
 // forbid a recovering replica to take part in the protocol (RECOVER-FIRST).
 
-import {
-  ask,
-  connect,
-  crash,
-  idleRuns,
-  inOrder,
-  outlastingRuns,
-  put,
-  simulate,
-  simulateAll,
-  simulationOf,
-  sizedRuns,
-  test,
-  timeout,
-  vrSpace,
-  wait,
-  type Configuration,
-} from '#harness/suite';
+import { idleRuns, inOrder, outlastingRuns, put, simulate, simulateAll } from '#harness/suite';
+import { simulationOf, sizedRuns, test, vrSpace } from '#harness/suite';
+import { ask, connect, crash, timeout, wait } from '#harness/suite';
+import type { Configuration } from '#harness/suite';
 import { checkers, partitionedViewChanges, reboot, scripted, untilCommitted, untilNormal } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 

@@ -1,14 +1,7 @@
 import { inSteps, primaryOf, replicasOf, type Call, type Row } from '#harness/suite';
 import type { Command, DoViewChange, NodeId, RecoveryResponse, VrMessage, VrState } from '#tasks/electives/viewstamped';
-import {
-  checkStep,
-  formatFields,
-  formatMessage,
-  formatValue,
-  type ExpectedState,
-  type Send,
-  type Step,
-} from './checks.ts';
+import { checkStep, formatFields, formatMessage, formatValue } from './checks.ts';
+import type { ExpectedState, Send, Step } from './checks.ts';
 
 const NONCE = 2;
 

@@ -1,17 +1,5 @@
-import {
-  ask,
-  connect,
-  crash,
-  note,
-  put,
-  restart,
-  stepsWithin,
-  timeout,
-  vrRules,
-  wait,
-  type Scenario,
-  type ScriptStep,
-} from '#harness/suite';
+import { ask, connect, crash, note, put, restart, stepsWithin, timeout, vrRules, wait } from '#harness/suite';
+import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/viewstamped';
 
 /** The scripts check only for lost operations, so that a failing run continues until it shows the bug's consequence. */

@@ -1,18 +1,7 @@
 // The sizes at which all replicas must reach one view and execute the log, although no client sends anything.
 
-import {
-  crash,
-  LARGE_COUNTS,
-  replicasOf,
-  requireProgress,
-  restart,
-  vrRules,
-  vrSpace,
-  type Scenario,
-  type ScriptStep,
-  type Size,
-  type SizeTable,
-} from '#harness/suite';
+import { crash, LARGE_COUNTS, replicasOf, requireProgress, restart, vrRules, vrSpace } from '#harness/suite';
+import type { Scenario, ScriptStep, Size, SizeTable } from '#harness/suite';
 import type { NodeId, VrState } from '#tasks/electives/viewstamped';
 
 // The node handles requests and their retries, so the solution doesn't meet any traffic.

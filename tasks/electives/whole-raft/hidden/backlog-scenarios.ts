@@ -1,17 +1,7 @@
 // Runs in which many entries lie between two servers, or between a request and its retry.
 
-import {
-  ask,
-  connect,
-  heal,
-  isResultCode,
-  note,
-  raftRules,
-  shuffled,
-  wait,
-  wrong,
-  type Scenario,
-} from '#harness/suite';
+import { ask, connect, heal, isResultCode, note, raftRules, shuffled, wait, wrong } from '#harness/suite';
+import type { Scenario } from '#harness/suite';
 import type { KvOperation, KvReply, KvRequest, NodeId } from '#tasks/electives/whole-raft';
 import { casOp, readOp, writeOp } from './calls.ts';
 import { CLIENT_TIMEOUT_MS, Driver, ELECTION_MS, MS_PER_REQUEST, type Steps } from './driver-scenarios.ts';

@@ -2,16 +2,9 @@
 
 import { ask, canonicalText, connect, raftRules, wait, type Scenario, type WrongFact } from '#harness/suite';
 import type { KvOperation, KvOutcome, KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
-import {
-  connectedServers,
-  explainLostLeadership,
-  explainMissingLeader,
-  orderByDuty,
-  senderOf,
-  statusIn,
-  type ObservedLeadership,
-  type ObservedRun,
-} from './stall-checks.ts';
+import { connectedServers, explainLostLeadership, explainMissingLeader } from './stall-checks.ts';
+import { orderByDuty, senderOf, statusIn } from './stall-checks.ts';
+import type { ObservedLeadership, ObservedRun } from './stall-checks.ts';
 
 type Reactions = NonNullable<Scenario['reactions']>;
 export type Reaction = ReturnType<Reactions> extends Iterable<infer Item> ? Item : never;

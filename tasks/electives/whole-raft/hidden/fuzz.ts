@@ -1,28 +1,14 @@
 // Random clusters. `grade fuzz` draws from `targets`, and the graded tests run fixed configurations of the same spaces.
 // Each lesson step has a space, which asks for nothing that a later step adds.
 
-import {
-  commonDimensions,
-  heal,
-  raftRules,
-  raftSpace,
-  swarm,
-  type ConfigurationSpace,
-  type Dimension,
-  type FuzzTarget,
-  type Random,
-} from '#harness/suite';
+import { commonDimensions, heal, raftRules, raftSpace, swarm } from '#harness/suite';
+import type { ConfigurationSpace, Dimension, FuzzTarget, Random } from '#harness/suite';
 import type { KvOperation, KvReply } from '#tasks/electives/whole-raft';
 import { casOp, largeValue, readOp, writeOp } from './calls.ts';
 import { checkers, checkersWithDisks } from './checks.ts';
 import { driven } from './driver-scenarios.ts';
-import {
-  changingMajorities,
-  interruptLeaders,
-  rebootSenders,
-  unevenFollowers,
-  type NemesisOptions,
-} from './random-fault-scenarios.ts';
+import { changingMajorities, interruptLeaders, rebootSenders, unevenFollowers } from './random-fault-scenarios.ts';
+import type { NemesisOptions } from './random-fault-scenarios.ts';
 import { clientsWith, finalPhase, runAll } from './scenarios.ts';
 import { runFocusedSearch, runSearches, type Feature } from './search-scenarios.ts';
 import { recoverySizes, replicationSizes, retrySizes, snapshotSizes } from './sizes.ts';

@@ -4,16 +4,8 @@ import { canonicalText, connect, heal, hold, note, release, wait, type Scenario 
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { largeValue, readOp, writeOp, WRITES_PER_SNAPSHOT } from './calls.ts';
 import { Driver, ELECTION_MS, type Steps } from './driver-scenarios.ts';
-import {
-  ANSWER_MS,
-  clientsWith,
-  CONTACT_MS,
-  fastCluster,
-  Gate,
-  scripted,
-  withRetries,
-  type Envelope,
-} from './scenarios.ts';
+import { ANSWER_MS, clientsWith, CONTACT_MS, fastCluster, Gate, scripted, withRetries } from './scenarios.ts';
+import type { Envelope } from './scenarios.ts';
 
 /** Part of the first value. A later message that has it carries a snapshot. */
 const MARKER = 'banana';

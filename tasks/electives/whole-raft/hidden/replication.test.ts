@@ -11,17 +11,8 @@ import { LEADER_FAULTS, replicationSpace } from './fuzz.ts';
 import { outdatedProgress, overwrittenAcknowledgements, repliesOfEarlierTerm } from './late-reply-scenarios.ts';
 import { changingMajorities } from './random-fault-scenarios.ts';
 import { divergedLogs, missedEntries, partialMatch, replacePartlyReplicated } from './repair-scenarios.ts';
-import {
-  ANSWER_MS,
-  CONTACT_MS,
-  fastCluster,
-  Gate,
-  reachTerm,
-  runAll,
-  runConfigurations,
-  scripted,
-  withoutRetries,
-} from './scenarios.ts';
+import { ANSWER_MS, CONTACT_MS, fastCluster, Gate, reachTerm } from './scenarios.ts';
+import { runAll, runConfigurations, scripted, withoutRetries } from './scenarios.ts';
 import { runFocusedSearch, runSearches } from './search-scenarios.ts';
 import { replicationSizes } from './sizes.ts';
 import { requestOfEarlierTerm } from './vote-scenarios.ts';

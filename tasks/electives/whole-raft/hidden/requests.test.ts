@@ -10,13 +10,8 @@ import { LEADER_FAULTS, requestSpace } from './fuzz.ts';
 import { clientsWith, finalPhase, runAll, runConfigurations, scripted, withRetries } from './scenarios.ts';
 import { runFollowerReadSearch, runSearches } from './search-scenarios.ts';
 import { retrySizes } from './sizes.ts';
-import {
-  readAtReplacedLeader,
-  readsAfterElection,
-  readsAroundWrite,
-  readsAtLaggingFollower,
-  readsInMinority,
-} from './stale-read-scenarios.ts';
+import { readAtReplacedLeader, readsAfterElection, readsAroundWrite } from './stale-read-scenarios.ts';
+import { readsAtLaggingFollower, readsInMinority } from './stale-read-scenarios.ts';
 
 test('executes a retried request only once', () =>
   runAll(

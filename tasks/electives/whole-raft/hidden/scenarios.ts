@@ -1,15 +1,7 @@
 // What the scenarios of all lesson steps share: settings, `scripted`, and the ways to run them.
 
-import {
-  ask,
-  simulate,
-  simulateAll,
-  simulationOf,
-  wait,
-  type Configuration,
-  type ConfigurationSpace,
-  type Scenario,
-} from '#harness/suite';
+import { ask, simulate, simulateAll, simulationOf, wait } from '#harness/suite';
+import type { Configuration, ConfigurationSpace, Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { casOp, largeValue } from './calls.ts';
 import { checkers } from './checks.ts';

@@ -9,27 +9,16 @@ import { requireSmallDisks } from './checks.ts';
 import { lostReplies } from './client-scenarios.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './fuzz.ts';
 import { keptVotes } from './kept-vote-scenarios.ts';
-import {
-  lateSnapshot,
-  snapshotBehindLog,
-  snapshotInLaterTerm,
-  snapshotOfEarlierTerm,
-} from './late-snapshot-scenarios.ts';
+import { lateSnapshot, snapshotBehindLog, snapshotInLaterTerm } from './late-snapshot-scenarios.ts';
+import { snapshotOfEarlierTerm } from './late-snapshot-scenarios.ts';
 import { changingMajorities, unevenFollowers } from './random-fault-scenarios.ts';
 import { ANSWER_MS, runAll, runConfigurations, scripted, withRetries } from './scenarios.ts';
 import { measureScorecard } from './scorecard-scenarios.ts';
 import { runSearches } from './search-scenarios.ts';
 import { snapshotSizes } from './sizes.ts';
-import {
-  duplicatedTransfer,
-  followerAhead,
-  interruptedTransfer,
-  overtakenSnapshot,
-  repeatedTransfer,
-  requireLargeWrites,
-  restartAtSingleServer,
-  retryAtSingleServer,
-} from './snapshot-scenarios.ts';
+import { duplicatedTransfer, followerAhead, interruptedTransfer, overtakenSnapshot } from './snapshot-scenarios.ts';
+import { repeatedTransfer, requireLargeWrites, restartAtSingleServer } from './snapshot-scenarios.ts';
+import { retryAtSingleServer } from './snapshot-scenarios.ts';
 
 test('keeps its durable state small', () =>
   runAll(
