@@ -174,6 +174,7 @@ test('returns a read index that covers every entry committed before the read', a
     seeds: 10,
   });
   // A single server with an erratic disk gets a read every 20 ms, and reboots during a long run.
+  // Without this run, the test misses a leader without peers that serves reads before its no-op is committed.
   await simulate(
     simulationOf(space, {
       servers: 1,
@@ -325,6 +326,7 @@ test('keeps commits and reads correct through crashes and partitions', async () 
     seeds: 5,
   });
   // Two servers with slow disks go through reboots and forced elections.
+  // No mutant needs this configuration. It stays so that stored reports replay.
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
   // Random calls to one server that wins up to four terms, with late votes and reads in each.
   await sample(leadershipsTarget, 20);

@@ -733,8 +733,10 @@ test('stays linearizable despite crashes, partitions and message loss', async ()
     seeds: 2,
   });
   // A single server reboots, and its state machine takes up to 30 ms for a command.
+  // Without this run, the test misses the mutant that turns a cas from a value to itself into a read.
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['erratic state machines'] }));
   // Two servers serve one client, and are cut off from each other at times.
+  // Without this run, the test misses a mutant of L10-DEFINITE-FAIL.
   await simulate(simulationOf(space, { servers: 2, faults: ['isolate'], levels: ['one client'] }));
   // Every server must catch up, although no further request arrives.
   await simulateAll(idleRuns(space, { servers: 3, levels: ['one client'] }));

@@ -428,6 +428,7 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
   // Writes are slow and retries frequent, so whatever a handler checked before awaiting a write is soon stale.
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 8 });
   // A single acceptor with a slow disk reboots, while competing proposers crash, retry and propose edge values.
+  // Without this run, the test misses the mutant that never starts phase 2 on a ballot's first promise.
   await simulate(
     simulationOf(paxosSpace, {
       servers: 1,

@@ -12,7 +12,10 @@ interface CheckerState {
   readonly retriedAt: Readonly<Record<NodeId, Milliseconds>>;
 }
 
-/** The most equal waits that pass as chance. More are very unlikely, even with only two possible values. */
+/**
+ * The most equal waits that pass as chance. More are very unlikely, even with only two possible values. Task 11's suite
+ * has the same limit.
+ */
 const EQUAL_WAITS_MAX = 20;
 
 /**

@@ -92,6 +92,7 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
 
 test('keeps the lock service correct under random faults', async () => {
   // Three replicas with drifting clocks serve two locks. Servers are cut off, and both servers and clients crash.
+  // Without this run, the test misses the mutant that lets the holder acquire its lock again.
   await simulate({
     ...simulationOf(lockSpace, {
       servers: 4,
@@ -101,11 +102,13 @@ test('keeps the lock service correct under random faults', async () => {
     seeds: 3,
   });
   // Three replicas, with pauses, restarts, retried requests and very late messages.
+  // Without this run, the test misses LS-UNFENCED, LS-READ-UNFENCED and the mutant that executes an older request.
   await simulate({
     ...simulationOf(lockSpace, { servers: 4, faults: ['pause', 'reboot', 'retry'], levels: ['very late messages'] }),
     seeds: 3,
   });
   // Four clients share a single replica, with slow disks, power cuts and links that fail at random.
+  // Without this run, the test misses a mutant of LS-NOT-PERSISTED, and one that compares tokens as strings.
   await simulate({
     ...simulationOf(lockSpace, {
       servers: 2,

@@ -181,11 +181,13 @@ test('loses no committed entry when two leaders start different changes', async 
 
 test('stays correct under random membership changes and faults', async () => {
   // Changes and commands on four servers, which crash, restart and are cut off.
+  // In this test, only this run and the next find the mutant that sends no reply if it steps down during a catch-up.
   await simulate({
     ...simulationOf(membershipSpace, { servers: 4, faults: ['crash', 'reboot', 'isolate'] }),
     seeds: 2,
   });
   // Nothing but changes on five servers, with partitions, forced elections and unreliable links.
+  // It finds that mutant too, and no mutant needs this run alone.
   await simulate({
     ...simulationOf(membershipSpace, {
       servers: 5,
@@ -196,6 +198,7 @@ test('stays correct under random membership changes and faults', async () => {
     seeds: 2,
   });
   // A single founder and two spare servers get changes and commands under a heavy load, with power cuts and pauses.
+  // Without this run, the test misses the mutant that removes the last member.
   await simulate({
     ...simulationOf(membershipSpace, {
       servers: 3,
@@ -206,6 +209,7 @@ test('stays correct under random membership changes and faults', async () => {
     seeds: 2,
   });
   // Removals and commands arrive in bursts, with slow disks, one-way links and restarts.
+  // No mutant needs this configuration. It stays so that stored reports replay.
   await simulate({
     ...simulationOf(membershipSpace, {
       servers: 5,

@@ -99,6 +99,7 @@ test('recovers without losing operations that it acknowledged', () =>
   }));
 
 test('stays correct under random crashes and partitions', async () => {
+  // The test needs one of these to find a mutant of VR-OLD-START-VIEW. No mutant needs a particular one.
   const configurations: readonly Configuration[] = [
     // Three replicas are cut off in one or both directions, and some messages arrive very late.
     { servers: 3, faults: ['isolate', 'one-way'], levels: ['very late messages'] },
