@@ -203,6 +203,7 @@ test('needs one vote each from a majority, in the current term', async () => {
 test('has one leader per term under partitions and lost messages', async () => {
   const faults = ['split', 'one-way', 'bridge', 'pause'] as const;
   // Random partitions and pauses, on three servers with slow links and on five with very late messages.
+  // The test needs one of them to find the mutant that doesn't restart its election timer on a heartbeat.
   await runConfigurations(electionSpace, 2, [
     { servers: 3, faults, levels: ['slow links'] },
     { servers: 5, faults, levels: ['very late messages'] },

@@ -165,6 +165,7 @@ test('keeps every entry that it has acknowledged', async () => {
 test('applies the same entries everywhere under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
   // Frequent random crashes, faults aimed at each new leader, and restarts just after a send, mostly with slow disks.
+  // No mutant in mutants.ts needs these configurations. They stay so that stored reports replay.
   await runConfigurations(recoverySpace, 1, [
     { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
     { servers: 3, levels: [LEADER_FAULTS, 'slow disks'] },

@@ -174,6 +174,8 @@ test('gives no wrong reply when the leader changes', async () => {
 test('stays linearizable with retries under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'pause', 'split', 'random-links'] as const;
   // Random faults with clients that retry after 15 ms, five clients under drifting clocks, and clients that give up.
+  // Each finds a mutant that the rest of the test misses. In this order, they take a falsy value for a missing key,
+  // install a late snapshot, and apply an entry as soon as it is stored.
   await runConfigurations(requestSpace, 1, [
     { servers: 3, faults, levels: ['impatient clients', 'three values', 'unreliable links'] },
     { servers: 3, levels: [LEADER_FAULTS, 'five clients', 'drifting clocks'] },

@@ -171,14 +171,17 @@ test('recovers and catches up from snapshots', async () => {
 test('stays linearizable with snapshots under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'isolate', 'split'] as const;
   // Lasting crashes and partitions, with many duplicates and five clients.
+  // Without this run, the test misses a mutant that replies with the result of another leader's entry.
   await runConfigurations(snapshotSpace, 1, [
     { servers: 3, faults, levels: ['lasting faults', 'many duplicates', 'five clients'] },
   ]);
   // Servers are cut off or paused for long, and restart just after they send.
+  // Without this run, the test misses a mutant that serves reads from the leader's memory.
   await runConfigurations(snapshotSpace, 4, [
     { servers: 3, faults: ['isolate', 'pause'], levels: [SENDER_REBOOTS, 'lasting faults', 'five clients'] },
   ]);
   // Faults aimed at each new leader, on unreliable links.
+  // Without this run, the test misses a mutant of WR-ENTRY-NOT-SAVED.
   await runConfigurations(snapshotSpace, 2, [
     { servers: 3, levels: [LEADER_FAULTS, 'unreliable links', 'five clients'] },
   ]);
