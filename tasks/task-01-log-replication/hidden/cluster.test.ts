@@ -306,6 +306,7 @@ test('replicates despite message loss, duplication, delays and pauses', async ()
   });
   // Two servers start with long logs that have diverged, and a command arrives only every 700 ms.
   // Without this run, the test misses a mutant of L1-UNDERFLOW, and one that lowers nextIndex by at most 64 entries.
+  // `variant` selects the randomly drawn logs.
   await simulate(simulationOf(space, { servers: 2, levels: ['long diverged logs', 'rare requests'], variant: 12 }));
   // Random sequences of commands, heartbeats and replies at one leader, over several terms.
   await sample(leaderCalls, 16);

@@ -2,6 +2,7 @@
 // order (APPLY-ORDER), retries must get their original results (RESULT), the servers must agree (REPLICAS, SMS), and a
 // successful reply must be true (ANSWER). Some order must reach each model's goal, so that code that never applies
 // fails too.
+// A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
 
 import { explore, logOf, raftRules, staleFields, test } from '#harness/suite';
 import { anyTimerBut, appendFromTerm5, casOnEntry1, firstPutOf, heartbeatWithCommit, leadsTerm6 } from './models.ts';

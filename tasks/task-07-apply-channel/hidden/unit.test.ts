@@ -150,6 +150,7 @@ test('executes a request once even if the log contains duplicates', async () => 
         results: [okNull, okNull, okNull, found(1)],
         because: 'A command without clientId and seq belongs to no session; each one is executed.',
       }),
+      // A session must outlast the requests of many other clients.
       followerRow({
         name: 'seventy other clients between a request and its retry',
         log: [fromClient('c1', 1, set('x', 1)), ...otherClients, fromClient('c1', 1, set('x', 1)), get('x')],
@@ -170,6 +171,7 @@ test('executes a request once even if the log contains duplicates', async () => 
         log: [
           fromClient('c1', 7, set('x', 7)),
           fromClient('c1', 9, set('x', 9)),
+          // The seq alone makes this a retry, so it gets the result of the request above.
           fromClient('c1', 9, get('x')),
           fromClient('c1', 12, cas('x', 9, 12)),
           fromClient('c1', 12, cas('x', 9, 12)),

@@ -1,6 +1,7 @@
 // Tries every order of events in a cluster of three. No order may give a term a second no-op (NO-OP), lose a committed
 // entry (LC, SMS), or serve a read with an index that misses one (READ-INDEX). Some order must reach each model's goal,
 // so that code that appends no no-op fails too.
+// A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
 
 import { explore, put, raftRules, test } from '#harness/suite';
 import { readRequest } from './calls.ts';

@@ -1,6 +1,7 @@
 // Tries every order of events for one write and one read, while the leader may be replaced. The clients' history must
 // be linearizable (LIN), and Raft's own invariants must hold: state is on disk before a reply (DUR), a term has one
 // leader (ES), a leader has every committed entry (LC), and all servers apply the same entries (SMS).
+// A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
 
 import { explore, logOf, raftRules, staleFields, table, test } from '#harness/suite';
 import { writeAtLeaderRow } from './rows.ts';

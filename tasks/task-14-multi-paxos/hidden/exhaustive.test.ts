@@ -2,6 +2,7 @@
 // and votes must be on disk (SLOT-DUR), promises must be kept (SLOT-PROMISE-MONO), a ballot must have one value
 // (SLOT-ONE-VALUE) that is safe to propose (SLOT-P2C), and only one value may be chosen (SLOT-AGREE). Some order must
 // also reach each model's goal, so that code that does nothing fails too.
+// A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
 
 import { explore, test } from '#harness/suite';
 import { canExecute, s1Leads, s2CanLead, slot1OpenSlot2Chosen, slotCheckers, writeRequest } from './models.ts';

@@ -213,12 +213,14 @@ test('reports its vote in every slot that the prepare covers', async () => {
 });
 
 test("proposes the highest reported ballot's value in each open slot", async () => {
-  // Promises report different votes. No peer votes yet, because counting votes is a later step.
+  // The promises report earlier votes: in one slot or several, and in conflict (see `takeoverRows`).
+  // No peer accepts the new proposals, because counting those replies is a later step.
   await table({ rule: multiPaxosRules.slotChoice, rows: await takeoverRows(firstProposalsRow) });
   const attempt = await startBallot(highPromise);
   const threeChosen = await startBallotAfterSlot(3);
   const because = 'New commands take the slots right after the last reported or executed one, without another prepare.';
   // After the takeover, new commands take the next slots, and a later event must not change a proposal.
+  // In a `firstProposalsRow`, two new commands arrive, and belong after `proposes`. There, `noop` marks a gap.
   await table({
     rule: multiPaxosRules.phase1Once,
     rows: [

@@ -1,6 +1,7 @@
 // Tries every order of events while a Byzantine primary sends messages about two requests for sequence number 1. No
 // correct replica may contradict itself (NO-EQUIV), and no two may prepare (PREP-AGREE) or execute (BFT-AGREE)
 // different requests. Some order must reach each goal, so that code that never executes fails too.
+// A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
 
 import { explore, forgeriesOf, say, test } from '#harness/suite';
 import { a, b } from './calls.ts';

@@ -1,6 +1,7 @@
 // Tries every order of events around one late write. No order may give a result that the log doesn't justify
 // (LOCK-RESULTS) or lose an increment (NO-LOST-UPDATE). Some order must reach each goal, so that code that never
 // expires a lease or rejects every write fails too.
+// A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
 
 import { explore, increment, lockRules, test } from '#harness/suite';
 

@@ -1,6 +1,7 @@
 // Tries every order of events among three replicas. A committed operation must keep its position in every later view
 // (OPERATION-KEPT), and a recovering replica must take no part in the protocol (RECOVER-FIRST). Some order must also
 // reach each model's goal, so that code that never changes views fails too.
+// A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
 
 import { explore, put, test, vrRules } from '#harness/suite';
 import { afterCommit } from './models.ts';
