@@ -142,7 +142,9 @@ async function starterProblems(root: string, task: Task): Promise<readonly strin
   const text = await readFile(task.submission, 'utf8').catch(() => '');
   if ((await isStarterOf(root, task, text)) || (await loadStarter(root, task)) === null) return [];
   const file = relative(root, task.submission).replaceAll('\\', '/');
-  return [`${file} is not the generated starter. Run \`npx grade dev starters ${task.id}\` to overwrite it.`];
+  return [
+    `${file} is not the generated starter. If it has your own code, \`npx grade reset ${task.id}\` backs that up and restores the starter. If you have changed the contract, run \`npx grade dev starters ${task.id}\`.`,
+  ];
 }
 
 /** Reads the mutants of all tasks, because a shared mistake may have its mutants in a task that isn't being checked. */
