@@ -206,7 +206,7 @@ test('keeps its term and acknowledged entries after a crash', async () => {
     checkers,
     seeds: 2,
   });
-  // Each write for one message is the last before a crash, and must leave a valid log and vote on the disk.
+  // S2 crashes after each of its writes for one message, in separate runs. Its disk must hold a valid log and vote.
   await crashAfterEachWrite();
 });
 

@@ -237,7 +237,7 @@ export const heartbeatRows: readonly Row[] = [
   }),
 ];
 
-/** Leaves `success` to the test of the consistency check. */
+/** Drops the row's expectation for `success`, which the test of the consistency check covers. */
 export const withoutSuccess = (example: Row): Row => ({ ...example, returns: { term: example.leaves?.currentTerm } });
 
 /** Step 1 stores nothing, so its tests check only the reply. Steps 2 and 3 run the same rows, and check the log. */

@@ -34,7 +34,7 @@ test('never loses a committed entry, even if messages are lost', () =>
   }));
 
 test('commits an entry exactly when a majority has stored it', async () => {
-  // With S3 down, the majority of three includes the leader. With four servers, half is not enough.
+  // With three servers, S3 is down, so a majority needs the leader's own copy. With four, half is not enough.
   // The indices pass from 9 to 10, where their order as strings differs.
   for (const servers of [3, 4]) {
     await explore({

@@ -29,7 +29,7 @@ test('finds the highest index stored on a majority', () =>
   }));
 
 test('requires more than half of the servers in any cluster size', async () => {
-  // Even sizes tell "more than half" from "at least half".
+  // In a cluster of even size, "more than half" differs from "at least half".
   await table({
     rule: raftRules.commitment,
     rows: [

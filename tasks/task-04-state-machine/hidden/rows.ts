@@ -187,7 +187,7 @@ export function growingLogRow(example: LogCase): Row {
 
 const ROUND_INTERVAL_MS = 1000;
 
-/** Builds a row that tells results that vary between equal rounds from results that are always wrong. */
+/** Builds a row that repeats `round`. Its failure says whether the results vary between rounds or are always wrong. */
 export function repeatedRoundsRow(count: number): Row {
   const steps = Array.from({ length: count }, () => round).flat();
   const row = growingLogRow({
@@ -232,7 +232,7 @@ interface DigestCase extends Described, Pick<Row, 'explains'> {
   readonly steps: readonly DigestStep[];
 }
 
-/** Applies the commands among `steps`. The digest must be the same at every `=`, and another at every `≠`. */
+/** Applies the commands among `steps`. The digest must be the same at every `=`, and differ from that at every `≠`. */
 export function digestRow({
   steps,
   explains = [...aboutEqualDigests, ...aboutDistinctDigests],

@@ -142,7 +142,7 @@ test('returns an error result for a failed command and continues', () =>
   table({
     rule: raftRules.operations,
     rows: [
-      // A failing cas or an unknown operation between two puts must not disturb either of them.
+      // A failing cas or an unknown operation must keep the value of the put before it, and not block the next put.
       ...failingCommands.map(commandsRow),
       commandsRow({
         name: 'an unknown operation named toString',

@@ -63,7 +63,7 @@ test('never elects two leaders in the same term', async () => {
   for (const scenario of [duplicatedVotes, evenSplit, staleVotes, requestToLoser, requestToLeader]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 5 });
   }
-  // A candidate gets replies from other terms, or just before the leader of a higher term reaches it.
+  // A candidate gets replies from other terms, or gets a reply just before it hears from the leader of a higher term.
   for (const scenario of [
     repliesFromOtherTerms,
     replyThenNewLeader('a vote', []),

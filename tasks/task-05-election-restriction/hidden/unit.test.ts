@@ -166,7 +166,7 @@ test('adopts a higher term, and persists its term and vote before it replies', a
   await simulateAll({ scenarios: voterCrashes, checkers: ['DUR'], seeds: 1 });
   // A second request arrives while the write for the first is pending, in the same term or in the next.
   await table({ rule: raftRules.oneVote, rows: [5, 6].map(requestDuringWriteRow) });
-  // Each write for one request is the last before a crash, and none may free the vote of the old term.
+  // S2 crashes after each of its writes for one request, in separate runs. No write may free its vote in the old term.
   await crashVoterAfterEachWrite();
 });
 
@@ -261,7 +261,8 @@ test('becomes a candidate, persists its own vote, and asks every peer', async ()
 
 test("counts each server's vote once per term, and adopts a reply's higher term", async () => {
   const majorityRows = (await winsInUnitTest(await usesPreVote())) ? [5, 4, 2].map(majorityRow) : [];
-  // A higher term in a reply or a request ends a candidacy or a leadership, and must reach the disk.
+  // A higher term ends a candidacy or a leadership, except that a leader with stickiness may ignore a request. One row
+  // also requires a write after a reply with a higher term.
   await tableWithCandidacies({
     rule: raftRules.terms,
     rows: [

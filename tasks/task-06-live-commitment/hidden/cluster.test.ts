@@ -107,19 +107,20 @@ test('commits an entry when a majority has stored it, and not before', async () 
     checkers: safetyCheckers,
     seeds: 1,
   });
-  // A former leader must not commit from its old matchIndex values. The row calls onSteppedDown only if it is written.
+  // A former leader must not commit from its old matchIndex values. The row calls onSteppedDown only if the learner has
+  // written that function.
   const hasStep4 = await isOnSteppedDownWritten();
   await table({ rule: raftRules.commitment, rows: [hasStep4 ? writesAsFollowerRow : writesAsFollowerBeforeStep4Row] });
   // If the leader's own write completes the majority, that write must both commit the entry and get it applied.
   await simulateAll({ scenarios: [majorityOnOwnWrite, oneServerApplies], checkers: safetyCheckers, seeds: 1 });
-  // The leader is deposed in the middle of a call, and must then neither send entries nor commit.
+  // The leader is deposed in the middle of a call, and must then neither send entries in the new term nor commit.
   await table({ rule: raftRules.terms, rows: stepDownRows(hasStep4 ? 'onSteppedDown' : 'onDurable') });
   // An entry must be committed and applied although no client waits for it.
   await table({ rule: raftRules.commitment, rows: idleRows });
 });
 
 test('commits in one round trip while two of five servers are unreachable', async () => {
-  // Wherever the two are in the list of peers, each of three commands must be committed within the deadline.
+  // The two are the first peers, the last, or one at each end. Each of three commands must commit within the deadline.
   for (const pair of followerPairs) {
     const scenario = impairedCluster(`${pair.join(' and ')} can't be reached`, [
       note(`${pair.join(' and ')} are cut off`),
@@ -245,7 +246,7 @@ test('never reports success for a command that could still be lost', async () =>
     checkers: safetyCheckers,
     seeds: 3,
   });
-  // Wherever the crash comes, a command whose client was told of success must survive it.
+  // S1 crashes at several points after it gets a command. If the client was told of success, the command must survive.
   for (const afterEffects of [0, 1, 2, 3, 4, 6, 8])
     await simulate({ scenario: crashAfterCommand(afterEffects), checkers: safetyCheckers, seeds: 1 });
   // Random leaders get commands that no follower confirms, and must reply to none.
@@ -553,7 +554,7 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
     checkers: safetyCheckers,
     seeds: 6,
   });
-  // Elections overtake slow writes. A server may act as the leader only in a term that it has won (ROLES).
+  // Writes are slow and elections frequent. A server may act as the leader only in a term that it has won (ROLES).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', ...safetyCheckers],

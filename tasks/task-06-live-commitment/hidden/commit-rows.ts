@@ -75,8 +75,8 @@ interface InterruptedCall {
 }
 
 /**
- * The leader steps down in the middle of a call, and must then neither send entries nor commit. `nextCall` is the
- * function that the node calls once S1 is a follower.
+ * The leader steps down in the middle of a call, and must then neither send entries in the new term nor commit.
+ * `nextCall` is the function that the node calls once S1 is a follower.
  */
 export function stepDownRows(nextCall: 'onSteppedDown' | 'onDurable'): readonly Row[] {
   const deposedAfterRow = ({ event, earlier, call }: InterruptedCall): Row => ({

@@ -127,7 +127,10 @@ interface ProposalCase extends Pick<Row, 'name' | 'tags'> {
   readonly because?: string;
 }
 
-/** Each of `commands` must get its own entry and a waiter for that entry, and no reply yet. */
+/**
+ * Each of `commands` must get its own entry and a waiter for that entry, and no reply yet. Commands after the first may
+ * still be queued.
+ */
 export function proposalRow({ commands, eachCall, ...row }: ProposalCase): Row {
   return {
     ...idleLeader(peersOf(3)),

@@ -1,7 +1,7 @@
-// Tries every order of events in a cluster of three with a slow state machine. Entries must be applied once and in
-// order (APPLY-ORDER), retries must get their original results (RESULT), the servers must agree (REPLICAS, SMS), and a
-// successful reply must be true (ANSWER). Some order must reach each model's goal, so that code that never applies
-// fails too.
+// Tries every order of events in a cluster of three with a slow state machine, up to each model's `statesMax` and
+// `runsMax`. Entries must be applied once and in order (APPLY-ORDER), retries must get their original results (RESULT),
+// the servers must agree (REPLICAS, SMS), and a successful reply must be true (ANSWER). Some order must reach each
+// model's goal, so that code that never applies fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
 
 import { explore, logOf, raftRules, staleFields, test } from '#harness/suite';

@@ -18,7 +18,7 @@ import type { Retry } from './snapshot-rows.ts';
 
 test('applies each committed entry once and in order', async () => {
   const manyPuts = Array.from({ length: 110 }, (_, i) => set('x', i));
-  // In any role, exactly the committed entries must be applied, however commitIndex gets there.
+  // A follower or a leader must apply exactly the committed entries, whether commitIndex rises at once or in steps.
   await table({
     rule: raftRules.applying,
     rows: [
@@ -281,7 +281,7 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
 });
 
 test('keeps sessions in state.sessions across role changes and snapshots', async () => {
-  // Every role must record sessions in state.sessions, and a change of role must keep them.
+  // Both a follower and a leader must record sessions in state.sessions, and a change of role must keep them.
   await table({
     rule: raftRules.sessions,
     rows: [

@@ -1,7 +1,7 @@
-// Runs the learner's no-op and read rule in a Raft cluster. A leader may add only one entry of its own per term, which
-// must be a no-op (NO-OP), and that entry must get the older ones committed without any client. A read index must cover
-// every entry committed before the read (READ-INDEX). The other checkers require that the safety properties of the
-// earlier tasks still hold.
+// Runs the learner's no-op and read rule in a Raft cluster. Apart from clients' commands, a leader may append only one
+// entry per term, which must be a no-op (NO-OP). That entry must get the older ones committed without any client. A
+// read index must cover every entry committed before the read (READ-INDEX). The other checkers require that the safety
+// properties of the earlier tasks still hold.
 
 import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
 import { simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
@@ -319,7 +319,7 @@ test('keeps commits and reads correct through crashes and partitions', async () 
     checkers: [...safetyCheckers, 'ES', 'READ-INDEX', 'ANSWER'],
     seeds: 5,
   });
-  // Elections overtake slow writes. A server may act as the leader only in a term that it has won (ROLES).
+  // Writes are slow and elections frequent. A server may act as the leader only in a term that it has won (ROLES).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', ...safetyCheckers],
@@ -328,12 +328,13 @@ test('keeps commits and reads correct through crashes and partitions', async () 
   // Two servers with slow disks go through reboots and forced elections.
   // No mutant needs this configuration. It stays so that stored reports replay.
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
-  // Random calls to one server that wins up to four terms, with late votes and reads in each.
+  // Random calls to one server that wins up to four terms, with reads in each and late votes in some.
   await sample(leadershipsTarget, 20);
   // Every server must learn of the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
-  // Clusters of one to five servers, with up to 1,100 old entries to commit. The leader must then serve a read.
+  // Clusters of one, two, three or five servers, with up to 130 old entries to commit, or 1,100 on a single server. The
+  // leader must then not refuse a read.
   await simulateAll(sizedRuns(sizes));
 });

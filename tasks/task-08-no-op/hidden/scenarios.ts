@@ -114,7 +114,7 @@ export const s2WinsWhileS1Writes: readonly ScriptStep[] = [
   ...elect('S2', 3),
 ];
 
-/** S1 has committed and applied its no-op, so it must serve a read. */
+/** S1 has committed and applied its no-op, so it must not refuse a read. Waits up to 100 ms for a refusal. */
 export const expectRead: NonNullable<Scenario['reactions']> = function* (run) {
   const askedAt = run.events.length;
   const findReply = (): unknown =>

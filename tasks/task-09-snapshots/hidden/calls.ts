@@ -45,7 +45,7 @@ export const sessionsInMap: History = {
   sessionsAt: (index) => ({ clients: new Map(Object.entries(sessionsAt(index))) }),
 };
 
-/** The state of a server that has applied `lastApplied` entries. Its log has `length` entries, by default no more. */
+/** The state of a server that has applied `lastApplied` entries. Its log ends there, unless `length` is given. */
 export function stateAfterApplying(
   lastApplied: Index,
   overrides: Partial<RaftState> & { readonly length?: number } = {},

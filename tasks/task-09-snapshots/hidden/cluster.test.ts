@@ -126,7 +126,8 @@ test('uses a snapshot to update a follower that is far behind', async () => {
   });
   // Every server must catch up, although no further command arrives.
   await simulateAll(idleRuns(space));
-  // Clusters of one to five servers, with logs that differ by up to 1,100 entries, and retries after up to 130.
+  // Clusters of one, two, three or five servers, with logs that differ by up to 1,100 entries, and up to 130 entries
+  // between a request and its retry.
   await simulateAll(sizedRuns(sizes));
 });
 
@@ -264,7 +265,8 @@ test('never persists a compacted log without its snapshot', async () => {
   // A follower crashes at different points while it receives a snapshot, and must still catch up.
   for (const afterEffects of [0, 1, 2, 3, 4, 5])
     await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: allCheckers, seeds: 1 });
-  // A follower with a matching, longer, short or conflicting log crashes after each of its writes.
+  // A follower with a matching, longer, short or conflicting log crashes after each of the first three writes that
+  // change its log or snapshot.
   await simulateAll(sizedRuns(interruptedInstalls));
   // The same for a follower whose log goes on beyond the snapshot, and which restarts in isolation.
   // LM would fail at the restart itself, before a solution has had time to repair its log.
@@ -316,7 +318,8 @@ test('takes consistent snapshots while entries are being applied', async () => {
 });
 
 test('does not execute a retried request again after a snapshot', async () => {
-  // S3 knows about the request only from a snapshot, and its reply must still be the original result (ANSWER).
+  // S3 catches up from a snapshot, and must answer a retry with the original result (ANSWER). The solution chooses
+  // where its snapshot ends, so the request may be in the snapshot or in the entries after it.
   await simulate({
     scenario: {
       ...threeServers,
@@ -378,8 +381,8 @@ test('does not execute a retried request again after a snapshot', async () => {
     checkers: [...allCheckers, 'ANSWER'],
     seeds: 5,
   });
-  // Elections overtake slow writes. A server may lead only a term that it has won (ROLES), never lower a matchIndex
-  // (MATCH-MONO), and vote only once per term (ONE-VOTE).
+  // Writes are slow and elections frequent. A server may lead only a term that it has won (ROLES), must not lower a
+  // matchIndex in that term (MATCH-MONO), and may vote only once per term (ONE-VOTE).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...allCheckers],

@@ -22,7 +22,7 @@ import { buildAcknowledgement, duringLastWrite, extendedDuringInstallRow } from 
 import { firstRetainedEntryRow, installRow, overtakenReplyRow, replyRow, sendRow } from './transfer-rows.ts';
 
 test('finds log entries by index before and after compaction', async () => {
-  // The rows call each accessor on logs from which no, some or all entries were discarded.
+  // The rows call the accessors on logs from which no, some or all entries were discarded.
   await table({
     rule: raftRules.logWithOffset,
     rows: [
@@ -372,7 +372,7 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
   });
   // A restart must bring back the state in the snapshot, even if more entries were applied after it was taken.
   await table({ rule: raftRules.snapshotContents, rows: restartAfterCompactRows });
-  // Each finished write calls compact again, so a call with nothing to discard must not write.
+  // Each finished write calls compact again, so compact must stop writing when no further entry is applied.
   await table({ rule: raftRules.compaction, rows: [1, 6].map(stopsWritingRow) });
   // Random servers in any role compact after batches of random size, and then restart.
   await sample(anyCompaction, 5);
