@@ -170,8 +170,8 @@ test('confirms its leadership with a majority before it serves a read', async ()
     checkers,
     seeds: 1,
   });
-  // Tests solutions that confirm leadership for several reads in one round. The second read's round starts after S1 has
-  // become a follower and its entry has been overwritten.
+  // Tests solutions that confirm leadership for several reads in one round. The second read's round may start after S1
+  // has become a follower. If S1 still sent it, its uncommitted entry could overwrite the new leader's entry at S3.
   await simulate({
     scenario: {
       ...timedCluster,
@@ -621,7 +621,7 @@ test('reports an operation as unknown when no reply arrives', async () => {
 });
 
 test('makes progress with a majority and catches up after a partition', async () => {
-  // The majority makes progress while the minority stalls. All servers converge after the partition heals.
+  // S2 and S3 must apply entries of a new term without S1, and S1 must apply some too once the partition heals.
   await simulate({
     scenario: {
       ...timedCluster,

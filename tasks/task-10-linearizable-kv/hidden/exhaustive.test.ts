@@ -2,6 +2,7 @@
 // be linearizable (LIN), and Raft's own invariants must hold: state is on disk before a reply (DUR), a term has one
 // leader (ES), a leader has every committed entry (LC), and all servers apply the same entries (SMS).
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, logOf, raftRules, staleFields, table, test } from '#harness/suite';
 import { writeAtLeaderRow } from './rows.ts';

@@ -53,7 +53,7 @@ test('answers no request from local state alone', () =>
   table({
     rule: raftRules.freshReads,
     rows: [
-      // Code that does nothing would pass the next row.
+      // Without this row, code that does nothing would pass the test.
       writeAtLeaderRow,
       requestRow({
         name: 'a read at a leader that has received no messages for ten seconds',

@@ -157,7 +157,7 @@ test('never reuses a ballot, even after a crash', async () => {
     checkers: checkersWithoutDurability,
     seeds: 2,
   });
-  // Each write of a proposer that competes with another is the last before its crash.
+  // C1 competes with another proposer, and crashes right after one of its writes. The runs try each write in turn.
   await crashProposerAfterEachWrite(checkersWithoutDurability);
 });
 
@@ -211,7 +211,7 @@ test('keeps its promise despite crashes and slow disk writes', async () => {
     checkers,
     seeds: 2,
   });
-  // Each write of the one acceptor that all proposers share is the last before its crash.
+  // The one acceptor that all proposers share crashes right after one of its writes. The runs try each write in turn.
   await crashAcceptorAfterEachWrite(checkers);
 });
 

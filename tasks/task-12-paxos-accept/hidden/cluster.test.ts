@@ -305,8 +305,8 @@ test('keeps accepted values despite crashes and slow disk writes', async () => {
     checkers,
     seeds: 2,
   });
-  // An acceptor replaces its vote, and each of its writes is the last before a crash. None may pair the new ballot with
-  // the old value.
+  // An acceptor replaces its vote, and crashes right after one of its writes. The runs try each write in turn. After
+  // the restart, it must not report the new ballot with the old value.
   await crashAfterEachWrite();
 });
 

@@ -1,6 +1,7 @@
 // Tries every order of events in small clusters. No order may lose a vote, break a promise, or choose two values (see
 // `checkers`). Some order must let C1 learn each goal's value, so that code that does nothing fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { bothPropose, canLearn, explore, propose, test } from '#harness/suite';
 import { ballot, votedFor } from './calls.ts';

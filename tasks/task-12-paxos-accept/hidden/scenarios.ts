@@ -187,7 +187,7 @@ const replacedVote: Scenario = {
   script: [onlyHears(threeAcceptors, { C3: ['S2', 'S3'] }), ask('C3', propose('c')), learns('C3', 'b')],
 };
 
-/** Makes each write of S2 in `replacedVote` the last before a crash. Then C1 must learn "b" from S1 and S2. */
+/** Crashes S2 after each of its writes in `replacedVote`, in turn. Then C1 must learn "b" from S1 and S2. */
 export async function crashAfterEachWrite(): Promise<void> {
   const runs = await traces({ scenario: replacedVote, checkers, seeds: 1 });
   const recovery = (): readonly ScriptStep[] => [

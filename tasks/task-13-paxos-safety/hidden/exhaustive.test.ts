@@ -206,7 +206,8 @@ test('finds protocol bugs that need three ballots', async () => {
 });
 
 test('reports no counterexample for a correct protocol', async () => {
-  // A protocol with one run fixes the number of states with a chosen value. The variants of Paxos that follow are safe.
+  // The first rows have a single possible run, so they can require the exact number of states with a chosen value. The
+  // variants of Paxos that follow break no rule, and all but the last can choose a value.
   await table({
     rule: paxosRules.search,
     rows: [

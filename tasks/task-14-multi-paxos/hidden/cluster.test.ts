@@ -418,7 +418,8 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
     seeds: 1,
     scenarios: [
       // A leader that runs phase 1 in batches loses the prepares for its next batch. It may resend them, or step down
-      // and drop its queued commands, so only the final command must be executed.
+      // and drop its queued commands. So the 25 commands need replies, but need not be executed. Only the commands that
+      // the simulator submits after the script must be.
       scripted(
         'the leader S1 is cut off briefly while it gets 25 commands at once',
         [
@@ -436,7 +437,8 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
   });
   // A write, a message or a timer is delayed until a later ballot.
   await simulateAll(outlastingRuns(multiPaxosSpace));
-  // Each write of a takeover is the last before a crash, and the chosen values must survive it.
+  // During a takeover, a server crashes right after one of its writes, and the chosen values must survive. The runs try
+  // each write in turn.
   await crashAfterEachWrite();
   // The same, while the new leader S2, or the acceptor S3, replaces older votes for other values.
   await crashWhileReplacingVotes('S2', 'S3');

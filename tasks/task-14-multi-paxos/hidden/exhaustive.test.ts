@@ -3,6 +3,7 @@
 // (SLOT-ONE-VALUE) that is safe to propose (SLOT-P2C), and only one value may be chosen (SLOT-AGREE). Some order must
 // also reach each model's goal, so that code that does nothing fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, test } from '#harness/suite';
 import { canExecute, s1Leads, s2CanLead, slot1OpenSlot2Chosen, slotCheckers, writeRequest } from './models.ts';

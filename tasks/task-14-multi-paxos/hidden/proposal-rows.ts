@@ -239,7 +239,7 @@ interface ResendExample {
 
 /**
  * A new leader must resend what it proposes in slot 1 after S2 has reported `reported`. A solution chooses when it
- * resends, so there is a row only if it resends a client's command in a much shorter time.
+ * resends. The row allows 12 heartbeats, and is omitted unless the solution resends a client's command within 4.
  */
 export async function resendRow({ name, attempt, reported }: ResendExample): Promise<ReplicaRow | undefined> {
   const rule = multiPaxosRules.holes;

@@ -1,5 +1,5 @@
-// Calls the message classifiers and `measure` directly. Both stacks' messages must be sorted by the same rule, and each
-// metric of a hand-written trace must equal the grader's own count.
+// Calls the message classifiers and `measure` directly. Both stacks' messages must be classified by the same rule, and
+// each metric of a hand-written trace must equal the grader's own count.
 
 import { comparisonRules, entriesRow, noop, sample, table, test } from '#harness/suite';
 import { accept, append, ballot, catchUp, command, decide, entry, heartbeat, n1, n2 } from './calls.ts';

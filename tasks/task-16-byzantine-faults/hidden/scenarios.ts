@@ -30,7 +30,10 @@ export const violationCase = ({ name, behaviour, script, breaks }: ViolationExam
   scenario: { name: `${behaviour.do}: ${name}`, servers: 3, adversaries: { S3: behaviour }, script },
 });
 
-/** Four PBFT replicas serve two clients over an unreliable network. `node` has `behaviour`, which `duty` describes. */
+/**
+ * Four PBFT replicas serve two clients over a network that reorders and duplicates messages, but loses none. `node` has
+ * `behaviour`, which `duty` describes.
+ */
 export const toleranceCase = (duty: string, behaviour: Behaviour, node: NodeId = 'S4'): ToleranceCase => ({
   rule: faultsRules.shells,
   seeds: 1,

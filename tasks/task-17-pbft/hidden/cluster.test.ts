@@ -106,7 +106,7 @@ test('makes progress while a backup is silent or slow', () =>
 test('makes progress while a backup is Byzantine', () =>
   simulateAll({
     scenarios: [
-      // Whatever one backup sends, it must neither break an invariant nor keep a client's request from being answered.
+      // With any of these behaviours, one backup must neither break an invariant nor leave a request unanswered.
       faultyScenario('S4', { do: 'equivocate', to: ['S2'] }, mustComplete),
       faultyScenario('S4', { do: 'equivocate', to: ['S1', 'S2', 'S3', 'C1', 'C2'] }, mustComplete),
       faultyScenario('S4', { do: 'forge-ack' }, mustComplete),
@@ -131,7 +131,7 @@ test('makes progress while a backup is Byzantine', () =>
 test('keeps replicas in agreement when the primary equivocates', () =>
   simulateAll({
     scenarios: [
-      // A Byzantine primary under load. It can prevent progress, so only the last scenario requires any.
+      // A Byzantine primary under load. It can prevent progress, so these runs check only the invariants.
       ...([['S2'], ['S2', 'S3'], ['S3', 'C1', 'C2']] as const).map((to) =>
         faultyScenario(
           'S1',
@@ -214,7 +214,7 @@ test('keeps replicas in agreement when the primary equivocates', () =>
 test('executes in the same order on all replicas despite late messages', async () => {
   await simulateAll({
     scenarios: [
-      // S3 gets the votes only after the primary has executed the request.
+      // From shortly after the request, the other replicas' messages to S3 are held until the primary has executed it.
       {
         name: 'the votes for a request reach S3 late',
         situations: [

@@ -2,13 +2,14 @@
 // correct replica may contradict itself (NO-EQUIV), and no two may prepare (PREP-AGREE) or execute (BFT-AGREE)
 // different requests. Some order must reach each goal, so that code that never executes fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, forgeriesOf, say, test } from '#harness/suite';
 import { a, b } from './calls.ts';
 import { byzantinePrimary, canExecute } from './models.ts';
 
 test('tolerates a Byzantine primary, regardless of message order', async () => {
-  // S2 and S3 need the primary for every quorum, and it may send them any message that it can sign.
+  // S2 and S3 need the primary for every quorum. It may send them pre-prepares and votes for either request.
   await explore({
     ...byzantinePrimary,
     name: 'the primary sends arbitrary messages to S2 and S3, also under the name of S4, which is silent; messages may be reordered, duplicated or lost',

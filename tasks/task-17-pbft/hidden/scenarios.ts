@@ -34,7 +34,7 @@ const behaviourDescriptions: Readonly<Record<Behaviour['do'], string>> = {
   'puppet': 'is controlled by an attacker',
 };
 
-/** Builds a scenario of four replicas under load, in which `node` is Byzantine. */
+/** Builds a scenario of four replicas under load, in which `node` has `behaviour`. */
 export const faultyScenario = (node: NodeId, behaviour: Behaviour, overrides: Partial<Scenario> = {}): Scenario => ({
   ...underLoad,
   name: `four replicas; ${node} ${behaviourDescriptions[behaviour.do]}`,
