@@ -12,7 +12,7 @@ import { certificateRow, forgedAfterConflictRows, forwardingRow, observeRow } fr
 import { relayedByS3, replicaRow, reportRow, verifyRow } from './rows.ts';
 
 test('reports evidence and passes it on to all peers', async () => {
-  // The report must cover every conflict, whether its votes arrive directly or embedded in another vote.
+  // The report must cover every equivocator, whether its votes arrive directly or embedded in another vote.
   await table({
     rule: pbftRules.evidence,
     rows: [

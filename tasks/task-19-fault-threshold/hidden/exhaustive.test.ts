@@ -1,6 +1,6 @@
-// Checks the learner's bounds and verdicts for every small cluster, and then explores PBFT with the learner's smallest
-// quorum. Whatever a Byzantine primary sends, correct replicas must not prepare (PREP-AGREE) or execute (BFT-AGREE)
-// different requests at one sequence number.
+// Checks the learner's bounds and verdicts for every small cluster with up to three faulty replicas, and then explores
+// PBFT with the learner's smallest quorum. Whichever of two requests a Byzantine primary sends to S2 and S3, they must
+// not prepare (PREP-AGREE) or execute (BFT-AGREE) different requests at one sequence number.
 
 import { configured, explore, forgeriesOf, pbftMessages, pbftRules, rangeRow, requestOf } from '#harness/suite';
 import { results, sample, sizeRow, table, test, thresholdRules, verdictsRow } from '#harness/suite';
@@ -43,7 +43,7 @@ test('chooses a quorum that is safe against every attack by the primary', async 
   });
   const [range] = await results({ rule: thresholdRules.threshold, calls: [{ call: 'quorumRange', args: [n, f] }] });
   const quorum = (range?.result as QuorumRange).least;
-  // The primary may send each backup either request. Some order must also let each backup execute one.
+  // The primary may send S2 and S3 either request, and S4 is down. Each of the two must execute one in some order.
   await explore({
     name: `four replicas with quorums of ${quorum}; the primary sends arbitrary messages to S2 and S3; S4 is silent; messages may be reordered, duplicated or lost`,
     servers: n,

@@ -325,7 +325,7 @@ test('starts timeouts that grow with the round, and decides in any round', async
     checkers: checkersWithoutLocks,
     seeds: 1,
   });
-  // The propose timeout must have no upper limit, as measured in rounds 21 to 401.
+  // Catches a capped propose timeout. Of five rounds between 21 and 401, no three may have the same duration.
   await simulate({ scenario: timeoutKeepsGrowing, checkers: checkersWithoutLocks, seeds: 1 });
   // A timeout or messages of height 1 that arrive just after the decision must leave no trace at height 2.
   await simulateAll({ scenarios: roundsAfterDecision, checkers: checkersWithoutLocks, seeds: 1 });

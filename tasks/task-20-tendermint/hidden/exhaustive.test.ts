@@ -47,7 +47,7 @@ test('keeps its lock in every message order, despite a Byzantine proposer', asyn
 });
 
 test('never signs conflicting votes, no matter when it crashes', async () => {
-  // Whatever S4 has sent before either of two crashes, it must not contradict afterwards.
+  // S4 may crash twice, and must never contradict a message that it sent before a crash.
   await explore({
     ...commonOptions,
     name: 'S1 proposes one or two values to S4, and votes arbitrarily; S4 may crash and restart at any moment',

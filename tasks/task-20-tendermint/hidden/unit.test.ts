@@ -552,7 +552,7 @@ test('locks and precommits a value after a quorum of prevotes', async () => {
       }),
     ],
   });
-  // The precommit must not leave before a write.
+  // The validator must write to disk before it sends the precommit.
   await table({
     rule: tendermintRules.keeping,
     rows: [
@@ -763,7 +763,7 @@ test('decides a value after a quorum of precommits in one round', async () => {
       }),
     ],
   });
-  // A decision needs a write, and one that rests on the validator's own precommit needs it first.
+  // A decision must be written to disk. If it rests on the validator's own precommit, a write must come before it.
   await table({
     rule: tendermintRules.keeping,
     rows: [

@@ -194,7 +194,7 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
     'Each lease has its own ttlMs. When that time has passed, findExpired must report the lease on every call until an entry ends or renews it.';
   const localClockReason =
     "This server doesn't know how old the lease is, so it counts the whole ttlMs on its own clock.";
-  // Only an expire entry ends a lease. Neither the time nor a call of findExpired may change a later result.
+  // Only a log entry ends a lease. Neither the time nor a call of findExpired may change a later result.
   await table({
     rule: lockRules.results,
     rows: [

@@ -115,7 +115,7 @@ test('does not let one faulty replica force or forge a view change', () => {
     checkers: viewChangeInvariants,
     seeds: 1,
     scenarios: [
-      // Its quorum is three copies of its own VIEW-CHANGE. A backup that accepts it would give number 1 to B.
+      // The NEW-VIEW has three copies of S2's own VIEW-CHANGE. A backup that accepts it would give number 1 to B.
       {
         ...withTwoRequests('S2 invents a NEW-VIEW that swaps two requests', 'S2', [
           ...say(

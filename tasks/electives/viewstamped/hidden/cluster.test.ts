@@ -103,7 +103,7 @@ test('stays correct under random crashes and partitions', async () => {
   const configurations: readonly Configuration[] = [
     // Three replicas are cut off in one or both directions, and some messages arrive very late.
     { servers: 3, faults: ['isolate', 'one-way'], levels: ['very late messages'] },
-    // Three replicas reboot and pause, with long gaps between the faults and many duplicated messages.
+    // Three replicas reboot and pause, and many messages are duplicated. The faults are few, but pauses last long.
     { servers: 3, faults: ['reboot', 'pause'], levels: ['many duplicates', 'lasting faults'] },
     // Five replicas crash and are partitioned, over unreliable links.
     { servers: 5, faults: ['crash', 'split', 'isolate'], levels: ['unreliable links'] },

@@ -15,7 +15,10 @@ export const checkers = [
   'LIN',
 ] as const;
 
-/** From step 3 on, a committed entry must also be on disk. */
+/**
+ * Also requires a committed entry to be on a majority of the disks. From step 3 on, the random configurations and the
+ * searches use these. `runAll` and the size tables don't, so they notice an unsaved entry only if a crash loses it.
+ */
 export const checkersWithDisks = checkers.flatMap((name) =>
   name === 'REPORTED-COMMIT' ? (['REPORTED-DISKS', 'REPORTED-STORED'] as const) : name,
 );

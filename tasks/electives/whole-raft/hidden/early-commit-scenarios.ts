@@ -54,8 +54,8 @@ function* takeOver(d: Driver, leader: NodeId, group: readonly NodeId[]): Steps {
 type Roles = Readonly<Record<'old' | 'leader' | 'witness' | 'voter' | 'absent', NodeId>>;
 
 /**
- * A new leader and its witness get `count` uncommitted entries of the old leader, and then one that conflicts with its
- * next.
+ * Gives a new leader and its witness `count` uncommitted entries of the old leader. The new leader's next entry then
+ * conflicts with the entries that only the old leader has.
  */
 function* shareEntries(d: Driver, count: number): Steps<Roles | undefined> {
   const old = yield* d.requireCommit(d.servers, 0);

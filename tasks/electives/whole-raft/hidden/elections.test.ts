@@ -32,7 +32,7 @@ test('elects a leader and keeps it while nothing fails', () =>
       yield* d.inject('resume', ['S1']);
       yield* d.requireStableLeader();
     }),
-    // With pre-vote, a follower's needless timeout deposes the leader only if it coincides with another's.
+    // This run is long because, with pre-vote, the leader is deposed only if two followers time out together.
     scripted('3 servers without faults, for 20 seconds', constantDelays, function* (d) {
       yield* d.requireStableLeader(d.servers, 20_000);
     }),

@@ -112,7 +112,7 @@ test('remembers its term and its vote', async () => {
 test('keeps every entry that it has acknowledged', async () => {
   await runAll(
     2,
-    // An entry is committed on two of three servers. After a power cut, only the one with the slow disk returns.
+    // An entry is committed on two of three servers. Both crash, and only the one with the slow disk returns.
     ...(['follower', 'leader'] as const).map((role) => {
       const name = `all servers crash when the leader applies an entry, and only the ${role} returns with it`;
       const options = { ...withoutRetries, tags: [`${role}-returns`] };

@@ -1,5 +1,5 @@
-// The sizes at which a server must work. Each lesson step has a table of its own, which asks for nothing that a later
-// step adds.
+// The sizes at which a server must work. Each of the lesson's steps 2 to 5 has a table of its own, which asks for
+// nothing that a later step adds.
 //
 // No test knows the format of the learner's state, so every entry must be simulated. That is affordable for 1,100
 // entries only in the smallest cluster that can show their effect. Likewise, 130 requests that each cause their own

@@ -1,4 +1,5 @@
-// Runs in which some servers lack an acknowledged write. A design may serve reads anywhere, so every server is asked.
+// Runs in which some servers lack an acknowledged write. A design may serve reads anywhere, so most runs ask followers
+// too.
 
 import { canonicalText, connect, hold, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
