@@ -1,6 +1,7 @@
 // Tries every order of events between a leader and one follower. matchIndex must never count an entry that the follower
 // lacks (MATCH-SOUND), decrease, or reach nextIndex (PROGRESS), and Raft's invariants for logs must hold. Some order
 // must commit all entries, so that a leader that sends nothing fails too.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, logOf, put, raftRules, test } from '#harness/suite';
 import { heartbeats, oneFollower, putWithWrongTerm } from './models.ts';

@@ -1,6 +1,7 @@
 // Tries every order of events between a leader and a follower that may crash twice. In no order may the follower
 // confirm what is not on its disk (DUR, MATCH-SOUND), or break Raft's invariants for logs and commits. Some order must
 // reach each model's goal, so that a follower that rejects everything fails too.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, logOf, put, raftRules, test } from '#harness/suite';
 import { appendFromLog } from './calls.ts';

@@ -1,6 +1,7 @@
 // Tries every order of events in small clusters. No order may commit an entry too early or lose a committed one, and
 // some order must reach each model's goal, so that code that never commits fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, logOf, put, raftRules, staleFields, test } from '#harness/suite';
 

@@ -1,6 +1,7 @@
 // Tries every order in which a follower learns of three commits, finishes its commands, and crashes. In every order it
 // must apply the entries once each and in log order (APPLY-ORDER), with the right results (RESULT). Some order must
 // apply all three, so that code that applies nothing fails too.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, raftRules, test } from '#harness/suite';
 import { cas, logWith, set } from './calls.ts';

@@ -2,6 +2,7 @@
 // or a leader that lacks a committed entry (LC), or let a server vote twice in a term (ONE-VOTE). Some order must reach
 // each model's goal, so that code that never elects anyone fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, put, raftRules, test } from '#harness/suite';
 import { s1CanWin, s1LeadsTerm1, stale, twoEntriesOnS1 } from './models.ts';

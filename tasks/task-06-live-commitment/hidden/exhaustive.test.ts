@@ -1,6 +1,7 @@
 // Tries every order of events in a cluster of three, up to the limits in `sharedOptions`. No order may count a copy
 // that a follower lacks (MATCH-SOUND), commit without a majority (MAJORITY), report a false success (ANSWER), or break
 // Raft's other safety properties. Some order must reach each model's goal, so that code that does nothing fails too.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, logOf, put, raftRules, test } from '#harness/suite';
 import { appendFromTerm5, leadsTerm6, s1LeadsTerm4, s2VotesForS3 } from './models.ts';

@@ -3,6 +3,7 @@
 // the servers must agree (REPLICAS, SMS), and a successful reply must be true (ANSWER). Some order must reach each
 // model's goal, so that code that never applies fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, logOf, raftRules, staleFields, test } from '#harness/suite';
 import { anyTimerBut, appendFromTerm5, casOnEntry1, firstPutOf, heartbeatWithCommit, leadsTerm6 } from './models.ts';

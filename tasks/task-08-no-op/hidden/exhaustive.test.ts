@@ -2,6 +2,7 @@
 // entry (LC, SMS), or serve a read with an index that misses one (READ-INDEX). Some order must reach each model's goal,
 // so that code that appends no no-op fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, put, raftRules, test } from '#harness/suite';
 import { readRequest } from './calls.ts';

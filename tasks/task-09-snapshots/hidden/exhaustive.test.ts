@@ -1,6 +1,7 @@
 // Tries every order of events while a follower catches up from a snapshot, and crashes up to twice. Its disk must
 // always cover the discarded entries (SNAPSHOT) and what it has acknowledged (DUR, MATCH-SOUND), and it must apply the
 // same entries as the leader. Some order must reach each goal, so that code that installs nothing fails too.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, logOf, put, raftRules, staleFields, test } from '#harness/suite';
 import { MANY_COMMANDS } from './calls.ts';

@@ -1,7 +1,8 @@
 // Tries every order of events while a Byzantine primary proposes two requests for sequence number 1. Correct replicas
 // must report only valid evidence (ACCURACY), never contradict themselves (NO-EQUIV), and agree on what they prepare
 // (PREP-AGREE) and execute (BFT-AGREE). Some order must reach each goal, so that code that never certifies or never
-// accuses fails too. The search stops at `runsMax`, so it may not cover every order for a design with many states.
+// accuses fails too.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, forgeriesOf, say, test } from '#harness/suite';
 import { a, b } from './calls.ts';

@@ -1,6 +1,7 @@
 // Checks the learner's bounds and verdicts for every small cluster with up to three faulty replicas, and then explores
 // PBFT with the learner's smallest quorum. Whichever of two requests a Byzantine primary sends to S2 and S3, they must
 // not prepare (PREP-AGREE) or execute (BFT-AGREE) different requests at one sequence number.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { configured, explore, forgeriesOf, pbftMessages, pbftRules, rangeRow, requestOf } from '#harness/suite';
 import { results, sample, sizeRow, table, test, thresholdRules, verdictsRow } from '#harness/suite';

@@ -1,7 +1,8 @@
 // Explores orders of messages, timeouts and crashes while the proposer is Byzantine. No validator may contradict
 // itself (TM-NO-EQUIV), prevote against its lock (LOCK), or precommit or decide a value without a quorum (QUORUM), and
-// no two may decide differently (TM-AGREE). An exploration that reaches its `runsMax` stops there, and passes.
+// no two may decide differently (TM-AGREE).
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, simulate, tendermintLies, tendermintRules, test, votesOn } from '#harness/suite';
 import { commonOptions, lockedValue, otherValue, reachRound1, round1WithS4Locked } from './models.ts';

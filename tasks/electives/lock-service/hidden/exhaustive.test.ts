@@ -2,6 +2,7 @@
 // (LOCK-RESULTS) or lose an increment (NO-LOST-UPDATE). Some order must reach each goal, so that code that never
 // expires a lease or rejects every write fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, increment, lockRules, test } from '#harness/suite';
 

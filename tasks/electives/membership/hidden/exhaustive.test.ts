@@ -1,6 +1,7 @@
 // Tries every order of events in small clusters. No order may break the lesson's rules or Raft's safety properties
 // (`membershipInvariants`). Some order must reach each model's goal, so that code that rejects every change fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { addServer, explore, foundedBy, membershipInvariants } from '#harness/suite';
 import { membershipRules, removeServer, staleFields, test } from '#harness/suite';

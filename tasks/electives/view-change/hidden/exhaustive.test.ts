@@ -1,7 +1,7 @@
 // Tries every order in which two backups can get a Byzantine primary's messages. No correct replica may equivocate
 // (NO-EQUIV), a committed request must keep its number (COMMIT-KEPT), and the replicas must execute the same requests
 // (BFT-AGREE). Some order must reach each goal, so that code that rejects every NEW-VIEW fails too.
-// The search stops at `statesMax`, so it may not cover every order for a design with many states.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, say, test, viewChangeRules } from '#harness/suite';
 import { A, B, four } from './calls.ts';

@@ -2,6 +2,7 @@
 // (OPERATION-KEPT), and a recovering replica must take no part in the protocol (RECOVER-FIRST). Some order must also
 // reach each model's goal, so that code that never changes views fails too.
 // A model with the network `immediate` doesn't reorder messages: each arrives at once or is lost.
+// An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, put, test, vrRules } from '#harness/suite';
 import { afterCommit } from './models.ts';
