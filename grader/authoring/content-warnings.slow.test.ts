@@ -89,7 +89,7 @@ test.each([
 });
 
 test.each([
-  [`${TASK}/hidden/unit.test.ts`, "'MAJORITY'", "'EXPIRY'", /unit\.test\.ts:3 .*Rules: EXPIRY.*study\/rules\.ts/],
+  [`${TASK}/hidden/unit.test.ts`, "'MAJORITY'", "'EXPIRY'", /unit\.test\.ts:5 .*Rules: EXPIRY.*study\/rules\.ts/],
   ['tasks/glossary.md', '- Rules: MAJORITY\n', '', /Rules: MAJORITY` to an entry in tasks\/glossary\.md\.$/],
   [`${TASK}/task.json`, '"needs": []', '"needs": ["task-3"]', /`needs` lists task-3,/],
   [`${TASK}/contract.ts`, 'NodeId[])', 'NodeId[], ctx: object)', /README\.md doesn't link to tasks\/ctx\.md/],
