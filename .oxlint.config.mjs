@@ -238,6 +238,10 @@ export default defineConfig({
         'no-unused-vars': ['error', { args: 'none' }],
       },
     },
+    {
+      files: ['solutions/**/*mutants.ts'],
+      rules: noImport('^([^#]|#harness/)', 'Mutants import #mistake, #harness and their contract, nothing else.'),
+    },
     // The starter supplies this type, and the learner's code uses it.
     {
       files: ['tasks/task-04-state-machine/*.ts'],
@@ -253,16 +257,13 @@ export default defineConfig({
     // A handler that may return a value may also be declared `void`.
     { files: ['tasks/**/contract.ts'], rules: { 'typescript/no-invalid-void-type': 'off' } },
     {
-      files: ['tasks/**/mistakes/*.ts', 'tasks/shared-mistakes/*.ts', 'solutions/**/*mutants.ts'],
+      files: ['tasks/**/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'],
       rules: {
         'no-restricted-imports': [
           'error',
           {
             patterns: [
-              {
-                regex: '^([^#]|#harness|#tasks/)',
-                message: 'Mistakes and mutants import types of #mistake, nothing else.',
-              },
+              { regex: '^([^#]|#harness|#tasks/)', message: 'A mistake imports types of #mistake, nothing else.' },
               {
                 regex: '^#mistake$',
                 allowTypeImports: true,
