@@ -183,8 +183,8 @@ function suiteErrorsIn(reference: GradedVariant | undefined): readonly string[] 
     .map((test) => describeGraderError(describeVariant(reference.variant), test));
 }
 
-function describeGraderError(variantName: string, { name, title = name, failure }: TestResult): string {
-  return `${variantName}: the test “${title}” gave no verdict. ${failure?.summary ?? ''}`.trimEnd();
+function describeGraderError(variantName: string, test: TestResult): string {
+  return `${variantName}: the test “${titleOf(test)}” gave no verdict. ${test.failure?.summary ?? ''}`.trimEnd();
 }
 
 function isGraderError({ verdict }: TestResult): boolean {

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { outcomeOf, testsUnlikeCheckpoint } from '../../results/checkpoint-outcome.ts';
 import { extendsFunction } from '../../results/lesson-steps.ts';
 import type { ManifestTest, Task, TaskResult, TaskStep } from '../../results/model.ts';
+import { titleOf } from '../../results/test-title.ts';
 import { outcomesFile } from '../../workbook/task-folders.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { GradedVariant, Variant } from '../variant.ts';
@@ -40,7 +41,7 @@ export async function outcomeVariants(
 export async function writeOutcomes(root: string, task: string, graded: readonly GradedVariant[]): Promise<string> {
   const lines = graded
     .flatMap(({ variant, result }) => testsToRecord(result, variant.step ?? 0))
-    .map((test) => `  ${JSON.stringify(test.title ?? test.name)}: ${JSON.stringify(outcomeOf(test))}`);
+    .map((test) => `  ${JSON.stringify(titleOf(test))}: ${JSON.stringify(outcomeOf(test))}`);
   const file = outcomesFile(task);
   await mkdir(dirname(join(root, file)), { recursive: true });
   await writeFile(join(root, file), `{\n${lines.join(',\n')}\n}\n`);
@@ -55,7 +56,7 @@ export function outcomeProblems(name: string, result: TaskResult, checkpoint: nu
     .filter((test) => !test.beforeStep || unlike.includes(test))
     .map(
       (test) =>
-        `${name} ends “${test.title ?? test.name}” with ${JSON.stringify(outcomeOf(test))}, but ${outcomesFile(result.task)} has ${test.beforeStep ? JSON.stringify(test.beforeStep) : 'no entry'}. If you have changed the test or the checkpoint, run \`grade dev outcomes ${shortId(result.task)}\`.`,
+        `${name} ends “${titleOf(test)}” with ${JSON.stringify(outcomeOf(test))}, but ${outcomesFile(result.task)} has ${test.beforeStep ? JSON.stringify(test.beforeStep) : 'no entry'}. If you have changed the test or the checkpoint, run \`grade dev outcomes ${shortId(result.task)}\`.`,
     );
 }
 

@@ -24,10 +24,10 @@ export function checkpointProblems(
     (test) => !test.added && (test.step ?? Infinity) <= step && test.verdict !== 'pass',
   );
   if (failed.length > 0)
-    return failed.map(
-      ({ name: key, title: test = key, failure }) =>
-        `${name} must pass “${test}” without the later steps, but fails in “${failure?.during ?? test}”: ${failure?.got ?? failure?.summary ?? ''}`,
-    );
+    return failed.map((test) => {
+      const { during = titleOf(test), got, summary = '' } = test.failure ?? {};
+      return `${name} must pass “${titleOf(test)}” without the later steps, but fails in “${during}”: ${got ?? summary}`;
+    });
   if (firstOpenStep(result) !== step + 1)
     return [`${name} already passes step ${step + 1}. Add a test that needs that step, or merge it with another.`];
   const outdated = outcomeProblems(name, result, step);

@@ -1,4 +1,5 @@
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
+import { ask, timeout } from '../../harness/suite/script.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
@@ -31,7 +32,7 @@ export const read = (clientId = 'c1', seq = 1): Command => ({ op: 'get', key: 'x
 export const noop: Command = { op: 'noop' };
 
 /** Builds a test-scenario step that submits a client's command to a replica. */
-export const asksFor = (node: NodeId, command: Command): ScriptStep => ({ do: 'ask', node, message: { command } });
+export const asksFor = (node: NodeId, command: Command): ScriptStep => ask(node, { command });
 
 /** Returns builders for scenario steps that wait for replicas, each with a timeout of `withinMs`. */
 export function replicasWithin(withinMs: number) {
@@ -40,7 +41,7 @@ export function replicasWithin(withinMs: number) {
   return {
     /** Fires the election timer of `node` and waits until it is the leader. */
     elect: (node: NodeId): readonly ScriptStep[] => [
-      { do: 'timeout', node, timer: 'election' },
+      timeout(node, 'election'),
       until(
         [{ node, field: 'role', is: 'leader' }],
         `${node} must become the leader after its election timer fires`,

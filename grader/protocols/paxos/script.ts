@@ -1,4 +1,5 @@
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
+import { ask, timeout } from '../../harness/suite/script.ts';
 import type { Goal, Possibility } from '../../harness/explore/model.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
@@ -13,9 +14,9 @@ const { until } = stepsWithin(5000);
 export const propose = (v: Plain): Propose => ({ propose: v });
 
 /** Builds a test-scenario step that asks the proposer `node` to propose `v`. */
-export const asks = (node: NodeId, v: Plain): ScriptStep => ({ do: 'ask', node, message: propose(v) });
+export const asks = (node: NodeId, v: Plain): ScriptStep => ask(node, propose(v));
 
-export const retry = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'retry' });
+export const retry = (node: NodeId): ScriptStep => timeout(node, 'retry');
 
 /** Builds a step that waits up to 5,000 virtual ms for `node` to learn that `v` is chosen. */
 export const learns = (node: NodeId, v: Plain): ScriptStep =>

@@ -1,4 +1,5 @@
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
+import { ask } from '../../harness/suite/script.ts';
 import type { ForgedMessage } from '../../harness/explore/model.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Invoke, PbftCommit, PbftPrepare, PbftRequest, PrePrepare } from './messages.ts';
@@ -26,7 +27,7 @@ export const put = (key: string, value: Plain): MachineOp => ({ type: 'put', key
 export const invoke = (op: Plain): Invoke => ({ op });
 
 /** Builds the test-scenario step that makes `client` submit `op`. */
-export const invokes = (client: NodeId, op: Plain): ScriptStep => ({ do: 'ask', node: client, message: invoke(op) });
+export const invokes = (client: NodeId, op: Plain): ScriptStep => ask(client, invoke(op));
 
 export function requestOf(
   client: NodeId,

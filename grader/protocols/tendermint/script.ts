@@ -1,5 +1,6 @@
 import type { ForgedMessage } from '../../harness/explore/model.ts';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
+import { timeout } from '../../harness/suite/script.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Precommit, Prevote, Proposal, Step, TendermintMessage } from './messages.ts';
 import { timerNameOf } from './accessors.ts';
@@ -81,5 +82,5 @@ export function timersOf(rounds: number, height = 1): readonly string[] {
 
 /** Builds scenario steps that fire one timeout on each of `nodes`. */
 export function timeUp(nodes: readonly NodeId[], step: Step, round: number, height = 1): readonly ScriptStep[] {
-  return nodes.map((node) => ({ do: 'timeout', node, timer: timerNameOf({ step, height, round }) }));
+  return nodes.map((node) => timeout(node, timerNameOf({ step, height, round })));
 }

@@ -1,6 +1,7 @@
 // Rows in which a snapshot is sent, installed or acknowledged.
 
-import { allOf, canonicalText, plainProblem, raftRules, results, wrong, type Check, type Row } from '#harness/suite';
+import { allOf, canonicalText, overlapping, plainProblem, raftRules, results, wrong } from '#harness/suite';
+import type { Check, Row } from '#harness/suite';
 import type { Index, InstallSnapshot, InstallSnapshotReply, RaftState, Term } from '#tasks/task-09-snapshots';
 import { buildMessageCalls, callTermAt, compactTwice, entries, followerState } from './calls.ts';
 import { history, leaderFields, leaderState, stateAfterApplying } from './calls.ts';
@@ -108,7 +109,7 @@ export async function extendedDuringInstallRow(): Promise<Row> {
   const state = stateAfterApplying(24, leaderFields);
   const sets = followerState(stateAfterApplying(2, { length: 23 }));
   const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term: 4, leaderId: 'S2' }, sets };
-  const calls: Row['calls'] = [...buildMessageCalls, { ...install, mayWait: true, defersWrites: true, timers: 0 }];
+  const calls: Row['calls'] = [...buildMessageCalls, overlapping(install)];
   const { log, lastDiscardedIndex } = last(await results({ rule: raftRules.lateSnapshot, state, calls })).state;
   const args = entries(lastDiscardedIndex + log.length + 1, 26);
   return {
