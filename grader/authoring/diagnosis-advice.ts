@@ -20,15 +20,15 @@ export function diagnosisAdvice({ variant, result, reported }: GradedVariant, ri
   return `Give ${id} a signal for this failure, and matching signals whose weights add up to at least ${SCORE_MIN}.${facts}${addedTestAdvice(variant)}`;
 }
 
-/** Names the signals that match code without their mistake. The caller ends the sentence. */
+/** Advises narrowing the signals of a mistake that was diagnosed wrongly. The caller ends the sentence. */
 export function narrowingAdvice({ mistake, signs }: Diagnosis): string {
   const signals = signs.map(({ says }) => `“${says}”`).join(' and ');
   return `Narrow ${mistake}'s ${signs.length === 1 ? 'signal' : 'signals'} ${signals} to exclude this code`;
 }
 
-/** A sentence to append, or nothing. A mutant with a step may skip the tests that a course adds. */
+/** Returns a sentence to append if the mutant's `step` may make it skip a course's own tests, and otherwise ''. */
 export function addedTestAdvice({ step, task }: Variant): string {
   return step !== undefined && task.manifest.tests.some(({ added }) => added)
-    ? " If this takes one of your course's own tests, remove `step` from your mutant and your mistake."
+    ? " If the mutant or a signal depends on your course's own tests, remove `step` from your mutant and your mistake."
     : '';
 }

@@ -4,8 +4,8 @@ import { titleNamed } from '../results/test-title.ts';
 
 /**
  * Warns of each mistake whose mutants are diagnosed correctly from all their failures, but never in a learner's report.
- * Skips shared mistakes, which may be shown in a task that wasn't checked, and those with a mutant in their checkpoint,
- * for which this is an error.
+ * Skips shared mistakes, which may be shown in a task that wasn't checked. Also skips a mistake with a mutant in its
+ * checkpoint, because `ownStepProblems` reports that case as an error.
  */
 export function unshownMistakeWarnings(
   mistakes: readonly Pick<LoadedMistake, 'id' | 'task'>[],

@@ -12,7 +12,7 @@ export type NameLists = Readonly<Record<string, readonly string[]>>;
 export interface TaskNames {
   readonly file: string;
   readonly designs: readonly string[];
-  /** Without those in `REWORDED_TESTS`. Absent if that leaves none. */
+  /** The test names that `REWORDED_TESTS` doesn't list. Absent if there are none. */
   readonly tests?: readonly string[];
 }
 

@@ -187,7 +187,7 @@ test('stays correct under random membership changes and faults', async () => {
     seeds: 2,
   });
   // Nothing but changes on five servers, with partitions, forced elections and unreliable links.
-  // It finds that mutant too, and no mutant needs this run alone.
+  // This run finds the same mutant as the previous one, so the test needs only one of the two.
   await simulate({
     ...simulationOf(membershipSpace, {
       servers: 5,
