@@ -87,7 +87,7 @@ const harnessModules = {
 };
 
 /** The folders of `harness/localize`, lowest first. The files beside them hold shared types, or combine the folders. */
-const localizeFolders = ['events', 'cause', 'path', 'chain', 'slips', 'place'];
+const localizeFolders = ['events', 'cause', 'recorder', 'chain', 'slips', 'place'];
 
 /** The folders of `grader`, lowest layer first. A folder may import only from the layers before its own. */
 const layers = [

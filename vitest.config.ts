@@ -6,7 +6,7 @@ import { SlowestFilesReporter } from './grader/testing/slowest-files.ts';
 import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
 
 const SLOW_TESTS = 'grader/**/*.slow.test.ts';
-const PROOF = 'grader/quality/proof/proof.slow.test.ts';
+const SHIPPED_TASKS = 'grader/quality/shipped-tasks.slow.test.ts';
 
 /** A tier of the grader's own tests. It starts when the tiers with a lower `groupOrder` have finished. */
 function tier(
@@ -34,8 +34,10 @@ function tier(
 }
 
 const fast = tier('fast', 'grader/**/*.test.ts', [SLOW_TESTS]);
-// With every mutant, the proof keeps all cores busy. Beside it, the tests of pages would time out.
-const slow = isFullRun ? [tier('slow', SLOW_TESTS, [PROOF]), tier('proof', PROOF, [], 1)] : [tier('slow', SLOW_TESTS)];
+// With every mutant, the check of the tasks keeps all cores busy. Beside it, the tests of pages would time out.
+const slow = isFullRun
+  ? [tier('slow', SLOW_TESTS, [SHIPPED_TASKS]), tier('shipped-tasks', SHIPPED_TASKS, [], 1)]
+  : [tier('slow', SLOW_TESTS)];
 /** The hidden suites, on the learner's files. `npm test` leaves them out. */
 const tasks: TestProjectInlineConfiguration = {
   extends: true,

@@ -80,7 +80,7 @@ test('requires an unnamed mutant to be killed, but not diagnosed', () => {
     gradedVariant({ kind: 'unnamed-mutant', design: 'other', about: 'asks one too many' }, verdicts);
   const found = checkTask(taskInput(starter, reference, unnamedMutant(['fail', 'pass'])));
   expect(found.problems).toEqual([]);
-  expect(found.slips).toEqual([{ about: 'asks one too many', design: 'other', killedBy: ['unit'] }]);
+  expect(found.unnamedMutants).toEqual([{ about: 'asks one too many', design: 'other', killedBy: ['unit'] }]);
   expect(found.mutants).toEqual([]);
   expect(problems(reference, unnamedMutant(['pass', 'pass']))).toEqual([
     expect.stringContaining('“asks one too many” in other survives'),

@@ -38,8 +38,8 @@ export interface TaskCheck {
   readonly mutants: readonly MutantCheck[];
   /** With `--brief`: the named mutants after each mistake's first, which only have to fail. */
   readonly undiagnosed: readonly MutantOutcome[];
-  /** Results of the mutants that correspond to no catalogued mistake. `--json` has released this name. */
-  readonly slips: readonly UnnamedMutantCheck[];
+  /** Results of the mutants that correspond to no catalogued mistake. */
+  readonly unnamedMutants: readonly UnnamedMutantCheck[];
   /** The mutants whose reported failure doesn't say in data what is wrong. That is no problem for a course's checks. */
   readonly withoutFacts: readonly FailureWithoutFact[];
   /** For a task that builds on earlier ones: how many combinations of their solutions its reference was run with. */
@@ -104,7 +104,7 @@ export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput
     undiagnosed: graded.flatMap(({ variant: { design, planted, isKillOnly }, result }) =>
       planted && isKillOnly ? [{ ...planted, design, killedBy: failingSuites(result) }] : [],
     ),
-    slips: graded.flatMap(({ variant: { design, about }, result }) =>
+    unnamedMutants: graded.flatMap(({ variant: { design, about }, result }) =>
       about === undefined ? [] : [{ about, design, killedBy: failingSuites(result) }],
     ),
     withoutFacts: graded.flatMap(failureWithoutFact),

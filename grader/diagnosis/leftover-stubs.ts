@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import { counterexampleOf } from '../results/counterexample.ts';
 import { testsSoFar } from '../results/current-step.ts';
 import type { TaskResult, TypeDiagnostic } from '../results/model.ts';
+import { LINT_WARNING, replaceTypeErrors, typeErrorsOf } from '../results/type-errors.ts';
 import { maskComments } from '../support/mask-comments.ts';
 
 /**
@@ -16,9 +17,9 @@ export function withLeftoverStubs(result: TaskResult, source: string | undefined
     if (unwritten === undefined || !location || basename(location.file) !== basename(result.file)) continue;
     const { line } = location;
     const message = `${unwritten} still calls \`notWritten\` here, which stops the test. Delete the call, or replace it with the code for this case.`;
-    if (hasOtherCode(source, line)) warnings.set(line, { line, kind: 'slip', message });
+    if (hasOtherCode(source, line)) warnings.set(line, { line, kind: LINT_WARNING, message });
   }
-  return warnings.size === 0 ? result : { ...result, typeSlips: [...warnings.values(), ...(result.typeSlips ?? [])] };
+  return replaceTypeErrors(result, [...warnings.values(), ...typeErrorsOf(result)]);
 }
 
 /** Whether the line has a call of `notWritten` that is not a function's whole body. */

@@ -1,4 +1,4 @@
-import type { ChainFacts } from '../harness/localize/path/call-path.ts';
+import type { ChainFacts } from '../harness/localize/recorder/call-path.ts';
 import type { Code, Place } from './syntax/code.ts';
 import type { Evidence } from './evidence.ts';
 

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { PITFALL_REMARKS } from '../harness/localize/path/pitfalls.ts';
+import { PITFALL_REMARKS } from '../harness/localize/recorder/pitfalls.ts';
 import type { Place } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';

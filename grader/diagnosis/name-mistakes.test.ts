@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { counterexampleOf } from '../results/counterexample.ts';
-import type { ChainFacts } from '../harness/localize/path/call-path.ts';
+import type { ChainFacts } from '../harness/localize/recorder/call-path.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Mistake, Weight } from './mistake.ts';
 import { nameMistakes } from './name-mistakes.ts';

@@ -1,5 +1,5 @@
 import { attempt } from '../harness/localize/attempt.ts';
-import { localNameOf } from '../harness/localize/path/statements.ts';
+import { localNameOf } from '../harness/localize/recorder/statements.ts';
 import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';

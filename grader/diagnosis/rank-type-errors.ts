@@ -2,13 +2,14 @@ import { basename } from 'node:path';
 import type { Failure } from '../harness/suite/outcome.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { FoundTypeError, TaskResult, TypeDiagnostic } from '../results/model.ts';
+import { LINT_WARNING, replaceTypeErrors } from '../results/type-errors.ts';
 
 /** An async function often works although the contract forbids it, so it comes last unless the failure shows it. */
 const KIND_ORDER: readonly TypeDiagnostic['kind'][] = [
   'missing-import',
   'missing-field',
   'missing-await',
-  'slip',
+  LINT_WARNING,
   undefined,
   'async-function',
 ];
@@ -20,11 +21,11 @@ const LOST_REPLY =
 export function withTypeErrors(result: TaskResult, found: readonly FoundTypeError[]): TaskResult {
   const line = counterexampleOf(result)?.failure.lostReplyLine;
   const errors: readonly FoundTypeError[] =
-    line === undefined ? found : [...found, { line, kind: 'slip', message: LOST_REPLY }];
+    line === undefined ? found : [...found, { line, kind: LINT_WARNING, message: LOST_REPLY }];
   if (errors.length === 0 || !result.tests.some(({ failure }) => failure)) return result;
-  const typeSlips = rankTypeErrors(errors, result);
-  const [first] = typeSlips;
-  return { ...(first?.isCause ? blameTypeError(result, first) : result), typeSlips };
+  const ranked = rankTypeErrors(errors, result);
+  const [first] = ranked;
+  return replaceTypeErrors(first?.isCause ? blameTypeError(result, first) : result, ranked);
 }
 
 /** Sorts type errors by their relevance to the counterexample, and sets their `hasRun` and `isCause`. */
@@ -36,7 +37,7 @@ export function rankTypeErrors(errors: readonly FoundTypeError[], result: TaskRe
   const fitsFailure = (error: TypeDiagnostic): boolean => {
     if (error.kind === 'missing-import') return failure?.error !== undefined && failure.location?.line === error.line;
     if (error.kind === 'async-function') return isIn(failure?.asyncFunction, error);
-    if (error.kind === 'missing-field' || error.kind === 'slip') return isIn(blamed, error);
+    if (error.kind === 'missing-field' || error.kind === LINT_WARNING) return isIn(blamed, error);
     if (error.kind !== 'missing-await') return false;
     return blamed === undefined ? failure?.finding === 'G-NOT-PLAIN' : isIn(blamed, error);
   };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import MagicString from 'magic-string';
 import { Node, Project } from 'ts-morph';
 import { expect, test } from 'vitest';
-import { spansLine } from '../harness/localize/path/statements.ts';
+import { spansLine } from '../harness/localize/recorder/statements.ts';
 import { UNOBSERVED_NAME } from '../runner/compile/outline-expression.ts';
 import { gradeCode, listedLines, root } from '../testing/grade-code.ts';
 import { discover } from '../workbook/discover.ts';

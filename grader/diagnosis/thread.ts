@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { parentPort } from 'node:worker_threads';
 import { isSolved } from '../results/is-conclusive.ts';
 import type { FoundTypeError, RunResult, TaskResult } from '../results/model.ts';
+import { replaceTypeErrors } from '../results/type-errors.ts';
 import { checkoutUrl } from '../support/checkout-url.ts';
 import { loadWithCodeCache } from '../support/code-cache.ts';
 import { diagnose } from './diagnose.ts';
@@ -61,7 +62,7 @@ async function checkSolved(root: string, run: RunResult): Promise<RunResult> {
   const tasks: TaskResult[] = [];
   for (const task of run.tasks) {
     const errors = isSolved(task) ? await checkTypes(resolve(root, task.file)) : [];
-    tasks.push(errors.length > 0 ? { ...task, typeSlips: rankTypeErrors(errors, task) } : task);
+    tasks.push(errors.length > 0 ? replaceTypeErrors(task, rankTypeErrors(errors, task)) : task);
   }
   return { ...run, tasks };
 }

@@ -12,8 +12,8 @@ import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { Cause } from '../harness/suite/outcome.ts';
 import { createTrialHost, RealmCodeHost, type Submission } from '../harness/suite/realm-code-host.ts';
 import { StandInCodeHost } from '../harness/suite/stand-in-code-host.ts';
-import type { ActiveStep, CallPath } from '../harness/localize/path/call-path.ts';
-import { pathIn, RecordedCase } from '../harness/localize/path/recorded-case.ts';
+import type { ActiveStep, CallPath } from '../harness/localize/recorder/call-path.ts';
+import { pathIn, RecordedCase } from '../harness/localize/recorder/recorded-case.ts';
 import { MonitoredCodeHost } from '../harness/suite/monitored-code-host.ts';
 import { RECORDABLE_MODULE, type EngineSetup } from './play-setup.ts';
 

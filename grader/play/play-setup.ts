@@ -1,6 +1,6 @@
 import { isComparableWithReference, isWholeNodeTask, nodeFactoryOf } from '../harness/protocol/registry.ts';
 import type { Schedule } from '../harness/cluster/schedule.ts';
-import type { SourceOutline } from '../harness/localize/path/statements.ts';
+import type { SourceOutline } from '../harness/localize/recorder/statements.ts';
 import type { NodeId } from '../harness/node/node.ts';
 import { manualRunNodeIds, manualRunNodes, initialSchedule } from '../harness/protocol/manual-run.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';

@@ -12,7 +12,7 @@ test('texts use the straight apostrophe, except in the released names of tests',
   const files = glob.sync(['README.md', 'grader/**/*.{ts,tsx,md}', 'tasks/**/*.{ts,md,json}', 'templates/**/*.hbs'], {
     cwd: root,
     // A seed gives the quiz sheet that it gave in earlier releases, character for character.
-    ignore: ['grader/**/*.test.ts', '**/node_modules', 'grader/study/quiz', 'grader/quality/code-changes'],
+    ignore: ['grader/**/*.test.ts', '**/node_modules', 'grader/study/quiz', 'grader/quality/quiz'],
   });
   const lines = files.flatMap((file) =>
     readFileSync(join(root, file), 'utf8')

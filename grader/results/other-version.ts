@@ -1,6 +1,7 @@
 import { version } from '../../package.json';
 import type { Diagram } from '../harness/diagram/diagram.ts';
 import type { Cause, TaskResult, TestResult } from './model.ts';
+import { causingTypeErrorOf, replaceTypeErrors } from './type-errors.ts';
 
 /** Stored with each of a learner's results. Those of 1.2.0 and earlier have no version. */
 export const WORKBOOK_VERSION: string = version;
@@ -18,9 +19,10 @@ export function withGradingVersion(result: TaskResult, gradedBy: unknown): TaskR
  */
 export function withoutOutdatedLines(result: TaskResult): TaskResult {
   if (!result.otherVersion) return result;
-  const { typeSlips, lessonLine: _, cause, diagnoses, tests, ...rest } = result;
+  const { lessonLine: _, cause, diagnoses, tests, ...rest } = replaceTypeErrors(result, []);
   // A slip or a type error takes precedence over the diagnoses, so they must not appear in its place.
-  const hasOtherExplanation = typeSlips?.[0]?.isCause ?? tests.some(({ failure }) => failure?.path?.slip);
+  const hasOtherExplanation =
+    causingTypeErrorOf(result) !== undefined || tests.some(({ failure }) => failure?.path?.slip);
   return {
     ...rest,
     ...(cause && { cause: causeWithoutLines(cause) }),

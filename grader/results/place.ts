@@ -3,6 +3,7 @@ import type { Place } from '../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from './counterexample.ts';
 import type { TaskResult } from './model.ts';
 import { withReliableCause } from './reliable-cause.ts';
+import { causingTypeErrorOf } from './type-errors.ts';
 
 /** Returns where the counterexample goes wrong or shows, if that is proven. Every report, hint and annotation points there. */
 export function placeOf(result: TaskResult): Place | undefined {
@@ -43,8 +44,8 @@ export function withPlace(result: TaskResult): TaskResult {
 }
 
 function typeErrorPlaceOf(result: TaskResult, name: string | undefined): Place | undefined {
-  const [error] = result.typeSlips ?? [];
-  if (!error?.isCause) return undefined;
+  const error = causingTypeErrorOf(result);
+  if (!error) return undefined;
   return {
     ...placeOf(result),
     kind: 'line',

@@ -3,6 +3,7 @@ import { counterexampleOf } from './counterexample.ts';
 import { firstOpenStep } from './current-step.ts';
 import type { TaskResult, TaskStep } from './model.ts';
 import { extendsFunction, firstStepOf } from './lesson-steps.ts';
+import { causingTypeErrorOf } from './type-errors.ts';
 
 /**
  * Whether the counterexample could come from a correct file in which the current step is not begun. That happens only
@@ -10,11 +11,11 @@ import { extendsFunction, firstStepOf } from './lesson-steps.ts';
  */
 export function mayBePlannedFailure(result: TaskResult): boolean {
   if (result.blamedStep !== undefined) return false;
-  const { steps = [], tests, typeSlips = [] } = result;
+  const { steps = [], tests } = result;
   const number = firstOpenStep(result) ?? 0;
   const step = steps[number - 1];
   const shown = counterexampleOf(result);
-  if (!step?.hasCheckpoint || !shown || typeSlips.some(({ isCause }) => isCause)) return false;
+  if (!step?.hasCheckpoint || !shown || causingTypeErrorOf(result)) return false;
   // The simple version has no slip, so one that fails the trap's example comes from an attempt or from another bug.
   if (step.question !== undefined && step.plannedMistakes?.length && shown.failure.path?.slip) return false;
   if (bestMatchOf(result) !== undefined && !hasPlannedMistake(result)) return false;

@@ -1,4 +1,4 @@
-import { spansLine } from '../harness/localize/path/statements.ts';
+import { spansLine } from '../harness/localize/recorder/statements.ts';
 import type { CodeFrame, Place } from '../harness/suite/outcome.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { TaskResult } from './model.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { gradeVariants } from '../quality/proof/grade-variants.ts';
+import { gradeVariants } from '../quality/measurements/grade-variants.ts';
 import { linesOf } from '../report/terminal/blocks.ts';
 import { counterexampleBlocks } from '../report/terminal/counterexample-lines.ts';
 import { plain } from '../report/terminal/paint.ts';

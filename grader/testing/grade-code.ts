@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { diagnose, type DiagnoseOptions } from '../diagnosis/diagnose.ts';
-import type { PathLine } from '../harness/localize/path/call-path.ts';
+import type { PathLine } from '../harness/localize/recorder/call-path.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
 import { counterexampleOf } from '../results/counterexample.ts';

@@ -2,7 +2,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The test files that take a minute or more, the longest first. */
 const LONG_TESTS: readonly string[] = [
-  'grader/quality/proof/proof.slow.test.ts',
+  'grader/quality/shipped-tasks.slow.test.ts',
   'grader/quality/gallery/gallery.slow.test.ts',
   'grader/web/build/site/task-page.slow.test.ts',
   'grader/web/build/site/same-results.slow.test.ts',
@@ -11,11 +11,11 @@ const LONG_TESTS: readonly string[] = [
   'grader/runner/printing.slow.test.ts',
   'grader/quality/lessons/walk.slow.test.ts',
   'grader/legacy/unused-by-shipped-tasks.slow.test.ts',
-  'grader/quality/code-changes/answer-keys.slow.test.ts',
-  'grader/quality/code-changes/code-changes.slow.test.ts',
+  'grader/quality/quiz/answer-keys.slow.test.ts',
+  'grader/quality/quiz/code-changes.slow.test.ts',
   'grader/bin/package-managers.slow.test.ts',
   'grader/web/build/site/editor-input.slow.test.ts',
-  'grader/quality/proof/fuzz-targets.slow.test.ts',
+  'grader/quality/measurements/fuzz-targets.slow.test.ts',
   'grader/web/build/site/journey.slow.test.ts',
   'grader/runner/scorecard.slow.test.ts',
   'grader/runner/cores.slow.test.ts',

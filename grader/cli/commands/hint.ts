@@ -16,6 +16,7 @@ import { readWalkthrough } from '../actions/read-walkthrough.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged, wasSavedAfter } from '../../progress/changed-files.ts';
 import { readProgress } from '../../progress/progress.ts';
+import { typeErrorsOf } from '../../results/type-errors.ts';
 import { fuzzOption, taskArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -88,7 +89,7 @@ async function nextHintForRun(
   const walkthrough = fold && { ...fold, hasSolution: task.manifest.checkpoints === true && !hasArchive(root) };
   if (advice.kind === 'not-written' && walkthrough) {
     // A type error in the written functions starts a new sequence, so that it is shown before the walkthrough.
-    const sequenceId = JSON.stringify([advice.kind, walkthrough.step.number, result.typeSlips?.length ?? 0]);
+    const sequenceId = JSON.stringify([advice.kind, walkthrough.step.number, typeErrorsOf(result).length]);
     const level = all ? 'all' : await advance(sequenceId);
     return (options) => unwrittenStepLines(result, walkthrough, level, options, inWatchMode);
   }

@@ -1,5 +1,5 @@
 import { Node, Project, SyntaxKind, ts, type SourceFile } from 'ts-morph';
-import { MUTATORS } from '../../harness/localize/path/statements.ts';
+import { MUTATORS } from '../../harness/localize/recorder/statements.ts';
 import { declarationOf, isFunction, withHelpers, type FunctionNode } from './functions.ts';
 
 /** A module-level variable that a function mutates. */

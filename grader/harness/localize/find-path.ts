@@ -3,9 +3,9 @@ import { ExecutionGraph, type Step } from './chain/execution-graph.ts';
 import { findLeads } from './chain/find-leads.ts';
 import { passesOn } from './chain/link.ts';
 import type { FailureFacts, FailurePath, Place } from './findings.ts';
-import type { CallPath } from './path/call-path.ts';
-import type { RecordedCase } from './path/recorded-case.ts';
-import { localNameOf, type SourceOutline, type Statement } from './path/statements.ts';
+import type { CallPath } from './recorder/call-path.ts';
+import type { RecordedCase } from './recorder/recorded-case.ts';
+import { localNameOf, type SourceOutline, type Statement } from './recorder/statements.ts';
 import { describeListings } from './place/describe-listings.ts';
 import { findPlace, type FoundPlace, type PlacedCall, type PlaceSearch } from './place/find-place.ts';
 import { listFailure } from './place/list-failure.ts';
@@ -91,7 +91,7 @@ export async function findPath(
   return {
     path,
     recorded,
-    ...(place && moment && { place: placeOf(place, recorded.headingOf(moment.turn), exports) }),
+    ...(place && moment && { place: storedPlaceOf(place, recorded.headingOf(moment.turn), exports) }),
     ...(isDoubtful && { isDoubtful }),
   };
 }
@@ -106,7 +106,7 @@ function momentOf(graph: ExecutionGraph, entry: Step, found: FoundPlace, shownTu
   return step.turn === entry.turn || step.step > 0 ? entry : step;
 }
 
-function placeOf(
+function storedPlaceOf(
   { entry, ...place }: PlacedCall,
   { node, number }: Pick<CallPath, 'node' | 'number'>,
   exports: readonly string[],

@@ -5,7 +5,7 @@ import type { StoredNames } from '../diagram/value-names.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { CondensedEvent } from '../transcript/condense-trace.ts';
-import type { CallPath, ChainFacts } from './path/call-path.ts';
+import type { CallPath, ChainFacts } from './recorder/call-path.ts';
 import type { Slip } from './slips/slip.ts';
 
 /** The fields of a test's `Failure` that fault localization reads. */

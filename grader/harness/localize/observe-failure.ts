@@ -5,10 +5,10 @@ import { storyOf } from './events/key-events.ts';
 import { findFaultyEvent, spansOperation } from './faulty-event.ts';
 import { findPath, type FoundPath } from './find-path.ts';
 import type { FailureFacts, LineFindings, Story } from './findings.ts';
-import { findHiddenStateCalls } from './path/hidden-state-path.ts';
-import { pathAt, RecordedCase, type RecordableSubmission } from './path/recorded-case.ts';
-import type { Recording } from './path/recording.ts';
-import type { Statement } from './path/statements.ts';
+import { findHiddenStateCalls } from './recorder/hidden-state-path.ts';
+import { pathAt, RecordedCase, type RecordableSubmission } from './recorder/recorded-case.ts';
+import type { Recording } from './recorder/recording.ts';
+import type { Statement } from './recorder/statements.ts';
 import { confirmCause } from './place/confirm-cause.ts';
 
 const REPLY_CALL = /\breply\s*\(/;

@@ -2,8 +2,8 @@ import { isEqual, isRecord } from '../kernel/plain.ts';
 import type { NodeId } from '../node/node.ts';
 import type { StepEvent } from '../trace/typed-events.ts';
 import { valueText } from '../protocol/value-text.ts';
-import { safeCopy } from './path/safe-copy.ts';
-import { valueAt } from './path/state-paths.ts';
+import { safeCopy } from './recorder/safe-copy.ts';
+import { valueAt } from './recorder/state-paths.ts';
 
 const FIELDS_MAX = 3;
 /** With its introduction, the list takes at most two lines of the report at 80 columns. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { importDataFile } from '../../authoring/import-data-file.ts';
 import { applyMutant } from '../../authoring/mutant.ts';
 import type { UnnamedMutant } from '../../workbook/mutant-types.ts';
-import { gradeVariants } from '../../quality/proof/grade-variants.ts';
+import { gradeVariants } from '../../quality/measurements/grade-variants.ts';
 import { root } from '../../testing/grade-code.ts';
 import { sample } from '../../testing/sample.ts';
 import { designsIn } from '../../workbook/designs-in.ts';

@@ -4,7 +4,7 @@ import { readAllMutants } from '../../authoring/mutant-files.ts';
 import { applyMutant } from '../../authoring/mutant.ts';
 import { suiteOptionsForReplay } from '../../cli/options.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
-import { readRealBugs } from '../../quality/proof/real-bugs.ts';
+import { readRealBugs } from '../../quality/measurements/real-bugs.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 

@@ -1,5 +1,5 @@
 import { ts } from 'ts-morph';
-import { localNameOf } from '../../harness/localize/path/statements.ts';
+import { localNameOf } from '../../harness/localize/recorder/statements.ts';
 
 /** Returns the lines of an exported function and of all top-level declarations that it can reach by name. */
 export function linesReachableFrom(source: string, exportName: string): readonly number[] {

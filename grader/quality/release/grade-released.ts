@@ -4,7 +4,7 @@ import { designsIn } from '../../workbook/designs-in.ts';
 import { discover } from '../../workbook/discover.ts';
 import { releasedDesignsPaths } from '../../workbook/released-designs.ts';
 import { readCurrentText, readReleasedTexts, storedOrCurrentText } from '../../workbook/released-texts.ts';
-import { gradeVariants } from '../proof/grade-variants.ts';
+import { gradeVariants } from '../measurements/grade-variants.ts';
 import { KNOWN_FAULTS } from './known-faults.ts';
 import { requireReleasedTexts } from './missing-texts.ts';
 import { unexpectedResults } from './released-verdict.ts';
@@ -13,7 +13,7 @@ const root = process.cwd();
 
 /** Returns whether every result is as expected. */
 async function gradeReleasesOf(task: string): Promise<boolean> {
-  const gradedByProof = new Set(designsIn(root, task)?.values());
+  const currentDesigns = new Set(designsIn(root, task)?.values());
   const entries = releasedDesignsPaths(task).flatMap((file) => Object.entries(readReleasedTexts(root, file)));
   const released = entries.flatMap(([path, versions]) =>
     versions.map((version) => ({
@@ -21,11 +21,11 @@ async function gradeReleasesOf(task: string): Promise<boolean> {
       task,
       code: storedOrCurrentText(version, readCurrentText(root, path)) ?? '',
       fault: KNOWN_FAULTS.find((fault) => fault.path === path && fault.release === version.release),
-      isLeftToProof: version.text === undefined && gradedByProof.has(join(root, path)),
+      isCurrent: version.text === undefined && currentDesigns.has(join(root, path)),
     })),
   );
   if (released.length === 0) return true;
-  const designs = released.filter(({ isLeftToProof }) => !isLeftToProof);
+  const designs = released.filter(({ isCurrent }) => !isCurrent);
   const results = designs.length === 0 ? [] : await gradeVariants(root, designs, { withoutShrinking: true });
   const findings = results.flatMap((result, i) =>
     unexpectedResults(result, designs[i]?.fault).map((finding) => `${designs[i]?.name} ${finding}`),

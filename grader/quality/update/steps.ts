@@ -29,7 +29,7 @@ const PLAN: readonly (Step | SnapshotStep)[] = [
     run: (root) => runNode(root, [GRADE, 'dev', 'outcomes', '--mutants']),
   },
   { name: 'puzzles', subject: 'missing and invalid solutions of puzzles', run: updatePuzzles },
-  { name: 'quiz', subject: "the quiz's code changes and runs", accepts: (path) => isIn('code-changes', path) },
+  { name: 'quiz', subject: "the quiz's code changes and runs", accepts: (path) => isIn('quiz', path) },
   { name: 'figures', subject: "the lessons' figures and run files", accepts: (path) => isIn('lessons', path) },
   {
     name: 'gallery',

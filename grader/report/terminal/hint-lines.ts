@@ -3,6 +3,7 @@ import type { Advice } from '../../diagnosis/advice.ts';
 import { capitalize } from '../../harness/kernel/capitalize.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { TaskResult } from '../../results/model.ts';
+import { typeErrorsOf } from '../../results/type-errors.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { linkTargets } from '../../support/markdown.ts';
@@ -79,7 +80,11 @@ export function unwrittenStepLines(
     return walkthroughLines(result, walkthrough, `Write it, then ${howToRetry(result, isWatchMode)}`, options);
   const { number, title } = walkthrough.step;
   const pointer = [
-    formatHeading(result, `step ${number} is not ${result.typeSlips?.length ? 'finished' : 'written'} yet`, options),
+    formatHeading(
+      result,
+      `step ${number} is not ${typeErrorsOf(result).length > 0 ? 'finished' : 'written'} yet`,
+      options,
+    ),
     ...paragraphs(
       [...formatTypeErrors(result), `Read “Step ${number}: ${title}” in the lesson:\n${lessonOf(result)}`],
       options,

@@ -8,6 +8,7 @@ import { counterexampleOf, type FailedTestResult } from '../../results/counterex
 import { identifyFailure } from '../../results/identify-failure.ts';
 import type { Diagnosis, TaskResult } from '../../results/model.ts';
 import { titleNamed } from '../../results/test-title.ts';
+import { causingTypeErrorOf } from '../../results/type-errors.ts';
 import { describeComparison } from './comparison-hint.ts';
 import { citationOf } from './headline.ts';
 import type { Hint, HintSequence } from './hints.ts';
@@ -53,7 +54,7 @@ function chooseHints(result: TaskResult, advice: HintedAdvice, sources: HintSour
 function sequenceIdOf(result: TaskResult, { hints }: UnnumberedHints): string {
   const test = counterexampleOf(result);
   const { wrong, rows, path } = test?.failure ?? {};
-  const typeError = result.typeSlips?.find(({ isCause }) => isCause);
+  const typeError = causingTypeErrorOf(result);
   return JSON.stringify([
     test && [identifyFailure(test, result.cause), test.name, rows?.[0]?.mismatch ?? wrong?.kind],
     [result.diagnoses?.[0]?.mistake, path?.slip?.kind, path?.slip?.code, typeError?.kind, typeError?.functions],

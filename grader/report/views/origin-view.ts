@@ -1,4 +1,4 @@
-import type { ValueOrigin } from '../../harness/localize/path/call-path.ts';
+import type { ValueOrigin } from '../../harness/localize/recorder/call-path.ts';
 
 /** Says where a value from the state came from. This is a recorded fact, and blames no line. */
 export interface OriginView {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CallPath, ValueOrigin } from '../../harness/localize/path/call-path.ts';
+import type { CallPath, ValueOrigin } from '../../harness/localize/recorder/call-path.ts';
 import { foldListings } from './fold-listings.ts';
 import { notesOf, pathView, type PathView } from './path-view.ts';
 

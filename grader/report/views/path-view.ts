@@ -1,5 +1,5 @@
-import type { CallPath, PathLine } from '../../harness/localize/path/call-path.ts';
-import { spansLine } from '../../harness/localize/path/statements.ts';
+import type { CallPath, PathLine } from '../../harness/localize/recorder/call-path.ts';
+import { spansLine } from '../../harness/localize/recorder/statements.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../harness/kernel/format-list.ts';
 import { plural } from '../../support/plural.ts';

@@ -1,6 +1,7 @@
 import type { Slip } from '../../harness/localize/slips/slip.ts';
-import { explainingSlipOf, hasTypeErrorAsCause } from '../../results/likely-mistake.ts';
+import { explainingSlipOf } from '../../results/likely-mistake.ts';
 import type { Diagnosis, TaskResult } from '../../results/model.ts';
+import { causingTypeErrorOf } from '../../results/type-errors.ts';
 import type { Hint } from './hints.ts';
 import { SLIP_TEXTS } from './slip-texts.ts';
 
@@ -22,7 +23,7 @@ export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
         signs: [{ kind: 'trace', says: 'the failure vanishes when this is corrected', line: slip.line }],
       },
     ];
-  return hasTypeErrorAsCause(result) ? [] : (result.diagnoses ?? []);
+  return causingTypeErrorOf(result) ? [] : (result.diagnoses ?? []);
 }
 
 /** Builds the hints for the slip that explains the counterexample, if there is one. */

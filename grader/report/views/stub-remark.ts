@@ -2,17 +2,19 @@ import { hasPassingCode, isNotWritten } from '../../results/is-not-written.ts';
 import { firstStepOf } from '../../results/lesson-steps.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
+import { LINT_WARNING, typeErrorsOf } from '../../results/type-errors.ts';
 import { escapeText } from '../../support/escape.ts';
 
 const NOT_WRITTEN = 'Not written yet.';
 
 /** Returns the remark before “Next, write …”, which may be empty. */
 export function stubRemarkOf(result: TaskResult): string {
-  const { tests, steps = [], typeSlips = [] } = result;
+  const { tests, steps = [] } = result;
+  const typeErrors = typeErrorsOf(result);
   const stubLines = tests.filter(isNotWritten).map(({ failure }) => failure?.location?.line);
-  const leftover = typeSlips.find(({ kind, line }) => kind === 'slip' && stubLines.includes(line));
+  const leftover = typeErrors.find(({ kind, line }) => kind === LINT_WARNING && stubLines.includes(line));
   if (leftover) return `Line ${leftover.line} still calls notWritten.`;
-  const faulty = [...new Set(typeSlips.flatMap(({ functions = [] }) => functions))];
+  const faulty = [...new Set(typeErrors.flatMap(({ functions = [] }) => functions))];
   if (faulty.length > 0) return escapeText(`Fix first: ${faulty.join(', ')}.`);
   const current = currentStep(stepProgress(result));
   if (!current) return tests.some(hasPassingCode) ? 'Right so far.' : NOT_WRITTEN;

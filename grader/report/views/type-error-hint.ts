@@ -1,4 +1,5 @@
 import type { TaskResult, TypeDiagnostic } from '../../results/model.ts';
+import { causingTypeErrorOf, LINT_WARNING } from '../../results/type-errors.ts';
 import type { Hint } from './hints.ts';
 
 const ADVICE: Readonly<Record<NonNullable<TypeDiagnostic['kind']>, string>> = {
@@ -9,11 +10,13 @@ const ADVICE: Readonly<Record<NonNullable<TypeDiagnostic['kind']>, string>> = {
   'missing-import': 'The helpers of `#harness` are not global. Import each one that your file uses.',
   'async-function':
     'An async function returns a promise, and a caller that expects a plain result does not wait for it. Remove `async` from the function, and every `await` in it.',
-  slip: 'In JavaScript, that code does not do what it appears to. Print its values with console.log, and compare them with what you meant.',
+  [LINT_WARNING]:
+    'In JavaScript, that code does not do what it appears to. Print its values with console.log, and compare them with what you meant.',
 };
 
 /** Builds the hint for the type error that causes the counterexample, if there is one. The screen has its message. */
-export function hintForTypeError({ typeSlips: [error] = [] }: TaskResult): Hint | undefined {
-  if (!error?.isCause || error.kind === undefined) return undefined;
+export function hintForTypeError(result: TaskResult): Hint | undefined {
+  const error = causingTypeErrorOf(result);
+  if (error?.kind === undefined) return undefined;
   return { title: 'what to change', paragraphs: [`Correct line ${error.line} first. ${ADVICE[error.kind]}`] };
 }

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
-import type { TaskResult } from '../../results/model.ts';
+import type { TaskResult, TypeDiagnostic } from '../../results/model.ts';
+import { typeErrorsOf } from '../../results/type-errors.ts';
 import { escapeText } from '../../support/escape.ts';
 
 /** Further type errors usually have the same cause. */
@@ -12,8 +13,8 @@ export interface TypeErrorView {
 }
 
 /** Keeps only the first error with each message, because one misspelled name can occur on many lines. */
-function typeErrorViews({ typeSlips = [], file }: TaskResult): readonly TypeErrorView[] {
-  const distinct = typeSlips.filter(({ message }, i) => typeSlips.findIndex((one) => one.message === message) === i);
+function typeErrorViews(file: string, errors: readonly TypeDiagnostic[]): readonly TypeErrorView[] {
+  const distinct = errors.filter(({ message }, i) => errors.findIndex((one) => one.message === message) === i);
   return distinct.slice(0, TYPE_ERRORS_MAX).map(({ line, message, kind }) => ({
     line,
     text: escapeText(`${kind ? '' : 'TypeScript says at '}${basename(file)}:${line}: ${message}`),
@@ -22,9 +23,10 @@ function typeErrorViews({ typeSlips = [], file }: TaskResult): readonly TypeErro
 
 /** Returns the errors that belong beside the counterexample, because their code ran in it. All do if there is none. */
 export function relevantTypeErrorViews(result: TaskResult): readonly TypeErrorView[] {
-  return typeErrorViews({ ...result, typeSlips: (result.typeSlips ?? []).filter(({ hasRun }) => hasRun !== false) });
+  const relevant = typeErrorsOf(result).filter(({ hasRun }) => hasRun !== false);
+  return typeErrorViews(result.file, relevant);
 }
 
 export function formatTypeErrors(result: TaskResult): readonly string[] {
-  return typeErrorViews(result).map(({ text }) => text);
+  return typeErrorViews(result.file, typeErrorsOf(result)).map(({ text }) => text);
 }

@@ -1,7 +1,7 @@
 import { parse, type AnyNode, type Function as FunctionNode, type SwitchStatement } from 'acorn';
 import { full, fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
-import { SET_PATH_HOOKS, type SourceOutline, type Statement } from '../../harness/localize/path/statements.ts';
+import { SET_PATH_HOOKS, type SourceOutline, type Statement } from '../../harness/localize/recorder/statements.ts';
 import type { CompiledForm, CompiledScript } from './compile-script.ts';
 import { freshName } from './fresh-name.ts';
 import { isLoopCounter, withoutCounter } from './insert-loop-counters.ts';

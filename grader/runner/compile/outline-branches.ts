@@ -1,6 +1,6 @@
 import type { AnyNode, IfStatement } from 'acorn';
 import { ancestor } from 'acorn-walk';
-import type { Branches, CodeRange } from '../../harness/localize/path/statements.ts';
+import type { Branches, CodeRange } from '../../harness/localize/recorder/statements.ts';
 
 const LOOP = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
 

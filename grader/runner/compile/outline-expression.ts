@@ -1,5 +1,5 @@
 import type { AnyNode, BinaryExpression, CallExpression, MemberExpression, Property } from 'acorn';
-import { MUTATORS, type Expression } from '../../harness/localize/path/statements.ts';
+import { MUTATORS, type Expression } from '../../harness/localize/recorder/statements.ts';
 import { withoutCounter } from './insert-loop-counters.ts';
 
 const COMPARISON = /^([<>]=?|[!=]==?|in|instanceof)$/;

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { SET_PATH_HOOKS, type PathHooks } from '../../harness/localize/path/statements.ts';
+import { SET_PATH_HOOKS, type PathHooks } from '../../harness/localize/recorder/statements.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import type { UnreachedCode } from '../../harness/suite/outcome.ts';
 import { insertPathHooks } from '../compile/insert-path-hooks.ts';

@@ -1,7 +1,7 @@
 import type { DiagramRow } from '../../harness/diagram/diagram.ts';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { stepsOfRows } from '../../harness/diagram/row-steps.ts';
-import type { ActiveStep } from '../../harness/localize/path/call-path.ts';
+import type { ActiveStep } from '../../harness/localize/recorder/call-path.ts';
 
 /** The rows of a run in which the learner's code ran. */
 export class CodeMarks {

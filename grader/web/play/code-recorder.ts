@@ -1,5 +1,5 @@
 import type { StepRange } from '../../harness/diagram/row-steps.ts';
-import type { ActiveStep, CallPath } from '../../harness/localize/path/call-path.ts';
+import type { ActiveStep, CallPath } from '../../harness/localize/recorder/call-path.ts';
 import type { RunToRecord } from '../../play/play-code.ts';
 import type { EngineRequest } from './engine.ts';
 import type { EngineThread } from './engine-thread.ts';

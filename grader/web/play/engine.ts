@@ -1,5 +1,5 @@
 import type { Schedule } from '../../harness/cluster/schedule.ts';
-import type { ActiveStep, CallPath } from '../../harness/localize/path/call-path.ts';
+import type { ActiveStep, CallPath } from '../../harness/localize/recorder/call-path.ts';
 import type { StepRange } from '../../harness/diagram/row-steps.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';

@@ -9,7 +9,7 @@ import type { Selection, SelectionMenu } from '../cluster/selection.ts';
 import type { EngineCommand, EngineResults, StartedStep } from './engine.ts';
 import type { EngineThread } from './engine-thread.ts';
 import type { StepRange } from '../../harness/diagram/row-steps.ts';
-import type { ActiveStep, CallPath } from '../../harness/localize/path/call-path.ts';
+import type { ActiveStep, CallPath } from '../../harness/localize/recorder/call-path.ts';
 import { CodeRecorder, type CodeSource } from './code-recorder.ts';
 
 // The simulator takes a step only when the picture reaches its time, so an action needs no rollback. The past is

@@ -73,7 +73,9 @@ function uncheckedLines({ tasks }: CheckReport, { width }: ReportOptions): reado
 /** Formats the report as JSON. */
 export function checkJson(report: CheckReport, exitCode: ExitCode): string {
   const head = { format: 'the-consensus/check', version: 1, exitCode, totals: totalsOf(report.tasks) };
-  return `${JSON.stringify({ ...head, ...report }, null, 2)}\n`;
+  // `slips` is the released key.
+  const tasks = report.tasks.map(({ unnamedMutants, ...task }) => ({ ...task, slips: unnamedMutants }));
+  return `${JSON.stringify({ ...head, ...report, tasks }, null, 2)}\n`;
 }
 
 function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly string[] {
@@ -90,7 +92,7 @@ function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly s
       ? wrap(`Situations covered by the reference: ${reached.join(', ')}`, width - 2).map((line) => `  ${line}`)
       : []),
     ...stepLines(task),
-    ...killedLines(task.slips, 'unnamed mutant'),
+    ...killedLines(task.unnamedMutants, 'unnamed mutant'),
     ...killedLines(task.undiagnosed, 'further named mutant'),
     ...(task.mixes > 0
       ? [`  The reference was tested with ${plural(task.mixes, 'combination')} of earlier tasks' designs`]

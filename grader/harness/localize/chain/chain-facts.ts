@@ -1,5 +1,5 @@
 import type { ExecutionGraph, Step } from './execution-graph.ts';
-import type { ChainFacts } from '../path/call-path.ts';
+import type { ChainFacts } from '../recorder/call-path.ts';
 
 /** Summarizes a chain's steps as data, against which the diagnosis checks a mistake. */
 export function chainFactsOf(graph: ExecutionGraph, chain: readonly Step[]): ChainFacts {

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../node/node.ts';
-import type { Execution, Operand, Recording, StateChange } from '../path/recording.ts';
-import { overlaps, type StatePath } from '../path/state-paths.ts';
-import { isInRanges, type Expression, type Statement } from '../path/statements.ts';
+import type { Execution, Operand, Recording, StateChange } from '../recorder/recording.ts';
+import { overlaps, type StatePath } from '../recorder/state-paths.ts';
+import { isInRanges, type Expression, type Statement } from '../recorder/statements.ts';
 
 /** One execution of a statement, with its place in the recording. */
 export interface Step extends Omit<Execution, 'statement' | 'caller'> {

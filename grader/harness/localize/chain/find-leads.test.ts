@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { wrong } from '../../trace/wrong-fact.ts';
 import type { FailureFacts } from '../findings.ts';
-import type { RecordedCase } from '../path/recorded-case.ts';
+import type { RecordedCase } from '../recorder/recorded-case.ts';
 import { findLeads } from './find-leads.ts';
 
 /** Lists the leads of four events, on S1 and S2 by turns. The submission runs in all but the third. */

@@ -3,7 +3,7 @@ import type { NodeId } from '../../node/node.ts';
 import type { WrongFact } from '../../trace/wrong-fact.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import type { FailureFacts } from '../findings.ts';
-import type { RecordedCase } from '../path/recorded-case.ts';
+import type { RecordedCase } from '../recorder/recorded-case.ts';
 import type { ExecutionGraph } from './execution-graph.ts';
 import type { Link } from './link.ts';
 import { outcomeLinks, startLinks } from './start-links.ts';

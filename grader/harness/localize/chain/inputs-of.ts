@@ -1,5 +1,5 @@
-import { isAccess, statePathOf, type StatePath } from '../path/state-paths.ts';
-import { decidingOperands, operandsOf, splitCall, type Expression } from '../path/statements.ts';
+import { isAccess, statePathOf, type StatePath } from '../recorder/state-paths.ts';
+import { decidingOperands, operandsOf, splitCall, type Expression } from '../recorder/statements.ts';
 import { operandOf, type Step } from './execution-graph.ts';
 
 /** Something that a statement's value was computed from. */

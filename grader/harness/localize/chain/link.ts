@@ -1,4 +1,4 @@
-import { expressionsIn, inEvaluationOrder, type Expression, type Statement } from '../path/statements.ts';
+import { expressionsIn, inEvaluationOrder, type Expression, type Statement } from '../recorder/statements.ts';
 import { operandOf, type Step } from './execution-graph.ts';
 
 /** A step that bears on the failure, and the part of it that does. */

@@ -1,7 +1,14 @@
 import type { NodeId } from '../../node/node.ts';
-import type { RecordedAction } from '../path/recording.ts';
-import type { StatePath } from '../path/state-paths.ts';
-import { expressionsIn, MUTATORS, operandsOf, splitCall, type Expression, type Statement } from '../path/statements.ts';
+import type { RecordedAction } from '../recorder/recording.ts';
+import type { StatePath } from '../recorder/state-paths.ts';
+import {
+  expressionsIn,
+  MUTATORS,
+  operandsOf,
+  splitCall,
+  type Expression,
+  type Statement,
+} from '../recorder/statements.ts';
 import { describeWait } from './describe-link.ts';
 import { operandOf, type ExecutionGraph, type StateWrite, type Step } from './execution-graph.ts';
 import { inputsOf, type Input } from './inputs-of.ts';

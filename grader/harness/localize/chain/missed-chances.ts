@@ -1,8 +1,8 @@
 import type { NodeId } from '../../node/node.ts';
 import type { Action } from '../../trace/wrong-fact.ts';
 import { compareKeys } from '../compare-keys.ts';
-import { overlaps, type StatePath } from '../path/state-paths.ts';
-import { expressionsIn, isInRanges, type Statement } from '../path/statements.ts';
+import { overlaps, type StatePath } from '../recorder/state-paths.ts';
+import { expressionsIn, isInRanges, type Statement } from '../recorder/statements.ts';
 import type { ExecutionGraph, Step } from './execution-graph.ts';
 import type { Link } from './link.ts';
 

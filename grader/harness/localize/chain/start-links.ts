@@ -1,6 +1,6 @@
 import type { Action, WrongFact } from '../../trace/wrong-fact.ts';
-import type { RecordedAction } from '../path/recording.ts';
-import { pathKeyOf } from '../path/state-paths.ts';
+import type { RecordedAction } from '../recorder/recording.ts';
+import { pathKeyOf } from '../recorder/state-paths.ts';
 import type { ExecutionGraph, Step } from './execution-graph.ts';
 import type { Link } from './link.ts';
 import { stateLinks } from './links-of.ts';

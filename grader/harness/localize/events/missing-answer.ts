@@ -30,13 +30,13 @@ export function missingAnswer(timeline: Timeline, { node, peers = [], awaits }: 
   );
   const answerable = sends.filter(({ event }) => event.at <= (events.at(-1)?.at ?? 0) - ANSWER_MS);
   // A trace ends with its last event, which may be long before the deadline if nodes only wait for votes.
-  const candidates = answerable.length > 0 ? answerable : sends.filter(({ event }) => placeOf(event));
-  const awaited = awaits ?? (candidates.findLast(({ event }) => placeOf(event)) ?? candidates.at(-1))?.message;
+  const candidates = answerable.length > 0 ? answerable : sends.filter(({ event }) => voteSlotOf(event));
+  const awaited = awaits ?? (candidates.findLast(({ event }) => voteSlotOf(event)) ?? candidates.at(-1))?.message;
   const copies = candidates.filter(({ message }) => isEqual(message, awaited));
   const last = copies.at(-1);
   if (!last) return [];
   const receivers = [...new Set(copies.map(({ to }) => to))];
-  if (placeOf(last.event)) return missingVotes(timeline, last, receivers);
+  if (voteSlotOf(last.event)) return missingVotes(timeline, last, receivers);
   return awaits || getsReplies(events, last.message) ? missingReplies(timeline, node, last, receivers) : [];
 }
 
@@ -47,13 +47,13 @@ function getsReplies(events: readonly TraceEvent[], { type }: Message): boolean 
   );
 }
 
-function placeOf(event: TraceEvent): string | undefined {
+function voteSlotOf(event: TraceEvent): string | undefined {
   return event.kind === 'leave' ? voteOf(event, String)?.place : undefined;
 }
 
 function missingVotes(timeline: Timeline, { event, message }: Send, receivers: readonly NodeId[]): readonly Evidence[] {
-  const place = placeOf(event);
-  const voters = timeline.events.flatMap((other) => ('node' in other && placeOf(other) === place ? other.node : []));
+  const slot = voteSlotOf(event);
+  const voters = timeline.events.flatMap((other) => ('node' in other && voteSlotOf(other) === slot ? other.node : []));
   const data = timeline.dataBefore();
   const { exemptsLeader } = voteOf(event, String) ?? {};
   const leads = (id: NodeId): boolean => eraRoleOf(data.get(id)?.memory ?? {}, () => 0, id)?.role === 'leads';

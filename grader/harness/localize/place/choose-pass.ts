@@ -1,6 +1,6 @@
 import type { ExecutionGraph, Step } from '../chain/execution-graph.ts';
-import type { PathLine } from '../path/call-path.ts';
-import { isInRanges, type Statement } from '../path/statements.ts';
+import type { PathLine } from '../recorder/call-path.ts';
+import { isInRanges, type Statement } from '../recorder/statements.ts';
 
 /** One way through a call: a single iteration of each loop, and a single call of each callback. */
 export interface Pass {

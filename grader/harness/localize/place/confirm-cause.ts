@@ -1,7 +1,7 @@
 import type { Action } from '../../trace/action-of.ts';
 import { actionOfDeviation } from '../action-of-deviation.ts';
 import type { Cause, Deviation } from '../findings.ts';
-import type { Execution } from '../path/recording.ts';
+import type { Execution } from '../recorder/recording.ts';
 
 /**
  * A cause is described from a trial in which other functions may be the reference's. Removes its sentences about the

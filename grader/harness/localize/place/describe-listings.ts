@@ -1,7 +1,7 @@
 import type { Step } from '../chain/execution-graph.ts';
-import type { CallPath, PathLine, ValueOrigin } from '../path/call-path.ts';
-import { withoutRepeatedOrigins, type RecordedCase } from '../path/recorded-case.ts';
-import type { StepPosition } from '../path/recording.ts';
+import type { CallPath, PathLine, ValueOrigin } from '../recorder/call-path.ts';
+import { withoutRepeatedOrigins, type RecordedCase } from '../recorder/recorded-case.ts';
+import type { StepPosition } from '../recorder/recording.ts';
 import type { FailureListing } from './list-failure.ts';
 import { describeListedLine, withBlockStarts, type ListedLine } from './listed-line.ts';
 

@@ -5,8 +5,8 @@ import { followLinks } from '../chain/follow-links.ts';
 import type { Link, ReachedLink } from '../chain/link.ts';
 import { outcomeLinks, startLinks } from '../chain/start-links.ts';
 import type { Cause, Deviation, Place } from '../findings.ts';
-import type { StatePath } from '../path/state-paths.ts';
-import { localNameOf } from '../path/statements.ts';
+import type { StatePath } from '../recorder/state-paths.ts';
+import { localNameOf } from '../recorder/statements.ts';
 
 /** Data from outside a call matters only if it is this near to the wrong value. */
 const DISTANCE_MAX = 4;

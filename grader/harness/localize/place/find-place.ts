@@ -4,7 +4,7 @@ import { startsOf, type Lead } from '../chain/find-leads.ts';
 import { followLinks } from '../chain/follow-links.ts';
 import type { ReachedLink } from '../chain/link.ts';
 import type { FailureFacts, Place } from '../findings.ts';
-import { localNameOf, spansLine } from '../path/statements.ts';
+import { localNameOf, spansLine } from '../recorder/statements.ts';
 import { findSlip, type SlipSearch } from '../slips/find-slip.ts';
 import type { Suspect } from '../slips/suspect.ts';
 import {

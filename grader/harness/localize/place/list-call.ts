@@ -2,8 +2,8 @@ import { describeLink, describeWait } from '../chain/describe-link.ts';
 import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { isComputedCall, isPassedCheck, passesOn, type Link, type ReachedLink } from '../chain/link.ts';
 import { createsOnDemand } from '../chain/links-of.ts';
-import { PITFALL_REMARKS } from '../path/pitfalls.ts';
-import { spansLine } from '../path/statements.ts';
+import { PITFALL_REMARKS } from '../recorder/pitfalls.ts';
+import { spansLine } from '../recorder/statements.ts';
 import { choosePass, type Pass } from './choose-pass.ts';
 import type { ListedLine } from './listed-line.ts';
 

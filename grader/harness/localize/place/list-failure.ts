@@ -1,8 +1,8 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
 import type { ExecutionGraph, Step } from '../chain/execution-graph.ts';
 import type { Link, ReachedLink } from '../chain/link.ts';
-import { ENDLESS_WAIT } from '../path/running-statement.ts';
-import { localNameOf, spansLine } from '../path/statements.ts';
+import { ENDLESS_WAIT } from '../recorder/running-statement.ts';
+import { localNameOf, spansLine } from '../recorder/statements.ts';
 import { linksOfCall } from './find-call.ts';
 import type { FoundPlace, PlaceSearch } from './find-place.ts';
 import { listCall, type Listing } from './list-call.ts';

@@ -1,8 +1,8 @@
 import { clip } from '../../protocol/value-text.ts';
 import type { LinkText } from '../chain/describe-link.ts';
 import type { Step } from '../chain/execution-graph.ts';
-import type { PathLine } from '../path/call-path.ts';
-import { joinLines, TEXT_LENGTH_MAX } from '../path/executed-lines.ts';
+import type { PathLine } from '../recorder/call-path.ts';
+import { joinLines, TEXT_LENGTH_MAX } from '../recorder/executed-lines.ts';
 
 /** Of a longer statement that spans lines, only the line with the value is shown. */
 const JOINED_LENGTH_MAX = 130;

@@ -1,7 +1,7 @@
 import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import type { Link } from '../chain/link.ts';
-import { sourceOf } from '../path/describe-statement.ts';
-import { isInRanges, operandsOf, type Expression } from '../path/statements.ts';
+import { sourceOf } from '../recorder/describe-statement.ts';
+import { isInRanges, operandsOf, type Expression } from '../recorder/statements.ts';
 import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
 /** Finds a step that ended a `case`, after which the next case ran too. */

@@ -3,7 +3,7 @@ import { isEqual } from '../../kernel/plain.ts';
 import { wrong, type WrongFact } from '../../trace/wrong-fact.ts';
 import { placeOfCalls } from '../testing/explain-calls.ts';
 import { recordCalls, type Call, type RecordedCalls } from '../testing/record-calls.ts';
-import type { Correction } from '../path/correct-value.ts';
+import type { Correction } from '../recorder/correct-value.ts';
 
 interface Example {
   readonly state?: object;

@@ -1,8 +1,8 @@
 import type { ExecutionGraph, Step } from '../chain/execution-graph.ts';
 import type { ReachedLink } from '../chain/link.ts';
-import type { Recording } from '../path/recording.ts';
+import type { Recording } from '../recorder/recording.ts';
 import { fallThroughsAt, removalsInLoopAt, returnsInLoopAt } from './control-slips.ts';
-import type { Correction } from '../path/correct-value.ts';
+import type { Correction } from '../recorder/correct-value.ts';
 import { replicatedTimesAt, staleReadsAt } from './state-slips.ts';
 import type { Suspect } from './suspect.ts';
 import { falsyValuesIn, orderedUndefinedIn, pitfallsIn, postfixValuesIn } from './value-slips.ts';

@@ -1,9 +1,9 @@
 import type { ExecutionGraph, Step } from '../chain/execution-graph.ts';
 import { inputsOf } from '../chain/inputs-of.ts';
 import type { ReachedLink } from '../chain/link.ts';
-import { sourceOf } from '../path/describe-statement.ts';
-import { overlaps, type StatePath } from '../path/state-paths.ts';
-import { variableOf } from '../path/statements.ts';
+import { sourceOf } from '../recorder/describe-statement.ts';
+import { overlaps, type StatePath } from '../recorder/state-paths.ts';
+import { variableOf } from '../recorder/statements.ts';
 import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
 /** Finds a call of `ctx.now()` on which a later change of the state machine depends. */

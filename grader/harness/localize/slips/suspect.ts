@@ -1,8 +1,8 @@
 import { clip } from '../../protocol/value-text.ts';
 import type { Step } from '../chain/execution-graph.ts';
-import { sourceOf } from '../path/describe-statement.ts';
-import { expressionsIn, type Expression } from '../path/statements.ts';
-import type { Correction } from '../path/correct-value.ts';
+import { sourceOf } from '../recorder/describe-statement.ts';
+import { expressionsIn, type Expression } from '../recorder/statements.ts';
+import type { Correction } from '../recorder/correct-value.ts';
 import type { Slip } from './slip.ts';
 
 const CODE_LENGTH_MAX = 32;

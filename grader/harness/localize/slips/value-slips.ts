@@ -1,7 +1,7 @@
 import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
-import { sourceOf } from '../path/describe-statement.ts';
-import { inEvaluationOrder, operandsOf, variableOf, type Expression } from '../path/statements.ts';
-import type { Correction } from '../path/correct-value.ts';
+import { sourceOf } from '../recorder/describe-statement.ts';
+import { inEvaluationOrder, operandsOf, variableOf, type Expression } from '../recorder/statements.ts';
+import type { Correction } from '../recorder/correct-value.ts';
 import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
 /** Log indices and terms start at 1, so a truth test is right for them, as it is for a size or an order. */

@@ -7,10 +7,10 @@ import type { Callable } from '../../cluster/exchange.ts';
 import { setStepObserver, stepObserver } from '../../cluster/step-observer.ts';
 import type { Message } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
-import { connectRecorder } from '../path/path-recorder.ts';
-import { CONTROL_RECORDER, isRecording, type Recording } from '../path/recording.ts';
-import type { Statement } from '../path/statements.ts';
-import type { Correction } from '../path/correct-value.ts';
+import { connectRecorder } from '../recorder/path-recorder.ts';
+import { CONTROL_RECORDER, isRecording, type Recording } from '../recorder/recording.ts';
+import type { Statement } from '../recorder/statements.ts';
+import type { Correction } from '../recorder/correct-value.ts';
 
 export type Call = readonly [name: string, input?: unknown, node?: string];
 

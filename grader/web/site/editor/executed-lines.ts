@@ -1,6 +1,6 @@
 import type { Extension, Text } from '@codemirror/state';
 import { Decoration, EditorView, showPanel, type DecorationSet } from '@codemirror/view';
-import { spansLine } from '../../../harness/localize/path/statements.ts';
+import { spansLine } from '../../../harness/localize/recorder/statements.ts';
 import type { OriginView } from '../../../report/views/origin-view.ts';
 import { html } from '../../viewer/elements.ts';
 import { excerptNotes } from './excerpt-notes.ts';

@@ -1,5 +1,5 @@
 import { StateEffect, StateField, type EditorState } from '@codemirror/state';
-import { spansLine } from '../../../harness/localize/path/statements.ts';
+import { spansLine } from '../../../harness/localize/recorder/statements.ts';
 import type { PathRow, PathView } from '../../../report/views/path-view.ts';
 import { splitPath } from './path-parts.ts';
 

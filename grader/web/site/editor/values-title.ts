@@ -1,6 +1,6 @@
 import type { EditorState } from '@codemirror/state';
 import { EditorView, type Panel } from '@codemirror/view';
-import { spansLine } from '../../../harness/localize/path/statements.ts';
+import { spansLine } from '../../../harness/localize/recorder/statements.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
 import { html } from '../../viewer/elements.ts';
 import { lineAt } from './line-at.ts';

@@ -1,5 +1,5 @@
 import type { StepRange } from '../../../harness/diagram/row-steps.ts';
-import type { ActiveStep, CallPath } from '../../../harness/localize/path/call-path.ts';
+import type { ActiveStep, CallPath } from '../../../harness/localize/recorder/call-path.ts';
 import type { Failure } from '../../../harness/suite/outcome.ts';
 import { playableTasks } from '../../../protocols/index.ts';
 import type { Task } from '../../../results/model.ts';

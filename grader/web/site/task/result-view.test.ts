@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../../diagnosis/advice.ts';
-import type { CallPath } from '../../../harness/localize/path/call-path.ts';
+import type { CallPath } from '../../../harness/localize/recorder/call-path.ts';
 import type { Place } from '../../../harness/suite/outcome.ts';
 import { hintsFor } from '../../../report/views/hint-sequence.ts';
 import type { Task, TaskResult, TestResult } from '../../../results/model.ts';

@@ -13,6 +13,7 @@ import { isSolved } from '../../../results/is-conclusive.ts';
 import { isNotWritten } from '../../../results/is-not-written.ts';
 import { explainingSlipOf } from '../../../results/likely-mistake.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
+import { causingTypeErrorOf } from '../../../results/type-errors.ts';
 import { withWithheldPoints } from '../../../results/withheld-points.ts';
 import { escapeText } from '../../../support/escape.ts';
 import type { Excerpt } from '../editor/shown-values.ts';
@@ -156,7 +157,7 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
   if (problem) return problem.line === null ? [] : [{ line: problem.line, message: problem.message }];
   const failure = counterexampleOf(result)?.failure;
   if (!failure || !counterexample) return [];
-  const typeError = result.typeSlips?.find((error) => error.isCause);
+  const typeError = causingTypeErrorOf(result);
   if (typeError) return [{ line: typeError.line, message: escapeText(typeError.message) }];
   const [line, slip] = [markedLineOf(failure.place, failure), explainingSlipOf(result)];
   if (line === undefined) return [];

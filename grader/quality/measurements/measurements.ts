@@ -11,7 +11,7 @@ import { measureSearch } from './search.ts';
 import { measureRealBugs } from './real-bugs.ts';
 
 interface Measurement {
-  /** The argument of `npm run proof` that selects it. */
+  /** The argument of `npm run measure` that selects it. */
   readonly step: Step;
   /** The number of tasks in the sample. Defaults to all. */
   readonly sampleTasks?: number;

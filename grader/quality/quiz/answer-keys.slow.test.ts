@@ -5,7 +5,7 @@ import { randomFor } from '../../harness/kernel/random.ts';
 import { initialSchedule, openManualRun, playRandomSteps } from '../../harness/protocol/manual-run.ts';
 import { sample } from '../../testing/sample.ts';
 import { discover } from '../../workbook/discover.ts';
-import { gradeDesigns } from '../proof/designs.ts';
+import { gradeDesigns } from '../measurements/designs.ts';
 import { applyChange } from './apply-change.ts';
 import { catalogues } from './catalogue/index.ts';
 import { playChange } from './play-change.ts';

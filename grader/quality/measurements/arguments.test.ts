@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseArguments, type ProofArguments } from './arguments.ts';
+import { parseArguments, type MeasureArguments } from './arguments.ts';
 
-const parse = (...args: readonly string[]): ProofArguments => parseArguments(args, ['task-01-a']);
+const parse = (...args: readonly string[]): MeasureArguments => parseArguments(args, ['task-01-a']);
 
 test('resolves deprecated names and short task ids', () => {
   expect(parse('slips', 'task-01')).toMatchObject({ steps: ['semantic-mutations'], chosen: ['task-01-a'] });

@@ -13,7 +13,7 @@ const DEPRECATED_FILE = 'survivors.json';
  * can cover one edit (`change`), a line (`at`) or a function (`in`), in one solution (`design`) or all. It matches by
  * text, so edits elsewhere in the file don't invalidate it.
  *
- * The usual entry is `{ at, change, why }`, with the texts that `npm run proof` prints. The mutation then counts as a
+ * The usual entry is `{ at, change, why }`, with the texts that `npm run measure` prints. The mutation then counts as a
  * correct design, and the command reports any test that rejects it.
  */
 export interface Exemption extends Partial<Pick<DesignMutation, 'design' | 'in' | 'at' | 'change'>> {

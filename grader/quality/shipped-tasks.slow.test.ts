@@ -3,12 +3,12 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
-import { gradeIn } from '../../cli/testing/grade-in.ts';
-import { updateAdvice } from '../../testing/update-advice.ts';
-import { emptyWorkbook } from '../../testing/workbook.ts';
-import { discover } from '../../workbook/discover.ts';
-import { isFullRun } from '../../testing/sample.ts';
-import type { TaskCheck } from '../../authoring/check.ts';
+import { gradeIn } from '../cli/testing/grade-in.ts';
+import { updateAdvice } from '../testing/update-advice.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
+import { discover } from '../workbook/discover.ts';
+import { isFullRun } from '../testing/sample.ts';
+import type { TaskCheck } from '../authoring/check.ts';
 
 const TIMEOUT_MS = 60 * 60 * 1000;
 /** A full run has the machine to itself, and checks two tasks at once. Every further process has to warm up its own JIT. */
@@ -25,7 +25,7 @@ const WITHOUT_FACT: Readonly<Record<string, string>> = {
   crashed: 'The process ended before any check ran.',
 };
 
-const root = fileURLToPath(new URL('../../..', import.meta.url));
+const root = fileURLToPath(new URL('../..', import.meta.url));
 const { tasks, broken } = await discover(root);
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

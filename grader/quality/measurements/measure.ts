@@ -1,4 +1,4 @@
-// `npm run proof` measures the quality of the suites and the diagnosis.
+// `npm run measure` measures the quality of the suites and the diagnosis.
 import type { Task } from '../../results/model.ts';
 import { discover } from '../../workbook/discover.ts';
 import { shortId } from '../../workbook/task-id.ts';

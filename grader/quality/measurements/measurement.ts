@@ -4,7 +4,7 @@ import type { Task } from '../../results/model.ts';
 export interface MeasurementContext {
   readonly root: string;
   readonly task: Task;
-  /** True to measure the sample that PROOF.md reports; false to measure the task in depth. */
+  /** True to measure the sample that MEASUREMENTS.md reports; false to measure the task in depth. */
   readonly isSample: boolean;
   readonly log: (text: string) => void;
 }

@@ -29,7 +29,7 @@ const DEPRECATED_NAMES = new Map([
   ['commands', 'speed'],
 ]);
 
-export const USAGE = `npm run proof -- [step...] [task...] [--seed 1] [--limit 100]
+export const USAGE = `npm run measure -- [step...] [task...] [--seed 1] [--limit 100]
 
 ${Object.entries(STEPS)
   .map(([step, description]) => `  ${step.padEnd(20)}${description}`)
@@ -39,15 +39,15 @@ These steps run only if you name them: ${ON_REQUEST.join(', ')}.
 A named task is measured in depth. Without one, a seeded sample of all tasks is measured.
 --seed and --limit choose the mutants for diagnoses and late-failures.`;
 
-export interface ProofArguments {
+export interface MeasureArguments {
   readonly steps: readonly Step[];
-  /** Task ids. If there are none, the samples for PROOF.md are measured. */
+  /** Task ids. If there are none, the samples for MEASUREMENTS.md are measured. */
   readonly chosen: readonly string[];
   readonly sample: Sample;
 }
 
-/** Parses the arguments of `npm run proof`. Throws on an unknown name or an invalid option. */
-export function parseArguments(args: readonly string[], tasks: readonly string[]): ProofArguments {
+/** Parses the arguments of `npm run measure`. Throws on an unknown name or an invalid option. */
+export function parseArguments(args: readonly string[], tasks: readonly string[]): MeasureArguments {
   const { positionals, values } = parseArgs({
     args: [...args],
     allowPositionals: true,
