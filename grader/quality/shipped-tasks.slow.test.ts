@@ -25,6 +25,13 @@ const WITHOUT_FACT: Readonly<Record<string, string>> = {
   crashed: 'The process ended before any check ran.',
 };
 
+/** The steps of `npm run update` that replace a command in a problem's advice. */
+const COMMAND_OF_STEP = {
+  starters: /grade dev starters/,
+  outcomes: /grade dev outcomes [\w-]+`/,
+  mutants: /grade dev outcomes [\w-]+ --mutants/,
+};
+
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { tasks, broken } = await discover(root);
 const book = emptyWorkbook();
@@ -57,8 +64,9 @@ test.for(ids)(
     expect(out, err).not.toBe('');
     const report = JSON.parse(out) as { tasks: TaskCheck[]; problems: string[]; graderError?: string };
     const problems = [...report.problems, ...report.tasks.flatMap((check) => check.problems)];
-    const isStale = problems.some((problem) => /grade dev (?:outcomes|puzzles|starters)/.test(problem));
-    expect(problems, isStale ? `A generated file is out of date. ${updateAdvice()}` : undefined).toEqual([]);
+    const stale = Object.entries(COMMAND_OF_STEP).filter(([, command]) => problems.some((one) => command.test(one)));
+    const advice = `A generated file is out of date. ${updateAdvice(stale.map(([step]) => step).join(' '))}`;
+    expect(problems, stale.length > 0 ? advice : undefined).toEqual([]);
     expect(code, report.graderError ?? err).toBe(0);
     const withoutFacts = report.tasks.flatMap((check) => check.withoutFacts);
     expect(withoutFacts.filter(({ finding, verdict }) => !((finding ?? verdict) in WITHOUT_FACT))).toEqual([]);

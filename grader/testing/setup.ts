@@ -1,5 +1,6 @@
 // Vitest runs this before each test file.
 import { afterAll, afterEach, vi } from 'vitest';
+import { snapshotStepOf } from '../quality/update/snapshot-tests.ts';
 import { runCleanups } from './cleanup.ts';
 import { adviseUpdate } from './update-advice.ts';
 
@@ -18,7 +19,11 @@ delete process.env['WSL_DISTRO_NAME'];
 const worker = globalThis as { exitOfLastFile?: PropertyDescriptor | undefined };
 if (worker.exitOfLastFile) Object.defineProperty(process, 'exit', worker.exitOfLastFile);
 
-afterEach((context) => adviseUpdate(context, /Snapshot .*mismatched/s));
+afterEach((context) => {
+  const step = snapshotStepOf(context.task.file.name);
+  // README.md quotes one of the gallery's screens.
+  adviseUpdate(context, /Snapshot .*mismatched/s, step === 'gallery' ? 'gallery screens' : step);
+});
 
 afterAll(async () => {
   // Vitest restores variables only before a test, which is too late for the top level of the next file.

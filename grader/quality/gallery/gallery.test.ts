@@ -38,7 +38,7 @@ const { tasks } = await discover(root);
 const rendered = new Map<Draft, Promise<Outputs>>();
 
 function readResultFile({ resultFile }: Draft): string {
-  if (!existsSync(resultFile)) expect.fail(`${resultFile} is missing. ${updateAdvice('gallery')}`);
+  if (!existsSync(resultFile)) expect.fail(`${resultFile} is missing. ${updateAdvice('gallery screens')}`);
   return readFileSync(resultFile, 'utf8');
 }
 

@@ -1,23 +1,31 @@
 import { readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import glob from 'fast-glob';
 
-const SNAPSHOT_MATCHER = /\.to(?:Match|ThrowErrorMatching)\w*Snapshot\(/;
-const RELATIVE_IMPORT = /(?:from |import\()'(\.[^']*)'/g;
+/** The test files that each step runs, if they have a snapshot. The first matching pattern decides. */
+const TESTS_OF_STEP = {
+  contracts: /^grader\/quality\/contracts\//,
+  quiz: /^grader\/quality\/quiz\//,
+  figures: /^grader\/quality\/lessons\/examples\//,
+  gallery: /^grader\/quality\/gallery\/gallery\.slow\.test\.ts$/,
+  screens: /^grader\/quality\/gallery\/gallery\.test\.ts$/,
+  'slow-snapshots': /\.slow\.test\.ts$/,
+} as const;
 
-/** Returns the test files that call a snapshot matcher, or that import a helper which does, however indirectly. */
-export function findSnapshotTests(root: string): readonly string[] {
-  const holders = new Set<string>();
-  const importers = new Map<string, readonly string[]>();
-  for (const path of glob.sync('grader/**/*.{ts,tsx}', { cwd: root, ignore: ['**/node_modules'] })) {
-    const text = readFileSync(join(root, path), 'utf8');
-    if (SNAPSHOT_MATCHER.test(text)) holders.add(path);
-    for (const [, specifier = ''] of text.matchAll(RELATIVE_IMPORT)) {
-      const imported = posix.join(posix.dirname(path), specifier);
-      importers.set(imported, [...(importers.get(imported) ?? []), path]);
-    }
-  }
-  // The loop also visits the files that it adds.
-  for (const path of holders) for (const importer of importers.get(path) ?? []) holders.add(importer);
-  return [...holders].filter((path) => path.endsWith('.test.ts')).sort();
+export type SnapshotStep = keyof typeof TESTS_OF_STEP | 'snapshots';
+
+/** A call of a snapshot matcher, or of the only helper that calls one. */
+export const SNAPSHOT_CALL = /\.to(?:Match|ThrowErrorMatching)\w*Snapshot\(|\bexpectFigure\(/;
+
+/** Returns the step that rewrites the snapshots of a test file, given its path from the workbook's folder. */
+export function snapshotStepOf(path: string): SnapshotStep {
+  const steps = Object.keys(TESTS_OF_STEP) as (keyof typeof TESTS_OF_STEP)[];
+  return steps.find((step) => TESTS_OF_STEP[step].test(path)) ?? 'snapshots';
+}
+
+export function findSnapshotTests(root: string, step: SnapshotStep): readonly string[] {
+  return glob
+    .sync('grader/**/*.test.ts', { cwd: root, ignore: ['**/node_modules'] })
+    .filter((path) => snapshotStepOf(path) === step && SNAPSHOT_CALL.test(readFileSync(join(root, path), 'utf8')))
+    .sort();
 }

@@ -16,7 +16,7 @@ export interface RecordedFigure {
   readonly runs: readonly NamedDiagram[];
 }
 
-/** Fails if `tasks/figures/<name>.svg` or the run file beside it is out of date. `npm run update` rewrites them. */
+/** Fails if `tasks/figures/<name>.svg` or the run file beside it is out of date. */
 export async function expectFigure(name: string, figure: string | RecordedFigure): Promise<void> {
   const file = join(FIGURES_FOLDER, `${name}.svg`);
   const runFile = runFileOf(file);
