@@ -24,8 +24,9 @@ test("the reference's index lists exactly the public names that belong to no pro
   expect(codeSpansOf(table).toSorted()).toEqual(publicNames.filter((name) => !protocolNames.includes(name)).toSorted());
 });
 
-test('the reference describes no deprecated name', () => {
-  expect(codeSpansOf(reference).filter((code) => otherNames.includes(code.replace(/\(.*/, '')))).toEqual([]);
+test('the reference describes deprecated names only in its last section', () => {
+  const current = reference.replace(/^## Deprecated names$(?![^]*^## )[^]*/m, '');
+  expect(codeSpansOf(current).filter((code) => otherNames.includes(code.replace(/\(.*/, '')))).toEqual([]);
 });
 
 test("the grader's files that the reference cites exist", () => {

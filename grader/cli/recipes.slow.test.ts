@@ -140,7 +140,7 @@ interface Step {
 test.skipIf(process.platform === 'win32')(
   'the GitHub Classroom workflow passes its results to the reporter',
   () => {
-    const workflow = parse(recipe('GitHub Classroom', 'yaml')[0] ?? '') as {
+    const workflow = parse(readFileSync(new URL('../../templates/github-classroom.yml', import.meta.url), 'utf8')) as {
       readonly name: string;
       readonly jobs: Readonly<Record<string, { readonly steps: readonly Step[] }>>;
     };

@@ -2,7 +2,7 @@ import { Node, Project, SyntaxKind, ts, type SourceFile } from 'ts-morph';
 import { MUTATORS } from '../../harness/localize/recorder/statements.ts';
 import { declarationOf, isFunction, withHelpers, type FunctionNode } from './functions.ts';
 
-/** A module-level variable that a function mutates. */
+/** A module-level variable that a function definitely mutates. `runner/compile/module-state.ts` also counts doubts. */
 export interface ChangedGlobal {
   readonly line: number;
   readonly name: string;

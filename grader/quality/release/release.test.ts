@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
@@ -10,15 +10,14 @@ const repository = join(import.meta.dirname, '../../..');
 
 function workbookAt(version: string) {
   const root = scratchFolder();
-  mkdirSync(join(root, 'grader/docs'), { recursive: true });
+  mkdirSync(join(root, 'grader'));
   for (const path of ['package.json', 'grader/package.json', 'package-lock.json'])
     cpSync(join(repository, path), join(root, path));
-  writeFileSync(join(root, 'grader/docs/UPDATING.md'), '## Next version\n\n## Version 1.0.0\n');
   setVersion(root, version);
   return root;
 }
 
-test('sets the version in both manifests, the lock file and the upgrade notes, and changes no other line', () => {
+test('sets the version in both manifests and the lock file, and changes no other line', () => {
   const root = workbookAt('77.9.0');
   const changedLines = (path: string) => {
     const [before, after] = [repository, root].map((folder) => readFileSync(join(folder, path), 'utf8').split('\n'));
@@ -30,7 +29,6 @@ test('sets the version in both manifests, the lock file and the upgrade notes, a
     [line],
     [line, line, line],
   ]);
-  expect(readFileSync(join(root, 'grader/docs/UPDATING.md'), 'utf8')).toBe('## Version 77.9.0\n\n## Version 1.0.0\n');
 });
 
 test('accepts only a later version', () => {

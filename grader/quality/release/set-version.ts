@@ -14,7 +14,7 @@ export function requireLaterVersion(root: string, version: string): void {
     throw new UsageError(`Name one version that is later than ${current}: npm run release -- <major>.<minor>.<patch>`);
 }
 
-/** Sets the version in the manifests and the lock file, and above the upgrade notes that have none yet. */
+/** Sets the version in the manifests and the lock file. */
 export function setVersion(root: string, version: string): void {
   for (const path of ['package.json', 'grader/package.json', 'package-lock.json']) {
     editFile(join(root, path), (text) => {
@@ -24,9 +24,6 @@ export function setVersion(root: string, version: string): void {
       return `${JSON.stringify(manifest, null, 2)}\n`;
     });
   }
-  editFile(join(root, 'grader/docs/UPDATING.md'), (text) =>
-    text.replace(/^## Next version$/m, `## Version ${version}`),
-  );
 }
 
 export function editFile(file: string, change: (text: string) => string): void {
