@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
-import { loadCatalogue, type Catalogue } from '../../../diagnosis/load-mistakes.ts';
+import { loadCatalogue, type Catalogue, type LoadedChecklistItem } from '../../../diagnosis/load-mistakes.ts';
+import type { ManifestTest } from '../../../results/model.ts';
 import { LANGUAGE_WORKER, mistakesAsset, TYPES_ASSET } from '../../site/language/asset-names.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { collectTypes } from './collect-types.ts';
@@ -41,14 +42,28 @@ function compilerPlugin(root: string): Plugin {
   };
 }
 
-async function mistakeAssets(source: SiteSource): Promise<SiteFiles> {
+export async function mistakeAssets(source: SiteSource): Promise<SiteFiles> {
   const all = await loadCatalogue(source.workbook);
-  const assets = source.tasks.map(async ({ id }) => {
+  const assets = source.tasks.map(async ({ id, manifest }) => {
     const isForTask = ({ task }: { readonly task: string | null }): boolean => task === null || task === id;
-    const catalogue = { mistakes: all.mistakes.filter(isForTask), checklist: all.checklist.filter(isForTask) };
+    const catalogue = {
+      mistakes: all.mistakes.filter(isForTask),
+      checklist: checklistForTests(all.checklist.filter(isForTask), manifest.tests),
+    };
     return [mistakesAsset(id), await bundleCatalogue(source, catalogue)] as const;
   });
   return Object.fromEntries(await Promise.all(assets));
+}
+
+/** Leaves out the names of withheld tests, and the items that concern only those tests. */
+function checklistForTests(
+  checklist: readonly LoadedChecklistItem[],
+  published: readonly ManifestTest[],
+): readonly LoadedChecklistItem[] {
+  const isPublished = (key: string): boolean => published.some(({ name, title }) => key === name || key === title);
+  return checklist
+    .map((item) => (item.tests ? { ...item, tests: item.tests.filter(isPublished) } : item))
+    .filter(({ tests }) => tests?.length !== 0);
 }
 
 /** Returns a module that exports the catalogue's fields. */
