@@ -48,7 +48,7 @@ test.each(Object.entries(released.tasks))('%s keeps its file, designs and tests'
     .filter((name) => !task.manifest.tests.some((one) => one.name === name))
     .map(
       (name) =>
-        `task.json has no test “${REWORDED_TESTS[id]?.[name] ?? name}”. If you have reworded it, write "${name}": "<its new name>" under ${id} in grader/workbook/reworded-tests.ts, then run: npm run update -- outcomes gallery`,
+        `task.json has no test “${REWORDED_TESTS[id]?.[name] ?? name}”. If you have reworded it, write "${name}": "<its new name>" under ${id} in grader/workbook/reworded-tests.json, then run: npm run update -- outcomes gallery`,
     );
   expect(edits, edits.join('\n')).toEqual([]);
 });

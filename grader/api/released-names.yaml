@@ -799,7 +799,7 @@ harnessFiles:
   localize/events/timeline.ts: [Timeline]
   localize/findings.ts: [Story]
   localize/attempt.ts: [attempt]
-# The released names of the other tests are in workbook/reworded-tests.ts.
+# The released names of the other tests are in workbook/reworded-tests.json.
 tasks:
   task-01-log-replication:
     file: log-replication.ts

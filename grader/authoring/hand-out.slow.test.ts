@@ -252,7 +252,7 @@ test('recommends only commands that the edition can run, and says which tests it
   for (const { name, title = name, suite } of manifest.tests) {
     const listed = [name, title].filter((text) => read(`tasks/${id}/task.json`).includes(JSON.stringify(text)));
     expect(listed).toEqual(suite === 'unit' ? [title] : []);
-    expect(read('grader/workbook/reworded-tests.ts').includes(name), name).toBe(suite === 'unit');
+    expect(read('grader/workbook/reworded-tests.json').includes(name), name).toBe(suite === 'unit');
   }
   const help = await grade('play', '--help');
   expect(help.out).toContain('grade play task-01');

@@ -186,15 +186,19 @@ export function withPointsWithheld(task: Task, withheldPoints: number): Task {
   return withheldPoints > 0 ? { ...task, manifest: { ...task.manifest, withheldPoints } } : task;
 }
 
-/** Reduces the source of `REWORDED_TESTS` to these tasks' tests, because it would reveal the names of withheld ones. */
-function withRewordedTestsOf(tasks: readonly Task[], source: string): string {
+/** Reduces `REWORDED_TESTS` to these tasks' tests, because it would reveal the names of withheld ones. */
+function rewordedTestsOf(tasks: readonly Task[]): typeof REWORDED_TESTS {
   const table = tasks.map(({ id, manifest: { tests } }) => {
     const entries = Object.entries(REWORDED_TESTS[id] ?? {}).filter(([name]) =>
       tests.some((test) => test.name === name),
     );
     return [id, Object.fromEntries(entries)] as const;
   });
-  return source.replace(/= \{.*/s, () => `= ${JSON.stringify(Object.fromEntries(table), null, 2)};\n`);
+  return Object.fromEntries(table);
+}
+
+function formatJson(value: unknown): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
 }
 
 /** Returns the contents of the handout's plain files (those outside the archive), by path. */
@@ -224,7 +228,7 @@ async function collectPlainFiles(
   const sources = [...files].flatMap(([path, contents]) => (path.startsWith('grader/') ? [contents.toString()] : []));
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'), sources);
   for (const path of PACKED_SOURCES) files.set(path, await packSource(await readFile(join(root, path), 'utf8')));
-  files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
+  files.set('package.json', formatJson(manifest));
   if (isPackage) files.set('.gitignore', IGNORE_FILE);
   else await edit('package-lock.json', (text) => pruneLockFile(manifest, text));
   // Unpacking an update removes no file, so the compiler must skip any sources whose packages are not installed.
@@ -240,10 +244,10 @@ async function collectPlainFiles(
   });
   for (const page of LEARNER_MANUALS)
     await edit(page, (text) => adaptPage(hasAllTasks ? text : withTaskList(text, tasks)));
-  await edit('grader/workbook/reworded-tests.ts', (text) => withRewordedTestsOf(publishedTasks, text));
+  files.set('grader/workbook/reworded-tests.json', formatJson(rewordedTestsOf(publishedTasks)));
   for (const [i, { id, manifest }] of publishedTasks.entries()) {
     const written = withoutReleasedNames(manifest, REWORDED_TESTS[id] ?? {});
-    files.set(`${taskFolder(id)}/task.json`, `${JSON.stringify(written, null, 2)}\n`);
+    files.set(`${taskFolder(id)}/task.json`, formatJson(written));
     await edit(
       `${taskFolder(id)}/README.md`,
       createStatementAdapter({

@@ -19,6 +19,8 @@ const BUNDLED = new Set([
 ]);
 /** CommonJS packages to load with `require`. An `import` would first scan them for export names, which is slow. */
 const LOADED_BY_REQUIRE = new Set(['esbuild', 'ts-morph']);
+/** The JSON files in `grader/` that affect the bundle. The others are read at run time, or only by tests. */
+const JSON_SOURCES = new Set(['package.json', 'reworded-tests.json']);
 const REQUIRE_SHIM =
   "import { createRequire as createRequireOf } from 'node:module';\nconst require = createRequireOf(import.meta.url);";
 /** On Windows, a rename fails with these codes while a program such as a virus scanner has a file open. */
@@ -74,7 +76,7 @@ function hashSources(grader) {
 }
 
 function isSource(name) {
-  return (name.endsWith('.ts') && !name.endsWith('.test.ts')) || name.endsWith('.js') || name === 'package.json';
+  return (name.endsWith('.ts') && !name.endsWith('.test.ts')) || name.endsWith('.js') || JSON_SOURCES.has(name);
 }
 
 async function build(grader, cache, folder) {

@@ -9,11 +9,14 @@ const root = join(import.meta.dirname, '../..');
 test('texts use the straight apostrophe, except in the released names of tests', async () => {
   const names = (await discover(root)).tasks.flatMap(({ manifest }) => manifest.tests.map(({ name }) => name));
   const releasedNames = names.filter((name) => name.includes('’'));
-  const files = glob.sync(['README.md', 'grader/**/*.{ts,tsx,md}', 'tasks/**/*.{ts,md,json}', 'templates/**/*.hbs'], {
-    cwd: root,
-    // A seed gives the quiz sheet that it gave in earlier releases, character for character.
-    ignore: ['grader/**/*.test.ts', '**/node_modules', 'grader/study/quiz', 'grader/quality/quiz'],
-  });
+  const files = glob.sync(
+    ['README.md', 'grader/**/*.{ts,tsx,md}', 'grader/workbook/*.json', 'tasks/**/*.{ts,md,json}', 'templates/**/*.hbs'],
+    {
+      cwd: root,
+      // A seed gives the quiz sheet that it gave in earlier releases, character for character.
+      ignore: ['grader/**/*.test.ts', '**/node_modules', 'grader/study/quiz', 'grader/quality/quiz'],
+    },
+  );
   const lines = files.flatMap((file) =>
     readFileSync(join(root, file), 'utf8')
       .split('\n')

@@ -78,7 +78,7 @@ export interface TaskStep {
 export interface ManifestTest {
   /**
    * In `task.json`, the test's one name. Once loaded, its stable identifier, which machine formats use: a shipped test
-   * that was reworded has its released name here (`workbook/reworded-tests.ts`).
+   * that was reworded has its released name here (`workbook/reworded-tests.json`).
    */
   readonly name: string;
   /** What people see instead of `name`. The loader sets it for a reworded test. A course may also write it. */

@@ -10,6 +10,7 @@ import { takeSnapshot } from '../../workbook/snapshot.ts';
 const GRADER_FILES: FilePatterns = {
   required: [
     'grader/{api,diagnosis,harness,isolate,legacy,protocols,results,runner,support,workbook}/**/*.ts',
+    'grader/workbook/reworded-tests.json',
     // Stored results include diagrams, which are built from the report's view models.
     'grader/report/{diagram,views}/**/*.ts',
   ],
