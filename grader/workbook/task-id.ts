@@ -46,3 +46,8 @@ export function taskNumber(id: string): number | null {
   const digits = /^task-(\d+)/.exec(id)?.[1];
   return digits === undefined ? null : Number(digits);
 }
+
+/** A task's number, or an elective's id. */
+export function taskWord(id: string): string {
+  return String(taskNumber(id) ?? id);
+}

@@ -1,9 +1,9 @@
 import type { Task } from '../results/model.ts';
-import { isElective, taskNumber } from './task-id.ts';
+import { isElective, taskWord } from './task-id.ts';
 
 /** `Task 3` or `Elective`. */
 export function taskLabel({ id }: Task): string {
-  return isElective(id) ? 'Elective' : `Task ${taskNumber(id) ?? id}`;
+  return isElective(id) ? 'Elective' : `Task ${taskWord(id)}`;
 }
 
 /** Such as `Task 3: Commitment`. */

@@ -2,7 +2,7 @@ import { prepareNode, type PreparedNode } from '../../maelstrom/prepare-node.ts'
 import { escapeText } from '../../support/escape.ts';
 import { describeReplacedSolutions } from '../../report/views/view.ts';
 import { hasKeyValueNode } from '../../workbook/key-value-node.ts';
-import { shortId, taskNumber } from '../../workbook/task-id.ts';
+import { shortId, taskWord } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTask } from './resolve-tasks.ts';
 import { withReference } from './with-reference.ts';
@@ -51,7 +51,7 @@ export function requireWrittenServer({ task, stubs }: TaskNode): void {
 /** Says which parts of a running store are the learner's. */
 export function describeOwnCode({ task, compiledCode: { own = {} }, standIns }: TaskNode): readonly string[] {
   if (task.isReference) return ['The servers run the reference solution, and none of your code.'];
-  const numbers = Object.keys(own).map((id) => String(taskNumber(id) ?? id));
+  const numbers = Object.keys(own).map(taskWord);
   const earlier = numbers.length === 0 ? '' : `, and task${numbers.length > 1 ? 's' : ''} ${formatList(numbers)}`;
   const role = task.manifest.part === 'wholeRaft' ? 'is the whole server' : 'handles the requests';
   return [

@@ -4,7 +4,7 @@ import type { RunSetup } from '../../harness/protocol/stage.ts';
 import { serversMinOf, supportsByzantine, withByzantineServer } from '../../play/cluster-options.ts';
 import type { Task } from '../../results/model.ts';
 import { NODES_MAX } from '../../progress/played-run.ts';
-import { shortId, taskNumber } from '../../workbook/task-id.ts';
+import { shortId, taskWord } from '../../workbook/task-id.ts';
 import { formatList } from '../../harness/kernel/format-list.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { requireInteger } from '../options.ts';
@@ -28,7 +28,7 @@ export async function requirePlayable(session: Session, task: Pick<Task, 'id' | 
 async function formatAvailableTasks(session: Session, ids: readonly string[]): Promise<string> {
   const available = (await session.loadTasks()).tasks.filter(({ id }) => ids.includes(id));
   if (available.length === 0) return 'none in this workbook';
-  return formatList(available.map(({ id }) => String(taskNumber(id) ?? id)));
+  return formatList(available.map(({ id }) => taskWord(id)));
 }
 
 interface StageArguments {

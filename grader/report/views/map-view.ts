@@ -14,7 +14,7 @@ import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../harness/kernel/format-list.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { taskFolder, taskSubpath } from '../../workbook/task-folders.ts';
-import { isElective, shortId, taskNumber } from '../../workbook/task-id.ts';
+import { isElective, shortId, taskWord } from '../../workbook/task-id.ts';
 import { headlineOf } from './headline.ts';
 import { plannedStatus } from './planned-view.ts';
 import {
@@ -186,7 +186,7 @@ function commonFields(
     ...standing,
     id: shortId(id),
     folder: taskSubpath(id),
-    number: isElective(id) ? '+' : numberOf(id),
+    number: isElective(id) ? '+' : taskWord(id),
     title: escapeText(title),
     status: result && standing.state === 'planned' ? plannedStatus(result) : STATUS_TEXTS[standing.state],
     mayBePlanned: standing.state === 'planned' && result?.mayBeAttempted === true,
@@ -203,11 +203,7 @@ function describeReadiness(status: TaskStatus, statuses: readonly TaskStatus[]):
   const tasks = statuses.map(({ task }) => task);
   const missing = unmetPrerequisites(status, statuses);
   const waitsFor = missing.filter((id) => !missing.some((other) => transitivePrerequisites(other, tasks).has(id)));
-  return missing.length === 0 ? 'ready' : `after ${formatList(waitsFor.map(numberOf))}`;
-}
-
-function numberOf(id: string): string {
-  return String(taskNumber(id) ?? id);
+  return missing.length === 0 ? 'ready' : `after ${formatList(waitsFor.map(taskWord))}`;
 }
 
 function transitivePrerequisites(id: string, tasks: readonly Task[], found = new Set<string>()): ReadonlySet<string> {

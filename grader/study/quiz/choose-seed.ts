@@ -2,10 +2,11 @@ import { encodeSeed } from '../../harness/suite/seed-version.ts';
 import type { PracticeRecords } from '../../progress/weak-spots.ts';
 import type { Progress } from '../../results/model.ts';
 import type { CodeChange } from '../../workbook/code-change.ts';
+import { taskWord } from '../../workbook/task-id.ts';
 import { planQuiz } from './plan-quiz.ts';
 import { createQuiz, QUIZ_SEED_VERSION, type QuizRequest } from './quiz.ts';
 import { range } from './sampling.ts';
-import { selectVariants, taskWord, type Variant } from './variants.ts';
+import { selectVariants, type Variant } from './variants.ts';
 
 export const FRESH_SEED_LIMIT = 1_000_000_000;
 const CANDIDATES = 2000;

@@ -1,5 +1,5 @@
 import { UsageError } from '../../support/usage-error.ts';
-import { taskNumber } from '../../workbook/task-id.ts';
+import { taskWord } from '../../workbook/task-id.ts';
 import { correctTypo } from '../words.ts';
 
 export const TOPIC_NAMES = [
@@ -42,7 +42,7 @@ export const PROTOCOL_WORDS: Readonly<Record<string, readonly string[]>> = {
 const TASK_WORDS = ['1', '2', '3', '5', '6', '8', '10', '11', '12', '13', '14', '17', '19', '20', 'view-change'];
 
 export function hasQuiz(task: string): boolean {
-  return TASK_WORDS.includes(String(taskNumber(task) ?? task));
+  return TASK_WORDS.includes(taskWord(task));
 }
 
 /** The words that the help and the shell's completion offer. */

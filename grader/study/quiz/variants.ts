@@ -1,6 +1,6 @@
 import type { Random } from '../../harness/kernel/random.ts';
 import type { CodeChange } from '../../workbook/code-change.ts';
-import { taskNumber } from '../../workbook/task-id.ts';
+import { taskWord } from '../../workbook/task-id.ts';
 import type { QuizQuestion } from './question.ts';
 import { PROTOCOL_WORDS, TOPIC_NAMES, TOPICS, type TopicName } from './quiz-topics.ts';
 import { committedQuestion, preparedQuestion } from './topics/certificates.ts';
@@ -69,11 +69,6 @@ function changeVariant(change: CodeChange): Variant {
     change: name,
     draw: () => changeQuestion(change),
   };
-}
-
-/** A task's number, or an elective's id. */
-export function taskWord(id: string): string {
-  return String(taskNumber(id) ?? id);
 }
 
 /** Words add up, except that protocols and tasks narrow `changes` and `quorums` if no other topic is named. */
