@@ -6,6 +6,11 @@ export function proposerOf(height: number, round: number, validators: readonly N
   return validators[(height - 1 + round) % validators.length] as NodeId;
 }
 
+/** Adds up the validators' voting power. An unknown id has none. */
+export function powerOf(powers: Readonly<Record<NodeId, number>>, validators: Iterable<NodeId>): number {
+  return [...validators].reduce((sum, id) => sum + (powers[id] ?? 0), 0);
+}
+
 /**
  * Whether `power` exceeds two thirds of the total voting power. Any two such sets share more than one third, and so a
  * correct validator. Buchman, Kwon & Milosevic 2018, §2.1.

@@ -1,4 +1,5 @@
 import type { BeginEvent } from '../../harness/trace/typed-events.ts';
+import { powerOf } from './accessors.ts';
 import type { ValidatorState } from './state.ts';
 
 /**
@@ -12,8 +13,8 @@ export function explainExcessFaults({
   const correct = Object.keys(states).filter((id) => !(id in adversaries));
   const config = states[correct[0] ?? '']?.['config'] as ValidatorState['config'] | undefined;
   if (!config) return undefined;
-  const powerOf = (ids: readonly string[]): number => ids.reduce((sum, id) => sum + (config.powers[id] ?? 0), 0);
-  if (3 * powerOf(Object.keys(adversaries)) < powerOf(Object.keys(config.powers))) return undefined;
+  const { powers } = config;
+  if (3 * powerOf(powers, Object.keys(adversaries)) < powerOf(powers, Object.keys(powers))) return undefined;
   const reaction = `${correct.join(' and ')} ${correct.length === 1 ? 'reacts' : 'react'}`;
   return `This test may exceed the limit of a third, because it checks only how ${reaction}.`;
 }

@@ -7,7 +7,7 @@ import {
   type TendermintMessage,
   type TendermintVote,
 } from './messages.ts';
-import { isQuorum } from './accessors.ts';
+import { isQuorum, powerOf } from './accessors.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
@@ -173,7 +173,7 @@ class TendermintObserver extends TraceReader<TendermintTypes> implements Tenderm
     return Math.max(
       -1,
       ...[...rounds]
-        .filter(([round, voters]) => round < before && isQuorum(this.#powerOf(voters), this.#totalPower))
+        .filter(([round, voters]) => round < before && isQuorum(powerOf(this.#powers, voters), this.#totalPower))
         .map(([round]) => round),
     );
   }
@@ -194,20 +194,16 @@ class TendermintObserver extends TraceReader<TendermintTypes> implements Tenderm
 
   #recordDecision(node: NodeId, { height, id }: { readonly height: number; readonly id: string }): void {
     const rounds = [...this.#votersByRound(this.#historyOf(node), 'precommit', height, id).values()];
-    const inAll = this.#powerOf(new Set(rounds.flatMap((voters) => [...voters])));
+    const inAll = powerOf(this.#powers, new Set(rounds.flatMap((voters) => [...voters])));
     this.decisions.push({
       ...this.at(node),
-      inOne: Math.max(0, ...rounds.map((voters) => this.#powerOf(voters))),
+      inOne: Math.max(0, ...rounds.map((voters) => powerOf(this.#powers, voters))),
       inAll,
       total: this.#totalPower,
     });
   }
 
   get #totalPower(): number {
-    return this.#powerOf(new Set(Object.keys(this.#powers)));
-  }
-
-  #powerOf(voters: ReadonlySet<NodeId>): number {
-    return [...voters].reduce((sum, voter) => sum + (this.#powers[voter] ?? 0), 0);
+    return powerOf(this.#powers, Object.keys(this.#powers));
   }
 }

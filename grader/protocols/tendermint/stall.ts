@@ -13,7 +13,7 @@ import {
 import { digest } from '../../harness/signing/digest.ts';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { authenticated } from '../pbft/stall.ts';
-import { idText, isQuorum, proposerOf, timerNameOf } from './accessors.ts';
+import { idText, isQuorum, powerOf, proposerOf, timerNameOf } from './accessors.ts';
 import { isValidValue, validatorsOf } from './assemble.ts';
 import { isPastLastHeight, messagesIn } from './gossip.ts';
 import { isTendermintMessage, type Step } from './messages.ts';
@@ -64,12 +64,10 @@ function findOwedAction(
     round,
     config: { powers },
   } = state;
-  const powerOf = (ids: readonly string[]): number =>
-    [...new Set(ids)].reduce((sum, one) => sum + (powers[one] ?? 0), 0);
   const ofType = (type: string, inRound: unknown = round): readonly Delivery[] =>
     ofHeight.filter(({ content }) => content['type'] === type && content['round'] === inRound);
   const hasQuorum = (votes: readonly Delivery[]): boolean =>
-    isQuorum(powerOf(votes.map(({ from }) => from)), powerOf(Object.keys(powers)));
+    isQuorum(powerOf(powers, new Set(votes.map(({ from }) => from))), powerOf(powers, Object.keys(powers)));
   const hasQuorumFor = (type: string, valueId: string | null, inRound?: unknown): boolean =>
     hasQuorum(ofType(type, inRound).filter(({ content }) => content['id'] === valueId));
   const hasSent = (type: string): boolean => ofType(type).some(({ from }) => from === id);

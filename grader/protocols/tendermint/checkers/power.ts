@@ -1,6 +1,6 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import { isQuorum } from '../accessors.ts';
+import { isQuorum, powerOf } from '../accessors.ts';
 import type { BeginEvent } from '../../../harness/trace/typed-events.ts';
 
 /** Each validator's voting power, and which validators are faulty. */
@@ -21,8 +21,4 @@ export function validatorSetOf({ states, adversaries = {} }: BeginEvent): Valida
 /** Whether the correct `voters` and all faulty validators together hold more than two thirds of the power. */
 export function mayBeQuorum({ powers, faulty }: ValidatorSet, voters: readonly NodeId[]): boolean {
   return isQuorum(powerOf(powers, [...voters, ...faulty]), powerOf(powers, Object.keys(powers)));
-}
-
-function powerOf(powers: ValidatorSet['powers'], nodes: readonly NodeId[]): number {
-  return nodes.reduce((sum, node) => sum + (powers[node] ?? 0), 0);
 }
