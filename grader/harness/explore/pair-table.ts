@@ -1,4 +1,5 @@
 export const ABSENT = -1;
+const INITIAL_SLOTS = 1024;
 
 /**
  * A hash map from pairs of non-negative integers to non-negative integers. Uses open addressing in one typed array, so
@@ -6,14 +7,9 @@ export const ABSENT = -1;
  */
 export class PairTable<A extends number = number, B extends number = number, Value extends number = number> {
   /** Three integers per slot: the pair, and its value + 1 (0 marks an empty slot). */
-  #slots: Int32Array;
-  #mask: number;
+  #slots = new Int32Array(3 * INITIAL_SLOTS);
+  #mask = INITIAL_SLOTS - 1;
   #size = 0;
-
-  constructor(slots = 1024) {
-    this.#slots = new Int32Array(3 * slots);
-    this.#mask = slots - 1;
-  }
 
   get(a: A, b: B): Value | typeof ABSENT {
     const slots = this.#slots;

@@ -4,13 +4,9 @@ import type { Plain } from '../../harness/node/plain.ts';
 
 /**
  * Brute-force linearizability check without memoization (Wing and Gong 1993). Tries every order that real time allows,
- * with and without the operations that never returned. Calls `onTry` for each attempted placement.
+ * with and without the operations that never returned.
  */
-export function isLinearizableByBruteForce(
-  operations: readonly Operation[],
-  specification: Specification,
-  onTry?: () => void,
-): boolean {
+export function isLinearizableByBruteForce(operations: readonly Operation[], specification: Specification): boolean {
   const { initial, apply, accepts, keyOf } = specification;
   const isAccepted = ({ call, returnedAt, result }: Operation, got: Plain): boolean =>
     returnedAt === undefined || (accepts ? accepts(call, got, result) : isEqual(got, result));
@@ -19,7 +15,6 @@ export function isLinearizableByBruteForce(
     const firstReturn = Math.min(...remaining.map(({ returnedAt }) => returnedAt ?? Infinity));
     return remaining.some((next) => {
       if (next.invokedAt > firstReturn) return false;
-      onTry?.();
       const key = keyOf?.(next.call) ?? '';
       const { state, result } = apply(states.has(key) ? states.get(key) : initial, next.call);
       return (
