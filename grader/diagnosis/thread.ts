@@ -7,6 +7,7 @@ import type { FoundTypeError, RunResult, TaskResult } from '../results/model.ts'
 import { replaceTypeErrors } from '../results/type-errors.ts';
 import { checkoutUrl } from '../support/checkout-url.ts';
 import { loadWithCodeCache } from '../support/code-cache.ts';
+import { messageOf } from '../support/message-of.ts';
 import { diagnose } from './diagnose.ts';
 import type { DiagnosisRequest, DiagnosisResponse } from './diagnosis-worker.ts';
 import { loadMistakes } from './load-mistakes.ts';
@@ -75,6 +76,6 @@ async function diagnoseRun(
   try {
     return { diagnosed: await diagnose(result, { root, mistakes: await mistakes, typeErrors }) };
   } catch (error) {
-    return { problem: error instanceof Error ? error.message : String(error) };
+    return { problem: messageOf(error) };
   }
 }

@@ -1,5 +1,6 @@
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { RunResult, Task } from '../results/model.ts';
+import { messageOf } from '../support/message-of.ts';
 import type { Backend } from './backend.ts';
 import { createLedger } from './parent/ledger.ts';
 import { defaultLimits, suiteProcessLimits, type Limits } from './limits.ts';
@@ -72,7 +73,7 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
         await compiler
       )();
     } catch (error) {
-      return { graderError: error instanceof Error ? error.message : String(error) };
+      return { graderError: messageOf(error) };
     }
   };
   /** The latest compilation. Only `grade` recompiles, because a run in progress may still load the output files. */

@@ -1,3 +1,4 @@
+import { capitalize } from '../kernel/capitalize.ts';
 import { isClient, type Message, type NodeEvent, type NodeId } from '../node/node.ts';
 import { action, fieldChange, type StateChange } from '../protocol/state-change.ts';
 import { inlineValue } from '../protocol/value-text.ts';
@@ -97,7 +98,7 @@ function phrase(node: NodeId, label: string, detail = ''): LabelledDescription {
 }
 
 function statement(headline: string, label = headline): LabelledDescription {
-  return { headline, label, opening: { kind: 'statement', text: label.charAt(0).toUpperCase() + label.slice(1) } };
+  return { headline, label, opening: { kind: 'statement', text: capitalize(label) } };
 }
 
 export function formatTrigger(node: NodeId, event: NodeEvent): string {

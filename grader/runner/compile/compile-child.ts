@@ -1,4 +1,5 @@
 import { transform } from 'esbuild';
+import { messageOf } from '../../support/message-of.ts';
 import type { CompileResult } from './compile-source.ts';
 import { compileSubmission, type SubmissionTarget } from './compile-submission.ts';
 
@@ -24,6 +25,6 @@ async function handleRequest(target: SubmissionTarget): Promise<void> {
   } catch (error) {
     // esbuild's service process doesn't restart after a crash. If it is dead, exit so that the parent replaces us.
     await transform('').catch(() => process.exit(1));
-    send({ error: error instanceof Error ? error.message : String(error) });
+    send({ error: messageOf(error) });
   }
 }
