@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import type { NodeInit, HostedNode } from '../harness/cluster/hosted-node.ts';
 import { encode } from '../harness/kernel/codec.ts';
+import { getOrCreate } from '../harness/kernel/get-or-create.ts';
 import {
   failureOfTermination,
   notRunAfterLoading,
@@ -85,12 +86,7 @@ export class ChildCodeHost implements CodeHost {
   load(instance: Instance): Promise<LoadFault | undefined> {
     if (this.#fatalError) return Promise.reject(this.#fatalError);
     const connection = this.#connect();
-    let loading = this.#loading.get(instance);
-    if (!loading) {
-      loading = this.#load(connection, instance);
-      this.#loading.set(instance, loading);
-    }
-    return loading;
+    return getOrCreate(this.#loading, instance, () => this.#load(connection, instance));
   }
 
   openNode(instance: Instance, init: NodeInit, swapped?: string): Promise<HostedNode> {

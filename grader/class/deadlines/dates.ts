@@ -1,4 +1,5 @@
 import { DateTime, Info, type TokenParser, type Zone } from 'luxon';
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { nullIfInvalid, UsageError } from '../../support/usage-error.ts';
 
 /** A time as it was written. */
@@ -155,8 +156,7 @@ const parsers = new Map<string, TokenParser>();
 
 function parseWithFormats(text: string, formats: readonly string[], locale: string): readonly DateTime[] {
   return formats.map((format) => {
-    const parser = parsers.get(locale + format) ?? DateTime.buildFormatParser(format, { locale });
-    parsers.set(locale + format, parser);
+    const parser = getOrCreate(parsers, locale + format, () => DateTime.buildFormatParser(format, { locale }));
     return DateTime.fromFormatParser(text, parser, { locale, zone: 'UTC' });
   });
 }

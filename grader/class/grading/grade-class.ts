@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { diagnose } from '../../diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
@@ -255,9 +256,7 @@ async function openSubmission(
     if (kept) return { id, tasks: attempted, settle: () => kept, settleWithoutTests };
   }
   const addJob = (task: Task, print: string): void => {
-    const job = jobs.get(print) ?? { task, print, owners: new Set() };
-    jobs.set(print, job);
-    job.owners.add(pending);
+    getOrCreate(jobs, print, () => ({ task, print, owners: new Set<PendingSubmission>() })).owners.add(pending);
   };
   const pending = {
     id,

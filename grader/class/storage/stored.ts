@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { jsonWithRelativePaths } from '../../report/json.ts';
 import type { SubmissionTiming } from '../uploads/attempt.ts';
@@ -122,8 +123,7 @@ export async function readCurrent(
   // Identical files share their tests' results in memory.
   const testsByFingerprint = new Map<string, TaskResult['tests']>();
   const share = (task: StoredTask): StoredTask => {
-    const tests = testsByFingerprint.get(task.print) ?? task.result.tests;
-    testsByFingerprint.set(task.print, tests);
+    const tests = getOrCreate(testsByFingerprint, task.print, () => task.result.tests);
     return { ...task, result: { ...task.result, tests } };
   };
   // One at a time: a large class has more files than a process may open.

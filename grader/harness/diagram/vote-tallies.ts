@@ -1,3 +1,4 @@
+import { getOrCreate } from '../kernel/get-or-create.ts';
 import type { ReceivedVote } from '../protocol/diagram-adapter.ts';
 import type { Tally } from './diagram.ts';
 
@@ -13,11 +14,10 @@ export class VoteTallies {
 
   record(node: string, { place, value, voter }: ReceivedVote): void {
     if (!this.#orderByPlace.has(place)) this.#orderByPlace.set(place, this.#orderByPlace.size);
-    const places = this.#votes.get(node) ?? new Map<string, Map<string, string[]>>();
-    const values = places.get(place) ?? new Map<string, string[]>();
-    const voters = values.get(value) ?? [];
+    const places = getOrCreate(this.#votes, node, () => new Map());
+    const values = getOrCreate(places, place, () => new Map());
+    const voters = getOrCreate(values, value, () => []);
     if (!voters.includes(voter)) voters.push(voter);
-    this.#votes.set(node, places.set(place, values.set(value, voters)));
   }
 
   forget(node: string): void {

@@ -10,6 +10,7 @@ import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';
 import { resetStepLimits } from '../cluster/step-limits.ts';
 import { setActiveTrialCalls, TrialCalls, trialModule } from '../cluster/trial.ts';
+import { getOrCreate } from '../kernel/get-or-create.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeProgram } from '../node/node.ts';
@@ -87,12 +88,7 @@ export class RealmCodeHost implements CodeHost {
   }
 
   load(instance: Instance): Promise<LoadFault | undefined> {
-    let loading = this.#loading.get(instance);
-    if (!loading) {
-      loading = this.#load(instance);
-      this.#loading.set(instance, loading);
-    }
-    return loading;
+    return getOrCreate(this.#loading, instance, () => this.#load(instance));
   }
 
   openNode(instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode> {
@@ -219,23 +215,18 @@ export class RealmCodeHost implements CodeHost {
   }
 
   #reference(task: string): Promise<LoadedModule> {
-    let loading = this.#references.get(task);
-    if (!loading) {
+    return getOrCreate(this.#references, task, () => {
       const load = this.#submission.references[task];
       if (!load) throw new Error(`No reference solution for ${task}`);
-      loading = load();
-      this.#references.set(task, loading);
-    }
-    return loading;
+      return load();
+    });
   }
 
   #node(instance: Instance, stack?: string): NodeProgram<object> {
     const key = `${instance} ${stack ?? ''}`;
     const factory = nodeFactoryOf(this.#submission.part);
     const { parts } = this.#get(instance);
-    const node = this.#nodes.get(key) ?? withCheckedTimers(factory.programOf(parts, stack), factory, parts);
-    this.#nodes.set(key, node);
-    return node;
+    return getOrCreate(this.#nodes, key, () => withCheckedTimers(factory.programOf(parts, stack), factory, parts));
   }
 
   /** Returns the learner's node program with the part of `task` replaced by its reference. */

@@ -1,4 +1,5 @@
 import { formatList } from '../../harness/kernel/format-list.ts';
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import type { ExampleLine } from '../../harness/suite/outcome.ts';
@@ -104,9 +105,7 @@ function describeActions(actions: readonly Action[]): readonly string[] {
   const groups = new Map<string, { readonly action: Action; readonly nodes: Set<NodeId> }>();
   for (const action of actions) {
     const key = `${action.verb[0]} ${action.object}`;
-    const group = groups.get(key) ?? { action, nodes: new Set<NodeId>() };
-    group.nodes.add(action.node);
-    groups.set(key, group);
+    getOrCreate(groups, key, () => ({ action, nodes: new Set<NodeId>() })).nodes.add(action.node);
   }
   return [...groups.values()].map(
     ({ action: { verb, object }, nodes }) =>

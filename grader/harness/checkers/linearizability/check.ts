@@ -79,9 +79,7 @@ export function groupByKey(
   const keys = new Map<string, Operation[]>();
   for (const operation of operations) {
     const key = keyOf?.(operation.call) ?? '';
-    const history = keys.get(key);
-    if (history) history.push(operation);
-    else keys.set(key, [operation]);
+    getOrCreate(keys, key, () => []).push(operation);
   }
   return keys;
 }

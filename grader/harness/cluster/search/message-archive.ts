@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Envelope } from '../fleet-environment.ts';
@@ -17,11 +18,10 @@ export class MessageArchive {
 
   add(message: ArchivedMessage): void {
     const { to, label } = message.envelope;
-    const kinds = this.#messages.get(to) ?? new Map<string, ArchivedMessage[]>();
+    const kinds = getOrCreate(this.#messages, to, () => new Map());
     const kind = `${message.isDelivered} ${label}`;
-    const messages = kinds.get(kind) ?? [];
+    const messages = getOrCreate(kinds, kind, () => []);
     messages.push(message);
-    this.#messages.set(to, kinds.set(kind, messages));
   }
 
   /** Draws a few consecutive messages of each of some kinds. The first and the last ones are the likeliest. */

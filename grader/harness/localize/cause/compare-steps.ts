@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { isEqual, isRecord, isObject } from '../../kernel/plain.ts';
 import type { EmittedEffect, TraceEvent } from '../../trace/events.ts';
 import { comparableValue } from '../../protocol/value-text.ts';
@@ -431,9 +432,7 @@ function joinPhrases(all: readonly Phrase[]): string {
   const kinds = new Map<string, { readonly act: Phrase; readonly to: string[] }>();
   for (const act of all) {
     const [before, to, after] = act;
-    const kind = kinds.get(`${before} ${after}`) ?? { act, to: [] };
-    kind.to.push(to);
-    kinds.set(`${before} ${after}`, kind);
+    getOrCreate(kinds, `${before} ${after}`, () => ({ act, to: [] })).to.push(to);
   }
   return [...kinds.values()]
     .map(({ act: [before, , after], to }) =>

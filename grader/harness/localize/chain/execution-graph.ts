@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Execution, Operand, Recording, StateChange } from '../recorder/recording.ts';
 import { overlaps, type StatePath } from '../recorder/state-paths.ts';
@@ -40,7 +41,7 @@ export class ExecutionGraph {
       };
       this.steps.push(step);
       if (this.isInterrupted(step)) this.#interrupted.push(step);
-      if (!this.#byCall.get(step.call)?.push(step)) this.#byCall.set(step.call, [step]);
+      getOrCreate(this.#byCall, step.call, () => []).push(step);
     }
   }
 

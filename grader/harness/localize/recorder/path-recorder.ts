@@ -1,5 +1,6 @@
 import type { Effect } from '../../cluster/hosted-node.ts';
 import { setStepObserver, type StepObserver } from '../../cluster/step-observer.ts';
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { clip } from '../../protocol/value-text.ts';
@@ -290,9 +291,7 @@ class PathRecorder implements StepObserver {
   }
 
   #historyOf(node: NodeId | undefined): StateHistory {
-    const history = this.#histories.get(node) ?? new StateHistory();
-    this.#histories.set(node, history);
-    return history;
+    return getOrCreate(this.#histories, node, () => new StateHistory());
   }
 
   /** Copies the state, and adds it to the node's history. */

@@ -1,4 +1,5 @@
 import type { Run } from '../../cluster/simulation.ts';
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { Milliseconds, NodeId } from '../../node/node.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 
@@ -23,8 +24,7 @@ export function turnsByNode({ trace: { events }, error }: Run): ReadonlyMap<Node
   const turns = new Map<NodeId, RunTurn[]>();
   const restarts = new Map<NodeId, number>();
   const add = (node: NodeId, kind: string, number: number, step: RunStep): void => {
-    const own = turns.get(node) ?? [];
-    turns.set(node, own);
+    const own = getOrCreate(turns, node, () => []);
     if (kind === 'durable') own.at(-1)?.steps.push(step);
     else own.push({ number: kind === 'start' ? restarts.get(node) : number, isStart: kind === 'start', steps: [step] });
   };
