@@ -67,6 +67,7 @@ export interface EvidenceSignal {
  *
  * Negative weights count equally strongly against it. A mistake is suggested if its matching signals sum to at least 3
  * and include a positive `EvidenceSignal`, and if the counterexample alone matches a signal that is not negative.
+ * Unless it is the best match, the counterexample alone must also give it that sum.
  */
 export type Weight = -4 | -3 | -2 | -1 | 0 | 1 | 2 | 3 | 4;
 

@@ -22,7 +22,8 @@ export const classOptions = {
   tasks: {
     type: 'string',
     requiresArg: true,
-    describe: 'The tasks that make up a full mark, such as 3,4 or all,membership (first run: all numbered tasks)',
+    describe:
+      'The tasks that make up a full mark, such as 3,4 or all,membership (first run: the numbered tasks that anybody has begun)',
   },
   people: {
     type: 'string',
