@@ -130,13 +130,15 @@ test(`at least ${RETOLD_RUNS_MIN} stories are told by the current narrator`, () 
   expect(retold.length, 'Make retell.ts tell a run as a grading does').toBeGreaterThanOrEqual(RETOLD_RUNS_MIN);
 });
 
-test("README.md quotes its draft's screen", async () => {
+test("README.md quotes its draft's screen and first hint", async () => {
   const file = join(root, 'README.md');
-  const block = /(?<=^## What a failure looks like\n[^`]*^```\n)[^]*?(?=^```$)/m;
+  const screenBlock = /(?<=^## What a failure looks like\n[^`]*^```\n)[^]*?(?=^```$)/m;
+  const hintBlock = /(?<=^If you are stuck.*\n\n```\n)[^]*?(?=^```$)/m;
   const readme = readFileSync(file, 'utf8');
-  expect(readme).toMatch(block);
-  const { screen } = await outputsOf(readmeDraft);
+  for (const block of [screenBlock, hintBlock]) expect(readme).toMatch(block);
+  const { screen, hints } = await outputsOf(readmeDraft);
   // It leaves out the task's heading and the commands.
   const [failure] = /^✗[^]*\n(?=\n +npx grade hint)/m.exec(screen) ?? expect.fail(`No failure is shown:\n${screen}`);
-  await expect(readme.replace(block, () => failure)).toMatchFileSnapshot(file);
+  const [hint] = /^[^]*\n(?=\n +The next hint)/.exec(hints[0] ?? '') ?? expect.fail('There is only one hint.');
+  await expect(readme.replace(screenBlock, () => failure).replace(hintBlock, () => hint)).toMatchFileSnapshot(file);
 });
