@@ -532,7 +532,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
-    step: 4,
+    step: 3,
     edits: [
       {
         find: "clusterSize) state.role = 'leader';",

@@ -249,6 +249,7 @@ test('becomes a candidate, persists its own vote, and asks every peer', async ()
     rows: [
       {
         name: 'one timeout both starts and wins the election of a single server',
+        tags: ['wins-alone'],
         servers: ['S1'],
         state: { currentTerm: 4, log: commonLog },
         calls: [{ call: 'startElection' }],

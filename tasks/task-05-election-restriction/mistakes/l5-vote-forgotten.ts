@@ -16,6 +16,7 @@ function forgetsVote({ rows }: Evidence): boolean {
   const failures = [
     ...rows({ test: oneVoteTest, withoutTag: 'vote-initially-available' }),
     ...rows({ tag: 'after-replies' }),
+    ...rows({ tag: 'wins-alone' }),
   ].filter((row) => !comparesLogs(row));
   const ignoresVotedFor = failures.some((row) => isWronglyGranted(row) && row.tags.includes('second-candidate'));
   return (
