@@ -2,7 +2,7 @@
 
 import { ballotText, canonicalText, drawCluster, drawCounter, drawList, drawRisingBallot } from '#harness/suite';
 import { edgeValues, findAcceptorProblem, inSteps, isBelowBallot, orderOf } from '#harness/suite';
-import { paxosRules, paxosSpace, plainProblem, swarm, table, wrong } from '#harness/suite';
+import { paxosRules, paxosSpace, plainProblem, swarm, table, tagged, wrong } from '#harness/suite';
 import type { Call, CheckResult, FuzzTarget, Random, RowStep } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { drawAttemptsRow } from './attempt-rows.ts';
@@ -92,7 +92,7 @@ export const ballotTarget = (drawRound: RoundGenerator): FuzzTarget => ({
     const ids = random.chance(0.1) ? Array.from({ length: 99 }, (_, i) => `${prefix}${i + 1}`) : [firstId, secondId];
     await table({
       rule: paxosRules.ballots,
-      rows: [row, uniqueBallotsRow([random.pick([seenBallot, null])], ids)],
+      rows: [tagged('generated', row), tagged('generated', uniqueBallotsRow([random.pick([seenBallot, null])], ids))],
       once: true,
     });
   },

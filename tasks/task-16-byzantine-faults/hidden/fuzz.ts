@@ -2,7 +2,7 @@
 
 import { classOf, classRow, drawAdversaries, drawCounter, drawList, drawMessage, drawWrapperRow } from '#harness/suite';
 import { edgeValues, faultsRules, loneAttack, property, replicasOf } from '#harness/suite';
-import { results, sendsOver, shuffled, table, wireRows } from '#harness/suite';
+import { results, sendsOver, shuffled, table, tagged, wireRows } from '#harness/suite';
 import type { FuzzTarget, Random, Row } from '#harness/suite';
 import type { Behaviour, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
 
@@ -112,7 +112,8 @@ export const checksumTarget: FuzzTarget = {
     const link = { peer: random.pick(['S3', 'S4', 'S5']), bits: [random.between(0, 15), random.between(16, 30)] };
     const rule = faultsRules.checksum;
     const sent = await results<object>({ rule, state: {}, calls: [sendsOver(messages, link.peer)] });
-    await table({ rule, rows: wireRows(messages, sent, link), once: true });
+    const rows = wireRows(messages, sent, link).map((row) => tagged('generated', row));
+    await table({ rule, rows, once: true });
   },
 };
 
