@@ -624,19 +624,19 @@ test('announces any value once, when a majority has voted for it', () =>
         ),
       ),
       votesRow({
+        name: 'the only acceptor accepts',
+        servers: ['S1'],
+        votes: [['S1', ballot1, 'v']],
+        chosen: { v: 'v' },
+        because: 'One out of one is a majority, so the first vote for a value can also be the last.',
+      }),
+      votesRow({
         name: 'the votes of all three acceptors arrive at once',
         // The second pass starts here. It reveals a value kept outside the state only if the first row has another.
         votes: threeAcceptors.map((from) => [from, ballot1, 'w']),
         areOverlapping: true,
         chosen: { v: 'w' },
         because: 'The value must be announced exactly once, even if another vote arrives during an await.',
-      }),
-      votesRow({
-        name: 'the only acceptor accepts',
-        servers: ['S1'],
-        votes: [['S1', ballot1, 'v']],
-        chosen: { v: 'v' },
-        because: 'One out of one is a majority, so the first vote for a value can also be the last.',
       }),
     ],
   }));
