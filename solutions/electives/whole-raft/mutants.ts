@@ -1297,7 +1297,8 @@ export const mutants: Mutants = [
   },
   {
     about: 'answers every acknowledgement with a request',
-    step: 2,
+    // It has no step, because the messages also exceed the limit in step 1's run of 20 seconds.
+    killedBy: ['is not misled by late and duplicated messages'],
     edits: [
       {
         find: 'if (stored <= matched) return;',
