@@ -14,7 +14,8 @@ test.for(sample(tasks, 3))('a mistake in $id gets ascending listings of its own 
   const { failure } = await gradeCode(task.id, code, { options, wanted: () => true });
   const { excerpt = [] } = failure?.path ?? {};
   const lines = listedLines(failure);
-  if (!failure?.place && !failure?.rows) return expect(lines).toEqual([]);
+  // The example of task 16 is a script that the learner wrote, so no code is listed.
+  if (failure?.isScript || (!failure?.place && !failure?.rows)) return expect(lines).toEqual([]);
   expect(excerpt.filter(({ isDeciding }) => isDeciding)).toHaveLength(1);
   for (const listing of excerpt) expect(listing.lines).toEqual(listing.lines.toSorted((a, b) => a.line - b.line));
   expect(lines.flatMap(({ notes }) => notes)).not.toEqual([]);
