@@ -3,6 +3,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /** The test files that take a minute or more, the longest first. */
 const LONG_TESTS: readonly string[] = [
   'grader/quality/shipped-tasks.slow.test.ts',
+  'grader/quality/gallery/claims.slow.test.ts',
   'grader/quality/gallery/gallery.slow.test.ts',
   'grader/web/build/site/task-page.slow.test.ts',
   'grader/web/build/site/same-results.slow.test.ts',
