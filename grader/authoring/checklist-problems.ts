@@ -1,5 +1,6 @@
 import type { LoadedChecklistItem } from '../diagnosis/load-mistakes.ts';
 import type { Task } from '../results/model.ts';
+import { hasNameOrTitle } from '../results/test-title.ts';
 
 /** Reports the steps, functions and tests that a task's checklist names, but that the task doesn't have. */
 export function checklistProblems(
@@ -7,7 +8,7 @@ export function checklistProblems(
   checklist: readonly LoadedChecklistItem[],
 ): readonly string[] {
   const { steps = [], exports } = manifest;
-  const isTest = (key: string): boolean => manifest.tests.some(({ name, title }) => key === name || key === title);
+  const isTest = (key: string): boolean => manifest.tests.some((test) => hasNameOrTitle(test, key));
   return checklist
     .filter(({ task }) => task === id)
     .flatMap(({ file, title, step = 0, affects = [], tests = [] }) =>

@@ -2,6 +2,7 @@ import type { FailedTestResult } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
 import { failsRowsOfMutant } from '../results/mutant-outcome.ts';
 import { isFaultyPlace } from '../results/place.ts';
+import { hasNameOrTitle } from '../results/test-title.ts';
 import { sum } from '../support/sum.ts';
 import type { ChecklistItem } from './checklist.ts';
 import type { Catalogue, LoadedMistake } from './load-mistakes.ts';
@@ -29,7 +30,7 @@ export function mistakesToCheck(
   const isInStep = (one: ChecklistItem): boolean => one.step === undefined || one.step === step;
   const items = checklist
     .filter(isPossible)
-    .filter((item) => item.tests?.some((key) => key === test.name || key === test.title) ?? isInStep(item));
+    .filter((item) => item.tests?.some((key) => hasNameOrTitle(test, key)) ?? isInStep(item));
   const catalogued = mistakes.filter(
     (mistake) => mistake.task !== null && isPossible(mistake) && isInStep(mistake) && fitsRows(mistake, result, test),
   );

@@ -2,6 +2,7 @@ import { constants } from 'node:fs';
 import { lstat, open, writeFile } from 'node:fs/promises';
 import { backUp } from './backup.ts';
 import { differingLines } from '../support/differing-lines.ts';
+import { messageOf } from '../support/message-of.ts';
 import { replaceFile } from '../support/replace-file.ts';
 import { isReleasedStarter, normalizeText } from '../workbook/released-starters.ts';
 
@@ -56,7 +57,7 @@ async function attempt(errorPrefix: string, work: () => Promise<string | null>):
   try {
     return { backup: await work() };
   } catch (error) {
-    return { problem: `${errorPrefix} (${error instanceof Error ? error.message : String(error)}).` };
+    return { problem: `${errorPrefix} (${messageOf(error)}).` };
   }
 }
 

@@ -7,6 +7,10 @@ export function titleOf({ name, title }: Titled): string {
   return title ?? name;
 }
 
+export function hasNameOrTitle({ name, title }: Titled, key: string): boolean {
+  return key === name || key === title;
+}
+
 /** Returns the title of the test with this name. */
 export function titleNamed(name: string, tests: readonly Titled[]): string {
   return titleOf(tests.find((test) => test.name === name) ?? { name });
@@ -20,7 +24,7 @@ export function nameOfTest(key: string, tests: readonly Titled[]): string {
 /** Returns the tests that `--test` selects: those with this exact title or name, or else those that contain it. */
 export function findTests<Test extends Titled>(query: string, tests: readonly Test[]): readonly Test[] {
   const contains = (text: string): boolean => text.toLowerCase().includes(query.toLowerCase());
-  const exact = tests.filter(({ name, title }) => name === query || title === query);
+  const exact = tests.filter((test) => hasNameOrTitle(test, query));
   if (exact.length > 0) return exact;
   // A unique part of a name takes priority, so that rewording a title can't make it ambiguous.
   const byName = tests.filter(({ name }) => contains(name));

@@ -1,5 +1,6 @@
 import type { ManifestTest, TaskManifest } from '../results/model.ts';
 import { nameOfTest, titleOf } from '../results/test-title.ts';
+import { messageOf } from '../support/message-of.ts';
 
 /** Maps the released names of a task's tests to their names in task.json. */
 export type RewordedTests = Readonly<Record<string, string>>;
@@ -91,7 +92,7 @@ function parseJson(text: string): { readonly json: unknown } | { readonly proble
   try {
     return { json: JSON.parse(text.replace(/^\uFEFF/, '')) };
   } catch (error) {
-    return { problem: `it is not JSON: ${error instanceof Error ? error.message : String(error)}` };
+    return { problem: `it is not JSON: ${messageOf(error)}` };
   }
 }
 

@@ -1,6 +1,7 @@
 import type { DiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import type { RunResult, Task } from '../../results/model.ts';
+import { messageOf } from '../../support/message-of.ts';
 import type { Session } from '../session.ts';
 
 /**
@@ -33,7 +34,7 @@ export async function addDiagnoses(
       gradedTasks,
     });
   } catch (error) {
-    terminal.note(error instanceof Error ? error.message : String(error));
+    terminal.note(messageOf(error));
     return result;
   }
 }

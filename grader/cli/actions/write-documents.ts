@@ -8,6 +8,7 @@ import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { gradesReferences } from '../../results/grades-references.ts';
 import { withoutOutdatedLines } from '../../results/other-version.ts';
 import { escapeText } from '../../support/escape.ts';
+import { messageOf } from '../../support/message-of.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { classroomSubmission } from './classroom-submission.ts';
 import type { OutputDocument } from './documents.ts';
@@ -103,7 +104,7 @@ export async function writeDocument(
     await (text === null ? removeFile(file) : replaceFile(file, text));
     return null;
   } catch (error) {
-    const reason = escapeText(error instanceof Error ? error.message : String(error));
+    const reason = escapeText(messageOf(error));
     if (file === null) return `Could not write the report as ${format.name} (${reason}).`;
     return `Could not write the report to ${escapeText(shownPath({ cwd }, file))} (${reason}). Choose another path with ${option} <file>.`;
   }
@@ -134,7 +135,7 @@ export async function withGradePlaceholders(
   try {
     return await grade();
   } catch (error) {
-    await writePlaceholders(error instanceof Error ? error.message : String(error));
+    await writePlaceholders(messageOf(error));
     throw error;
   }
 }

@@ -14,6 +14,7 @@ import type { Format } from '../../../report/formats/formats.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { plural } from '../../../support/plural.ts';
 import { wrap } from '../../../report/terminal/wrap.ts';
+import { messageOf } from '../../../support/message-of.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { resolveSymlinks } from '../../../support/resolve-symlinks.ts';
 import { UsageError } from '../../../support/usage-error.ts';
@@ -72,7 +73,7 @@ export async function tryLoadMistakes({ root, terminal }: Session): Promise<read
   try {
     return await loadMistakes(root);
   } catch (error) {
-    terminal.note(error instanceof Error ? error.message : String(error));
+    terminal.note(messageOf(error));
     return [];
   }
 }

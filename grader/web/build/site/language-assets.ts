@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 import { loadCatalogue, type Catalogue, type LoadedChecklistItem } from '../../../diagnosis/load-mistakes.ts';
 import type { ManifestTest } from '../../../results/model.ts';
+import { hasNameOrTitle } from '../../../results/test-title.ts';
 import { LANGUAGE_WORKER, mistakesAsset, TYPES_ASSET } from '../../site/language/asset-names.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { collectTypes } from './collect-types.ts';
@@ -60,7 +61,7 @@ function checklistForTests(
   checklist: readonly LoadedChecklistItem[],
   published: readonly ManifestTest[],
 ): readonly LoadedChecklistItem[] {
-  const isPublished = (key: string): boolean => published.some(({ name, title }) => key === name || key === title);
+  const isPublished = (key: string): boolean => published.some((test) => hasNameOrTitle(test, key));
   return checklist
     .map((item) => (item.tests ? { ...item, tests: item.tests.filter(isPublished) } : item))
     .filter(({ tests }) => tests?.length !== 0);
