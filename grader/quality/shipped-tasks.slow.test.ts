@@ -25,7 +25,7 @@ const WITHOUT_FACT: Readonly<Record<string, string>> = {
   crashed: 'The process ended before any check ran.',
 };
 
-/** The steps of `npm run update` that replace a command in a problem's advice. */
+/** For each step of `npm run update`, the command that `dev check` recommends if that step's file is out of date. */
 const COMMAND_OF_STEP = {
   starters: /grade dev starters/,
   outcomes: /grade dev outcomes [\w-]+`/,

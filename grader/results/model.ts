@@ -278,7 +278,7 @@ export interface TypeDiagnostic {
   /** 1-based. Depending on `kind`, the line of the object literal, the call or the function's declaration. */
   readonly line: number;
   readonly message: string;
-  /** Absent if the message is TypeScript's own. `slip` is the released spelling of `LINT_WARNING`. */
+  /** Absent if the message is TypeScript's own. `slip` is a lint warning (`LINT_WARNING`). */
   readonly kind?: 'missing-field' | 'missing-await' | 'missing-import' | 'async-function' | 'slip';
   /** The exported functions that contain the line, themselves or in a private helper. */
   readonly functions?: readonly string[];

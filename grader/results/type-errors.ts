@@ -1,4 +1,5 @@
-// Results have released the names `typeSlips` and `'slip'` for type errors and lint warnings, which are no slips.
+// The result format stores type errors in `typeSlips`, and gives lint warnings the kind `'slip'`. These names are
+// released and can't change. Elsewhere, "slip" has another meaning (`harness/localize/slips`).
 import type { TaskResult, TypeDiagnostic } from './model.ts';
 
 /** The kind of a diagnostic about code that doesn't do what it appears to. */

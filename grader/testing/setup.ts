@@ -21,7 +21,7 @@ if (worker.exitOfLastFile) Object.defineProperty(process, 'exit', worker.exitOfL
 
 afterEach((context) => {
   const step = snapshotStepOf(context.task.file.name);
-  // README.md quotes one of the gallery's screens.
+  // A new gallery result can also change the screen that README.md quotes, which only `screens` rewrites.
   adviseUpdate(context, /Snapshot .*mismatched/s, step === 'gallery' ? 'gallery screens' : step);
 });
 

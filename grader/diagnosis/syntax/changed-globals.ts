@@ -2,7 +2,10 @@ import { Node, Project, SyntaxKind, ts, type SourceFile } from 'ts-morph';
 import { MUTATORS } from '../../harness/localize/recorder/statements.ts';
 import { declarationOf, isFunction, withHelpers, type FunctionNode } from './functions.ts';
 
-/** A module-level variable that a function definitely mutates. `runner/compile/module-state.ts` also counts doubts. */
+/**
+ * A module-level variable that a function definitely mutates. A report blames that function, so possible mutations
+ * don't count here, as they do in `runner/compile/module-state.ts`.
+ */
 export interface ChangedGlobal {
   readonly line: number;
   readonly name: string;

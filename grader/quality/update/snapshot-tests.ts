@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import glob from 'fast-glob';
 
-/** The test files that each step runs, if they have a snapshot. The first matching pattern decides. */
+/** The paths of each step's tests. The first matching pattern decides, and other tests belong to `snapshots`. */
 const TESTS_OF_STEP = {
   contracts: /^grader\/quality\/contracts\//,
   quiz: /^grader\/quality\/quiz\//,

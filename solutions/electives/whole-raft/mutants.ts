@@ -1297,7 +1297,7 @@ export const mutants: Mutants = [
   },
   {
     about: 'answers every acknowledgement with a request',
-    // It has no step, because the messages also exceed the limit in step 1's run of 20 seconds.
+    // This mutant has no `step`: the bug belongs to step 2, but also causes a message storm in a test of step 1.
     killedBy: ['is not misled by late and duplicated messages'],
     edits: [
       {

@@ -21,7 +21,7 @@ test('a site with all tests has the whole checklist', async () => {
   expect(checklist).toEqual((await loadCatalogue(root, [task.id])).checklist);
 });
 
-test("a site with only public tests has no other test's name among its mistakes", async () => {
+test("with only public tests, task 3's mistakes and checklist name no withheld test", async () => {
   const asset = await assetOf(withPublicTests(task));
   const named = task.manifest.tests.filter((one) => asset.includes(one.name) || asset.includes(titleOf(one)));
   expect(new Set(named.map(({ suite }) => suite))).toEqual(new Set(['unit']));
