@@ -18,6 +18,8 @@ import { linesShownOn, listingsOn, markedLinesOn } from './screen-file.ts';
 
 const SEED = 1;
 const EDITS_PER_DESIGN = sampleSize(20);
+/** Each edit is graded in full, so the limit for a hanging test grows with their number. */
+const timeout = EDITS_PER_DESIGN * 90_000;
 
 /** Most of these keep data in a shape of their own, which the reference can't read. */
 const designs = [
@@ -31,7 +33,7 @@ const designs = [
   ['whole-raft', 'ticks'],
 ] as const;
 
-test.for(designs)('what is said about edits of %s (%s) is true', async ([id, design]) => {
+test.for(designs)('what is said about edits of %s (%s) is true', { timeout }, async ([id, design]) => {
   const source = readFileSync(join(root, solutionFolder(id), 'accepted', `${design}.ts`), 'utf8');
   const edits = shuffled(oneLineEditsOf(source), randomFor(SEED, design)).slice(0, EDITS_PER_DESIGN);
   let failing = 0;
