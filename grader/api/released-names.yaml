@@ -62,7 +62,7 @@ flags:
   grade debug: [seed, fuzz, test, schedule, port]
   grade report: [format, out, html, markdown, open]
   grade reset: [yes]
-  grade solution: [design, reveal, json, step]
+  grade solution: [design, reveal, json, step, diff]
   grade watch: [seeds, seed, isolated, unsafe, poll]
   grade import: [yes]
   grade node: [dir, seed]
@@ -96,7 +96,7 @@ flags:
   grade class merge: [out, format]
   grade dev check: [json, seeds, seed, fresh, unsafe, host, holder, brief, minimal, mistake, signals, jobs]
   grade dev starters: [check]
-  grade dev outcomes: []
+  grade dev outcomes: [mutants]
   grade dev puzzles: [again]
   grade dev new: [number, elective, part, title]
 entryPoints:
@@ -830,7 +830,7 @@ tasks:
     designs: [reference, chunks, cut-later, serialised-text, trailing-entries, two-writes]
   task-10-linearizable-kv:
     file: linearizable-kv.ts
-    designs: [reference, event-client, forwarding, lease-reads, never-fails, read-index]
+    designs: [reference, event-client, forwarding, lease-reads, never-fails, read-index, follower-reads]
   task-11-paxos-prepare:
     file: paxos-prepare.ts
     designs: [reference, asked-by-rpc, silent-tuples, whole-numbers]
@@ -875,7 +875,7 @@ tasks:
     designs: [reference, inbox, per-peer]
   whole-raft:
     file: whole-raft.ts
-    designs: [reference, handlers, pre-vote, rpc-loops, ticks]
+    designs: [reference, handlers, pre-vote, rpc-loops, ticks, follower-reads]
     tests:
       - elects a leader and keeps it while nothing fails
       - replaces a leader that is cut off

@@ -298,6 +298,9 @@ solutions/task-10-linearizable-kv/accepted/event-client.ts:
         if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
         return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));
       }
+solutions/task-10-linearizable-kv/accepted/follower-reads.ts:
+  - release: 1.4.0
+    textDigest: 049c75aca695706116168f8ac52b28350a3a3a82
 solutions/task-10-linearizable-kv/accepted/forwarding.ts:
   - release: 0.1.0+de4fee02
     textDigest: 24f0c0873a8107c01c23e7d02426cc4f95faacfd

@@ -1,3 +1,6 @@
+solutions/electives/whole-raft/accepted/follower-reads.ts:
+  - release: 1.4.0
+    textDigest: 2adf1ee1b60663173583c1b68aca0892e0078dee
 solutions/electives/whole-raft/accepted/handlers.ts:
   - release: 0.1.0+de4fee02
     textDigest: e9e63a056a88eb3b6aa832f7761d5960283edebf
