@@ -2,7 +2,7 @@ import { ts } from 'ts-morph';
 import { OVERLAP_TAG } from '../harness/suite/row.ts';
 import { suggestion } from '../api/validation/schema.ts';
 import type { TestResult } from '../results/model.ts';
-import { titleOf } from '../results/test-title.ts';
+import { hasNameOrTitle, titleOf } from '../results/test-title.ts';
 
 /**
  * A name that the definition of a learner mistake uses to select test results, and that the hidden suites must
@@ -109,9 +109,7 @@ function knownNames(
   tests: readonly KnownTest[],
 ): readonly string[] | undefined {
   if (kind === 'test') return tests.flatMap(({ name, title = name }) => (isCompared ? [name] : [title, name]));
-  const selected = tests.filter(
-    ({ name, title }) => within.length === 0 || within.some((one) => one === name || one === title),
-  );
+  const selected = tests.filter((test) => within.length === 0 || within.some((key) => hasNameOrTitle(test, key)));
   if (selected.length === 0 || selected.some(({ cases }) => !cases)) return undefined;
   const declared = selected
     .flatMap(({ cases = [] }) => cases)

@@ -18,7 +18,7 @@ import { linesShownOn, listingsOn, markedLinesOn } from './screen-file.ts';
 
 const SEED = 1;
 const EDITS_PER_DESIGN = sampleSize(20);
-/** Each edit is graded in full, so the limit for a hanging test grows with their number. */
+/** A test grades every edit of one design, so its time limit grows with the number of edits. */
 const timeout = EDITS_PER_DESIGN * 90_000;
 
 /** Most of these keep data in a shape of their own, which the reference can't read. */
