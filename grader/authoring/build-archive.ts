@@ -12,6 +12,7 @@ import { loadPuzzles } from './puzzles.ts';
 import { loadStarter } from './starter-of.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { checkpointSources } from './checkpoints/checkpoint-sources.ts';
+import { NODE_TARGET } from '../support/node-version.js';
 
 /**
  * Builds the archive that ships in the learners' edition. It holds the files that the grader needs but learners
@@ -75,7 +76,7 @@ async function minifyFiles(root: string, files: readonly string[]): Promise<Read
     charset: 'utf8',
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     logLevel: 'silent',
     external: ['#harness', '#harness/suite', '#harness/unstable'],
   });

@@ -6,17 +6,10 @@ import { basename, join, relative, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { packedSources } from './packed-sources.js';
+import { NODE_TARGET } from '../support/node-version.js';
 
 /** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
-const BUNDLED = new Set([
-  '@vitest/runner',
-  'diff',
-  'fast-glob',
-  'get-east-asian-width',
-  'picocolors',
-  'ses',
-  'valibot',
-]);
+const BUNDLED = new Set(['diff', 'fast-glob', 'get-east-asian-width', 'picocolors', 'ses', 'valibot']);
 /** CommonJS packages to load with `require`. An `import` would first scan them for export names, which is slow. */
 const LOADED_BY_REQUIRE = new Set(['esbuild', 'ts-morph']);
 /** The JSON files in `grader/` that affect the bundle. The others are read at run time, or only by tests. */
@@ -87,7 +80,7 @@ async function build(grader, cache, folder) {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     logLevel: 'silent',
     plugins: [packagesByUrl, packedSources],
   };

@@ -1,15 +1,13 @@
 #!/usr/bin/env node
-// Plain JavaScript without static imports, so that an old Node.js gets as far as the version check.
-const [major, minor] = process.versions.node.split('.').map(Number);
-const supported = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major >= 24;
+// Nothing else is imported before the version check, so that an old Node.js gets that far.
+import { NODE_VERSION } from '../support/node-version.js';
 
-if (supported) {
+if (Number.parseInt(process.versions.node, 10) >= NODE_VERSION) {
   const { start } = await import('./start.js');
   await start();
 } else {
   process.stderr.write(
-    `The grader needs Node.js 20.19, 22.12 or 24 and later; this is ${process.versions.node}. ` +
-      'Install Node.js 24 from https://nodejs.org and try again.\n',
+    `The grader needs Node.js ${NODE_VERSION} or later, but this is ${process.versions.node}. Install it from https://nodejs.org.\n`,
   );
   process.exitCode = 2;
 }

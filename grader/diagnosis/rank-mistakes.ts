@@ -23,19 +23,17 @@ export function rankMistakes(
   evidenceFor: EvidenceFor,
   code?: Code,
 ): readonly Diagnosis[] {
-  return (
-    mistakes
-      .map((mistake) => ({ mistake, matched: matchSignals(mistake, evidenceFor(mistake), code) }))
-      .map(({ mistake, matched }) => ({
-        mistake,
-        supporting: matched.filter(({ weight }) => weight > 0).sort((a, b) => b.weight - a.weight),
-        sum: totalWeight(matched),
-      }))
-      .filter(({ supporting, sum }) => sum >= SCORE_MIN && supporting.some(({ kind }) => kind !== 'code'))
-      // Break ties by the strongest single signal.
-      .sort((a, b) => b.sum - a.sum || strongestWeight(b.supporting) - strongestWeight(a.supporting))
-      .map(({ mistake: { id, title }, supporting }) => ({ mistake: id, title, signs: supporting.map(withoutWeight) }))
-  );
+  return mistakes
+    .map((mistake) => ({ mistake, matched: matchSignals(mistake, evidenceFor(mistake), code) }))
+    .map(({ mistake, matched }) => ({
+      mistake,
+      supporting: matched.filter(({ weight }) => weight > 0).sort((a, b) => b.weight - a.weight),
+      sum: totalWeight(matched),
+    }))
+    .filter(({ supporting, sum }) => sum >= SCORE_MIN && supporting.some(({ kind }) => kind !== 'code'))
+    // Break ties by the strongest single signal.
+    .sort((a, b) => b.sum - a.sum || strongestWeight(b.supporting) - strongestWeight(a.supporting))
+    .map(({ mistake: { id, title }, supporting }) => ({ mistake: id, title, signs: supporting.map(withoutWeight) }));
 }
 
 function matchSignals(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encode } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
@@ -13,8 +13,8 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-test('a delta reproduces nested values with their prototypes and the order of their keys', () => {
-  fc.assert(
+test('a delta reproduces nested values with their prototypes and the order of their keys', async () => {
+  await fc.assert(
     fc.property(value, value, (first, second) => {
       const before = frozenCopy({ own: first });
       const after = frozenCopy({ own: second }, before);

@@ -1,4 +1,4 @@
-import { execFile, type ExecFileException } from 'node:child_process';
+import { execFile, type ExecException } from 'node:child_process';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 
@@ -48,7 +48,7 @@ export async function probeSandbox(
     const options = { env: {}, cwd: '/', timeout: PROBE_MS_MAX, killSignal: 'SIGKILL' } as const;
     output = (await promisify(execFile)(command, [...args, '-e', SCRIPT, ...folders], options)).stdout;
   } catch (error) {
-    return explainFailure(error as ExecFileException);
+    return explainFailure(error as ExecException);
   }
   try {
     const leak = findLeak(JSON.parse(output) as Observation, new Set([...folders, ...mounted]));
@@ -68,7 +68,8 @@ function findLeak([files, interfaces, pid, variables]: Observation, allowed: Rea
   return null;
 }
 
-function explainFailure({ stderr = '', killed, signal, code }: ExecFileException): SandboxProblem {
+function explainFailure({ stderr: output = '', killed, signal, code }: ExecException): SandboxProblem {
+  const stderr = output.toString();
   if (killed)
     throw new Error(
       `The sandbox did not start in ${PROBE_MS_MAX / 1000} seconds. Try again when the machine is less busy.`,

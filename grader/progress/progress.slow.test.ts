@@ -9,6 +9,7 @@ import { progressAfterRun } from './scores.ts';
 import { checkProgressFile, setCurrentTask, readProgress, saveProgress } from './progress.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
+import { NODE_TARGET } from '../support/node-version.js';
 
 function result(task: string, points: number, verdict: TestResult['verdict'] = 'pass'): RunResult {
   const test: TestResult = { name: 'a', suite: 'unit', source: 'Raft §5', points, verdict, runs: 0, events: 0 };
@@ -96,7 +97,7 @@ test('saved progress survives a kill during a write', async () => {
     bundle: true,
     format: 'cjs',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
   });
   for (let kill = 1; kill <= 8; kill++) {
     const root = join(place, String(kill));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as tendermint from '../../solutions/task-20-tendermint/tendermint.ts';
 import { multiPaxosParts, paxosParts, pbftParts, referenceParts } from '../testing/harness/reference-parts.ts';
@@ -155,7 +155,7 @@ describe.each(Object.entries(protocols))('%s with arbitrary commands or values',
     for (const value of lookalikes) renderAll(await runWith(protocol, value));
     const plain = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Plain>;
     await fc.assert(
-      fc.asyncProperty(plain, async (value) => renderAll(await runWith(protocol, value))),
+      fc.property(plain, async (value) => renderAll(await runWith(protocol, value))),
       { seed: 1, numRuns: sampleSize(40) },
     );
   });

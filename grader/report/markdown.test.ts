@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { gitHubParser, structureOf } from '../testing/markdown-structure.ts';
 import { cellText, codeSpan, elementText, fencedBlock, markdownText } from './markdown.ts';
@@ -55,9 +55,9 @@ describe('no text becomes markup', () => {
     ['a list', (a, b) => `- ${markdownText(a)}\n  - ${markdownText(b)}`],
     ['bold text', (a, b) => `**${markdownText(a)}** ${markdownText(b)}`],
     ['a table', (a, b) => `| ${cellText(a)} | ${cellText(b)} |\n| - | - |`],
-  ])('in %s, and every character is shown', (_, layOut) => {
+  ])('in %s, and every character is shown', async (_, layOut) => {
     const expected = structureOf(layOut('a', 'b'));
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (a, b) => {
         const document = layOut(a, b);
         expect(structureOf(document), document).toEqual(expected);
@@ -75,9 +75,9 @@ describe('no text becomes markup', () => {
     ['a summary', (one) => `<details>\n<summary>${elementText(one)}</summary>\n\nbody\n\n</details>`],
     ['a code span', (one) => `- ${codeSpan(one)} after`],
     ['a code block', (one) => `${fencedBlock([one])}\n\nafter`],
-  ])('in %s', (_, layOut) => {
+  ])('in %s', async (_, layOut) => {
     const expected = structureOf(layOut('a'));
-    fc.assert(
+    await fc.assert(
       fc.property(text, (one) => {
         expect(structureOf(layOut(one)), layOut(one)).toEqual(expected);
       }),

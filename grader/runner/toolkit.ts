@@ -6,7 +6,7 @@ export interface Toolkit {
   readonly child: string;
   /** The module that binds suites to submissions in the suite process. */
   readonly binding: string;
-  /** Replaces both `child` and `binding` for `grade debug`. It uses neither threads nor vitest. */
+  /** Replaces both `child` and `binding` for `grade debug`. It uses no threads. */
   readonly debug: string;
   /** The process that compiles untrusted submissions. */
   readonly compiler: string;

@@ -1,4 +1,5 @@
 import type { Plugin } from 'esbuild';
+import { NODE_TARGET } from './node-version.js';
 
 /** Bundles TypeScript source and its imports in memory. Returns an importable `data:` URL. */
 export async function bundleToDataUrl(root: string, contents: string, plugin: Plugin): Promise<string> {
@@ -9,7 +10,7 @@ export async function bundleToDataUrl(root: string, contents: string, plugin: Pl
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     write: false,
     logLevel: 'silent',
     tsconfigRaw: {},

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { differingLines } from './differing-lines.ts';
 
@@ -13,10 +13,10 @@ test('returns the larger of the added and removed line counts', () => {
   expect(differingLines('a', text('a'))).toBe(0);
 });
 
-test('counts inserted lines exactly, at any position', () => {
+test('counts inserted lines exactly, at any position', async () => {
   const lines = fc.array(fc.constantFrom<string>('a', 'b', 'c'), { maxLength: 12 });
   const inserted = fc.array(fc.tuple(fc.nat(), fc.constantFrom('new', 'newer')), { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(lines, inserted, (base, insertions) => {
       const longer = [...base];
       for (const [position, line] of insertions) longer.splice(position % (longer.length + 1), 0, line);

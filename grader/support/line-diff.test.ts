@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lineDiff } from './line-diff.ts';
 
@@ -15,9 +15,9 @@ test('ignores CRLF and a missing final newline', () => {
   expect(formatDiff('', 'a\n')).toEqual(['+a']);
 });
 
-test('both texts can be reconstructed from the diff', () => {
+test('both texts can be reconstructed from the diff', async () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 14 });
-  fc.assert(
+  await fc.assert(
     fc.property(lines, lines, (a, b) => {
       const [first, second] = [a, b].map((all) => all.map((line) => `${line}\n`).join('')) as [string, string];
       const diff = lineDiff(first, second);

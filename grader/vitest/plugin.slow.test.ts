@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { JsonTestResults } from 'vitest/reporters';
+import type { JsonTestResults } from 'vitest/node';
 import { gradeIn } from '../cli/testing/grade-in.ts';
 import type { RunResult } from '../results/model.ts';
 import { titleOf } from '../results/test-title.ts';

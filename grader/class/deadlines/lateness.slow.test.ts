@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { runClass } from '../testing/run-class.ts';
@@ -122,7 +122,7 @@ test.each(['canvas', 'blackboard'] as const)(
   "every run and rerun of a %s class gives the model's marks",
   async (system) => {
     const seen = new Set<Outcome>();
-    for (const runs of fc.sample(fc.tuple(anyRun, anyRun, anyRun), { seed: 1, numRuns: 10, unbiased: true })) {
+    for (const runs of await fc.sample(fc.tuple(anyRun, anyRun, anyRun), { seed: 1, numRuns: 10, unbiased: true })) {
       let out = scratchFolder();
       let earlier: readonly Student[] = [];
       for (const { students: drawn, keepsFiles, ...options } of runs) {

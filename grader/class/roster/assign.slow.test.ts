@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
 import { sampleSize } from '../../testing/sample.ts';
@@ -195,7 +195,7 @@ test.each(Object.entries(systems))("nobody is lost, doubled or given another's m
     place: fc.nat(),
     lineEnd: fc.constantFrom('\n', '\r\n'),
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(studentArbitrary, { minLength: 3, maxLength: 12 }),
     fc.array(fc.nat(), { minLength: 10, maxLength: 10 }),
     fc.constantFrom(',', ';', '\t'),

@@ -219,16 +219,14 @@ function splitLabel(
   const starts = [...name.matchAll(system === 'blackboard' ? /_/g : /[ _-]+/g)].map(
     (match) => match.index + match[0].length,
   );
-  return (
-    [0, ...starts]
-      .map((at) => ({
-        prefix: nameKey(name.slice(0, at)),
-        ending: name.slice(at),
-        found: lookUpLabel(index, name.slice(at), system),
-      }))
-      // The short numbers of team-1 and submission_17 count teams and uploads, not students.
-      .filter(({ ending, found }) => found.kind !== 'unknown' && (system !== null || !/^\d{1,4}$/.test(ending)))
-  );
+  return [0, ...starts]
+    .map((at) => ({
+      prefix: nameKey(name.slice(0, at)),
+      ending: name.slice(at),
+      found: lookUpLabel(index, name.slice(at), system),
+    }))
+    // The short numbers of team-1 and submission_17 count teams and uploads, not students.
+    .filter(({ ending, found }) => found.kind !== 'unknown' && (system !== null || !/^\d{1,4}$/.test(ending)));
 }
 
 /**

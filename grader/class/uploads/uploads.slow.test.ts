@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampleSize } from '../../testing/sample.ts';
 import {
@@ -98,7 +98,7 @@ const isMark = (outcome = ''): boolean => /^\d/.test(outcome);
 describe.each(['moodle', 'canvas'] as const)('a class from %s', (system) => {
   /** Checks the outcomes of each student of a generated class, before and after an edit. */
   function checkEdit(edit: Edit, check: (before: string, after: string | undefined) => void) {
-    const property = fc.asyncProperty(students, fc.nat(), penalties, async (members, index, latePenalty) => {
+    const property = fc.property(students, fc.nat(), penalties, async (members, index, latePenalty) => {
       const input = inputOf(system, members, latePenalty);
       const before = await uploadOf(system, input);
       const after = await uploadOf(system, edit(input, members[index % members.length] as Student, system));
@@ -134,7 +134,7 @@ describe.each(['moodle', 'canvas'] as const)('a class from %s', (system) => {
     const markHeading = system === 'canvas' ? ASSIGNMENT : 'Grade';
     const headings = [markHeading, 'Week 2 (76)', 'Feedback comments'];
     const subsets = fc.array(fc.array(fc.boolean(), { minLength: 5, maxLength: 5 }), { minLength: 1, maxLength: 3 });
-    const property = fc.asyncProperty(students, subsets, async (members, selections) => {
+    const property = fc.property(students, subsets, async (members, selections) => {
       const input = inputOf(system, members, '10');
       // The instructor has edited every cell since the export.
       const gradebook = new Map(members.flatMap(({ id }) => headings.map((heading) => [`${id} ${heading}`, 'edited'])));

@@ -122,9 +122,8 @@ test('the package builds a site, and updates it without touching other files', (
 test("a hand-out compiles and plays without the site's sources and packages", () => {
   expect(glob.sync(['{grader/web/build,grader/web,templates}/site/**'], { cwd: handout })).toEqual([]);
   const manifests = read(handout, 'package.json') + read(handout, 'package-lock.json');
-  expect(manifests.match(/codemirror|esbuild-wasm|"(comlink|idb|sirv)"/g)).toBeNull();
-  // The lock file keeps pathe, because the test runner needs it.
-  expect(read(handout, 'package.json')).not.toContain('pathe');
+  expect(manifests.match(/codemirror|esbuild-wasm|"(comlink|idb|pathe|sirv)"/g)).toBeNull();
+
   expect(node(handout, launcher(handout), 'site', 'out')).toEqual(outcome(2, `--from "${handout}"`));
   expect(node(handout, 'node_modules/typescript/bin/tsc')).toEqual({ code: 0, text: '' });
   cpSync(join(repository, `solutions/${TASK}/log-replication.ts`), join(handout, LEARNER_FILE));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { randomFor } from '../kernel/random.ts';
 import { cutBetween, generateFaults, type FaultKind, type TimedFault } from './fault-schedule.ts';
@@ -65,8 +65,8 @@ describe('generateFaults', () => {
     episodes: fc.integer({ min: 0, max: 12 }),
   });
 
-  test('returns faults in time order, within the given interval', () => {
-    fc.assert(
+  test('returns faults in time order, within the given interval', async () => {
+    await fc.assert(
       fc.property(arbitraryOptions, ({ seed, chosen, servers, episodes }) => {
         const times = generate(seed, chosen, servers, episodes).map(({ atMs }) => atMs);
         expect(times.every((atMs) => Number.isInteger(atMs) && atMs >= 1000 && atMs <= 4000)).toBe(true);
@@ -76,8 +76,8 @@ describe('generateFaults', () => {
     );
   });
 
-  test('heals every fault by the end', () => {
-    fc.assert(
+  test('heals every fault by the end', async () => {
+    await fc.assert(
       fc.property(arbitraryOptions, ({ seed, chosen, servers, episodes }) => {
         expect(unhealedFaults(generate(seed, chosen, servers, episodes))).toEqual([]);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decode, encode } from './codec.ts';
 import { isEqual } from './plain.ts';
@@ -22,8 +22,8 @@ const { plain } = fc.letrec((tie) => ({
   ),
 }));
 
-test('round-trips plain data through JSON text', () => {
-  fc.assert(
+test('round-trips plain data through JSON text', async () => {
+  await fc.assert(
     fc.property(plain, (value) => {
       const decoded = decode(JSON.parse(JSON.stringify(encode(value))) as never);
       expect(isEqual(decoded, value)).toBe(true);

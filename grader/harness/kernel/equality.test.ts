@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalText, frozenCopy, isEqual, thawedCopy } from './plain.ts';
 
@@ -78,9 +78,9 @@ const plain = fc.letrec<{ value: unknown }>((tie) => ({
 })).value;
 
 describe('for any plain data', () => {
-  test('texts are the same exactly when the values are equal', () => {
+  test('texts are the same exactly when the values are equal', async () => {
     let equalPairs = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(plain, plain, (a, b) => {
         if (isEqual(a, b)) equalPairs++;
         expect(canonicalText(a) === canonicalText(b)).toBe(isEqual(a, b));
@@ -91,8 +91,8 @@ describe('for any plain data', () => {
     expect(equalPairs).toBeGreaterThan(20);
   });
 
-  test('copies are equal, have the same text, and are recognised as unchanged', () => {
-    fc.assert(
+  test('copies are equal, have the same text, and are recognised as unchanged', async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         const frozen = frozenCopy(value);
         const thawed = thawedCopy(frozen);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { abridgedString, withAbridgedStrings } from './long-string.ts';
 import { canonicalText } from './plain.ts';
@@ -17,9 +17,9 @@ test('abridges only the strings of a value', () => {
   );
 });
 
-test('long strings that differ in one character or in length are short, and still differ', () => {
+test('long strings that differ in one character or in length are short, and still differ', async () => {
   const lengths = fc.integer({ min: 300, max: 3000 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('.', 'ab'), lengths, fc.nat(), (padding, length, position) => {
       const text = '7'.padEnd(length, padding);
       const at = position % length;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalText, frozenCopy, NotPlain, thawedCopy } from './plain.ts';
 
@@ -86,7 +86,7 @@ describe('frozenCopy', () => {
     expect(before.log[1]).toEqual({ term: 1 });
   });
 
-  test('copies correctly for any previous copy, and returns that copy only if it is equal', () => {
+  test('copies correctly for any previous copy, and returns that copy only if it is equal', async () => {
     const key = fc.constantFrom('a', 'b', '__proto__', 'constructor');
     const { value } = fc.letrec<{ value: unknown }>((tie) => ({
       value: fc.oneof(
@@ -97,7 +97,7 @@ describe('frozenCopy', () => {
         fc.array(fc.tuple(fc.constantFrom(1, 2), tie('value')), { maxLength: 2 }).map((entries) => new Map(entries)),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, (first, second) => {
         const before = frozenCopy(first);
         const copy = frozenCopy(second, before);

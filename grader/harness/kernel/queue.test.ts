@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EventQueue } from './queue.ts';
 
@@ -46,10 +46,10 @@ test('preserves insertion order when pushes and pops interleave', () => {
   expect(drain(queue)).toEqual(['second', 'third']);
 });
 
-test('behaves like a sorted list for any sequence of pushes and pops', () => {
+test('behaves like a sorted list for any sequence of pushes and pops', async () => {
   // A number is a push at that time, null a pop.
   const operations = fc.array(fc.oneof(fc.integer({ min: 0, max: 20 }), fc.constant(null)), { maxLength: 300 });
-  fc.assert(
+  await fc.assert(
     fc.property(operations, (list) => {
       const queue = new EventQueue<number>();
       const model: { timeMs: number; order: number }[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shrinkList } from './shrink.ts';
 
@@ -20,7 +20,7 @@ const failsWith =
 
 test('returns exactly the items needed to fail, in order', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.uniqueArray(fc.nat(99), { maxLength: 6 }), async (culprits) => {
+    fc.property(fc.uniqueArray(fc.nat(99), { maxLength: 6 }), async (culprits) => {
       const items = Array.from({ length: 100 }, (_, i) => i);
       expect(await shrink(items, failsWith(culprits))).toEqual([...culprits].sort((a, b) => a - b));
     }),
@@ -30,7 +30,7 @@ test('returns exactly the items needed to fail, in order', async () => {
 
 test('gives the same result with concurrent attempts, for any predicate and budget', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.uniqueArray(fc.nat(40), { maxLength: 5 }),
       fc.nat(60),
       fc.integer({ min: 2, max: 9 }),

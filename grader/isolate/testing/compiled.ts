@@ -10,6 +10,7 @@ import { toolkitIn } from '../../runner/toolkit.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { realBundle } from '../../testing/workbook.ts';
 import type { HostedCode } from '../protocol.ts';
+import { NODE_TARGET } from '../../support/node-version.js';
 
 const grader = fileURLToPath(new URL('../..', import.meta.url));
 const solutions = join(grader, '../solutions');
@@ -47,7 +48,7 @@ export function compileHost(): {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     outdir: folder,
     outExtension: { '.js': '.mjs' },
   } as const;

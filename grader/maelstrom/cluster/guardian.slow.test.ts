@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
+import { NODE_TARGET } from '../../support/node-version.js';
 
 /** Guards one process and releases another, prints both pids, and waits to be killed. */
 const ENTRY = `
@@ -27,7 +28,7 @@ test('kills only the guarded processes when their parent is killed', async () =>
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
   });
   const parent = spawn(process.execPath, [outfile], { stdio: ['ignore', 'pipe', 'inherit'] });
   const [text] = (await once(parent.stdout, 'data')) as [Buffer];

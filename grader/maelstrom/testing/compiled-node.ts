@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { scratchFolder } from '../../testing/scratch.ts';
 import type { NodeCommand } from '../cluster/node-process.ts';
+import { NODE_TARGET } from '../../support/node-version.js';
 
 /** An entry point that serves the test program named by its argument, with its disk in the working directory. */
 const ENTRY = `
@@ -25,7 +26,7 @@ export function compileTestNodes(): (program: string) => NodeCommand {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     packages: 'external',
     logLevel: 'silent',
   });

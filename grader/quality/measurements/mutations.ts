@@ -47,6 +47,7 @@ export async function strykerMutations(name: string, program: string): Promise<r
   const instrumenter = new Instrumenter(silentLogger);
   const { mutants } = await instrumenter.instrument([{ name, content: program, mutate: true }], {
     plugins: null,
+    legacyDecorators: false,
     ignorers: [throwIgnorer],
     excludedMutations: [],
   });

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Results, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
@@ -324,7 +324,7 @@ const UNSAFE_CHARACTERS =
 
 test('produces valid documents with correct totals for hostile text', async () => {
   await fc.assert(
-    fc.asyncProperty(hostileResult, async (result) => {
+    fc.property(hostileResult, async (result) => {
       const points = result.tasks.reduce((sum, task) => sum + task.points, 0);
       const sumOf = (document: Record<string, unknown>, field: string): number =>
         (document['tests'] as Record<string, number>[]).reduce((sum, entry) => sum + (entry[field] ?? NaN), 0);
@@ -350,7 +350,7 @@ function isCommand(line: string): boolean {
 
 test('prevents learner text from injecting GitHub workflow commands', async () => {
   await fc.assert(
-    fc.asyncProperty(hostileResult, hostileText, async (result, printed) => {
+    fc.property(hostileResult, hostileText, async (result, printed) => {
       const lines = (await textOf('github', result)).split(/\r\n|\r|\n/);
       expect(lines.pop()).toBe('');
       for (const line of lines) expect(line).toMatch(/^::error file=[^:,]*,title=[^:,]*::/);
@@ -382,7 +382,7 @@ test('merges GitHub annotations for unwritten functions and for equal findings o
 
 test('neutralizes workflow commands in documents printed to a job log', async () => {
   await fc.assert(
-    fc.asyncProperty(hostileResult, async (result) => {
+    fc.property(hostileResult, async (result) => {
       for (const { name, escapeCharacter } of formats.filter(
         ({ kind, escapeCharacter }) => kind === 'data' && escapeCharacter,
       )) {
@@ -403,8 +403,8 @@ test('adds a byte order mark to CSV only when writing a file', async () => {
   expect((await textOf('csv', graded)).startsWith('"task"')).toBe(true);
 });
 
-test('CSV cells round-trip as text and never start a formula', () => {
-  fc.assert(
+test('CSV cells round-trip as text and never start a formula', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(hostileText, hostileText), { minLength: 1, maxLength: 3 }), (rows) => {
       const cells = Array.from(csvTable(rows).matchAll(/"((?:[^"]|"")*)"(?:,|\r\n)/g), ([, cell = '']) =>
         cell.replaceAll('""', '"'),
@@ -417,8 +417,8 @@ test('CSV cells round-trip as text and never start a formula', () => {
   expect(csvTable([['=HYPERLINK("x")', -1]])).toBe('"\'=HYPERLINK(""x"")",-1\r\n');
 });
 
-test('truncates text at grapheme boundaries', () => {
-  fc.assert(
+test('truncates text at grapheme boundaries', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 60 }), fc.integer({ min: 1, max: 40 }), (text, maxLength) => {
       const short = truncateText(text, maxLength);
       expect(short.length).toBeLessThanOrEqual(maxLength);

@@ -6,6 +6,7 @@ import { referencesIn } from '../../workbook/reference-in.ts';
 import { archivePlugin } from '../../workbook/archive.ts';
 import { harnessShimSource } from './compile-script.ts';
 import type { SubmissionTarget } from './compile-submission.ts';
+import { NODE_TARGET } from '../../support/node-version.js';
 
 /** Compiles every reference solution. Returns the output URLs by task id. */
 export async function compileReferences(
@@ -20,7 +21,7 @@ export async function compileReferences(
     outExtension: { '.js': '.mjs' },
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     logLevel: 'silent',
     ...(form === 'module'
       ? { format: 'esm', sourcemap: 'inline', plugins: [archivePlugin(root), harnessByUrl(harness.file)] }

@@ -2,6 +2,7 @@ import { transform } from 'esbuild';
 import { escapeForCompartment, hasCensoredText } from './escape-for-compartment.ts';
 import { HARNESS_NAME } from './harness-name.ts';
 import { inlineSourceMap } from './source-map.ts';
+import { NODE_TARGET } from '../../support/node-version.js';
 
 /** A module that Node.js imports, or a script that an isolated process evaluates. */
 export type CompiledForm = 'module' | 'script';
@@ -33,7 +34,7 @@ export async function toScript(module: string, map: string, name: string): Promi
       'template-literal': !hasCensoredText(module),
     },
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     charset: 'utf8',
     legalComments: 'none',
     sourcemap: 'external',

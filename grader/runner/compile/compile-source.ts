@@ -20,6 +20,7 @@ import { parseCode } from './parse-code.ts';
 import { inlineSourceMap } from './source-map.ts';
 import { findStubs } from './find-stubs.ts';
 import { findPortabilityProblem } from '../portability/find-problem.ts';
+import { NODE_TARGET } from '../../support/node-version.js';
 
 const IMPORT_PLUGIN = 'submission-imports';
 /** A generated module that refers to `HARNESS_NAME`, so that esbuild renames a learner's variable of that name. */
@@ -117,7 +118,7 @@ function bundle(target: CompileTarget, source: string) {
     treeShaking: false,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     charset: 'utf8',
     sourcemap: 'external',
     outfile: 'compiled.mjs',

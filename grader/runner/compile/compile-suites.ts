@@ -10,6 +10,7 @@ import { FUZZ_FILE } from '../../workbook/fuzz-targets.ts';
 import { exportedNames } from './exported-names.ts';
 import { suiteStem } from '../job.ts';
 import type { Toolkit } from '../toolkit.ts';
+import { NODE_TARGET } from '../../support/node-version.js';
 
 const SUITE_API_PLACEHOLDER = './verbs-of-the-suite.mjs';
 
@@ -77,7 +78,7 @@ async function compileSuite(root: string, entry: SuiteEntry): Promise<string> {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: NODE_TARGET,
     sourcemap: 'inline',
     write: false,
     logLevel: 'silent',

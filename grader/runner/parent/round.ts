@@ -198,7 +198,7 @@ function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): A
     const isAccepted = unit.ledger.record(line);
     if (line.kind !== 'test') return;
     if (isAccepted) testListener?.(unit.task, line.line);
-    // After the last test, don't wait for vitest's teardown or for a loop that the test left running.
+    // After the last test, don't wait for a loop that the test left running.
     if (line.line.kind === 'end' && (countUnfinished(units) === 0 || unit.ledger.retryTiming() === 'at once'))
       child.stop();
   });

@@ -6,11 +6,12 @@ import { describe, expect, test } from 'vitest';
 import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts';
 import { parseCode } from '../compile/parse-code.ts';
 import { findPortabilityProblem } from './find-problem.ts';
+import { NODE_TARGET } from '../../support/node-version.js';
 
 function warningFor(contents: string): string | undefined {
   const { outputFiles } = buildSync({
     stdin: { contents, loader: 'ts' },
-    ...{ bundle: true, treeShaking: false, format: 'esm', platform: 'node', target: 'node20', logLevel: 'silent' },
+    ...{ bundle: true, treeShaking: false, format: 'esm', platform: 'node', target: NODE_TARGET, logLevel: 'silent' },
     ...{ sourcemap: 'external', outfile: 'out.js', write: false },
   });
   const [map = '', code = ''] = outputFiles.map(({ text }) => text);

@@ -1,51 +1,17 @@
 import { pathToFileURL } from 'node:url';
-import { startTests, test, type VitestRunner } from '@vitest/runner';
-import { suiteFile, type ChildLine, type Job } from '../job.ts';
+import { suiteFile, type ChildLine } from '../job.ts';
 import { locateSuiteError } from './suite-error.ts';
 import { type CollectedTest, inRunningOrder } from './test-order.ts';
 import { receiveJob } from './thread-job.ts';
 import { writeLine } from '../child/write-line.ts';
 
-// `@vitest/runner` starts much faster than Vitest's server. Vitest 5 deprecates it, so it and `vitest` are pinned to
-// 4.1. To move on, port this file and `binding-entry.ts`, and check the plugin in `grader/vitest`.
-
 /**
  * Entry point of the worker thread that runs the suites in sequence. If a submission blocks it, the main thread can
- * still report where.
+ * still report where. The suites are already compiled, and most run in less time than Vitest needs to start, so this
+ * thread calls their tests itself.
  */
 
 type FinalMessage = Extract<ChildLine, { kind: 'final' }>;
-
-/**
- * Uses vitest's runner without its server: the suites are already compiled, and most run in less time than the server
- * needs to start.
- */
-function createRunner(job: Job, tests: readonly CollectedTest[]): VitestRunner {
-  return {
-    config: {
-      root: job.folder,
-      name: undefined,
-      setupFiles: [],
-      passWithNoTests: false,
-      testNamePattern: undefined,
-      allowOnly: false,
-      sequence: { seed: 1, hooks: 'stack', setupFiles: 'list' },
-      chaiConfig: undefined,
-      maxConcurrency: 1,
-      // The parent process enforces timeouts.
-      testTimeout: 0,
-      hookTimeout: 0,
-      retry: 0,
-      includeTaskLocation: false,
-      tags: [],
-      tagsFilter: undefined,
-      strictTags: false,
-    },
-    importFile: () => {
-      for (const { name, body } of tests) test(name, body);
-    },
-  };
-}
 
 /** Loads the modules that every suite imports. */
 async function preloadHarness(): Promise<void> {
@@ -71,8 +37,8 @@ async function runSuites(): Promise<FinalMessage> {
         suiteLoadErrors.push({ unit: index, suite: name, message: locateSuiteError(text, job.folder) });
       }
     }
-    // A step has tests in several suites, so vitest gets them all as one file.
-    if (tests.length > 0) await startTests([unit.task], createRunner(job, inRunningOrder(tests, unit, job)));
+    // A test sends its own result. The parent process reports a test that sent none.
+    for (const { body } of inRunningOrder(tests, unit, job)) await body().catch(() => undefined);
   }
   return { kind: 'final', suiteLoadErrors };
 }

@@ -1,6 +1,6 @@
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { frozenCopy } from '../../kernel/plain.ts';
 import { setLearnerFiles } from './format-values.ts';
@@ -51,9 +51,9 @@ describe('prints what Node.js prints', () => {
     expect(printedBy(program)).toEqual(printedByNode(program));
   });
 
-  test('generated values', () => {
+  test('generated values', async () => {
     const value = fc.anything({ withMap: true, withSet: true, withBigInt: true, maxDepth: 3, maxKeys: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(value, { maxLength: 3 }), (args) => {
         const program: Program = (c) => c.log(...args);
         expect(printedBy(program)).toEqual(printedByNode(program));

@@ -1,0 +1,2 @@
+export declare const NODE_VERSION: number;
+export declare const NODE_TARGET: string;
