@@ -46,7 +46,7 @@ async function readExampleSentences(root: string): Promise<readonly string[]> {
 }
 
 function patternOf(sentence: string): RegExp {
-  const words = sentence.split(/\s+/).map((word) => word.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  const words = sentence.split(/\s+/).map((word) => RegExp.escape(word));
   return new RegExp(words.join('\\s+'), 'g');
 }
 

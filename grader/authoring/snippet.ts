@@ -41,7 +41,7 @@ async function* candidatesFor(code: string, masked: string, snippet: string): As
   const tokens = snippet.replace(/[(),;|]/g, ' ').match(TOKEN);
   if (!tokens) return;
   const gap = String.raw`[\s(),;|]*`;
-  for (const span of findAll(masked, gap + tokens.map(escapeRegExp).join(gap) + gap)) {
+  for (const span of findAll(masked, gap + tokens.map((token) => RegExp.escape(token)).join(gap) + gap)) {
     // The parser takes half a second to load, and few snippets need it.
     const { varyParentheses } = await import('./optional-parentheses.ts');
     yield* varyParentheses(code, span);
@@ -50,7 +50,7 @@ async function* candidatesFor(code: string, masked: string, snippet: string): As
 
 /** Returns the matches of the strictest pattern that has any, so that layout still distinguishes similar places. */
 function findSnippet(code: string, snippet: string): readonly Span[] {
-  const exact = findAll(code, escapeRegExp(snippet));
+  const exact = findAll(code, RegExp.escape(snippet));
   const body = snippet.trim();
   if (exact.length > 0 || body === '') return exact;
   const [before = '', after = ''] = snippet.split(body);
@@ -64,7 +64,7 @@ function findSnippet(code: string, snippet: string): readonly Span[] {
 /** Returns a regular expression that matches the tokens of `text` in any layout. */
 function tokenPattern(text: string): string {
   const tokens = text.replace(LIST_PUNCTUATION, '').match(TOKEN) ?? [];
-  return tokens.map((token, i) => gapPattern(tokens[i - 1], token) + escapeRegExp(token)).join('');
+  return tokens.map((token, i) => gapPattern(tokens[i - 1], token) + RegExp.escape(token)).join('');
 }
 
 function gapPattern(previous: string | undefined, next: string): string {
@@ -79,8 +79,4 @@ function findAll(code: string, pattern: string): readonly Span[] {
     start: match.index,
     end: match.index + match[0].length,
   }));
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

@@ -34,3 +34,13 @@ test('a copy outside a workbook names a command that works', () => {
   expect(status).toBe(3);
   expect(stderr).toContain('npm run grade');
 });
+
+test('an older Node.js gets one line that names the required version', () => {
+  const older = "data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.11.0' })";
+  const launcher = join(import.meta.dirname, 'grade.js');
+  expect(spawnSync(process.execPath, ['--import', older, launcher], { encoding: 'utf8' })).toMatchObject({
+    status: 2,
+    stdout: '',
+    stderr: expect.stringMatching(/^The grader needs Node\.js 26 or later, but this is 24\.11\.0\..*\n$/) as string,
+  });
+});

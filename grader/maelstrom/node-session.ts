@@ -56,7 +56,7 @@ export class NodeSession {
 
   constructor(options: SessionOptions) {
     this.#options = options;
-    const { promise, resolve, reject } = withResolvers<SessionEnd>();
+    const { promise, resolve, reject } = Promise.withResolvers<SessionEnd>();
     this.ended = promise;
     this.#end = (end) => {
       this.#hasEnded = true;
@@ -238,14 +238,4 @@ function isStringArray(value: unknown): value is readonly string[] {
 
 function excerpt(text: string): string {
   return escapeText(text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text);
-}
-
-function withResolvers<T>() {
-  let resolve!: (value: T) => void;
-  let reject!: (error: unknown) => void;
-  const promise = new Promise<T>((onResolve, onReject) => {
-    resolve = onResolve;
-    reject = onReject;
-  });
-  return { promise, resolve, reject };
 }

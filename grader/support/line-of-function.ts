@@ -64,5 +64,5 @@ function maskNested(code: string): string {
 }
 
 function patternOf(identifier: string): string {
-  return String.raw`${identifier.replace(/\W/g, '\\$&')}(?![\w$])`;
+  return String.raw`${RegExp.escape(identifier)}(?![\w$])`;
 }

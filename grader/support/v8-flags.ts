@@ -10,10 +10,4 @@ export function simulationFlags(semiSpaceMb: number): readonly string[] {
   ];
 }
 
-/**
- * A grading is too short to repay optimising most functions, and the compiler's thread takes a core from other tests.
- * Ten times the default threshold saves a twentieth of the time. Later versions of Node.js reject this option.
- */
-const LATE_OPTIMIZATION_FLAGS = process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : [];
-
-export const SIMULATION_FLAGS: readonly string[] = [...simulationFlags(64), ...LATE_OPTIMIZATION_FLAGS];
+export const SIMULATION_FLAGS: readonly string[] = simulationFlags(64);

@@ -1,5 +1,5 @@
 import type { RewordedTests } from './manifest.ts';
-import rewordedTests from './reworded-tests.json';
+import rewordedTests from './reworded-tests.json' with { type: 'json' };
 
 /**
  * By task, the shipped tests that were reworded after their release, as `"released name": "name in task.json"`. Results

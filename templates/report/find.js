@@ -42,7 +42,7 @@ function fromWordStart(text) {
   // The flag for ignoring case would also hide the capitals from `WORD_START`.
   const letters = Array.from(text, (character) => {
     const [lower, upper] = [character.toLowerCase(), character.toUpperCase()];
-    return lower === upper ? character.replace(/[\\^$.*+?()[\]{}|]/, '\\$&') : `(?:${lower}|${upper})`;
+    return lower === upper ? RegExp.escape(character) : `(?:${lower}|${upper})`;
   });
   return (/^[\p{L}\d]/u.test(text) ? WORD_START : '') + letters.join('');
 }

@@ -9,7 +9,7 @@ const WORKER_BYTES = (defaultLimits.hostMbMax + 256) * MIB;
 
 /** How many batches to grade at once. A container may see all the cores of its host, but get little of its memory. */
 export function countWorkers(cores = availableParallelism(), machineBytes = totalmem()): number {
-  // Without a limit, this is 0, undefined or about 2^64, depending on the version of Node.js.
+  // Without a limit, this is 0 or about 2^64.
   const bytes = Math.min(machineBytes, process.constrainedMemory() || Infinity);
   return Math.max(1, Math.min(cores, Math.floor((bytes - RESERVED_BYTES) / WORKER_BYTES)));
 }

@@ -171,7 +171,7 @@ function splitFileName(
   name: string,
   files: readonly string[],
 ): { readonly id: string; readonly file: string } | undefined {
-  const stems = files.map((file) => stemOf(file).replaceAll(/\W/g, '\\$&')).join('|');
+  const stems = files.map((file) => RegExp.escape(stemOf(file))).join('|');
   const pattern = new RegExp(`^(?:(.*?)[ _-]+)??((?:${stems})(?![a-z])[ _-]*(.*?)\\.[jt]s\\b.*)$`, 'i');
   const [, before, file, after = ''] = (files.length > 0 && pattern.exec(name)) || [];
   const id = before ?? after.replace(/ ?\(\d+\)$/, '');

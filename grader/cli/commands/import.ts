@@ -1,4 +1,4 @@
-import { mkdtemp, realpath, rm, stat } from 'node:fs/promises';
+import { mkdtempDisposable, realpath, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { isStarterOf, loadStarter } from '../../authoring/starter-of.ts';
@@ -77,19 +77,15 @@ async function importDownload(
   const { tasks } = await session.loadTasks();
   // Imported on demand because it loads the zip library.
   const { copyDownload } = await import('../actions/copy-download.ts');
-  const copy = await mkdtemp(join(tmpdir(), 'grade-import-'));
-  try {
-    const skipped = await copyDownload(path, name, tasks, copy);
-    if (skipped === null) return null;
-    for (const message of skipped) printMessage(session, message);
-    const copied = tasks.map(({ id, manifest, folder }) => {
-      const copiedFolder = join(copy, relative(session.root, folder));
-      return { id, manifest, folder: copiedFolder, submission: join(copiedFolder, manifest.file) };
-    });
-    return await importWorkbook(session, copy, { tasks: copied, broken: [] }, overwrite);
-  } finally {
-    await rm(copy, { recursive: true, force: true });
-  }
+  await using copy = await mkdtempDisposable(join(tmpdir(), 'grade-import-'));
+  const skipped = await copyDownload(path, name, tasks, copy.path);
+  if (skipped === null) return null;
+  for (const message of skipped) printMessage(session, message);
+  const copied = tasks.map(({ id, manifest, folder }) => {
+    const copiedFolder = join(copy.path, relative(session.root, folder));
+    return { id, manifest, folder: copiedFolder, submission: join(copiedFolder, manifest.file) };
+  });
+  return await importWorkbook(session, copy.path, { tasks: copied, broken: [] }, overwrite);
 }
 
 async function importWorkbook(

@@ -1,8 +1,8 @@
 import { isatty } from 'node:tty';
-import picocolors from 'picocolors';
+import { styleText, type InspectColor } from 'node:util';
 import { escapeWorkflowCommands } from '../../report/formats/github.ts';
 import { type WindowSize, rowsOf } from '../../report/terminal/pages.ts';
-import type { Paint, ReportOptions } from '../../report/terminal/paint.ts';
+import { plain, type Paint, type ReportOptions } from '../../report/terminal/paint.ts';
 
 const WIDTH_DEFAULT = 80;
 const WIDTH_MIN = 40;
@@ -144,6 +144,7 @@ function wantsColor(argv: readonly string[], env: NodeJS.ProcessEnv, isTerminal:
 }
 
 function createPaint(enabled: boolean): Paint {
-  const { green, red, yellow, dim, bold } = picocolors.createColors(enabled);
-  return { good: green, bad: red, warn: yellow, dim, strong: bold };
+  if (!enabled) return plain;
+  const style = (color: InspectColor) => (text: string) => styleText(color, text, { validateStream: false });
+  return { good: style('green'), bad: style('red'), warn: style('yellow'), dim: style('dim'), strong: style('bold') };
 }

@@ -11,8 +11,6 @@ import { outsideMicrotasks } from './guard.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { PendingEvent, Envelope, FleetEnvironment } from './fleet-environment.ts';
 
-// In hot paths, spread last: on Node.js 20, `{ ...a, b }` is over ten times slower than `{ b, ...a }` if `b` is new.
-
 /** Limits on a run's work, which guarantee that a run ends. Exceeding one fails the run. */
 export interface RunLimits {
   readonly events: number;

@@ -71,7 +71,7 @@ export class ValueNames {
   #updatePattern(): void {
     // Longest first, because one value may begin with another.
     const texts = [...this.#names.keys()].filter((text) => text.length >= DIGEST_PREFIX);
-    const alternatives = texts.sort((a, b) => b.length - a.length).map((text) => text.replaceAll(/[^\w\s]/g, '\\$&'));
+    const alternatives = texts.sort((a, b) => b.length - a.length).map((text) => RegExp.escape(text));
     this.#pattern = texts.length === 0 ? undefined : new RegExp(`(?<!\\w)(${alternatives.join('|')})(?!\\w)(: )?`, 'g');
   }
 

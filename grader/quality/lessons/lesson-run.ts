@@ -76,7 +76,9 @@ export class LessonRun<State> {
   static async start<State>(taskId: string, setup: LessonSetup): Promise<LessonRun<State>> {
     const { replace, open, hasSlowDisks, ...stage } = setup;
     const { part, exports } = tasks.find(({ id }) => id === taskId)?.manifest ?? { part: '', exports: [] };
-    const submission = async (): Promise<LoadedModule> => ({ ...(await references[taskId]?.()), ...replace });
+    // Vitest reads the clock during an import, which the guard would blame on the submission.
+    const module: LoadedModule = { ...(await references[taskId]?.()), ...replace };
+    const submission = (): Promise<LoadedModule> => Promise.resolve({ ...module });
     const host = new RealmCodeHost({ task: taskId, part, exports, submissionFile: '', submission, references });
     const fault = await host.load(0);
     if (fault) throw new Error(`${taskId} can't be loaded: ${fault.summary}`);

@@ -47,7 +47,7 @@ function updateSnapshots(root: string, tests: readonly string[]): undefined {
 
 /** Both commands start their own process, which loads the code as the earlier steps have left it. */
 function updatePuzzles(root: string): undefined {
-  runNode(root, ['grader/quality/run-script.js', 'update/remove-invalid-solutions.ts']);
+  runNode(root, ['grader/quality/update/remove-invalid-solutions.ts']);
   runNode(root, [GRADE, 'dev', 'puzzles']);
 }
 

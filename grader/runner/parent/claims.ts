@@ -37,9 +37,9 @@ export class Claims {
   claimSpeculatively(claim: TestClaim): ((results?: SpeculativeResults) => void) | undefined {
     const share = shareOf(claim);
     if (!this.isOpen(share) || this.#results.has(share)) return undefined;
-    let settle: ((results?: SpeculativeResults) => void) | undefined;
-    this.#results.set(share, new Promise((resolve) => (settle = resolve)));
-    return settle;
+    const { promise, resolve } = Promise.withResolvers<SpeculativeResults | undefined>();
+    this.#results.set(share, promise);
+    return resolve;
   }
 
   /** Returns the result that the primary process may take, waiting if another one is running the test. */
@@ -55,9 +55,9 @@ export class Claims {
   claimEarlyRun(claim: RunClaim): ((passed?: PassedRun) => void) | undefined {
     const [share, key] = [shareOf(claim), keyOf(claim)];
     if (!this.isOpen(share) || this.#decided.has(share) || this.#runs.has(key)) return undefined;
-    let settle: ((passed?: PassedRun) => void) | undefined;
-    this.#runs.set(key, new Promise((resolve) => (settle = resolve)));
-    return settle;
+    const { promise, resolve } = Promise.withResolvers<PassedRun | undefined>();
+    this.#runs.set(key, promise);
+    return resolve;
   }
 
   /** Returns the run if it has passed early, waiting if it is in progress. */

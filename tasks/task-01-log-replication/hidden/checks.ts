@@ -158,8 +158,10 @@ export const resendsLostEntry: Check = (outcomes) => {
 };
 
 /** Returns S1's final matchIndex for a peer. A missing value counts as 0. */
+// oxlint-disable-next-line typescript/no-unnecessary-condition -- the submission may have removed the field
 const finalMatchIndex = (outcomes: Outcomes, peer = 'S2'): Index => outcomes.at(-1)?.state.matchIndex?.[peer] ?? 0;
 
+// oxlint-disable-next-line typescript/no-unnecessary-condition -- the submission may have removed the field
 const finalNextIndex = (outcomes: Outcomes, peer = 'S2'): Index | undefined => outcomes.at(-1)?.state.nextIndex?.[peer];
 
 export const matchIndexIs =

@@ -9,7 +9,7 @@ interface Table {
 /** More rows would exceed the output limit of a step. */
 const ROWS_MAX = 200;
 
-/** Draws the table of `console.table`, as Node.js 22 does. `columns` selects the fields to show. */
+/** Draws the table of `console.table`, as Node.js does. `columns` selects the fields to show. */
 export function formatTable(data: object, columns?: readonly string[]): string {
   const { headings, rows } = tableOf(data, columns);
   const widths = headings.map((heading, i) => Math.max(heading.length, ...rows.map((row) => row[i]?.length ?? 0)));

@@ -77,9 +77,7 @@ describe('prints what Node.js prints', () => {
     ['nothing', []],
   ])('a table of %s', (_, data, columns) => {
     const program: Program = (c) => c.table(data, columns);
-    // Some versions of Node.js centre the cells.
-    const withoutPadding = (line: string) => [line.length, line.replaceAll(' ', '')];
-    expect(printedBy(program).map(withoutPadding)).toEqual(printedByNode(program).map(withoutPadding));
+    expect(printedBy(program)).toEqual(printedByNode(program));
   });
 });
 

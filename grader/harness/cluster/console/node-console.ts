@@ -7,8 +7,7 @@ import { outputSource, writeOutput } from './output.ts';
 
 /*
  * Values are formatted with `node:util`, or in a browser with a library extracted from it. Formatting is slow, so a
- * test stops it after 100,000 characters, and the failure that is shown is repeated with a larger budget. Isolated code
- * on Node 20 prints an error inside another value as `{}`.
+ * test stops it after 100,000 characters, and the failure that is shown is repeated with a larger budget.
  */
 
 /** The console of node code, in local, isolated and browser runs. It prints what Node.js's does, in simulated time. */

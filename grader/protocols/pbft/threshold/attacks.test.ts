@@ -138,7 +138,7 @@ describe('an attack', () => {
     [undefined, 'it returned undefined, which is neither null nor an attack'],
   ])('is rejected if invalid: %o', async (attack, got) => {
     expect(await failureText(attack, [3, 1, 2])).toMatch(
-      got instanceof RegExp ? got : new RegExp(`^${got.replace(/[[\](){}.]/g, '\\$&')}$`),
+      got instanceof RegExp ? got : new RegExp(`^${RegExp.escape(got)}$`),
     );
   });
 });
