@@ -54,8 +54,10 @@ function compromisedHost(lines: string): ChildCodeHost {
 
 function createChild(file: string): ChildCodeHost {
   if (!host) throw new Error('Without a fence nothing hostile is run.');
+  // Without the permission model, which an escaped submission is assumed to have defeated too.
+  const args = host.args.filter((arg) => !/^--(permission|allow-)/.test(arg));
   const child = new ChildCodeHost({
-    host: { ...host, args: host.args.map((arg) => (arg === hostFile ? file : arg)) },
+    host: { ...host, args: args.map((arg) => (arg === hostFile ? file : arg)) },
     limits,
     code,
     onStatus: () => undefined,

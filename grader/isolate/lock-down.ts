@@ -26,12 +26,12 @@ function formatErrorHeader(error: Error): string {
   }
 }
 
-// `lockdown` turns configurable `constructor` properties into accessors, and Node.js 20 can't name such a value's class
-// when it prints it.
-for (const { prototype } of [Map, Set, Promise])
-  Reflect.defineProperty(prototype, 'constructor', { configurable: false });
+// SES removes these, because they are newer than its list of built-ins. None has state or reaches outside the code.
+const escape: unknown = Reflect.get(RegExp, 'escape');
+const isError: unknown = Reflect.get(Error, 'isError');
+const disposeIterator: unknown = Reflect.get(Iterator.prototype, Symbol.dispose);
 
-lockdown({
+repairIntrinsics({
   // Allow legitimate overrides such as `this.toString = …` or `error.name = …`.
   // Case D11 in `testing/hostile.ts` has more examples.
   overrideTaming: 'severe',
@@ -47,3 +47,15 @@ lockdown({
   unhandledRejectionTrapping: 'none',
   reporting: 'none',
 });
+
+const restore = (owner: object, key: PropertyKey, value: unknown): void =>
+  void Object.defineProperty(owner, key, { value, writable: true, configurable: true });
+
+// A compartment has its own `RegExp` and `Error`, which are the constructors that the prototypes name.
+for (const owner of [RegExp, RegExp.prototype.constructor]) restore(owner, 'escape', escape);
+for (const owner of [Error, Error.prototype.constructor]) restore(owner, 'isError', isError);
+restore(Iterator.prototype, Symbol.dispose, disposeIterator);
+// Otherwise this class would lead to the original `Error`, which controls the stack traces.
+Object.setPrototypeOf(SuppressedError, Error.prototype.constructor);
+
+hardenIntrinsics();

@@ -1,7 +1,9 @@
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { symlinkSync, writeFileSync } from 'node:fs';
+import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
 import { stubPlatform } from '../testing/stub-platform.ts';
 import { unsandboxedHost, type HostCommand } from './sandbox.ts';
@@ -56,4 +58,20 @@ test.each([true, false])('with /proc: %s, the unsandboxed host has no files, pro
     'ChildProcess',
     hasProcFs ? 'WorkerThreads' : 'Worker is not a constructor',
   ]);
+});
+
+const CONNECT = `import { connect } from 'node:net';
+  connect(PORT, '127.0.0.1').on('error', ({ code }) => console.log(code)).on('connect', () => process.exit());`;
+const server = createServer().listen(0, '127.0.0.1');
+await once(server, 'listening');
+afterAll(() => void server.close());
+const connectingHost = write('connect.mjs', CONNECT.replace('PORT', String((server.address() as AddressInfo).port)));
+const connectingSandbox = await sandboxForTests(connectingHost);
+
+test('the permission model denies the network to the unsandboxed host', () => {
+  expect(outputOf(unsandboxedHost(connectingHost))).toBe('ERR_ACCESS_DENIED\n');
+});
+
+test.runIf(connectingSandbox)('the permission model denies the network in the sandbox too', () => {
+  expect(connectingSandbox && outputOf(connectingSandbox)).toBe('ERR_ACCESS_DENIED\n');
 });

@@ -34,22 +34,20 @@ const applyLimitsScript =
   '*) [ -z "$BASH_VERSION" ] || eval "exec $fd>&-";; esac; done; ' +
   `ulimit -c 0; ulimit -f 0; ulimit -n 64; ulimit -d ${DATA_KIB}; exec /usr/bin/env -i TZ=UTC LC_ALL=C "$@"`;
 
-/**
- * Returns a command without a sandbox. JavaScript is still hardened, and Node's permission model denies access to files
- * and programs, but the operating system restricts nothing.
- */
+/** Node's permission model denies the network, other files, programs, threads and native addons. */
+function permissionFlags(script: string): readonly string[] {
+  return ['--permission', `--allow-fs-read=${script}`];
+}
+
+/** Returns a command with hardened JavaScript and the permission model, but no limits from the operating system. */
 export function unsandboxedHost(file: string): HostCommand {
   // Node.js would need permission to follow symbolic links.
   const script = realpathSync(file);
-  const permissionFlags = [
-    process.allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission',
-    `--allow-fs-read=${script}`,
-    // For the thread that reports CPU time and memory.
-    ...(platform.hasProcFs ? [] : ['--allow-worker']),
-  ];
+  // For the thread that reports CPU time and memory.
+  const threadFlags = platform.hasProcFs ? [] : ['--allow-worker'];
   return {
     command: process.execPath,
-    args: [...V8_FLAGS, ...permissionFlags, ...usageFlags(), script],
+    args: [...V8_FLAGS, ...permissionFlags(script), ...threadFlags, ...usageFlags(), script],
     env: environment(),
     isSandboxed: false,
   };
@@ -82,7 +80,7 @@ export async function sandboxedHost(file: string): Promise<HostCommand | { reado
     };
   return {
     command,
-    args: [...args, '--info-fd', INFO_FD, '--', NODE_PATH, ...V8_FLAGS, HOST_PATH],
+    args: [...args, '--info-fd', INFO_FD, '--', NODE_PATH, ...V8_FLAGS, ...permissionFlags(HOST_PATH), HOST_PATH],
     env: environment(),
     isSandboxed: true,
   };

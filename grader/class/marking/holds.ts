@@ -138,7 +138,7 @@ export const holds = {
   }),
   olderNode: (task: string, node: number, evidence: string): Hold => ({
     why: `${task} may have lost points because it was graded on Node.js ${node}. ${evidence}`,
-    remedy: `Run the command again on the newest Node.js, or ${SET_MARK}`,
+    remedy: `Grade it again, or ${SET_MARK}`,
   }),
   missingInSandbox: (task: string, remark: string): Hold => ({
     why: `${task} may have lost points because it ran in the sandbox. ${remark}`,

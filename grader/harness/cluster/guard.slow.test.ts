@@ -3,33 +3,46 @@ import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts';
 
-/** Older versions of Node.js have `Temporal` only with a flag, so these tests start a process. */
-const flags = 'Temporal' in globalThis ? [] : ['--harmony-temporal'];
-const USES = [
-  'Temporal.Now.instant()',
-  'Temporal.Now.plainDateISO()',
-  'Temporal.Duration.from({ seconds: 2 }).seconds',
+const TEMPORAL_NOW = Object.getOwnPropertyNames(Temporal.Now).map((name) => `Temporal.Now.${name}()`);
+const OTHER_CLOCKS = [
+  'new (new Date(0).constructor)()',
+  'new Intl.DateTimeFormat().format()',
+  'new Intl.DateTimeFormat().formatToParts()',
+  'process.uptime()',
 ];
-const rejected = {
-  thrown: expect.stringMatching(/^NondeterminismError: Temporal\.Now was called.*ctx\.now\(\)/) as string,
-};
+const ARITHMETIC = 'Temporal.Instant.fromEpochMilliseconds(0).add({ seconds: 2 }).epochMilliseconds';
+const rejected = { thrown: expect.stringMatching(/^NondeterminismError: .*ctx\.now\(\)/) as string };
 
-test('rejects Temporal.Now in node code only, and allows the rest of Temporal', () => {
+/** The guard can't be removed, so this starts a process. */
+function evaluateWithGuard(uses: readonly string[], wrapper: 'inNodeCode' | '(use => use())') {
   const contents = `
     import { inNodeCode, installGuard } from './guard.ts';
     installGuard([]);
     const attempt = (use) => {
-      try { return inNodeCode(use); } catch (error) { return { thrown: String(error) }; }
+      try { return ${wrapper}(use); } catch (error) { return { thrown: String(error) }; }
     };
-    const inside = [${USES.map((use) => `attempt(() => ${use})`).join(', ')}];
-    console.log(JSON.stringify({ inside, outside: Temporal.Now.instant().epochMilliseconds > 0 }));`;
+    console.log(JSON.stringify([${uses.map((use) => `attempt(() => ${use})`).join(', ')}]));`;
   const stdin = { contents, resolveDir: import.meta.dirname };
   const input = buildSync({ stdin, bundle: true, platform: 'node', write: false }).outputFiles[0]?.text;
-  const output = execFileSync(process.execPath, flags, { input, encoding: 'utf8' });
-  expect(JSON.parse(output)).toEqual({ inside: [rejected, rejected, 2], outside: true });
+  return JSON.parse(execFileSync(process.execPath, { input, encoding: 'utf8' })) as readonly unknown[];
+}
+
+const inCompartments = (uses: readonly string[]) =>
+  runInCompartments(uses.map((use) => `var $exports = { run: () => ${use} };`));
+
+test('rejects each way to read the clock, in node code only', () => {
+  const uses = [...TEMPORAL_NOW, ...OTHER_CLOCKS];
+  expect(evaluateWithGuard(uses, 'inNodeCode')).toEqual(uses.map(() => rejected));
+  expect(JSON.stringify(evaluateWithGuard(uses, '(use => use())'))).not.toContain('thrown');
 });
 
-test('does the same in a compartment', () => {
-  const scripts = USES.map((use) => `var $exports = { run: () => ${use} };`);
-  expect(runInCompartments(scripts, flags)).toEqual([rejected, rejected, 2]);
+test('lets node code compute with given times', () => {
+  const formatted = "new Intl.DateTimeFormat('en', { year: 'numeric', timeZone: 'UTC' }).format(0)";
+  const uses = [ARITHMETIC, formatted, 'new Date(0).constructor === Date'];
+  expect(evaluateWithGuard(uses, 'inNodeCode')).toEqual([2000, '1970', true]);
+});
+
+test('a compartment has no clock either', () => {
+  expect(inCompartments([ARITHMETIC, ...TEMPORAL_NOW])).toEqual([2000, ...TEMPORAL_NOW.map(() => rejected)]);
+  expect(inCompartments(OTHER_CLOCKS)).toEqual(OTHER_CLOCKS.map(() => ({ thrown: expect.any(String) as string })));
 });

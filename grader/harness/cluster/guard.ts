@@ -56,7 +56,9 @@ const contextAlternatives: Record<string, string> = {
   'Date.now': 'ctx.now()',
   'new Date': 'ctx.now()',
   'Temporal.Now': 'ctx.now()',
+  'Intl.DateTimeFormat without a date': 'ctx.now()',
   'performance.now': 'ctx.now()',
+  'process.uptime': 'ctx.now()',
   'process.hrtime': 'ctx.now()',
   'Math.random': 'ctx.random()',
   'crypto.randomUUID': 'ctx.random()',
@@ -184,12 +186,14 @@ export function installGuard(files: readonly string[]): void {
   guardFunction(Math, 'random', 'Math.random');
   guardFunction(performance, 'now', 'performance.now');
   guardFunction(process, 'hrtime', 'process.hrtime');
+  guardFunction(process, 'uptime', 'process.uptime');
   guardFunction(globalThis, 'setTimeout', 'setTimeout');
   guardFunction(globalThis, 'setInterval', 'setInterval');
   guardFunction(globalThis, 'setImmediate', 'setImmediate');
   guardFunction(globalThis.crypto, 'randomUUID', 'crypto.randomUUID');
   guardFunction(globalThis.crypto, 'getRandomValues', 'crypto.getRandomValues');
   guardDate();
+  guardDateTimeFormat();
   guardTemporal();
   guardExit();
   captureConsole();
@@ -258,9 +262,28 @@ function guardDate(): void {
       },
     }),
   );
+  replace(Original.prototype, 'constructor', Date);
 }
 
-/** Undefined in older engines. Only its `Now` depends on the clock and the machine's time zone. */
+/** Without a date, `format` and `formatToParts` use the current time. */
+function guardDateTimeFormat(): void {
+  const { prototype } = Intl.DateTimeFormat;
+  for (const name of ['format', 'formatToParts']) {
+    const original = Object.defineProperty({}, name, Object.getOwnPropertyDescriptor(prototype, name) ?? {});
+    Object.defineProperty(prototype, name, {
+      configurable: true,
+      get(this: Intl.DateTimeFormat) {
+        const method = Reflect.get(original, name, this) as AnyFunction;
+        return (date: unknown): unknown => {
+          if (date === undefined && isNodeCode()) throwNondeterminism('Intl.DateTimeFormat without a date');
+          return method.call(this, date);
+        };
+      },
+    });
+  }
+}
+
+/** Undefined in some browsers. Only its `Now` depends on the clock and the machine's time zone. */
 export const nativeTemporal = (globalThis as { readonly Temporal?: { readonly Now: object } }).Temporal;
 
 function guardTemporal(): void {

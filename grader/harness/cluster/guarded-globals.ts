@@ -61,8 +61,13 @@ export function createGuardedGlobals(): Readonly<Record<string, unknown>> {
         void Promise.resolve().then(() => void task(...args)),
     },
     // Compartments omit these because NaN bit patterns are a side channel, but that can't affect a verdict.
+    Float16Array,
     Float32Array,
     Float64Array,
+    // SES doesn't know these yet.
+    DisposableStack,
+    AsyncDisposableStack,
+    SuppressedError,
     console: nodeConsole,
     // The locale is fixed, so `Intl` is deterministic except for `DateTimeFormat`, which reveals the current time.
     Intl: Object.fromEntries(

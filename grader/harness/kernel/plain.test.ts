@@ -108,6 +108,14 @@ describe('frozenCopy', () => {
     );
   });
 
+  test("lets getOrInsert read a copied Map's entry, but not add one", () => {
+    const copy = frozenCopy(new Map([['S1', 1]]));
+    expect([copy.getOrInsert('S1', 2), copy.getOrInsertComputed('S1', () => 2)]).toEqual([1, 1]);
+    expect(() => copy.getOrInsert('S2', 2)).toThrow('Cannot change a Map');
+    expect(() => copy.getOrInsertComputed('S2', () => 2)).toThrow('Cannot change a Map');
+    expect(copy.size).toBe(1);
+  });
+
   test('preserves a __proto__ key in frozen and thawed copies', () => {
     const live = JSON.parse('{"__proto__": {"polluted": true}, "a": 1}') as object;
     for (const copy of [frozenCopy(live), thawedCopy(frozenCopy(live))]) {
@@ -168,6 +176,12 @@ describe('rejects non-plain data and reports its path', () => {
   test('a promise, with the advice to await it', () => {
     expect(copyError({ own: { answer: Promise.resolve() } }).message).toBe(
       'In the state, own.answer holds a promise instead of data. Did you forget await?',
+    );
+  });
+
+  test('an iterator, with the advice to collect it', () => {
+    expect(copyError({ own: { ids: new Set([1]).values().map(String) } }).message).toBe(
+      'In the state, own.ids holds an instance of Iterator. Did you forget toArray()?',
     );
   });
 

@@ -7,9 +7,8 @@ export class NotPlain extends Error {
 
   constructor(path: string, description: string) {
     const advice =
-      description === PROMISE
-        ? 'Did you forget await?'
-        : 'Use only plain data (primitives, arrays, plain objects, Map, Set), which can be copied, sent and written to disk.';
+      ADVICE.get(description) ??
+      'Use only plain data (primitives, arrays, plain objects, Map, Set), which can be copied, sent and written to disk.';
     super(`${describePath(path)} holds ${description}. ${advice}`);
     this.name = 'NotPlain';
     this.path = path;
@@ -20,6 +19,11 @@ export class NotPlain extends Error {
 const PATH_LENGTH_MAX = 100;
 
 const PROMISE = 'a promise instead of data';
+
+const ADVICE: ReadonlyMap<string, string> = new Map([
+  [PROMISE, 'Did you forget await?'],
+  ['an instance of Iterator', 'Did you forget toArray()?'],
+]);
 
 /** Turns `the state.own.notes` into `In the state, own.notes`, and `the reply` into `The reply`. */
 function describePath(path: string): string {
@@ -332,6 +336,15 @@ class FrozenMap<K, V> extends Map<K, V> {
   override clear(): void {
     throw new TypeError('Cannot change a Map that was delivered or recorded; copy it first');
   }
+}
+
+// The native methods insert without calling `set`. A browser may lack them.
+for (const name of ['getOrInsert', 'getOrInsertComputed'].filter((one) => one in Map.prototype)) {
+  Object.defineProperty(FrozenMap.prototype, name, {
+    value(this: FrozenMap<unknown, unknown>, key: unknown): unknown {
+      return this.has(key) ? this.get(key) : this.set();
+    },
+  });
 }
 
 class FrozenSet<T> extends Set<T> {

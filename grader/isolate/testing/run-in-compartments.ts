@@ -4,10 +4,10 @@ import { buildSync } from 'esbuild';
 import { scratchFolder } from '../../testing/scratch.ts';
 
 /** Evaluates each script in a real compartment, and returns the result of its export `run`, or `{ thrown }`. */
-export function runInCompartments(scripts: readonly string[], nodeFlags: readonly string[] = []): readonly unknown[] {
+export function runInCompartments(scripts: readonly string[]): readonly unknown[] {
   const outfile = join(scratchFolder(), 'main.mjs');
   const entryPoints = [join(import.meta.dirname, 'compartment-main.ts')];
   buildSync({ entryPoints, outfile, bundle: true, format: 'esm', platform: 'node', keepNames: true });
   const options = { input: JSON.stringify(scripts), encoding: 'utf8', maxBuffer: Infinity } as const;
-  return JSON.parse(execFileSync(process.execPath, [...nodeFlags, outfile], options)) as unknown[];
+  return JSON.parse(execFileSync(process.execPath, [outfile], options)) as unknown[];
 }

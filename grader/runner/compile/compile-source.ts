@@ -42,7 +42,7 @@ export interface CompileTarget {
 export interface CompileResult {
   /** Why the file can't be graded. */
   readonly problem: LoadProblem | null;
-  /** A warning that the code uses a feature that is unavailable in isolation or on the oldest supported Node.js. */
+  /** A warning that the code uses a feature that is unavailable in isolation. */
   readonly remark?: string;
   /** The task's functions that are still stubs, if any. */
   readonly stubs?: readonly string[];
@@ -126,9 +126,11 @@ function bundle(target: CompileTarget, source: string) {
     metafile: true,
     logLevel: 'silent',
     // The workbook's tsconfig would preserve type imports that lack the `type` keyword.
-    tsconfigRaw: { compilerOptions: { target: 'es2023' } },
+    tsconfigRaw: { compilerOptions: { target: 'esnext' } },
     plugins: [submissionImports(target)],
-    ...(form === 'script' && { inject: [RESERVED_NAMES], supported: { 'top-level-await': false } }),
+    // Not every browser has `using`, and the site must run the same code as the terminal.
+    supported: { using: false, 'top-level-await': form === 'module' },
+    ...(form === 'script' && { inject: [RESERVED_NAMES] }),
   });
 }
 

@@ -113,7 +113,7 @@ test('warns, with a location, only about features that a course may lack', async
     ['Array.prototype.last = function () { return 1; };', "1:1: `Array.prototype` can't be changed"],
     ["Object.defineProperty(Map.prototype, 'first', {});", "`Map.prototype` can't be changed"],
     ["/(a)/.test('a'); RegExp.$1;", '`RegExp.$1` is not available'],
-    ['\n  Map.groupBy([], String);', '2:3: `Map.groupBy` is not available in Node.js 20'],
+    ['\n  Map.groupBy([], String);', undefined],
     ['\n\nawait 0;', '3:1: top-level `await` is not supported'],
     ['class Buffer {} new Buffer(); const a: URL | null = null; if (Array.prototype.slice === a) {}', undefined],
     ['new Float64Array(2); process.argv[1]; setTimeout; const Event = 1; Event; // Buffer', undefined],

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
 import type { Program } from 'acorn';
 import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
@@ -19,19 +19,8 @@ function warningFor(contents: string): string | undefined {
 }
 
 test.each([
-  ['Object.groupBy([], f);', '`Object.groupBy` is not available in Node.js 20'],
-  ["(Map as any)['groupBy']?.([], f);", '`Map.groupBy`'],
-  ['const { withResolvers } = Promise;', '`Promise.withResolvers`'],
-  ['const A = globalThis.Array; A.fromAsync([]);', '`Array.fromAsync`'],
-  ['Iterator.from([]);', '`Iterator`'],
-  ['export function union(a, b) { return a.union(b); }', '`Set.prototype.union`'],
-  ['class Votes { union() {} } const a = new Set(); a.union(a);', '`Set.prototype.union`'],
-  ['send({ entries: [] }); state.votes?.entries().filter(f);', '`Iterator.prototype.filter`'],
-  ['function f(m) { const all = m.values(); return () => all.some(g); }', '`Iterator.prototype.some`'],
-  ['function* all() {} all().take(2);', '`Iterator.prototype.take`'],
-  ['const own = { keys: () => [] }; new Map().keys().map(f);', '`Iterator.prototype.map`'],
-  ['const list = (iterator) => iterator.toArray();', '`Iterator.prototype.toArray`'],
-  ['/(?i:a)b/.test(text);', 'regular expression'],
+  ["(Intl as any)['DateTimeFormat']?.();", '`Intl.DateTimeFormat`'],
+  ['const R = globalThis.RegExp; R.$1;', '`RegExp.$1`'],
   ['function f(Buffer) {} Buffer.from("a");', '`Buffer` is not available when'],
   ['new globalThis.ReadableStream();', '`ReadableStream`'],
   ['const { cwd } = process;', '`process.cwd`'],
@@ -48,16 +37,11 @@ test.each([
 });
 
 test.each([
-  'class Votes { union(other) {} static groupBy() {} } const f = (a: Votes) => a.union(a); Votes.groupBy();',
-  'const difference = () => 1; const sets = { difference }; sets.difference();',
-  'function Old() { this.toArray = make(); } new Old().toArray();',
-  'const Object = { groupBy() {} }; Object.groupBy(); class Iterator {} new Iterator();',
-  'class Log { entries() { return []; } } const f = (log) => log.entries().map(g);',
-  'Object.keys(a).map(f); [...m.values()].some(f); Array.from(m.keys()).filter(f); queue.take();',
-  'let all = m.values(); all = [...all]; all.map(f);',
-  'function f(m) { const all = m.keys(); } function g(all) { all.map(f); }',
-  'const all = m.keys(); function g(all) { all.map(f); }',
-  'const text = "globalThis.Buffer; Array.prototype.last = 1; Object.groupBy"; state.union;',
+  'Object.groupBy([], f); a.union(b); m.getOrInsert(1, []); m.keys().take(2).toArray(); Iterator.from([]);',
+  'Promise.try(f); RegExp.escape(text); Error.isError(e); /(?i:a)b/; new DisposableStack(); Temporal.Duration;',
+  'const process = { cwd() {} }; process.cwd(); class Buffer {} new Buffer();',
+  'let R = RegExp; R = mine; R.$1;',
+  'const text = "globalThis.Buffer; Array.prototype.last = 1"; state.Buffer;',
   'process.env.DEBUG; console.table([]); /(?<!a)(?<b>c)/; { using a = f(); }',
   'log("events"); async function f() { for await (const x of await all); }',
   'var a = b, b = a; a.x = 1;',
@@ -113,19 +97,14 @@ describe('compared with a real compartment', () => {
     expect(local.filter((name) => isolated.has(name) && warningOf(name).includes('isolation'))).toEqual([]);
   });
 
-  test('accepts the same built-ins on every version of Node.js', () => {
-    // SES adds the methods for transferring an `ArrayBuffer` where they are missing.
-    const accepted = local.filter((name) => !warningOf(name) && !/^(ArrayBuffer\.prototype\.)/.test(name));
-    const lines = accepted
-      .sort()
-      .join(' ')
-      .replaceAll(/ (?=\w+ )/g, '\n')
-      .replaceAll(/ \w+\./g, ' ')
-      .replaceAll('prototype.', '#');
-    // Not a snapshot, so that `npm run update` on a newer Node.js can't accept built-ins that the oldest one lacks.
-    expect(
-      `${lines}\n`,
-      'The accepted built-ins differ from golden/accepted.txt. Warn about a new one, or list it there by hand if the oldest supported Node.js has it.',
-    ).toBe(readFileSync(new URL('golden/accepted.txt', import.meta.url), 'utf8'));
+  test("lacks only the language's globals that reveal garbage collection or share memory, and WebAssembly", () => {
+    const language = runInNewContext('Object.getOwnPropertyNames(globalThis)') as readonly string[];
+    expect(local.filter((name) => language.includes(name) && !isolated.has(name)).sort()).toEqual([
+      'Atomics',
+      'FinalizationRegistry',
+      'SharedArrayBuffer',
+      'WeakRef',
+      'WebAssembly',
+    ]);
   });
 });

@@ -1,20 +1,10 @@
 import { isBuiltin } from 'node:module';
-import { parseExpressionAt, type AnyNode, type MemberExpression, type Program } from 'acorn';
+import type { AnyNode, Program } from 'acorn';
 import { parseSourceMap, type SourceMap } from '../compile/source-map.ts';
-import {
-  availableGlobals,
-  iteratorHelpers,
-  newerMembers,
-  newerMethods,
-  OLDEST_NODE,
-  reducedGlobals,
-  removedMembers,
-} from './built-ins.ts';
+import { availableGlobals, reducedGlobals, removedMembers } from './built-ins.ts';
 import { keyOf, ModuleIndex, type NodePath } from './module-index.ts';
 
 const IN_ISOLATION = 'when a part is graded in isolation';
-/** The edition of the language whose regular expressions the oldest Node.js supports. */
-const OLDEST_REGEXP_SYNTAX = 2024;
 /** Functions that change their first argument. */
 const MUTATOR = /^(Object|Reflect)\.(assign|definePropert(y|ies)|deleteProperty|set|setPrototypeOf)$/;
 
@@ -24,7 +14,7 @@ export interface PortabilityProblem {
   readonly column: number;
 }
 
-/** Finds the first thing in a compiled module that works differently in isolation or on the oldest supported Node.js. */
+/** Finds the first thing in a compiled module that works differently in isolation. */
 export function findPortabilityProblem(program: Program, map: string): PortabilityProblem | null {
   try {
     const index = new ModuleIndex(program);
@@ -44,8 +34,6 @@ export function findPortabilityProblem(program: Program, map: string): Portabili
 }
 
 const unavailable = (name: string): string => `\`${name}\` is not available ${IN_ISOLATION}`;
-const tooNew = (name: string): string =>
-  `\`${name}\` is not available in Node.js ${OLDEST_NODE}, which a course may use`;
 
 function describeSyntax([node, ...scopes]: NodePath): string | undefined {
   const isAwait = node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await);
@@ -56,13 +44,7 @@ function describeSyntax([node, ...scopes]: NodePath): string | undefined {
   if (node.type !== 'Literal') return undefined;
   if (typeof node.value === 'string' && isImport(scopes[0]) && isBuiltin(node.value))
     return `${node.value} is not available ${IN_ISOLATION}. Use only the language itself, its contract and #harness`;
-  if (!node.regex || !node.raw?.includes('(?')) return undefined;
-  try {
-    parseExpressionAt(node.raw, 0, { ecmaVersion: OLDEST_REGEXP_SYNTAX });
-    return undefined;
-  } catch {
-    return `this regular expression needs a newer Node.js than ${OLDEST_NODE}, which a course may use`;
-  }
+  return undefined;
 }
 
 /** Recognizes a static import or re-export, or esbuild's version of `require(…)`. */
@@ -100,48 +82,17 @@ function describeUse([node, ...scopes]: NodePath, index: ModuleIndex): string | 
     return node.properties.map((property) => describeGlobal([...owner, keyOf(property) ?? ''])).find(Boolean);
   }
   const path = index.globalPathOf(node, scopes);
-  if (path) return describeGlobal(path);
-  const isCalled = parent?.type === 'CallExpression' && parent.callee === node;
-  return isCalled && node.type === 'MemberExpression' ? describeMethod(node, scopes, index) : undefined;
+  return path && describeGlobal(path);
 }
 
 /** Describes a global or its member. A global that is missing locally too is not a difference. */
 function describeGlobal(path: readonly string[]): string | undefined {
-  const [global = '', member = '', method = ''] = path;
+  const [global = '', member = ''] = path;
   const name = path.join('.');
-  if (newerMembers.has(name) || (member === 'prototype' && newerMethods[global]?.has(method))) return tooNew(name);
   if (name === 'eval') return `\`eval\` can't see the file's variables ${IN_ISOLATION}`;
   if (removedMembers.has(name)) return unavailable(name);
   if (!Object.hasOwn(globalThis, global)) return undefined;
   if (!availableGlobals.has(global)) return unavailable(global);
   const isMissing = reducedGlobals.get(global)?.has(member) === false && member !== '' && !(member in {});
   return isMissing ? unavailable(`${global}.${member}`) : undefined;
-}
-
-/**
- * Describes a call of a newer method. Without types, the receiver's class is known only where it is evident. So this
- * misses `filter` on an iterator that is a parameter or property. It misses `union` on such a set if the file also
- * defines a `union` property.
- */
-function describeMethod(callee: MemberExpression, scopes: readonly AnyNode[], index: ModuleIndex): string | undefined {
-  const method = keyOf(callee) ?? '';
-  const [owner] = Object.entries(newerMethods).find(([, methods]) => methods.has(method)) ?? [];
-  if (owner === undefined && !iteratorHelpers.has(method)) return undefined;
-  const isBuiltIn =
-    classOf(callee.object, scopes, index) === (owner ?? 'Iterator') ||
-    (owner !== undefined && !index.definesProperty(method));
-  return isBuiltIn ? tooNew(`${owner ?? 'Iterator'}.prototype.${method}`) : undefined;
-}
-
-function classOf(expression: AnyNode, scopes: readonly AnyNode[], index: ModuleIndex): string | undefined {
-  const node = index.resolve(expression, scopes);
-  if (node.type === 'NewExpression') return index.globalPathOf(node.callee, scopes)?.join('.');
-  if (node.type !== 'CallExpression') return undefined;
-  const callee = index.resolve(node.callee, scopes);
-  if ('generator' in callee) return callee.generator && !callee.async ? 'Iterator' : undefined;
-  const method = keyOf(callee) ?? '';
-  // `Object.keys(a)`, which returns an array, has an argument.
-  const returnsIterator = node.arguments.length === 0 ? /^(entries|keys|values)$/.test(method) : method === 'matchAll';
-  if (!returnsIterator || callee.type !== 'MemberExpression') return undefined;
-  return !index.definesMethod(method) || classOf(callee.object, scopes, index) ? 'Iterator' : undefined;
 }

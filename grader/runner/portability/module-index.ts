@@ -11,18 +11,10 @@ export class ModuleIndex {
   /** esbuild renames a variable that has the name of a global in use, so one set serves all scopes. */
   readonly #variables = new Set<string>();
   readonly #reassigned = new Set<string>();
-  readonly #properties = new Set<string | undefined>();
-  readonly #methods = new Set<string | undefined>();
 
   constructor(program: Program) {
     const addReference = (_node: AnyNode, _: unknown, ancestors: readonly AnyNode[]): void =>
       void this.references.push(ancestors.toReversed() as unknown as NodePath);
-    const definitions: (readonly [key: string | undefined, value: AnyNode, scopes: readonly AnyNode[]])[] = [];
-    const addProperty = (
-      node: AnyNode & { readonly value?: AnyNode | null },
-      _: unknown,
-      ancestors: readonly AnyNode[],
-    ): void => void definitions.push([keyOf(node), node.value ?? node, [...ancestors]]);
     ancestor(program, {
       Identifier: addReference,
       ImportExpression: addReference,
@@ -32,35 +24,15 @@ export class ModuleIndex {
       Literal: addReference,
       AwaitExpression: addReference,
       ForOfStatement: addReference,
-      MethodDefinition: addProperty,
-      Property: addProperty,
-      PropertyDefinition: addProperty,
       Pattern: (node) => node.type === 'Identifier' && this.#variables.add(node.name),
       ImportDeclaration: ({ specifiers }) => specifiers.forEach(({ local }) => this.#variables.add(local.name)),
-      AssignmentExpression: ({ left, right }, _, ancestors) => {
-        if (left.type === 'Identifier') this.#reassigned.add(left.name);
-        else definitions.push([keyOf(left), right, [...ancestors]]);
-      },
+      AssignmentExpression: ({ left }) => left.type === 'Identifier' && this.#reassigned.add(left.name),
     });
-    for (const [key, value, scopes] of definitions) {
-      this.#properties.add(key);
-      if (this.resolve(value, scopes).type.includes('Function')) this.#methods.add(key);
-    }
-  }
-
-  /** Whether the module gives any object a property with this name. */
-  definesProperty(name: string): boolean {
-    return this.#properties.has(name);
-  }
-
-  /** Whether the value of such a property is evidently a function. */
-  definesMethod(name: string): boolean {
-    return this.#methods.has(name);
   }
 
   /** Returns the path from the global object to an expression's value, such as `['Array', 'prototype']`. */
   globalPathOf(expression: AnyNode, scopes: readonly AnyNode[]): readonly string[] | undefined {
-    const node = this.resolve(expression, scopes);
+    const node = this.#resolve(expression, scopes);
     if (node.type === 'Identifier') {
       if (this.#variables.has(node.name)) return undefined;
       return node.name === 'globalThis' ? [] : [node.name];
@@ -71,20 +43,19 @@ export class ModuleIndex {
     return owner && key !== undefined ? [...owner, key] : undefined;
   }
 
-  /** Replaces a variable that is never reassigned with its initializer or its function declaration. */
-  resolve(node: AnyNode, scopes: readonly AnyNode[]): AnyNode {
+  /** Replaces a variable that is never reassigned with its initializer. */
+  #resolve(node: AnyNode, scopes: readonly AnyNode[]): AnyNode {
     if (node.type === 'ChainExpression') return node.expression;
     if (node.type !== 'Identifier' || this.#reassigned.has(node.name)) return node;
     // esbuild also renames a variable that shadows another, so any declaration in scope is the right one.
     for (const scope of scopes) {
       if (scope.type !== 'Program' && scope.type !== 'BlockStatement') continue;
       for (const statement of scope.body) {
-        if (statement.type === 'FunctionDeclaration' && statement.id.name === node.name) return statement;
         if (statement.type !== 'VariableDeclaration') continue;
         const { init } =
           statement.declarations.find(({ id }) => id.type === 'Identifier' && id.name === node.name) ?? {};
         // Following only earlier code rules out cycles.
-        if (init && init.end <= node.start) return this.resolve(init, scopes);
+        if (init && init.end <= node.start) return this.#resolve(init, scopes);
       }
     }
     return node;

@@ -111,6 +111,8 @@ export const MUTATORS: readonly string[] = [
   'fill',
   'add',
   'set',
+  'getOrInsert',
+  'getOrInsertComputed',
   'delete',
   'clear',
 ];
