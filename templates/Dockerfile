@@ -1,8 +1,8 @@
 # The grader with its sandbox. See "Grading in a container" in grader/docs/PLATFORMS.md.
 # In the workbook's folder: docker build -t the-consensus -f templates/Dockerfile .
 
-# Any Debian image with Node.js and npm.
-ARG BASE=docker.io/library/node:24-slim
+# Any Debian image with Node.js 26 and npm.
+ARG BASE=docker.io/library/node:26-slim
 FROM ${BASE}
 
 RUN apt-get update \

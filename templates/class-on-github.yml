@@ -71,7 +71,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # The sandbox needs user namespaces, which Ubuntu 24.04 restricts by default.
       - name: Install
         run: |
@@ -128,7 +128,7 @@ jobs:
           ref: ${{ github.ref }}
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Install
         run: npm ci
       - uses: actions/download-artifact@v7

@@ -8,7 +8,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - id: task-03
         run: echo "result=$(node grader/bin/grade.js task-03 --format github-classroom)" >> "$GITHUB_OUTPUT"

@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       # Anyone who can open the site can download its tests and solutions, so a private repository withholds them.
       # Remove an option to publish more. Keep --public-source: it fails the build if a public repository gives away

@@ -24,12 +24,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [24]
+        node: [26]
         parts:
           - ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
         include:
-          - { node: 20, parts: first references }
-          - { node: 22, parts: first references }
           - { node: current, parts: first references }
     container:
       # The script installs Debian's browsers. Ubuntu has them only as snaps.
@@ -60,6 +58,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: .ci/run grading
         shell: bash

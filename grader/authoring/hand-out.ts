@@ -93,6 +93,7 @@ const LEARNER_MANUALS = [
   'grader/docs/COMMANDS.md',
   'grader/docs/PLATFORMS.md',
   'grader/docs/UPDATING.md',
+  'grader/docs/CHANGELOG.md',
 ];
 
 /** The text of the repository's .gitignore, which npm leaves out of a package. */
