@@ -17,7 +17,7 @@ function reviewAfter(...answers: readonly Grade[]): Review {
 }
 
 test('schedules a new question in minutes, or in days if it was easy', () => {
-  expect(grades.map((grade) => intervalMinutes(reviewAfter(grade)))).toEqual([1, 6, 10, 8 * 24 * 60]);
+  expect(grades.map((grade) => intervalMinutes(reviewAfter(grade)))).toEqual([1, 5.5, 10, 8 * 24 * 60]);
   expect(grades.map((grade) => reviewAfter(grade).phase)).toEqual(['learning', 'learning', 'learning', 'review']);
 });
 
@@ -35,6 +35,19 @@ test('gives better grades longer intervals', () => {
   const intervals = grades.map((grade) => intervalMinutes(schedule(known, grade, new Date(known.due))));
   expect(intervals).toEqual([...intervals].sort((a, b) => a - b));
   expect(new Set(intervals).size).toBe(4);
+});
+
+test('gives an easy answer a longer interval than a good one after a lapse', () => {
+  const intervalAfter = (grade: Grade) => intervalMinutes(reviewAfter('easy', 'again', 'again', 'again', grade));
+  expect([intervalAfter('good'), intervalAfter('easy')]).toEqual([24 * 60, 2 * 24 * 60]);
+});
+
+test('counts the time between answers in UTC calendar days', () => {
+  const first = schedule(undefined, 'good', new Date('2026-01-01T23:50:00.000Z'));
+  const stabilityAt = (time: string) => schedule(first, 'good', new Date(time)).stability;
+  expect(stabilityAt('2026-01-01T23:59:00.000Z')).toBe(first.stability);
+  expect(stabilityAt('2026-01-02T00:01:00.000Z')).toBeGreaterThan(first.stability);
+  expect(stabilityAt('2026-01-02T23:59:00.000Z')).toBe(stabilityAt('2026-01-02T00:01:00.000Z'));
 });
 
 test('moves a forgotten question to relearning and counts the lapse', () => {
@@ -62,7 +75,13 @@ test('tolerates a clock that was set back', () => {
 });
 
 test('schedules valid reviews with extreme values', () => {
-  const edge = { asked: '9999-12-31T00:00:00.000Z', due: '1970-01-01T00:00:00.000Z', step: 99, times: 0, lapses: 1e9 };
+  const edge = {
+    asked: '9999-12-31T00:00:00.000Z',
+    due: '1970-01-01T00:00:00.000Z',
+    step: 1e99,
+    times: 0,
+    lapses: 1e99,
+  };
   for (const phase of ['learning', 'review', 'relearning'] as const) {
     for (const [stability, difficulty] of [
       [0.001, 1],
@@ -74,6 +93,11 @@ test('schedules valid reviews with extreme values', () => {
         expect(isReview(schedule(review, grade, start)), `${phase} ${stability} ${grade}`).toBe(true);
     }
   }
+});
+
+test('schedules a review whose dates are the Unix epoch', () => {
+  const epoch = new Date(0).toISOString();
+  expect(isReview(schedule({ ...reviewAfter('easy'), asked: epoch, due: epoch }, 'good', start))).toBe(true);
 });
 
 test('rejects malformed reviews', () => {

@@ -1,52 +1,72 @@
-import { createEmptyCard, fsrs, Rating, State, type Card, type Grade as FsrsGrade } from 'ts-fsrs';
-import type { Grade, Review, ReviewScheduler } from './review.ts';
+import { dateChrono, defineScheduler, Rating, State } from 'ts-fsrs';
+import {
+  schedulerDesiredRetentionMiddleware,
+  schedulerLearningStepsMiddleware,
+  schedulerMonotonicIntervalMiddleware,
+} from 'ts-fsrs/middlewares';
+import { FSRS6_DEFAULT_WEIGHTS, FSRS6Model } from 'ts-fsrs/models/fsrs-6';
+import type { Review, ReviewScheduler } from './review.ts';
 
-const ratings: Readonly<Record<Grade, FsrsGrade>> = {
-  again: Rating.Again,
-  hard: Rating.Hard,
-  good: Rating.Good,
-  easy: Rating.Easy,
-};
+const ratings = { again: Rating.Again, hard: Rating.Hard, good: Rating.Good, easy: Rating.Easy } as const;
 const states = { learning: State.Learning, review: State.Review, relearning: State.Relearning } as const;
 
+// Stored reviews hold FSRS-6's memory state. Another model would need each question's past answers, which aren't stored.
+// The library's `DefaultScheduler` would add all its models to the site's bundle.
+const definition = defineScheduler({ model: FSRS6Model, chrono: dateChrono }).use(
+  schedulerDesiredRetentionMiddleware,
+  schedulerLearningStepsMiddleware,
+  schedulerMonotonicIntervalMiddleware,
+);
+
+type Card = ReturnType<ReturnType<typeof definition.create>['newCard']>;
+
 /**
- * Creates an FSRS scheduler (Ye 2022, "free spaced repetition scheduler") with default parameters. Fuzzing is off, so
- * the same answers give the same dates.
+ * Creates an FSRS-6 scheduler (Ye 2022, "free spaced repetition scheduler") with default parameters. It has no fuzzing,
+ * so the same answers give the same dates.
  */
 export function createFsrsScheduler(): ReviewScheduler {
-  const scheduler = fsrs({ enable_fuzz: false });
+  const scheduler = definition.create({
+    config: {
+      weights: FSRS6_DEFAULT_WEIGHTS,
+      desiredRetention: 0.9,
+      // The time between two answers is counted in UTC calendar days.
+      fractionalDays: false,
+      enableShortTerm: true,
+      learningSteps: ['1m', '10m'],
+      relearningSteps: ['10m'],
+      numRelearningSteps: 1,
+    },
+  });
   return (review, grade, now) => {
-    const { card } = scheduler.next(review ? toCard(review, now) : createEmptyCard(now), now, ratings[grade]);
-    return toReview(card, now);
+    const before = review ? toCard(review, now) : scheduler.newCard({ now });
+    const { card } = scheduler.review({ card: before, grade: ratings[grade], now });
+    const isLapse = review?.phase === 'review' && grade === 'again';
+    return {
+      asked: now.toISOString(),
+      due: card.dueAt.toISOString(),
+      phase: card.state === State.Review ? 'review' : card.state === State.Relearning ? 'relearning' : 'learning',
+      step: card.learningStep,
+      stability: card.stability,
+      difficulty: card.difficulty,
+      times: (review?.times ?? 0) + 1,
+      lapses: (review?.lapses ?? 0) + (isLapse ? 1 : 0),
+    };
   };
 }
 
-function toCard({ asked, due, phase, step, stability, difficulty, times, lapses }: Review, now: Date): Card {
-  const day = 24 * 60 * 60 * 1000;
+function toCard({ asked, phase, step, stability, difficulty }: Review, now: Date): Card {
+  // If the clock was set back, the last review would otherwise lie in the future.
+  const askedMs = Math.min(Date.parse(asked), now.getTime());
   return {
-    ...createEmptyCard(now),
-    due: new Date(due),
-    // If the clock was set back, the last review would otherwise lie in the future.
-    last_review: new Date(Math.min(Date.parse(asked), now.getTime())),
+    // The next review doesn't depend on when this one was due.
+    dueAt: now,
+    // The library throws on the Unix epoch.
+    lastReviewAt: new Date(askedMs === 0 ? 1 : askedMs),
     state: states[phase],
-    learning_steps: step,
+    scheduleStatus: phase === 'review' ? 'review' : 'learning',
+    // A stored step may be any integer, but the library throws on an unsafe one.
+    learningStep: Math.min(step, Number.MAX_SAFE_INTEGER),
     stability,
     difficulty,
-    reps: times,
-    lapses,
-    scheduled_days: Math.max(0, Math.round((Date.parse(due) - Date.parse(asked)) / day)),
-  };
-}
-
-function toReview(card: Card, at: Date): Review {
-  return {
-    asked: at.toISOString(),
-    due: card.due.toISOString(),
-    phase: card.state === State.Review ? 'review' : card.state === State.Relearning ? 'relearning' : 'learning',
-    step: card.learning_steps,
-    stability: card.stability,
-    difficulty: card.difficulty,
-    times: card.reps,
-    lapses: card.lapses,
   };
 }
