@@ -48,6 +48,19 @@ test.each([0, 6] as const)('no changed byte alters or hides a text unnoticed, at
   }
 });
 
+test('reads an intact file after a damaged one whose declared data overlaps it', async () => {
+  const zip = zipOf([
+    { name: 'a', text: TEXT, declaredSize: 1 },
+    { name: 'b', text: TEXT },
+  ]);
+  const packedSizeAt = zip.indexOf('PK\x01\x02') + 20;
+  zip.writeUInt32LE(zip.readUInt32LE(packedSizeAt) + 8, packedSizeAt);
+  expect(await unpack(zip)).toEqual([
+    { path: 'a', text: null },
+    { path: 'b', text: TEXT },
+  ]);
+});
+
 test('refuses a zip that counts too few entries', async () => {
   const zip = zipOf([{ name: 'a' }, { name: 'b' }]);
   zip.writeUInt16LE(1, zip.indexOf('PK\x05\x06') + 10);

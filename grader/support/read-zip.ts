@@ -33,7 +33,7 @@ export interface ZipEntry {
 
 export type ZipProblem = 'damaged' | 'too-many-entries';
 
-/** Leaves room for a workbook with its node_modules, which has a few thousand entries. Each takes 8 KB of memory. */
+/** Leaves room for a workbook with its node_modules, which has a few thousand entries. Each takes 3 KB of memory. */
 export const ZIP_ENTRIES_MAX = 100_000;
 const DIRECTORY_BYTES_MAX = 32 * 1024 ** 2;
 /** The fixed part of an entry's record in the directory. */
@@ -50,8 +50,13 @@ export async function readZip(
   source: ZipSource,
   entriesMax: number = ZIP_ENTRIES_MAX,
 ): Promise<readonly ZipEntry[] | ZipProblem> {
-  // Local headers may disagree with the directory, whose checksum decides.
-  const zip = new ZipReader(new SourceReader(source), { checkCrc32: true, checkLocalDirectory: false });
+  const zip = new ZipReader(new SourceReader(source), {
+    checkCrc32: true,
+    // Local headers may disagree with the directory, whose checksum decides.
+    checkLocalDirectory: false,
+    // One entry's damaged size would make its intact neighbour unreadable. Callers limit how much they unpack.
+    checkOverlappingEntry: false,
+  });
   const entries: ZipEntry[] = [];
   let listedBytes = 0;
   try {
