@@ -122,7 +122,7 @@ test.each(['canvas', 'blackboard'] as const)(
   "every run and rerun of a %s class gives the model's marks",
   async (system) => {
     const seen = new Set<Outcome>();
-    for (const runs of await fc.sample(fc.tuple(anyRun, anyRun, anyRun), { seed: 1, numRuns: 10, unbiased: true })) {
+    for (const runs of await fc.sample(fc.noBias(fc.tuple(anyRun, anyRun, anyRun)), { seed: 1, numRuns: 10 })) {
       let out = scratchFolder();
       let earlier: readonly Student[] = [];
       for (const { students: drawn, keepsFiles, ...options } of runs) {
