@@ -1,84 +1,17 @@
-import { DateTime, Info, type TokenParser, type Zone } from 'luxon';
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { nullIfInvalid, UsageError } from '../../support/usage-error.ts';
+import { readDays } from './calendar-dates.ts';
+import { inZone, toInstant, type WrittenTime } from './instants.ts';
+import { parseZoneAt } from './zone-abbreviations.ts';
+import { parseZone } from './zones.ts';
 
-/** A time as it was written. */
-export interface WrittenTime {
-  /** Wall-clock time in ISO form. A date without a time stands for its last second. */
-  readonly local: string;
-  /** An IANA name or a fixed offset; null if the text names none. */
-  readonly zone: string | null;
-}
+/* Reads times as instructors and course systems write them. */
 
 /** As in `2026-12-20T18:00+01:00[Europe/Berlin]`. */
 const BRACKETED_ZONE = /\[([^\]]+)\]$/;
 const ZONE_SUFFIX =
   /(?:(?<=:\d\d(?:\.\d+)?(?: ?[AP]M)?|\d )\s*(?<offset>Z|[+-]\d\d(?::?\d\d)?)|\s(?<name>[a-z_]+\/[\w/+-]+|(?:UTC|GMT)[+-][\d:]+|(?![AP]M$)[a-z]{2,5}))$/i;
 const CLOCK_SUFFIX = /(?:[T_]|,? (?:at )?)(\d{1,2}(?::\d\d){1,2}(?:\.\d+)?(?: ?[AP]M)?|\d{1,2} ?[AP]M)$/i;
-const CLOCK_FORMATS = ['H:mm', 'H:mm:ss', 'h:mma', 'h:mm:ssa', 'ha'];
-const NUMERIC_DATES = ['yyyy M d', 'd M yyyy', 'M d yyyy'];
-const NAMED_DATES = ['d MMMM yyyy', 'MMMM d yyyy', 'd MMM yyyy', 'MMM d yyyy'].flatMap((date) => [
-  date,
-  `cccc ${date}`,
-  `ccc ${date}`,
-]);
-/** The languages whose Moodle worksheets are understood. */
-const LOCALES = ['en-US', 'de', 'fr', 'es'];
-/** Abbreviations with one common meaning, and their offsets in hours. CST, IST and BST have several. */
-const ABBREVIATIONS: Readonly<Record<string, readonly [string, number]>> = {
-  EST: ['America/New_York', -5],
-  EDT: ['America/New_York', -4],
-  PST: ['America/Los_Angeles', -8],
-  PDT: ['America/Los_Angeles', -7],
-  CET: ['Europe/Berlin', 1],
-  CEST: ['Europe/Berlin', 2],
-  AOE: ['UTC-12', -12],
-};
-const AMERICAS = /^(?:America|US|Canada|Mexico)\//i;
-/**
- * What zones call themselves: a pattern for their names, their standard offset in hours, and the abbreviations for
- * standard and summer time. `Intl` lacks many of these, and its names vary with the version of Node.js.
- */
-const LOCAL_NAMES: readonly (readonly [zones: RegExp, hours: number, standard: string, summer?: string])[] = [
-  [/Honolulu|Hawaii|Adak/i, -10, 'HST', 'HDT'],
-  [AMERICAS, -9, 'AKST', 'AKDT'],
-  [AMERICAS, -7, 'MST', 'MDT'],
-  [AMERICAS, -6, 'CST', 'CDT'],
-  [/Havana/i, -5, 'CST', 'CDT'],
-  [/Halifax|Moncton|Glace_Bay|Goose_Bay|Atlantic|Puerto_Rico|Santo_Domingo|Barbados|Port_of_Spain/i, -4, 'AST', 'ADT'],
-  [AMERICAS, -3.5, 'NST', 'NDT'],
-  [/London|Belfast|Jersey|Guernsey|Isle_of_Man/i, 0, 'GMT', 'BST'],
-  [/Dublin/i, 0, 'GMT', 'IST'],
-  [/Lisbon|Canary|Madeira|Faeroe|Faroe/i, 0, 'WET', 'WEST'],
-  [/^Africa\//i, 1, 'WAT'],
-  [/^Europe\/|Cairo|Tripoli|Beirut|Nicosia/i, 2, 'EET', 'EEST'],
-  [/Jerusalem|Tel_Aviv/i, 2, 'IST', 'IDT'],
-  [/Johannesburg|Maseru|Mbabane/i, 2, 'SAST'],
-  [/^Africa\//i, 2, 'CAT'],
-  [/^Africa\//i, 3, 'EAT'],
-  [/Moscow|Kirov|Volgograd/i, 3, 'MSK'],
-  [/Karachi/i, 5, 'PKT'],
-  [/Kolkata|Calcutta/i, 5.5, 'IST'],
-  [/Jakarta|Pontianak/i, 7, 'WIB'],
-  [/Makassar/i, 8, 'WITA'],
-  [/Shanghai|Chongqing|Taipei|Macau/i, 8, 'CST'],
-  [/Hong_Kong/i, 8, 'HKT'],
-  [/Singapore/i, 8, 'SGT'],
-  [/^Australia\//i, 8, 'AWST'],
-  [/Jayapura/i, 9, 'WIT'],
-  [/Tokyo/i, 9, 'JST'],
-  [/Seoul|Pyongyang/i, 9, 'KST'],
-  [/^Australia\//i, 9.5, 'ACST', 'ACDT'],
-  [/^Australia\//i, 10, 'AEST', 'AEDT'],
-  [/Auckland/i, 12, 'NZST', 'NZDT'],
-];
-/** The zones to suggest for the informal names of North America. */
-const SUGGESTED_ZONES: Readonly<Record<string, string>> = {
-  ET: 'America/New_York',
-  CT: 'America/Chicago',
-  MT: 'America/Denver',
-  PT: 'America/Los_Angeles',
-};
+const CLOCK = /^(\d\d?)(?::([0-5]\d))?(?::([0-5]\d))?([AP]M)?$/;
 
 /**
  * Parses a date with an optional time and zone. Throws a UsageError if it is invalid or ambiguous. An abbreviation such
@@ -97,25 +30,18 @@ export function parseTime(text: string, localZone?: string): WrittenTime {
   const rest = normalized.replace(ZONE_SUFFIX, '').trim();
   const clock = CLOCK_SUFFIX.exec(rest)?.[1]?.replaceAll(/ |\.\d+/g, '') ?? '23:59:59';
   const date = rest.replace(CLOCK_SUFFIX, '').replaceAll(/(?: de |[ ,./-])+/g, ' ');
-  const [day, otherDay] = new Set(readDays(date));
-  const time = parseWithFormats(clock, CLOCK_FORMATS, 'en-US').find(({ isValid }) => isValid);
-  if (day === undefined || !time || (/AM/i.test(clock) && time.hour >= 12))
+  const [day, otherDay] = new Set(readDays(date).map(String));
+  const time = readClock(clock);
+  if (day === undefined || time === undefined)
     throw new UsageError(`\`${text}\` is not an existing date with a four-digit year.`);
   if (otherDay !== undefined) throw new UsageError(`\`${text}\` can mean ${day} or ${otherDay}.`);
-  // ISO 8601 allows 24:00 for the end of a day.
-  const local = `${day}T${clock.startsWith('24') ? '24:00:00' : time.toFormat('HH:mm:ss')}`;
+  const local = `${day}T${time}`;
   const zone = name ?? (offset && `UTC${offset.replace(/z/i, '').replace(/(\d\d)(\d\d)/, '$1:$2')}`);
-  const written = {
-    local,
-    zone:
-      zone === undefined
-        ? null
-        : (matchLocalName(zone, local, localZone) ?? parseZone(expandAbbreviation(zone, local))),
-  };
+  const written = { local, zone: zone === undefined ? null : parseZoneAt(zone, local, localZone) };
   if (bracketed === undefined) return written;
   const region = parseZone(bracketed);
   const instant = toInstant(written, region);
-  if (instant.offset !== instant.setZone(region).offset)
+  if (instant.offset !== inZone(instant, region).offset)
     throw new UsageError(`${zone} is not in effect in ${region} on ${day}.`);
   return { local, zone: region };
 }
@@ -130,106 +56,21 @@ function restoreColons(text: string): string {
     .replace(/(?<=\d{4} \d{1,2})_?(?=\d\d [AP]M$)/, ':');
 }
 
+/** Returns a time of day as `HH:mm:ss`, or undefined if there is no such time. */
+function readClock(clock: string): string | undefined {
+  const [, hours, minutes = '00', seconds = '00', half] = CLOCK.exec(clock.toUpperCase()) ?? [];
+  if (hours === undefined) return undefined;
+  const hour = Number(hours);
+  // ISO 8601 allows 24:00 for the end of a day.
+  if (hour === 24 && minutes === '00' && seconds === '00') return '24:00:00';
+  if (hour > (half === 'AM' ? 12 : 23)) return undefined;
+  const hourOfDay = half === undefined ? hour : (hour % 12) + (half === 'PM' ? 12 : 0);
+  return `${String(hourOfDay).padStart(2, '0')}:${minutes}:${seconds}`;
+}
+
 /** Like `parseTime`, but returns null for text that can't be read. */
 export function tryParseTime(text: string, localZone?: string): WrittenTime | null {
   return nullIfInvalid(() => parseTime(text, localZone));
-}
-
-/** Returns every reading of a date. Throws a UsageError if only its weekday is wrong. */
-function readDays(date: string): readonly string[] {
-  const formats = /\p{L}/u.test(date) ? NAMED_DATES : NUMERIC_DATES;
-  let hasWrongWeekday = false;
-  for (const locale of LOCALES) {
-    const readings = parseWithFormats(date, formats, locale);
-    const days = readings.filter(({ isValid }) => isValid);
-    if (days.length > 0) return days.map((day) => day.toFormat('yyyy-MM-dd'));
-    hasWrongWeekday ||= readings.some(({ invalidReason }) => invalidReason === 'mismatched weekday');
-  }
-  const [weekday, ...rest] = date.split(' ');
-  const [day] = hasWrongWeekday ? readDays(rest.join(' ')) : [];
-  if (day === undefined) return [];
-  const actual = DateTime.fromISO(day, { zone: 'UTC', locale: 'en-US' }).toFormat('cccc');
-  throw new UsageError(`${day} is a ${actual}, not \`${weekday}\`. Correct the date, or leave out the weekday.`);
-}
-
-const parsers = new Map<string, TokenParser>();
-
-function parseWithFormats(text: string, formats: readonly string[], locale: string): readonly DateTime[] {
-  return formats.map((format) => {
-    const parser = getOrCreate(parsers, locale + format, () => DateTime.buildFormatParser(format, { locale }));
-    return DateTime.fromFormatParser(text, parser, { locale, zone: 'UTC' });
-  });
-}
-
-/**
- * Returns `localZone` if it is called `name` at that time, or in a repeated hour the offset that `name` selects. A
- * fixed offset has the names of all zones with that offset.
- */
-function matchLocalName(name: string, local: string, localZone: string | undefined): string | undefined {
-  if (localZone === undefined || name.toUpperCase() === 'GMT') return undefined;
-  const zone = normalizeZone(localZone);
-  const time = DateTime.fromISO(local, { zone });
-  if (!time.isValid) return undefined;
-  const standardOffset = Math.min(time.set({ month: 1 }).offset, time.set({ month: 7 }).offset);
-  const offsets = LOCAL_NAMES.filter(
-    ([zones, hours]) => time.isOffsetFixed || (zones.test(zone.name) && hours * 60 === standardOffset),
-  ).flatMap(([, hours, ...names]) => names.flatMap((one, i) => (one === name.toUpperCase() ? (hours + i) * 60 : [])));
-  const readings = time.getPossibleOffsets();
-  const match = readings.find(({ offset }) => offsets.includes(offset));
-  return match && (readings.length === 1 ? zone.name : parseZone(match.toFormat('ZZ')));
-}
-
-function expandAbbreviation(name: string, local: string): string {
-  const known = ABBREVIATIONS[name.toUpperCase()];
-  if (!known) return name;
-  const [zone, hours] = known;
-  if (DateTime.fromISO(local, { zone }).offset === hours * 60) return zone;
-  throw new UsageError(`${name} is not in effect on ${local.slice(0, 10)}. Write ${zone}, or an offset.`);
-}
-
-/** Returns the name of an IANA zone or fixed offset. Throws a UsageError for anything else. */
-export function parseZone(name: string): string {
-  const zone = normalizeZone(name);
-  if (zone.type === 'fixed' && /:[6-9]\d$/.test(name))
-    throw new UsageError(`\`${name}\` has more than 59 minutes. Write an offset such as +05:30.`);
-  const isKnown = zone.type === 'fixed' ? Math.abs(zone.offset(0)) <= 14 * 60 : name.includes('/') && zone.isValid;
-  if (isKnown) return zone.name;
-  const example = SUGGESTED_ZONES[name.toUpperCase()] ?? 'Europe/Berlin';
-  throw new UsageError(
-    `\`${name}\` is not a unique time zone. Write a name such as ${example}, or an offset such as -05:00.`,
-  );
-}
-
-function normalizeZone(name: string): Zone {
-  return Info.normalizeZone(name.replace(/^GMT|^(?=[+-])/i, 'UTC'));
-}
-
-/** Places a time in its own zone, or else in the given one. In a repeated hour, returns the earlier instant. */
-export function toInstant({ local, zone }: WrittenTime, defaultZone: string): DateTime {
-  const time = DateTime.fromISO(local, { zone: zone ?? defaultZone, locale: 'en-US' });
-  return DateTime.min(time, ...time.getPossibleOffsets());
-}
-
-/** Like `toInstant`, but throws a UsageError for a time that a clock change skips or repeats. */
-export function toUniqueInstant(written: WrittenTime, defaultZone: string): DateTime {
-  const time = toInstant(written, defaultZone);
-  const isSkipped =
-    time.toFormat('HHmm') !== DateTime.fromISO(written.local, { zone: 'UTC', locale: 'en-US' }).toFormat('HHmm');
-  if (!isSkipped && time.getPossibleOffsets().length === 1) return time;
-  throw new UsageError(
-    `${written.local.replace('T', ' ')} ${isSkipped ? 'does not exist' : 'occurs twice'} in ${time.zoneName}, because the clocks change. Give an offset, or another time.`,
-  );
-}
-
-/** Such as `2026-12-20T18:00:00+01:00`. */
-export function toIso(time: DateTime): string {
-  return time.toISO({ suppressMilliseconds: true }) ?? '';
-}
-
-/** Such as `Sunday 2026-12-20 18:00:00 Europe/Berlin (UTC+01:00)`. */
-export function describeTime(iso: string, zone: string): string {
-  const time = DateTime.fromISO(iso, { zone, locale: 'en-US' });
-  return time.toFormat(`cccc yyyy-MM-dd HH:mm:ss ${time.isOffsetFixed ? "'UTC'ZZ" : "z ('UTC'ZZ)"}`);
 }
 
 /**
@@ -242,5 +83,5 @@ export function compareTimes(a: string | null, b: string | null, zone?: string):
   const [first, second] = [tryParseTime(a ?? '', zone), tryParseTime(b ?? '', zone)];
   if (!first || !second) return Number(first !== null) - Number(second !== null);
   const defaultZone = zone ?? first.zone ?? second.zone ?? 'UTC';
-  return toInstant(first, defaultZone).toMillis() - toInstant(second, defaultZone).toMillis();
+  return Temporal.ZonedDateTime.compare(toInstant(first, defaultZone), toInstant(second, defaultZone));
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { followRenames } from './deadline.ts';
+import { followRenames, formatLateness, parseExtension } from './deadline.ts';
 import { readOutputFiles } from '../testing/fake-class.ts';
 import { runClass, type Files } from '../testing/run-class.ts';
 
@@ -47,6 +47,24 @@ test('an extension is a date or a duration, and never shortens the deadline', as
   const { scores, warnings } = await runClass(files, { due, people, latePenalty: '10' });
   expect(scores.map(({ points }) => points)).toEqual(['10', '10', '9', '8']);
   expect(warnings).toMatch(/^A date before .* ignored for d\.$/);
+});
+
+test.each([
+  ['2026-10-24T18:00:00+02:00', '1 day', '2026-10-25T18:00:00+01:00'],
+  ['2026-10-24T18:00:00+02:00', '24h', '2026-10-25T17:00:00+01:00'],
+  ['2026-10-24T18:00:00+02:00', '1.5 days', '2026-10-26T06:00:00+01:00'],
+  ['2026-10-24T18:00:00+02:00', '0.5 weeks', '2026-10-28T05:00:00+01:00'],
+  ['2026-10-24T18:00:00+02:00', '1,01 hours', '2026-10-24T19:00:36+02:00'],
+  ['2026-03-28T02:30:00+01:00', '1 day', '2026-03-29T03:30:00+02:00'],
+  ['2026-10-24T02:30:00+02:00', '1 day', '2026-10-25T02:30:00+02:00'],
+  ['2026-03-22T02:30:00+01:00', '31 weeks', '2026-10-25T02:30:00+01:00'],
+])('%s with an extension of %s is %s', (classDue, text, ownDue) => {
+  const deadline = { due: classDue, zone: 'Europe/Berlin', isZoneExplicit: false, latePenalty: null, extensions: [] };
+  expect(parseExtension(text, deadline)).toBe(ownDue);
+});
+
+test('lateness has whole seconds and any number of hours', () => {
+  expect([0, 61.5, 3_600_001].map(formatLateness)).toEqual(['0:00:00', '0:01:01', '1000:00:01']);
 });
 
 test("Moodle's worksheet gives times and extensions", async () => {

@@ -1,6 +1,6 @@
-import { DateTime, Duration } from 'luxon';
 import { plural } from '../../support/plural.ts';
-import { describeTime, parseTime, toInstant, toIso, toUniqueInstant, tryParseTime } from './dates.ts';
+import { parseTime, tryParseTime } from './dates.ts';
+import { addDays, countStartedDays, describeTime, inZone, toInstant, toIso, toUniqueInstant } from './instants.ts';
 import type { Attempt } from '../uploads/attempt.ts';
 import { isFromCanvas, type Entrant } from '../uploads/download.ts';
 import { holds, type Hold, type RosterCell } from '../marking/holds.ts';
@@ -28,15 +28,19 @@ export interface TimeContext {
   readonly expectsTime: boolean;
 }
 
-/** Reads an extension, which is a date or a duration such as `2 days` or `+48h`. Returns the new due time. */
+/**
+ * Reads an extension, which is a date or a duration such as `2 days` or `+48h`. Returns the new due time. Whole days
+ * and weeks keep the time of day across a clock change. Hours and fractions are elapsed time.
+ */
 export function parseExtension(text: string, { due, zone }: Deadline): string {
-  const [, amount, weeks, days] = /^\+? ?(\d{1,4}(?:[.,]\d\d?)?) ?(?:(w|weeks?)|(d|days?)|h|hours?)$/i.exec(text) ?? [];
-  if (amount === undefined) return toIso(toUniqueInstant(parseTime(text), zone).setZone(zone));
-  return toIso(
-    DateTime.fromISO(due, { zone }).plus({
-      [weeks ? 'weeks' : days ? 'days' : 'hours']: Number(amount.replace(',', '.')),
-    }),
-  );
+  const [, whole, decimals = '0', weeks, days] =
+    /^\+? ?(\d{1,4})(?:[.,](\d\d?))? ?(?:(w|weeks?)|(d|days?)|h|hours?)$/i.exec(text) ?? [];
+  if (whole === undefined) return toIso(inZone(toUniqueInstant(parseTime(text), zone), zone));
+  const unitHours = weeks ? 7 * 24 : days ? 24 : 1;
+  const hours = Number(whole) * unitHours;
+  const start = inZone(due, zone);
+  const end = weeks || days ? addDays(start, hours / 24) : start.add({ hours });
+  return toIso(end.add({ seconds: Math.round(Number(`0.${decimals}`) * unitHours * 3600) }));
 }
 
 /**
@@ -99,7 +103,7 @@ export function latePenaltyOf(id: string, deadline: Deadline): number | null {
 
 function isDateUpTo({ text, readings }: RosterCell, { due, zone }: Deadline): boolean {
   const time = tryParseTime(readings?.at(-1) ?? text, zone);
-  return time !== null && toInstant(time, zone).toMillis() <= Date.parse(due);
+  return time !== null && toInstant(time, zone).epochMilliseconds <= Date.parse(due);
 }
 
 /** If all readings of an unclear time give the same mark, replaces it with the one closest to the due time. */
@@ -190,19 +194,21 @@ export function withTiming(attempt: Attempt, deadline: LatePolicy | undefined): 
     const submitted = at.zone === null ? at.local : toIso(toInstant(at, at.zone));
     return { ...attempt, timing: { submitted, secondsLate: null, penaltyPercent: 0 } };
   }
-  const time = toInstant(at, deadline.zone).setZone(deadline.zone);
-  const secondsLate = (time.toMillis() - Date.parse(deadline.due)) / 1000;
+  const time = inZone(toInstant(at, deadline.zone), deadline.zone);
+  const secondsLate = (time.epochMilliseconds - Date.parse(deadline.due)) / 1000;
   if (secondsLate <= 60 * (deadline.graceMinutes ?? 0))
     return { ...attempt, timing: { submitted: toIso(time), secondsLate: 0, penaltyPercent: 0 } };
   // Calendar days, like those of an extension, so that a clock change doesn't start another.
-  const { days } = time.diff(DateTime.fromISO(deadline.due, { zone: deadline.zone }), 'days');
-  const penaltyPercent = Math.min(100, Math.ceil(days) * (deadline.latePenalty ?? 0));
+  const days = countStartedDays(inZone(deadline.due, deadline.zone), time);
+  const penaltyPercent = Math.min(100, days * (deadline.latePenalty ?? 0));
   return { ...attempt, timing: { submitted: toIso(time), secondsLate, penaltyPercent } };
 }
 
 /** Hours, minutes and seconds, which spreadsheets read as a duration. */
-export function formatLateness(seconds: number): string {
-  return Duration.fromObject({ seconds }, { locale: 'en-US' }).toFormat('h:mm:ss');
+export function formatLateness(secondsLate: number): string {
+  const lateness = Temporal.Duration.from({ seconds: Math.floor(secondsLate) });
+  const { hours, minutes, seconds } = lateness.round({ largestUnit: 'hours' });
+  return [hours, ...[minutes, seconds].map((part) => String(part).padStart(2, '0'))].join(':');
 }
 
 /** Moves the extensions and penalties of renamed students to their submissions, by the course system's id. */

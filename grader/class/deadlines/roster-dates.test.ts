@@ -1,4 +1,3 @@
-import { DateTime } from 'luxon';
 import { expect, test } from 'vitest';
 import type { Deadline } from './deadline.ts';
 import { readPeople } from '../roster/people.ts';
@@ -89,12 +88,18 @@ test.each([
   expect(readFirst(cells)).toEqual(readings);
 });
 
-test.each(['M/d/yy', 'd/M/yy', 'd.M.', 'yy-MM-dd', 'MMM d'])('the true day is always a reading of %s', (format) => {
+test.each<[string, (date: Temporal.PlainDate) => string]>([
+  ['M/d/yy', ({ year, month, day }) => `${month}/${day}/${year % 100}`],
+  ['d/M/yy', ({ year, month, day }) => `${day}/${month}/${year % 100}`],
+  ['d.M.', ({ month, day }) => `${day}.${month}.`],
+  ['yy-MM-dd', (date) => date.toString().slice(2)],
+  ['MMM d', (date) => date.toLocaleString('en-US', { month: 'short', day: 'numeric' })],
+])('the true day is always a reading of %s', (_, format) => {
   for (let month = 1; month <= 12; month++)
     for (const days of [-100, -29, -2, 0, 3, 31, 100]) {
-      const due = DateTime.utc(2026, month, 5, { locale: 'en-US' });
-      const day = due.plus({ days });
-      expect(readFirst([day.toFormat(format)], due.toFormat('yyyy-MM-dd'))).toContain(day.toISODate());
+      const due = new Temporal.PlainDate(2026, month, 5);
+      const day = due.add({ days });
+      expect(readFirst([format(day)], due.toString())).toContain(day.toString());
     }
 });
 

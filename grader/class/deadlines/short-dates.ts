@@ -1,4 +1,4 @@
-import { DateTime, Info } from 'luxon';
+import { englishName, existingDate } from './calendar-dates.ts';
 import { tryParseTime } from './dates.ts';
 
 /* Lists the meanings of dates that leave out the century, the year, or the order of day and month. */
@@ -30,7 +30,6 @@ const NAMED = [`${DAY}[ ./-]*(?:de |of )?${MONTH}`, `${MONTH}[ ./-]*${DAY}`].map
 );
 /** `1.5`, `2-3` and `1/2` may be numbers of days. */
 const LIKE_AMOUNT = /^(?:\d+[.-]\d+|1\/2)$/;
-const MONTH_NAMES = Info.months('long', { locale: 'en-US' });
 
 /** Returns every existing day that `text` can mean. A missing year is `nearYear` or one next to it. */
 export function listDateCandidates(text: string, nearYear: number): readonly DateCandidate[] {
@@ -47,11 +46,12 @@ function numericCandidates(text: string, nearYear: number): readonly DateCandida
   if (first === undefined || second === undefined || LIKE_AMOUNT.test(text)) return [];
   const inOrder = (order: DateOrder, day: string, month: string, years: readonly number[]): readonly DateCandidate[] =>
     years
-      .flatMap((one) => DateTime.utc(one, Number(month), Number(day)).toISODate() ?? [])
+      .flatMap((one) => existingDate(one, Number(month), Number(day)) ?? [])
       .filter(
-        (iso) => !weekday || tryParseTime(`${weekday} ${day} ${MONTH_NAMES[Number(month) - 1]} ${iso.slice(0, 4)}`),
+        (date) =>
+          !weekday || tryParseTime(`${weekday} ${day} ${englishName('month', date)} ${date.toString().slice(0, 4)}`),
       )
-      .map((iso) => ({ day: iso, rest, order, hasFullYear: year?.length === 4 }));
+      .map((date) => ({ day: date.toString(), rest, order, hasFullYear: year?.length === 4 }));
   return [
     ...inOrder('day first', first, second, expandYear(year, nearYear)),
     ...inOrder('month first', second, first, expandYear(year, nearYear)),

@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { DateTime, FixedOffsetZone, IANAZone } from 'luxon';
-import { parseTime, parseZone, toIso, toUniqueInstant } from '../../../class/deadlines/dates.ts';
+import { parseTime } from '../../../class/deadlines/dates.ts';
 import type { Deadline } from '../../../class/deadlines/deadline.ts';
+import { toIso, toUniqueInstant } from '../../../class/deadlines/instants.ts';
+import { machineZone, parseZone } from '../../../class/deadlines/zones.ts';
 import { findMarkColumn } from '../../../class/roster/gradebook-column.ts';
 import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
@@ -94,14 +95,6 @@ function parseDue(argument: string, defaultZone = machineZone()): Pick<Deadline,
     const time = parseTime(argument);
     return { due: toIso(toUniqueInstant(time, defaultZone)), zone: time.zone ?? defaultZone };
   });
-}
-
-/** The machine's IANA zone, or its current offset if `TZ` names none. */
-function machineZone(): string {
-  const now = DateTime.local();
-  return /\//.test(now.zoneName) && IANAZone.isValidZone(now.zoneName)
-    ? now.zoneName
-    : FixedOffsetZone.instance(now.offset).name;
 }
 
 function parsePenalty(argument: string): number | null {
