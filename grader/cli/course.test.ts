@@ -1,6 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { readScores } from '../class/testing/fake-class.ts';
 import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
 import { copyTask } from '../testing/copy-task.ts';
@@ -52,4 +52,12 @@ test.runIf(sandbox)('an instructor grades a class', async () => {
   );
   expect(await grade('class', submissions, '--out', results)).toMatchObject({ code: 0 });
   expect(readScores(results).map(({ points }) => points)).toEqual(['3', '1']);
+});
+
+test('a build of Node.js without Temporal is named before a class is graded', async () => {
+  const descriptor = Object.getOwnPropertyDescriptor(globalThis, 'Temporal') ?? {};
+  Reflect.deleteProperty(globalThis, 'Temporal');
+  onTestFinished(() => void Object.defineProperty(globalThis, 'Temporal', descriptor));
+  const { code, err } = await grade('class', scratchFolder(), '--out', scratchFolder());
+  expect([code, err]).toEqual([2, expect.stringContaining('lacks Temporal')]);
 });

@@ -1,6 +1,6 @@
 import { nullIfInvalid, UsageError } from '../../support/usage-error.ts';
 import { readDays } from './calendar-dates.ts';
-import { inZone, toInstant, type WrittenTime } from './instants.ts';
+import { inZone, possibleInstants, toInstant, type WrittenTime } from './instants.ts';
 import { parseZoneAt } from './zone-abbreviations.ts';
 import { parseZone } from './zones.ts';
 
@@ -43,7 +43,8 @@ export function parseTime(text: string, localZone?: string): WrittenTime {
   const instant = toInstant(written, region);
   if (instant.offset !== inZone(instant, region).offset)
     throw new UsageError(`${zone} is not in effect in ${region} on ${day}.`);
-  return { local, zone: region };
+  // In a repeated hour, only the offset tells which time is meant.
+  return written.zone !== null && possibleInstants(local, region).length > 1 ? written : { local, zone: region };
 }
 
 /** File names have no colons: `2026-12-20-18-00-00`, `Dec 20, 2026 1159 PM`. */

@@ -1,7 +1,16 @@
 import { classOptions, outputOptions } from './class-options.ts';
 import type { AddCommand } from '../../session.ts';
+import { UsageError } from '../../../support/usage-error.ts';
 
-// The handlers are imported on demand: they load the TypeScript parser and the date library.
+// The handlers are imported on demand: they load the TypeScript parser.
+
+/** Node.js can be built without `Temporal`, which deadlines and submission times need. */
+function requireTemporal(): void {
+  if (!('Temporal' in globalThis))
+    throw new UsageError(
+      'This build of Node.js lacks Temporal, which grading a class needs. Install Node.js from https://nodejs.org.',
+    );
+}
 
 export const addClass: AddCommand = (yargs, session, finish) =>
   yargs.command('class', "Grade a class's submissions in a sandbox", (command) => {
@@ -41,7 +50,10 @@ export const addClass: AddCommand = (yargs, session, finish) =>
               'Exit codes: 0 if every submission has a result or a mark set by hand, even if marks are held; 2 for bad input; 3 if the grader or the disk failed, or a reference solution fails a test; 130 after Ctrl-C.',
             ].join('\n\n'),
           ),
-      async (args) => finish(await (await import('./class-grade.ts')).gradeSubmissions(session, args)),
+      async (args) => {
+        requireTemporal();
+        finish(await (await import('./class-grade.ts')).gradeSubmissions(session, args));
+      },
     );
   });
 
@@ -59,6 +71,8 @@ const addClassMerge: AddCommand = (yargs, session, finish) =>
         })
         .options(outputOptions)
         .example('$0 class merge part-1 part-2 --out results', 'Combine two shards'),
-    async ({ parts, out, format }) =>
-      finish(await (await import('./class-merge.ts')).mergeClassResults(session, parts, out, format)),
+    async ({ parts, out, format }) => {
+      requireTemporal();
+      finish(await (await import('./class-merge.ts')).mergeClassResults(session, parts, out, format));
+    },
   );
