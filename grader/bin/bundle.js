@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { basename, join, relative, sep } from 'node:path';
@@ -112,6 +112,8 @@ async function build(grader, cache, folder) {
       banner: { js: REQUIRE_SHIM },
     });
     await Promise.all([host, rest]);
+    // Without this, Node.js would have to detect each file's format, and Vitest would transform the files.
+    writeFileSync(join(draft, 'package.json'), '{ "type": "module" }\n');
     await publish(draft, folder);
   } finally {
     rmSync(draft, { recursive: true, force: true });
