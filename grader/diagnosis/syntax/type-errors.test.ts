@@ -49,6 +49,12 @@ test.each([
     'const add = (...entries: RaftState["log"]) => entries; return add(state.log);',
     "1: Argument of type 'LogEntry[]' is not assignable to parameter of type 'LogEntry'. To pass each element, write `...` before the array.",
   ],
+  ['return view.voters.union(new Set());', "1: Property 'union' does not exist on type 'readonly string[]'."],
+  ['return Math.sumPrecise([1]);', "1: Property 'sumPrecise' does not exist on type 'Math'."],
+  [
+    'return Temporal.Duration.from({ seconds: 1 }).secnds;',
+    "1: Property 'secnds' does not exist on type 'Duration'. Did you mean 'seconds'?",
+  ],
   ['return view.termAt(state);', "1: Argument of type 'RaftState' is not assignable to parameter of type 'number'."],
 ])('reports the error in %s', (body, expected) => {
   expect(typeErrorsOf(body)).toEqual([expected]);
@@ -64,6 +70,21 @@ test.each([
   [
     'what the language has and hardly a part needs',
     "return [new Uint8Array(2).length, new Intl.NumberFormat('en').format(1), (1).toLocaleString('en', { style: 'percent' })];",
+  ],
+  [
+    'grouping, and the methods of Sets, Maps and iterators',
+    `const { true: own } = Object.groupBy(view.voters, (id) => id === view.self);
+    const terms = Map.groupBy(state.log, ({ term }) => term);
+    terms.getOrInsert(1, []).push(...terms.getOrInsertComputed(2, () => []));
+    return [own, new Set(view.voters).union(new Set(['S1'])).size, terms.keys().drop(1).toArray()];`,
+  ],
+  [
+    'disposal and Temporal',
+    'using stack = new DisposableStack(); stack.defer(() => 1); return new Date(0).toTemporalInstant().epochMilliseconds;',
+  ],
+  [
+    "what TypeScript's library lacks",
+    "return [Iterator.concat([1], new Set(['a'])).toArray(), JSON.rawJSON('1'), Error.captureStackTrace({})];",
   ],
   ['what is only untidy', 'const unused = 1; return (x) => x; // @ts-nothing'],
 ])('ignores code that works at run time: %s', (_what, body) => {

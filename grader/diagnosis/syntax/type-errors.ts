@@ -6,6 +6,7 @@ import { LINT_WARNING } from '../../results/type-errors.ts';
 import { maskComments } from '../../support/mask-comments.ts';
 import { findMissingAwaits, findWronglyAsync } from './async-misuse.ts';
 import { functionsReaching, readContract } from './contract.ts';
+import { LIBRARY_ADDITIONS } from './library-additions.ts';
 import { findMissingFields } from './missing-fields.ts';
 import { runningLinesOf } from './running-lines.ts';
 import { findLintWarnings } from './lint/find-warnings.ts';
@@ -36,8 +37,8 @@ const LACKS_FIELD = new Set([2561, 2741]);
 const UNTYPED_OBJECT = /type '(?:never|object|unknown|\{\})'/;
 
 const OPTIONS: ts.CompilerOptions = {
-  target: ts.ScriptTarget.ES2023,
-  lib: ['lib.es2023.d.ts'],
+  target: ts.ScriptTarget.ESNext,
+  lib: ['lib.esnext.d.ts'],
   types: [],
   module: ts.ModuleKind.ESNext,
   moduleResolution: ts.ModuleResolutionKind.Bundler,
@@ -50,12 +51,14 @@ const OPTIONS: ts.CompilerOptions = {
 
 /** The in-memory folder in which ts-morph keeps the standard library's types. */
 export const LIBRARY = '/node_modules/typescript/lib';
+/** The file of `LIBRARY_ADDITIONS`. Nothing refers to it, so a program must list it. */
+export const ADDITIONS_FILE = `${LIBRARY}/additions.d.ts`;
 /**
- * Matches the declarations of typed arrays and `Intl`, which make up half of the library. Their braces nest up to three
- * deep.
+ * Matches the declarations of typed arrays, `Intl` and `Temporal`, which make up over half of the library. Their braces
+ * nest up to three deep.
  */
 const RARE_DECLARATIONS =
-  /(?:declare namespace|interface) (Intl|\w*\d\w*Array)\w*[^{]*\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}/g;
+  /(?:declare namespace|interface) (Intl|Temporal|\w*\d\w*Array)\w*[^{]*\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}/g;
 /** Matches the re-exports of `#harness`, which cover all protocols. */
 const RE_EXPORTS = /^export (?:type )?\{([^}]*)\} from .*$/gm;
 
@@ -84,13 +87,14 @@ export function diskEnvironment(): TypeCheckEnvironment {
   const library = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();
   const host = ts.createCompilerHost(OPTIONS);
   host.getDefaultLibLocation = () => LIBRARY;
-  host.readFile = (file) => (file.startsWith(LIBRARY) ? library : ts.sys).readFile(file);
+  host.readFile = (file) =>
+    file === ADDITIONS_FILE ? LIBRARY_ADDITIONS : (file.startsWith(LIBRARY) ? library : ts.sys).readFile(file);
   return { host, globals: globalThis };
 }
 
 function checkFile(path: string, { host, globals }: TypeCheckEnvironment): readonly FoundTypeError[] {
   const contractPath = join(dirname(path), 'contract.ts');
-  const program = ts.createProgram([path, contractPath], OPTIONS, trimHost(host, path, contractPath));
+  const program = ts.createProgram([path, contractPath, ADDITIONS_FILE], OPTIONS, trimHost(host, path, contractPath));
   const source = program.getSourceFile(path);
   if (!source) return [];
   const diagnostics = program.getSemanticDiagnostics(source);

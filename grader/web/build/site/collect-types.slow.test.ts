@@ -47,6 +47,9 @@ describe('the editor', () => {
 
   test.each([
     ['console.table(structuredClone(state)); return state.log[0].term;', []],
+    ["return Iterator.concat([1], ['a']).toArray().concat(new Map<number, string>().getOrInsert(1, 'a'));", []],
+    ["using stack = new DisposableStack(); return [stack, Temporal.Duration.from('PT1S'), JSON.rawJSON('1')];", []],
+    ["return [JSON.parse('1', (_key, _value, { source }) => source), /(?i:a)/v];", []],
     ['return state.currentterm;', ['currentterm']],
     ['return [name, document];', ['name', 'document']],
     ['return (x) => x;', ['x']],
@@ -60,6 +63,7 @@ describe('the editor', () => {
 
   test.each([
     ['state.cur|', 'currentTerm', 'cur'],
+    ['Iterator.|', 'concat', ''],
     ['ctx.|', 'persist', ''],
     ["state.role === 'le|'", 'leader', 'le'],
   ])('completes %s', (body, name, replaced) => {
@@ -82,6 +86,7 @@ describe('the editor', () => {
 test('the diagnosis finds the same type errors as on disk', () => {
   const [file] = inHandler(`
     if (state.role === 'folower' || ctx.persist()) console.log(nmae, state.votedfor, setImmediate, toString, URL);
+    console.log(Iterator.concat([1]).toAray(), Object.groupBy([1], String));
     return { term: 1 };`);
   const folder = join(emptyWorkbook().root, ELECTION);
   mkdirSync(folder, { recursive: true });

@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { ts } from 'ts-morph';
-import { diskEnvironment, LIBRARY } from '../../../diagnosis/syntax/type-errors.ts';
+import { ADDITIONS_FILE, diskEnvironment, LIBRARY } from '../../../diagnosis/syntax/type-errors.ts';
 import { WORKBOOK_ROOT } from '../../site/book.ts';
 import type { WorkbookTypes } from '../../site/language/workbook-types.ts';
 import { archiveKey } from '../../../workbook/archive.ts';
@@ -45,7 +45,7 @@ function learnerOptions(root: string): ts.CompilerOptions {
 /** Returns `#harness`, whatever it imports, and the standard library, by their paths in the browser. */
 function harnessFiles(root: string, options: ts.CompilerOptions): Readonly<Record<string, string>> {
   const { host } = diskEnvironment();
-  const program = ts.createProgram([join(root, HARNESS)], options, host);
+  const program = ts.createProgram([join(root, HARNESS), ADDITIONS_FILE], options, host);
   return Object.fromEntries(
     program
       .getSourceFiles()

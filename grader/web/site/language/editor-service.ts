@@ -1,7 +1,7 @@
 import { ts } from 'ts-morph';
 import { readContract } from '../../../diagnosis/syntax/contract.ts';
 import { findLintWarnings } from '../../../diagnosis/syntax/lint/find-warnings.ts';
-import { LIBRARY } from '../../../diagnosis/syntax/type-errors.ts';
+import { ADDITIONS_FILE, LIBRARY } from '../../../diagnosis/syntax/type-errors.ts';
 import { nodesIn } from '../../../diagnosis/syntax/value-sources.ts';
 import { findMissingBrace } from '../../../support/find-missing-brace.ts';
 import type { SourceText, WorkbookTypes } from './workbook-types.ts';
@@ -149,7 +149,7 @@ function createLanguageService({
   const service = ts.createLanguageService({
     readFile,
     fileExists: (path) => readFile(path) !== undefined,
-    getScriptFileNames: () => [GLOBALS, current.path, contractOf(current.path)],
+    getScriptFileNames: () => [GLOBALS, ADDITIONS_FILE, current.path, contractOf(current.path)],
     getProjectVersion: () => String(version),
     getScriptVersion: (path) => String(path === current.path ? version : 0),
     getScriptSnapshot: (path) => {
