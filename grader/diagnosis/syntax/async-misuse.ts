@@ -21,7 +21,7 @@ export interface MissingAwait {
 }
 
 /** The methods by which an array, Set or Map stores its argument. */
-const STORING_METHODS = new Set(['push', 'unshift', 'add', 'set']);
+const STORING_METHODS = new Set(['push', 'unshift', 'add', 'set', 'getOrInsert']);
 
 /** Returns the async functions that the contract declares synchronous. */
 export function findWronglyAsync({ functions }: Contract): readonly ContractFunction[] {

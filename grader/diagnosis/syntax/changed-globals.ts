@@ -13,6 +13,8 @@ export interface ChangedGlobal {
   readonly by: readonly string[];
 }
 
+const MUTATING_METHODS = new Set([...MUTATORS, 'getOrInsert', 'getOrInsertComputed']);
+
 export const ASSIGNMENT_OPERATOR = /^([-+*/%]|\*\*|<<|>>>?|[&|^]|&&|\|\||\?\?)?=$/;
 
 /** Parses a graded file without following its imports. */
@@ -69,7 +71,7 @@ function isMutated(use: Node): boolean {
     if (
       Node.isPropertyAccessExpression(parent) &&
       Node.isCallExpression(parent.getParent()) &&
-      MUTATORS.includes(parent.getName())
+      MUTATING_METHODS.has(parent.getName())
     )
       return true;
     target = parent;

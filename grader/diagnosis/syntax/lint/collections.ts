@@ -9,7 +9,7 @@ export function findMisusedCollections(file: TypedFile): readonly LintWarning[] 
   return file.nodes.flatMap((node) => checkForIn(node, file) ?? checkIn(node, file) ?? checkListing(node, file) ?? []);
 }
 
-function collectionOf(node: ts.Node, { checker }: TypedFile): Collection | undefined {
+export function collectionOf(node: ts.Node, { checker }: TypedFile): Collection | undefined {
   const classify = (type: ts.Type): Collection | undefined => {
     if (checker.isArrayType(type) || checker.isTupleType(type)) return 'array';
     return /^(?:Readonly)?(Map|Set)$/.exec(type.getSymbol()?.name ?? '')?.[1] as Collection | undefined;

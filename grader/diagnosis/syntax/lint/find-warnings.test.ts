@@ -54,6 +54,13 @@ const WARNINGS: readonly (readonly [code: string, message: string])[] = [
   ['return queue.filter((one) => { one.n > 1; });', 'the callback of filter computes one.n > 1'],
   ['return queue.map((one) => { one.n; });', 'the callback of map computes one.n'],
   ['return queue.some((one) => { stepDown(); });', 'the callback of some can reach its end'],
+  ['function f(): boolean { set.isSubsetOf(set); }', 'f computes set.isSubsetOf(set)'],
+  ['function f(): Set<string> { set.union(set); }', 'f computes set.union(set)'],
+
+  ['set.union(new Set([id])); return set.size;', '`union` returns a new Set and leaves set unchanged'],
+  ['seen.concat(n); return seen;', '`concat` returns a new array'],
+  ['seen.toSorted((a, b) => a - b); return seen;', '`toSorted` returns a new array'],
+  ['Object.keys(slots).values().take(1).forEach((key) => map.delete(key));', '`Object.keys` gives key'],
 ];
 
 const INTENDED: readonly string[] = [
@@ -86,6 +93,15 @@ const INTENDED: readonly string[] = [
   'return Promise.all(ctx.peers.map(async () => { await ctx.persist(); }));',
   'return queue.filter((one) => { if (one.n) return true; });',
   'let key: typeof keyOf; let timeout: RpcTimeout;',
+  'const own = { union(other: number) { seen.push(other); } }; own.union(n); untyped.union(n); return set.union(set);',
+  "function f(): string | undefined { if (n) return id; map.getOrInsert(n, ''); }",
+  'function f(): string | undefined { if (n) return id; map.getOrInsertComputed(n, () => id); }',
+  'function f(): object | undefined { if (n) return refuse(); using guard = { [Symbol.dispose]: stepDown }; }',
+  'async function f(): Promise<object | undefined> { if (n) return refuse(); await using guard = untyped; }',
+  'for (const [key, group] of Map.groupBy(queue, (one) => one.n)) post({ slot: key + group.length });',
+  'const groups = Object.groupBy(queue, (one) => one.n); for (const key in groups) post({ slot: Number(key) });',
+  'map.keys().filter((key) => key > n).take(2).forEach((slot) => { post({ slot }); });',
+  'const { promise, resolve } = Promise.withResolvers<number>(); resolve(n); return Promise.try(() => promise);',
 ];
 
 const TAIL = `const isTimeout = (error: unknown) => error instanceof RpcTimeout;

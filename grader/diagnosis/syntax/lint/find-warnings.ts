@@ -3,6 +3,7 @@ import type { Contract } from '../contract.ts';
 import type { TypedFile } from '../value-sources.ts';
 import { findAssignmentsInConditions } from './assignments.ts';
 import { findMisusedCollections } from './collections.ts';
+import { findDiscardedCopies } from './discarded-copies.ts';
 import { findMissingReturns } from './missing-returns.ts';
 import type { LintWarning } from './warning.ts';
 import { findStringKeys } from './string-keys.ts';
@@ -15,11 +16,13 @@ export function findLintWarnings(
   contract: Contract,
   diagnostics: readonly ts.Diagnostic[],
 ): readonly LintWarning[] {
+  const missingReturns = findMissingReturns(file, contract);
   return [
     ...findAssignmentsInConditions(file),
     ...findMisusedCollections(file),
     ...findStringKeys(file),
-    ...findMissingReturns(file, contract),
+    ...missingReturns,
+    ...findDiscardedCopies(file).filter(({ node }) => !missingReturns.some((other) => other.node === node)),
     ...findValuesImportedAsTypes(file, diagnostics),
     ...findMissingImports(file, diagnostics),
   ];

@@ -17,7 +17,8 @@ type ResultTypes = readonly (readonly ts.Type[])[];
 const NO_VALUE = ts.TypeFlags.Void | ts.TypeFlags.Undefined | ts.TypeFlags.Never;
 const ANY_VALUE = ts.TypeFlags.Any | ts.TypeFlags.Unknown | ts.TypeFlags.TypeParameter;
 /** The functions of the language and of `ctx` that only compute a value. */
-const PURE_CALLEE = /^Math\.|\.(lastIndex|termAt|compare|includes|has|get|at|slice)$/;
+const PURE_CALLEE =
+  /^Math\.|\.(lastIndex|termAt|compare|includes|has|get|at|slice|concat|to(Sorted|Reversed|Spliced)|union|intersection|difference|symmetricDifference|is(SubsetOf|SupersetOf|DisjointFrom))$|^(Object|Map)\.groupBy$/;
 
 /** Finds the functions that compute their result but don't return it, or that end without one. */
 export function findMissingReturns(file: TypedFile, contract: Contract): readonly LintWarning[] {
@@ -121,6 +122,8 @@ function valueDroppedBy(statement: ts.Node, isLast: boolean, file: TypedFile): t
   }
   const variable = isLast && ts.isVariableStatement(statement) && statement.declarationList.declarations.at(-1);
   if (!variable || !variable.initializer || !ts.isIdentifier(variable.name)) return undefined;
+  // A `using` variable is declared for its disposal.
+  if (variable.parent.flags & ts.NodeFlags.Using) return undefined;
   const isPlain = ts.isObjectLiteralExpression(unwrap(variable.initializer)) || !hasEffect(variable.initializer, file);
   return isPlain && usesOf(variable, file).length === 0 ? variable.name : undefined;
 }

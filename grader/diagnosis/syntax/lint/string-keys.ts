@@ -5,8 +5,8 @@ import { isOfKind, objectListing, textOf, type LintWarning } from './warning.ts'
 
 type Key = Variable | ts.BindingElement;
 
-/** The array methods whose result has items of the same kind. */
-const KEEPS_ITEMS = /^(filter|slice|sort|toSorted|reverse|toReversed)$/;
+/** The methods of arrays and iterators whose result has items of the same kind. */
+const KEEPS_ITEMS = /^(filter|slice|sort|toSorted|reverse|toReversed|values|take|drop|toArray)$/;
 /** The array methods that pass each item as their callback's first argument. */
 const VISITS_ITEMS = /^(forEach|map|flatMap|filter|find|findLast|some|every)$/;
 /** The built-in functions that convert a string argument to a number themselves. */
