@@ -4,6 +4,7 @@ import type { NamedDiagram } from '../../harness/diagram/diagram.ts';
 import { diagramOf } from '../diagram/diagram-of.ts';
 import { shownDiagram } from '../diagram/shown-diagram.ts';
 import type { RunResult, TestResult } from '../../results/model.ts';
+import { BROWSER_TARGET } from '../../support/browser-target.ts';
 import { JSX_OPTIONS } from '../../support/jsx-options.ts';
 import { historyView } from '../views/history-view.ts';
 import { anchorOf } from '../views/view.ts';
@@ -42,7 +43,7 @@ async function compileViewer(root: string): Promise<Viewer> {
       bundle: true,
       write: false,
       format: 'iife',
-      target: 'es2022',
+      target: BROWSER_TARGET,
       minify: true,
       charset: 'utf8',
       logLevel: 'silent',

@@ -5,6 +5,7 @@ import { referencesFor } from '../../../harness/suite/realm-code-host.ts';
 import type { LoadProblem, Task } from '../../../results/model.ts';
 import { referencesIn } from '../../../workbook/reference-in.ts';
 import type { Toolkit } from '../../../runner/toolkit.ts';
+import { BROWSER_TARGET } from '../../../support/browser-target.ts';
 import { JSX_OPTIONS } from '../../../support/jsx-options.ts';
 import { archivePlugin } from '../../../workbook/archive.ts';
 import { browserAliases } from '../browser-aliases.ts';
@@ -82,7 +83,7 @@ async function bundleForBrowser(root: string, lines: readonly string[]): Promise
     bundle: true,
     write: false,
     format: 'iife',
-    target: 'es2022',
+    target: BROWSER_TARGET,
     minify: true,
     charset: 'utf8',
     legalComments: 'none',

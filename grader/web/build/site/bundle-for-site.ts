@@ -1,6 +1,7 @@
 import { join, relative } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
 import { browserAliases } from '../browser-aliases.ts';
+import { BROWSER_TARGET } from '../../../support/browser-target.ts';
 import { JSX_OPTIONS } from '../../../support/jsx-options.ts';
 import { archivePlugin } from '../../../workbook/archive.ts';
 import { handlebarsPlugin } from './handlebars-plugin.ts';
@@ -17,7 +18,7 @@ export async function bundleForSite(
     outdir,
     bundle: true,
     format: 'esm',
-    target: 'es2022',
+    target: BROWSER_TARGET,
     minify: true,
     charset: 'utf8',
     logLevel: 'silent',
