@@ -1,3 +1,5 @@
+import { missingFeatureError, type MissingFeatureError } from '../features/missing-feature.ts';
+import { checkBrowser } from '../features/required-features.ts';
 import type { EngineMessage, EngineRequest, StartedStep } from './engine.ts';
 
 /** After this time the user is warned about a step. The code may be in an infinite loop or paused in a debugger. */
@@ -6,6 +8,7 @@ const STEP_TIMEOUT_MS = 4000;
 /** `aborted` has the step that hung, or nothing if the learner's file hung while loading. */
 export type EngineResponse =
   | Extract<EngineMessage, { result: unknown } | { loadError: string }>
+  | { readonly browserError: MissingFeatureError }
   | { readonly aborted: StartedStep | undefined };
 
 /** Runs the simulator in a web worker, so that the learner's code can't freeze the page. */
@@ -48,6 +51,8 @@ export class EngineThread {
    * keeps running and may still finish.
    */
   send(request: EngineRequest, onTimeout: (step: StartedStep | undefined) => void): Promise<EngineResponse> {
+    const browserError = checkBrowser();
+    if (browserError) return Promise.resolve({ browserError });
     const worker = (this.#worker ??= new Worker(this.#scriptUrl));
     return new Promise((resolve, reject) => {
       let step: StartedStep | undefined;
@@ -69,7 +74,11 @@ export class EngineThread {
         if (data === 'heartbeat') return;
         if ('started' in data) step = data.started;
         else if ('internalError' in data) fail(data.internalError);
-        else end(() => resolve(data));
+        else if ('missingFeature' in data) {
+          end(() => resolve({ browserError: missingFeatureError(data.missingFeature) }));
+          // The code may have caught the error, so its run must not go on.
+          this.abort();
+        } else end(() => resolve(data));
       };
       worker.onerror = ({ message }) => fail(message);
       worker.postMessage(request);

@@ -13,6 +13,8 @@ import {
 } from '../../play/live-run.ts';
 import type { Action } from '../../play/offered-actions.ts';
 import type { PlayCode, RunToRecord } from '../../play/play-code.ts';
+import { matchNodeBuiltIns } from '../features/match-node.ts';
+import type { MissingFeature } from '../features/missing-feature.ts';
 
 export type EngineCommand =
   | { readonly do: 'update' }
@@ -64,11 +66,13 @@ export type EngineMessage =
   | { readonly started: StartedStep }
   | { readonly result: EngineResults[keyof EngineResults] | CallPath | readonly ActiveStep[] }
   | { readonly loadError: string }
+  | { readonly missingFeature: MissingFeature }
   | { readonly internalError: string };
 
 /** Runs in a web worker, and answers the page's requests with a cluster of this code. */
 export function serveEngine(part: string, code: PlayCode): void {
   const send = (message: EngineMessage): void => postMessage(message);
+  matchNodeBuiltIns((name) => send({ missingFeature: { name } }));
   let current: { readonly run: LiveRun; readonly setup: LiveRunSetup } | undefined;
 
   const handle = async (request: EngineRequest): Promise<void> => {

@@ -22,7 +22,7 @@ type RunStatus = Omit<RunUpdate, 'patch' | 'firstStep' | 'steps'>;
 /** Why the run can't go on. After a hang, `skipHungStep` recovers. */
 export type SessionProblem =
   | { readonly kind: 'hang'; readonly step: StartedStep | undefined }
-  | { readonly kind: 'load' | 'internal'; readonly message: string };
+  | { readonly kind: 'load' | 'missing-feature' | 'internal'; readonly message: string };
 
 export interface RunToOpen extends LiveRunSetup {
   readonly schedule: Schedule;
@@ -231,7 +231,7 @@ export class PlaySession implements LiveSource, CodeSource {
     return result;
   }
 
-  /** Runs a command after the first `stepCount` steps. Returns undefined if the code didn't load, or hung. */
+  /** Runs a command after the first `stepCount` steps. Returns undefined if the code couldn't run, or hung. */
   async #send<Command extends EngineCommand>(
     command: Command,
     stepCount: number,
@@ -246,6 +246,10 @@ export class PlaySession implements LiveSource, CodeSource {
     if (this.problem) this.#report(undefined);
     if ('loadError' in response) {
       this.#report({ kind: 'load', message: response.loadError });
+      return undefined;
+    }
+    if ('browserError' in response) {
+      this.#report({ kind: 'missing-feature', message: response.browserError.message });
       return undefined;
     }
     if ('result' in response) {

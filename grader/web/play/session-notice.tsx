@@ -9,6 +9,7 @@ const REFUSAL_SHOWN_MS = 50;
 /** Returns a notice about an error, a refused request, a stopped clock or a limit. */
 export function sessionNotice(session: PlaySession): JSX.Element | undefined {
   const { problem, status, playback } = session;
+  if (problem?.kind === 'missing-feature') return <p>{problem.message}</p>;
   if (problem)
     return (
       <p class="cluster-wrong">

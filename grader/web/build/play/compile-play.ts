@@ -67,6 +67,7 @@ function engineScript(root: string, references: readonly string[], setup: Engine
 
 function pageScript(root: string, setup: PlaySetup): Promise<string> {
   return bundleForBrowser(root, [
+    `import ${browserSourceLiteral(root, 'play/refuse-old-browser.ts')};`,
     `import { start } from ${browserSourceLiteral(root, 'play/standalone.tsx')};`,
     `start(${JSON.stringify(setup)});`,
   ]);

@@ -35,6 +35,8 @@ const BUGS = {
   'an error and a print': ['console.log("é", { quorumIndex }); throw new RangeError("no");', /"location":.*commitment/],
   'a misspelt field': ['if (termAt(quorumIndex) !== view.curentTerm) return commitIndex;', /"typeSlips"/],
   'the real clock': [`${TERM_CHECK} Date.now();`, /G-NONDET/],
+  "Temporal's clock": [`${TERM_CHECK} Temporal.Now.instant();`, /G-NONDET/],
+  'a built-in that only browsers have': [`${TERM_CHECK} Math.sumPrecise([1]);`, /sumPrecise is not a function/],
   'an unhandled rejection': [
     `${TERM_CHECK} void (async () => { await 0; throw new Error("late"); })();`,
     /isUnawaited/,
@@ -42,6 +44,30 @@ const BUGS = {
   'an endless loop': ['while (termAt(quorumIndex) !== currentTerm);', /ENDLESS-LOOP/],
   'a syntax error': ['if ("é" termAt', /"kind":"syntax"/],
 } as const;
+
+/** A correct solution that uses what all three browsers have. */
+const WITH_NEW_FEATURES = `import type { CommitView, QuorumView } from '#harness';
+export function quorumMatch({ self, voters, matchIndex, lastDurableSelf }: QuorumView): number {
+  const holders = new Map<number, Set<string>>();
+  for (const id of voters) holders.getOrInsert(id === self ? lastDurableSelf : (matchIndex[id] ?? 0), new Set()).add(id);
+  let reached = new Set<string>();
+  for (const index of holders.keys().toArray().toSorted((a, b) => b - a)) {
+    reached = reached.union(holders.getOrInsertComputed(index, () => new Set()));
+    const { yes = [], no = [] } = Object.groupBy(voters, (id) => (reached.has(id) ? 'yes' : 'no'));
+    if (yes.length > no.length) return index;
+  }
+  return 0;
+}
+export function nextCommitIndex(view: CommitView): number {
+  const index = quorumMatch(view);
+  return index > view.commitIndex && view.termAt(index) === view.currentTerm ? index : view.commitIndex;
+}
+`;
+/** WebKit lacks these, which run while the file loads. */
+const WITH_NEWEST_FEATURES = `${WITH_NEW_FEATURES}
+Temporal.Duration.from({ seconds: Iterator.concat([1], [2]).toArray().length });
+new DisposableStack()[Symbol.dispose]();
+`;
 
 let site: string;
 let inTerminal: GradeTasks;
@@ -68,6 +94,11 @@ async function expectReferenceToPass(inBrowser: Grade, id: string) {
   const { points, maxPoints, tests } = await expectSameResult(inBrowser, id, { [id]: reference(id) }, SEEDS);
   expect(points).toBe(maxPoints);
   expect(tests.some(({ hash }) => hash !== undefined)).toBe(true);
+}
+
+async function expectToPass(inBrowser: Grade, source: string) {
+  const { points, maxPoints } = await expectSameResult(inBrowser, COMMITMENT, { [COMMITMENT]: source }, SEEDS);
+  expect(points).toBe(maxPoints);
 }
 
 /** Columns in stack traces differ between engines. */
@@ -108,11 +139,7 @@ describe.runIf(hasBrowser())('Chromium gives the result of the command line', ()
     ).toMatch(pattern);
   });
 
-  // The command line can't be compared, because Node.js may lack `Temporal`.
-  test('and rejects Temporal.Now', async () => {
-    const result = await inChromium(COMMITMENT, commitmentWith(`${TERM_CHECK} Temporal.Now.instant();`), SEEDS);
-    expect(result.tests.map(({ failure }) => failure?.finding)).toContain('G-NONDET');
-  });
+  test("for today's JavaScript", () => expectToPass(inChromium, WITH_NEWEST_FEATURES));
 
   test('for a capstone with a faulty, an unfinished and a correct earlier part', async () => {
     const { standIns } = await expectSameResult(
@@ -147,6 +174,8 @@ describe.runIf(hasFirefox())('Firefox gives the result of the command line', () 
 
   test.each(firefoxTasks)('for the reference of %s', (id) => expectReferenceToPass(inFirefox, id));
 
+  test("for today's JavaScript", () => expectToPass(inFirefox, WITH_NEWEST_FEATURES));
+
   test.each(['a wrong comparison', 'the real clock', 'an unhandled rejection'] as const)('for %s', (name) =>
     expectSameBugApartFromColumns(inFirefox, name),
   );
@@ -161,4 +190,21 @@ describe.runIf(hasWebKit())('WebKit gives the result of the command line', () =>
   test(`for the reference of ${COMMITMENT}`, () => expectReferenceToPass(inWebKit, COMMITMENT));
 
   test('for an unhandled rejection', () => expectSameBugApartFromColumns(inWebKit, 'an unhandled rejection'));
+
+  test("for today's JavaScript", () => expectToPass(inWebKit, WITH_NEW_FEATURES));
+
+  // If WebKit gains these features, compare the results instead.
+  test('or names the feature that it lacks', async () => {
+    await expect(inWebKit(COMMITMENT, { [COMMITMENT]: WITH_NEWEST_FEATURES }, SEEDS)).rejects.toThrow(
+      'This browser lacks Iterator.concat, which line 18 of commitment.ts uses.',
+    );
+  });
+
+  test("or names the feature that it lacks for a capstone's earlier part", async () => {
+    const sources = {
+      [CAPSTONE]: reference(CAPSTONE),
+      ...commitmentWith(`${TERM_CHECK} Temporal.Duration.from('PT1S');`),
+    };
+    await expect(inWebKit(CAPSTONE, sources, SEEDS)).rejects.toThrow(/lacks Temporal, which line \d+ of commitment.ts/);
+  });
 });

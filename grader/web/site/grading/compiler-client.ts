@@ -1,7 +1,8 @@
 import type { Task } from '../../../results/model.ts';
-import type { CompiledForm } from '../../../runner/compile/compile-script.ts';
+import type { CompiledForm, CompiledScript } from '../../../runner/compile/compile-script.ts';
 import type { CompiledSource } from '../../../runner/compile/compile-source.ts';
 import { tooDeepResult } from '../../../runner/compile/too-deep.ts';
+import { missingFeatureError } from '../../features/missing-feature.ts';
 import { assetUrl, fetchPackedJson } from '../assets.ts';
 import { WORKBOOK_ROOT, type Sources } from '../book.ts';
 import { ReplaceableWorker } from '../replaceable-worker.ts';
@@ -45,6 +46,13 @@ export async function compileInWorker(task: Task, source: string, form: Compiled
     if (!isStackOverflow(error)) throw error;
     return tooDeepResult(WORKBOOK_ROOT, task);
   }
+}
+
+/** Rejects with a `MissingFeatureError` if this browser can't parse a compiled file. */
+export async function requireSupportedSyntax({ manifest }: Task, output: string, form: CompiledForm): Promise<void> {
+  const code = form === 'script' ? (JSON.parse(output) as CompiledScript).code : output;
+  const regExp = await compiler.ask(undefined, (api) => api.findUnsupportedRegExp(code));
+  if (regExp !== undefined) throw missingFeatureError({ name: `the syntax of ${regExp}`, file: manifest.file });
 }
 
 /** Firefox throws an `InternalError`. */

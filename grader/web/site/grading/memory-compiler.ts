@@ -4,7 +4,7 @@ import type { PartCompiler } from '../../../runner/parent/prepare-job.ts';
 import { starterOf, type Book, type Sources } from '../book.ts';
 import { hasStubs } from '../language/client.ts';
 import { moduleUrl } from './asset-names.ts';
-import { compileInWorker } from './compiler-client.ts';
+import { compileInWorker, requireSupportedSyntax } from './compiler-client.ts';
 
 /** Creates a compiler that reads the learner's `sources`, and stores its output in `modules` by URL. */
 export function memoryCompiler(
@@ -18,7 +18,10 @@ export function memoryCompiler(
     compile: async (task, name) => {
       const { output, ...result } = await compileInWorker(task, sourceOf(task), form);
       const url = moduleUrl(name);
-      if (output !== undefined) modules.set(url, output);
+      if (output !== undefined) {
+        await requireSupportedSyntax(task, output, form);
+        modules.set(url, output);
+      }
       return { ...result, url };
     },
     hasStubs: async (task) => sourceOf(task) === starterOf(book.tasks, task.id) || hasStubs(sourceOf(task)),

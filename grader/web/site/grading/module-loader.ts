@@ -1,6 +1,11 @@
 import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import type { LoadedModule } from '../../../harness/protocol/node-factory.ts';
-import { parseSourceMap, withInlineSourceMap, type SourceMap } from '../../../runner/compile/source-map.ts';
+import {
+  parseSourceMap,
+  withInlineSourceMap,
+  type SourceMap,
+  type SourcePosition,
+} from '../../../runner/compile/source-map.ts';
 
 /** The global through which generated modules reach objects of this bundle. */
 const PROVIDED_KEY = 'the-consensus: provided modules';
@@ -60,11 +65,23 @@ export class ModuleLoader {
     return stack
       .replace(NON_V8_FRAME, (_, name: string, position: string) => `    at ${name || '<anonymous>'} (${position})`)
       .replace(BLOB_POSITION, (position, blobUrl: string, line: string, column: string) => {
-        const found = this.#sourceMaps
-          .get(blobUrl)?.()
-          .find(Number(line), Number(column) - 1);
+        const found = this.#sourcePosition(blobUrl, line, column);
         return found ? `${decodeURI(found.source)}:${found.line}:${found.column + 1}` : position;
       });
+  }
+
+  /** Returns the innermost position of a stack trace that lies in a learner's file. Only those have source maps. */
+  findLearnerPosition(stack: string): SourcePosition | undefined {
+    return stack
+      .matchAll(BLOB_POSITION)
+      .map(([, blobUrl = '', line = '', column = '']) => this.#sourcePosition(blobUrl, line, column))
+      .find((position) => position !== undefined);
+  }
+
+  #sourcePosition(blobUrl: string, line: string, column: string): SourcePosition | undefined {
+    return this.#sourceMaps
+      .get(blobUrl)?.()
+      .find(Number(line), Number(column) - 1);
   }
 }
 

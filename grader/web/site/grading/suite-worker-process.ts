@@ -1,6 +1,7 @@
 import type { ChildExit, SuiteProcess } from '../../../runner/backend.ts';
 import { GO, parseLine, WARM_UP, type ChildLine, type Job } from '../../../runner/job.ts';
 import type { Limits } from '../../../runner/limits.ts';
+import { missingFeatureError, type MissingFeature, type MissingFeatureError } from '../../features/missing-feature.ts';
 import { createHangDetector } from './hang-detector.ts';
 import { startWorkClock } from './work-clock.ts';
 
@@ -19,10 +20,11 @@ export interface WorkerOptions {
   readonly modules: ReadonlyMap<string, string>;
   readonly limits: Limits;
   readonly onLine: (line: ChildLine) => void;
+  readonly onMissingFeature: (error: MissingFeatureError) => void;
 }
 
 /** Starts a web worker that runs suites, and terminates it when it stops sending heartbeats. */
-export function launchWorker({ scriptUrl, modules, limits, onLine }: WorkerOptions): SuiteProcess {
+export function launchWorker({ scriptUrl, modules, limits, onLine, onMissingFeature }: WorkerOptions): SuiteProcess {
   const worker = new Worker(scriptUrl, { type: 'module' });
   const hangDetector = createHangDetector(limits.heartbeatTimeoutMs, startWorkClock, () =>
     end({ kind: 'silent', output: '' }),
@@ -38,8 +40,9 @@ export function launchWorker({ scriptUrl, modules, limits, onLine }: WorkerOptio
     worker.terminate();
     resolveExit(exit);
   };
-  worker.onmessage = ({ data }: MessageEvent<unknown>) => {
-    const line = parseLine(String(data));
+  worker.onmessage = ({ data }: MessageEvent<string | MissingFeature>) => {
+    if (typeof data !== 'string') return onMissingFeature(missingFeatureError(data));
+    const line = parseLine(data);
     if (line === null) return;
     // None of the learner's code runs before the first test, so the start has no time limit.
     hasBegunTests ||= line.kind === 'test';

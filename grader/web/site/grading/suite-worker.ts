@@ -1,5 +1,6 @@
 // Must come first: the harness uses these globals while it loads.
 import '../../shims/node-globals.ts';
+import { basename } from 'node:path';
 import * as harness from '../../../api/harness.ts';
 import { bindSuite } from '../../../api/bind-suite.ts';
 import * as suiteApi from '../../../api/suite-runtime.ts';
@@ -9,6 +10,8 @@ import type { ChildLine, Job } from '../../../runner/job.ts';
 import { StartGate } from '../../../runner/suite-thread/start-gate.ts';
 import type { CommandSource, SuiteEnvironment } from '../../../runner/suite-thread/suite-environment.ts';
 import { type CollectedTest, inRunningOrder } from '../../../runner/suite-thread/test-order.ts';
+import { matchNodeBuiltIns } from '../../features/match-node.ts';
+import type { MissingFeature } from '../../features/missing-feature.ts';
 import { removeWebApis } from '../../shims/remove-web-apis.ts';
 import { HARNESS_URL, SUITE_API, suiteUrl } from './asset-names.ts';
 import { ModuleLoader } from './module-loader.ts';
@@ -66,6 +69,12 @@ async function runJob(job: Job): Promise<void> {
   send({ kind: 'final', suiteLoadErrors });
 }
 
+function reportMissingFeature(name: string): void {
+  const position = loader.findLearnerPosition(String(new Error().stack));
+  const usedAt = position && { file: basename(decodeURI(position.source)), line: position.line };
+  post({ name, ...usedAt } satisfies MissingFeature);
+}
+
 self.addEventListener('message', ({ data: { modules, job, command } }: MessageEvent<WorkerRequest>) => {
   for (const [url, code] of modules) loader.write(url, code);
   if (job) runJob(job).catch(() => send({ kind: 'final', died: 'crashed', suiteLoadErrors: [] }));
@@ -76,3 +85,4 @@ self.addEventListener('message', ({ data: { modules, job, command } }: MessageEv
 self.addEventListener('error', (event) => event.preventDefault());
 setStackTranslator((stack) => loader.translateStack(stack));
 removeWebApis();
+matchNodeBuiltIns(reportMissingFeature);

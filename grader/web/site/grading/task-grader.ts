@@ -20,7 +20,10 @@ export interface GradingRequest {
 
 /** Grades one task in web workers, one run at a time. Both functions reject if the grader can't be downloaded. */
 export interface TaskGrader {
-  /** Returns the result before diagnosis. Afterwards, the workers for the next run start by themselves. */
+  /**
+   * Returns the result before diagnosis. Afterwards, the workers for the next run start by themselves. Rejects with a
+   * `MissingFeatureError` as soon as the learner's code uses a feature that this browser lacks.
+   */
   readonly grade: (request: GradingRequest) => Promise<RunResult>;
   /** Starts the workers ahead of the first run. */
   readonly preload: (sources: Sources) => Promise<void>;
@@ -30,6 +33,8 @@ export function openGrader(book: Book, taskId: string): TaskGrader {
   const task = taskOf(book, taskId);
   let latest: GradingRequest = { sources: {} };
   let runner: Runner | undefined;
+  /** Aborted, with the error as its reason, if the current run needs a missing feature. */
+  let refusal: AbortController | undefined;
   let queue: Promise<unknown> = Promise.resolve();
   const enqueue = <T>(request: GradingRequest, use: (runner: Runner) => Promise<T>): Promise<T> => {
     abandonOtherSources(request.sources);
@@ -37,7 +42,13 @@ export function openGrader(book: Book, taskId: string): TaskGrader {
       latest = request;
       runner ??= createRunner(
         { root: WORKBOOK_ROOT, tasks: [task], options },
-        await loadWorkerBackend({ book, task, options, currentSources: () => latest.sources }),
+        await loadWorkerBackend({
+          book,
+          task,
+          options,
+          currentSources: () => latest.sources,
+          onMissingFeature: (error) => refusal?.abort(error),
+        }),
       );
       return use(runner);
     });
@@ -49,13 +60,15 @@ export function openGrader(book: Book, taskId: string): TaskGrader {
     grade: (request) =>
       enqueue(request, async (ready) => {
         const { signal, onTest, onCounterexample } = request;
+        refusal = new AbortController();
         const result = await ready.grade({
-          ...(signal && { signal }),
+          signal: AbortSignal.any([refusal.signal, ...(signal ? [signal] : [])]),
           onTest: (_, line) => onTest?.(line),
           ...(onCounterexample && { onCounterexample }),
         });
         // Not awaited: the next run may begin while the workers are still loading.
         void ready.preload();
+        refusal.signal.throwIfAborted();
         return result;
       }),
   };

@@ -2,6 +2,7 @@ import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { Task } from '../../../results/model.ts';
 import type { Backend } from '../../../runner/backend.ts';
 import { prepareUnits } from '../../../runner/parent/prepare-job.ts';
+import { MissingFeatureError } from '../../features/missing-feature.ts';
 import { fetchAsset, fetchJson } from '../assets.ts';
 import type { Book, Sources } from '../book.ts';
 import { MODULE_FOLDER, moduleUrl, SUITE_WORKER, suitesAsset, suiteUrl } from './asset-names.ts';
@@ -16,10 +17,18 @@ export interface BackendRequest {
   readonly options: SuiteOptions;
   /** Called before each compilation. */
   readonly currentSources: () => Sources;
+  /** Called if the learner's code needs a feature that this browser lacks. The run's results are then meaningless. */
+  readonly onMissingFeature: (error: MissingFeatureError) => void;
 }
 
 /** Downloads what grading a task needs, and returns a backend that runs its suites in web workers. */
-export async function loadWorkerBackend({ book, task, options, currentSources }: BackendRequest): Promise<Backend> {
+export async function loadWorkerBackend({
+  book,
+  task,
+  options,
+  currentSources,
+  onMissingFeature,
+}: BackendRequest): Promise<Backend> {
   const [script, suites, shared] = await Promise.all([
     fetchAsset(SUITE_WORKER).then((response) => response.text()),
     fetchJson<Readonly<Record<string, string>>>(suitesAsset(task.id)),
@@ -36,13 +45,16 @@ export async function loadWorkerBackend({ book, task, options, currentSources }:
   }
   return {
     cores: navigator.hardwareConcurrency,
-    launch: (limits, onLine) => launchWorker({ scriptUrl, modules, limits, onLine }),
+    launch: (limits, onLine) => launchWorker({ scriptUrl, modules, limits, onLine, onMissingFeature }),
     openCompiler: () =>
       Promise.resolve(async () => {
         const { units, ...findings } = await prepareUnits(
           [task],
           memoryCompiler(book, currentSources(), 'module', modules),
-        );
+        ).catch((error: unknown) => {
+          if (error instanceof MissingFeatureError) onMissingFeature(error);
+          throw error;
+        });
         return { job: { folder: MODULE_FOLDER, options, references, units }, ...findings };
       }),
     ignoredFiles: () => [],

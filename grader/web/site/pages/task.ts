@@ -1,3 +1,4 @@
+import { checkBrowser } from '../../features/required-features.ts';
 import { html } from '../../viewer/elements.ts';
 import { loadBook } from '../assets.ts';
 import { addDividers } from '../task/dividers.ts';
@@ -6,6 +7,7 @@ import { Panes } from '../task/panes.ts';
 import { retryNotice } from '../task/retry-notice.ts';
 
 const LOAD_FAILED = 'The editor could not be loaded. Check your connection. Your saved work is not affected.';
+const TOO_OLD = 'The editor needs a newer browser. Your saved work is not affected.';
 
 const panes = new Panes();
 addDividers();
@@ -17,8 +19,11 @@ const status = html('div', { class: 'loading', role: 'status' }, html('p', {}, '
 workbench.append(status);
 
 try {
-  const [book, { openWorkbench }] = await Promise.all([loadBook(), import('../task/workbench.ts')]);
-  await openWorkbench(panes, book, taskId);
+  if (checkBrowser()) status.replaceChildren(html('p', {}, TOO_OLD));
+  else {
+    const [book, { openWorkbench }] = await Promise.all([loadBook(), import('../task/workbench.ts')]);
+    await openWorkbench(panes, book, taskId);
+  }
 } catch (error) {
   console.error(error);
   // Browsers remember a failed import until the page is reloaded.

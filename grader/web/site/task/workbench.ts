@@ -1,6 +1,7 @@
 import type { PathView } from '../../../report/views/path-view.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
 import type { Task } from '../../../results/model.ts';
+import { MissingFeatureError } from '../../features/missing-feature.ts';
 import { html } from '../../viewer/elements.ts';
 import { starterOf, taskOf, tasksOf, type Book, type Sources } from '../book.ts';
 import { createEditor, type Editor, type LineMark } from '../editor/editor.ts';
@@ -28,6 +29,8 @@ import { withStepHistory } from '../../../progress/step-arrival.ts';
 
 const CRASHED =
   'Your last grading did not finish, because this tab crashed or the browser was forced to quit. A tab usually crashes when code runs out of memory. Before you grade again, look for a very large array or string, or one that grows without end. Your code and points are unchanged.';
+
+const NOT_GRADED = 'Your code was not graded, and your points are unchanged.';
 
 const PATH_OUTDATED = 'You have changed the code since it ran. Run it again to see its values.';
 
@@ -252,6 +255,7 @@ class Workbench {
       this.#revealFailure(view, source);
     } catch (error) {
       if (run !== this.#currentRun) return;
+      if (error instanceof MissingFeatureError) return this.#refuseRun(run, error);
       const message = `Your code was not graded. ${messageOf(error)}`;
       this.#panel.failRun(
         message,
@@ -261,6 +265,19 @@ class Workbench {
       endGrading();
       if (run === this.#currentRun) this.#showPoints();
     }
+  }
+
+  /** Also withdraws a failure that the run has shown early, or is about to. */
+  #refuseRun(run: AbortController, { message }: MissingFeatureError): void {
+    run.abort();
+    this.#editor.showExcerpt(null);
+    const paragraphs = [message, NOT_GRADED];
+    const notice = html(
+      'div',
+      { class: 'notice missing-feature' },
+      paragraphs.map((text) => html('p', {}, text)),
+    );
+    this.#panel.failRun(paragraphs.join(' '), notice);
   }
 
   #showStoredGrade(): void {

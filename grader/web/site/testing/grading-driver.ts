@@ -24,11 +24,14 @@ async function gradeOnce(id: string, sources: Sources, seeds: number): Promise<R
   const task = taskOf(book, id);
   const options = { seeds, firstSeed: 1, explainsOneStep: true as const };
   abandonOtherSources(sources);
-  const backend = await loadWorkerBackend({ book, task, options, currentSources: () => sources });
+  const { promise: refused, reject: onMissingFeature } = Promise.withResolvers<never>();
+  const backend = await loadWorkerBackend({ book, task, options, currentSources: () => sources, onMissingFeature });
   const runner = createRunner({ root: WORKBOOK_ROOT, tasks: [task], options }, backend);
+  const stop = new AbortController();
   try {
-    return await runner.grade({});
+    return await Promise.race([refused, runner.grade({ signal: stop.signal })]);
   } finally {
+    stop.abort();
     await runner.close();
   }
 }

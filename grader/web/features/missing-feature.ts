@@ -1,0 +1,18 @@
+/** A feature of JavaScript that the learner's code has used, and that this browser lacks. */
+export interface MissingFeature {
+  /** For example, `Map.prototype.getOrInsert`. */
+  readonly name: string;
+  /** Where it is used, if that is known. The file may be an earlier task's. */
+  readonly file?: string;
+  readonly line?: number;
+}
+
+/** This browser can't run the code, so there is no verdict. The message is for the learner. */
+export class MissingFeatureError extends Error {}
+
+export function missingFeatureError({ name, file = 'your code', line }: MissingFeature): MissingFeatureError {
+  const user = line === undefined ? file : `line ${line} of ${file}`;
+  return new MissingFeatureError(
+    `This browser lacks ${name}, which ${user} uses. That is no mistake in your code. Use a newer or another browser, grade in the terminal, or write the code without it.`,
+  );
+}

@@ -1,0 +1,29 @@
+import { hasBuiltIn, membersOf } from './built-in-slot.ts';
+import { MissingFeatureError } from './missing-feature.ts';
+
+// This module and its imports must run in browsers that are too old for the rest.
+
+/** The built-ins of ES2023 to ES2025 that the grader itself may use, newest first. */
+export const REQUIRED_BUILT_INS: readonly string[] = [
+  'RegExp.escape',
+  'Promise.try',
+  'Iterator.from',
+  ...membersOf('Iterator.prototype', 'drop every filter find flatMap forEach map reduce some take toArray'),
+  ...membersOf('Set.prototype', 'union intersection difference symmetricDifference'),
+  ...membersOf('Set.prototype', 'isSubsetOf isSupersetOf isDisjointFrom'),
+  'AbortSignal.any',
+  'Promise.withResolvers',
+  'Object.groupBy',
+  'Map.groupBy',
+  ...membersOf('String.prototype', 'isWellFormed toWellFormed'),
+  ...membersOf('Array.prototype', 'findLast findLastIndex toReversed toSorted toSpliced with'),
+];
+
+/** Returns an error if this browser is too old for the grader itself. */
+export function checkBrowser(): MissingFeatureError | undefined {
+  const name = REQUIRED_BUILT_INS.find((path) => !hasBuiltIn(path));
+  if (name === undefined) return undefined;
+  return new MissingFeatureError(
+    `This browser lacks ${name}, which the grader needs. That is no mistake in your code. Use Chrome or Edge 136, Firefox 134, Safari 18.4 or a later version, or grade in the terminal.`,
+  );
+}
