@@ -1,7 +1,6 @@
 import { basename } from 'node:path';
 import type { NodeInit, HostedNode } from '../harness/cluster/hosted-node.ts';
 import { encode } from '../harness/kernel/codec.ts';
-import { getOrCreate } from '../harness/kernel/get-or-create.ts';
 import {
   failureOfTermination,
   notRunAfterLoading,
@@ -86,7 +85,7 @@ export class ChildCodeHost implements CodeHost {
   load(instance: Instance): Promise<LoadFault | undefined> {
     if (this.#fatalError) return Promise.reject(this.#fatalError);
     const connection = this.#connect();
-    return getOrCreate(this.#loading, instance, () => this.#load(connection, instance));
+    return this.#loading.getOrInsertComputed(instance, () => this.#load(connection, instance));
   }
 
   openNode(instance: Instance, init: NodeInit, swapped?: string): Promise<HostedNode> {

@@ -4,7 +4,6 @@ import type { NodeInit, Effect, HostedNode, StepInput, StepOutput } from '../har
 import { createGuardedGlobals } from '../harness/cluster/guarded-globals.ts';
 import * as harness from '../api/harness.ts';
 import { decode, encode } from '../harness/kernel/codec.ts';
-import { getOrCreate } from '../harness/kernel/get-or-create.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import type { PureCall } from '../harness/cluster/code-host.ts';
@@ -74,7 +73,7 @@ function configure({
     Promise.resolve(evaluateInCompartment(script, globals, harness));
   const evaluated = new Map<string, LoadedModule>();
   const reference = (folder: string, code: string): LoadedModule =>
-    getOrCreate(evaluated, folder, () => evaluateTrusted(code, folder, harness));
+    evaluated.getOrInsertComputed(folder, () => evaluateTrusted(code, folder, harness));
   return new RealmCodeHost({
     task,
     isOnTrial,

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { UsageError } from '../../support/usage-error.ts';
 
 /* Reads dates with a four-digit year, and knows the names of months and weekdays. */
@@ -76,7 +75,7 @@ const namesByLocale = new Map<string, Names>();
 
 /** Returns the long and the short name of each month or weekday, without dots. */
 function namesOf(field: NamedField, locale: string): Names {
-  return getOrCreate(namesByLocale, `${field} ${locale}`, () => {
+  return namesByLocale.getOrInsertComputed(`${field} ${locale}`, () => {
     // A name may differ within a date: German shortens März to Mär only where it stands alone.
     const formats = (['long', 'short'] as const).map(
       (length) => new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'long', [field]: length }),

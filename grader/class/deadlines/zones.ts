@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { UsageError } from '../../support/usage-error.ts';
 
 /*
@@ -72,7 +71,7 @@ const timeZoneIds = new Map<string, string | null>();
 
 /** Like `timeZoneIdOf`, but returns null for an unknown zone. */
 export function findTimeZoneId(zone: string): string | null {
-  return getOrCreate(timeZoneIds, zone, () => {
+  return timeZoneIds.getOrInsertComputed(zone, () => {
     const minutes = fixedOffsetOf(zone);
     const id = minutes === undefined ? (FORMER_NAMES.get(zone.toLowerCase()) ?? zone) : idOfOffset(minutes);
     try {

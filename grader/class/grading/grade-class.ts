@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { diagnose } from '../../diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
@@ -256,7 +255,7 @@ async function openSubmission(
     if (kept) return { id, tasks: attempted, settle: () => kept, settleWithoutTests };
   }
   const addJob = (task: Task, print: string): void => {
-    getOrCreate(jobs, print, () => ({ task, print, owners: new Set<PendingSubmission>() })).owners.add(pending);
+    jobs.getOrInsertComputed(print, () => ({ task, print, owners: new Set<PendingSubmission>() })).owners.add(pending);
   };
   const pending = {
     id,

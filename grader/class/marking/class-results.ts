@@ -1,5 +1,4 @@
 import type { Mistake } from '../../diagnosis/mistake.ts';
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { stopReasonOf, type StopReason } from '../../results/stop-reason.ts';
 import { maxPointsOf } from '../../results/total-points.ts';
@@ -128,7 +127,7 @@ export function groupByMistake(
       const mistake = mistakes.find(({ id }) => id === likeliest);
       if (!mistake) continue;
       const key = `${task} ${mistake.id}`;
-      getOrCreate(groups, key, () => ({ mistake, task, submissions: [] })).submissions.push(submission);
+      groups.getOrInsertComputed(key, () => ({ mistake, task, submissions: [] })).submissions.push(submission);
     }
   }
   return [...groups.values()].sort(

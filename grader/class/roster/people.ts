@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { groupBy } from '../../support/group-by.ts';
 import type { RosterCell } from '../marking/holds.ts';
@@ -130,7 +129,7 @@ function mergeRows(first: Person, second: Person): Person {
 function rowReader(header: readonly string[]): (row: readonly string[], index: number) => Person {
   const columns = new Map<ColumnKind, readonly number[]>();
   const columnsOf = (kind: ColumnKind): readonly number[] =>
-    getOrCreate(columns, kind, () => findColumns(header, kind));
+    columns.getOrInsertComputed(kind, () => findColumns(header, kind));
   const unknownColumns = findUnknownColumns(header);
   return (row, index) => {
     const filled = (indexes: readonly number[]): readonly RosterCell[] =>

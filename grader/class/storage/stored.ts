@@ -1,6 +1,5 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { jsonWithRelativePaths } from '../../report/json.ts';
 import type { SubmissionTiming } from '../uploads/attempt.ts';
@@ -123,7 +122,7 @@ export async function readCurrent(
   // Identical files share their tests' results in memory.
   const testsByFingerprint = new Map<string, TaskResult['tests']>();
   const share = (task: StoredTask): StoredTask => {
-    const tests = getOrCreate(testsByFingerprint, task.print, () => task.result.tests);
+    const tests = testsByFingerprint.getOrInsertComputed(task.print, () => task.result.tests);
     return { ...task, result: { ...task.result, tests } };
   };
   // One at a time: a large class has more files than a process may open.

@@ -1,5 +1,4 @@
 import { open, type FileHandle } from 'node:fs/promises';
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { rejectedFileProblem, SAFE_OPEN_FLAGS } from '../../runner/source/read-untrusted-file.ts';
 import {
   missingFileProblem,
@@ -140,7 +139,7 @@ function foldersOf(paths: readonly string[]): ReadonlyMap<string, ReadonlySet<st
     if (path.endsWith('/') && !folders.has(parts.join('/'))) folders.set(parts.join('/'), new Set());
     for (let depth = 0; depth < parts.length; depth++) {
       const folder = parts.slice(0, depth).join('/');
-      getOrCreate(folders, folder, () => new Set()).add(parts[depth] ?? '');
+      folders.getOrInsertComputed(folder, () => new Set()).add(parts[depth] ?? '');
     }
   }
   return folders;

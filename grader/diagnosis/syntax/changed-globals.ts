@@ -13,8 +13,6 @@ export interface ChangedGlobal {
   readonly by: readonly string[];
 }
 
-const MUTATING_METHODS = new Set([...MUTATORS, 'getOrInsert', 'getOrInsertComputed']);
-
 export const ASSIGNMENT_OPERATOR = /^([-+*/%]|\*\*|<<|>>>?|[&|^]|&&|\|\||\?\?)?=$/;
 
 /** Parses a graded file without following its imports. */
@@ -71,7 +69,7 @@ function isMutated(use: Node): boolean {
     if (
       Node.isPropertyAccessExpression(parent) &&
       Node.isCallExpression(parent.getParent()) &&
-      MUTATING_METHODS.has(parent.getName())
+      MUTATORS.includes(parent.getName())
     )
       return true;
     target = parent;

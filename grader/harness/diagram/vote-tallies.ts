@@ -1,4 +1,3 @@
-import { getOrCreate } from '../kernel/get-or-create.ts';
 import type { ReceivedVote } from '../protocol/diagram-adapter.ts';
 import type { Tally } from './diagram.ts';
 
@@ -14,9 +13,9 @@ export class VoteTallies {
 
   record(node: string, { place, value, voter }: ReceivedVote): void {
     if (!this.#orderByPlace.has(place)) this.#orderByPlace.set(place, this.#orderByPlace.size);
-    const places = getOrCreate(this.#votes, node, () => new Map());
-    const values = getOrCreate(places, place, () => new Map());
-    const voters = getOrCreate(values, value, () => []);
+    const places = this.#votes.getOrInsertComputed(node, () => new Map());
+    const values = places.getOrInsertComputed(place, () => new Map());
+    const voters = values.getOrInsertComputed(value, () => []);
     if (!voters.includes(voter)) voters.push(voter);
   }
 

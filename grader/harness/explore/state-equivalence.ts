@@ -1,4 +1,3 @@
-import { getOrCreate } from '../kernel/get-or-create.ts';
 import { defined } from '../kernel/invariant.ts';
 import { canonicalText } from '../kernel/plain.ts';
 import type { TraceEvent } from '../trace/events.ts';
@@ -290,7 +289,7 @@ class Closure {
     const worklist = [[to, [...(this.#sent.get(from) ?? []), ...messageIds]] as const];
     for (let item = worklist.pop(); item; item = worklist.pop()) {
       const [localStateId, inherited] = item;
-      const known = getOrCreate(this.#sent, localStateId, () => new Set());
+      const known = this.#sent.getOrInsertComputed(localStateId, () => new Set());
       const added = inherited.filter((messageId) => !known.has(messageId));
       if (added.length === 0) continue;
       for (const messageId of added) known.add(messageId);

@@ -336,15 +336,14 @@ class FrozenMap<K, V> extends Map<K, V> {
   override clear(): void {
     throw new TypeError('Cannot change a Map that was delivered or recorded; copy it first');
   }
-}
-
-// The native methods insert without calling `set`. A browser may lack them.
-for (const name of ['getOrInsert', 'getOrInsertComputed'].filter((one) => one in Map.prototype)) {
-  Object.defineProperty(FrozenMap.prototype, name, {
-    value(this: FrozenMap<unknown, unknown>, key: unknown): unknown {
-      return this.has(key) ? this.get(key) : this.set();
-    },
-  });
+  // The native methods insert without calling `set`.
+  override getOrInsert(key: K): V {
+    if (!this.has(key)) this.set();
+    return this.get(key) as V;
+  }
+  override getOrInsertComputed(key: K): V {
+    return this.getOrInsert(key);
+  }
 }
 
 class FrozenSet<T> extends Set<T> {

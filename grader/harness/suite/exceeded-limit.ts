@@ -1,6 +1,5 @@
 import type { RunLimitExceeded } from '../cluster/cluster.ts';
 import type { ProtocolView } from '../cluster/scenario.ts';
-import { getOrCreate } from '../kernel/get-or-create.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { Failure } from './outcome.ts';
 
@@ -35,7 +34,7 @@ function describeMostFrequent(events: readonly TraceEvent[]): string | undefined
   for (const event of events) {
     const activity = activityOf(event);
     if (activity === undefined || !('node' in event)) continue;
-    getOrCreate(nodesByActivity, activity, () => []).push(event.node);
+    nodesByActivity.getOrInsertComputed(activity, () => []).push(event.node);
   }
   const [top] = [...nodesByActivity].sort(([, a], [, b]) => b.length - a.length);
   if (!top) return undefined;

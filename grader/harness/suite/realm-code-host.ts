@@ -10,7 +10,6 @@ import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';
 import { resetStepLimits } from '../cluster/step-limits.ts';
 import { setActiveTrialCalls, TrialCalls, trialModule } from '../cluster/trial.ts';
-import { getOrCreate } from '../kernel/get-or-create.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeProgram } from '../node/node.ts';
@@ -88,7 +87,7 @@ export class RealmCodeHost implements CodeHost {
   }
 
   load(instance: Instance): Promise<LoadFault | undefined> {
-    return getOrCreate(this.#loading, instance, () => this.#load(instance));
+    return this.#loading.getOrInsertComputed(instance, () => this.#load(instance));
   }
 
   openNode(instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode> {
@@ -215,7 +214,7 @@ export class RealmCodeHost implements CodeHost {
   }
 
   #reference(task: string): Promise<LoadedModule> {
-    return getOrCreate(this.#references, task, () => {
+    return this.#references.getOrInsertComputed(task, () => {
       const load = this.#submission.references[task];
       if (!load) throw new Error(`No reference solution for ${task}`);
       return load();
@@ -226,7 +225,9 @@ export class RealmCodeHost implements CodeHost {
     const key = `${instance} ${stack ?? ''}`;
     const factory = nodeFactoryOf(this.#submission.part);
     const { parts } = this.#get(instance);
-    return getOrCreate(this.#nodes, key, () => withCheckedTimers(factory.programOf(parts, stack), factory, parts));
+    return this.#nodes.getOrInsertComputed(key, () =>
+      withCheckedTimers(factory.programOf(parts, stack), factory, parts),
+    );
   }
 
   /** Returns the learner's node program with the part of `task` replaced by its reference. */

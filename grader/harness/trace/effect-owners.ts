@@ -1,4 +1,3 @@
-import { getOrCreate } from '../kernel/get-or-create.ts';
 import type { NodeId } from '../node/node.ts';
 import type { TraceEvent } from './events.ts';
 import type { StepEvent } from './typed-events.ts';
@@ -37,6 +36,6 @@ export class EffectOwners<Owner> {
   }
 
   #recordOf(node: NodeId): NodeRecord<Owner> {
-    return getOrCreate(this.#records, node, () => ({ emittedCount: 0, pending: [] }));
+    return this.#records.getOrInsertComputed(node, () => ({ emittedCount: 0, pending: [] }));
   }
 }

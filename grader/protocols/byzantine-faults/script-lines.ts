@@ -1,5 +1,4 @@
 import { formatList } from '../../harness/kernel/format-list.ts';
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import type { ExampleLine } from '../../harness/suite/outcome.ts';
@@ -105,7 +104,7 @@ function describeActions(actions: readonly Action[]): readonly string[] {
   const groups = new Map<string, { readonly action: Action; readonly nodes: Set<NodeId> }>();
   for (const action of actions) {
     const key = `${action.verb[0]} ${action.object}`;
-    getOrCreate(groups, key, () => ({ action, nodes: new Set<NodeId>() })).nodes.add(action.node);
+    groups.getOrInsertComputed(key, () => ({ action, nodes: new Set<NodeId>() })).nodes.add(action.node);
   }
   return [...groups.values()].map(
     ({ action: { verb, object }, nodes }) =>

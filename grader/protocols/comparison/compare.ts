@@ -1,5 +1,4 @@
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { relationBetween } from './lab/check-claims.ts';
@@ -241,8 +240,8 @@ class Comparison {
   }
 
   #getTrace(spec: RunSpec): Promise<ParsedTrace> {
-    const cache = getOrCreate(traceCache, this.#session.binding, () => new Map());
-    return getOrCreate(cache, specKey(spec), () => this.#run(spec));
+    const cache = traceCache.getOrInsertComputed(this.#session.binding, () => new Map());
+    return cache.getOrInsertComputed(specKey(spec), () => this.#run(spec));
   }
 
   async #run(spec: RunSpec): Promise<ParsedTrace> {

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import type { AcceptSlot, PrepareSlots } from './messages.ts';
 import type { ReplicaState, Slot } from './state.ts';
@@ -109,7 +108,7 @@ class MultiPaxosObserver extends TraceReader<MultiPaxosTypes> implements MultiPa
   }
 
   #incarnationOf(node: NodeId): Incarnation {
-    return getOrCreate(this.#incarnations, node, () => ({
+    return this.#incarnations.getOrInsertComputed(node, () => ({
       prepares: [],
       promises: [],
       results: new Map<string, unknown>(),

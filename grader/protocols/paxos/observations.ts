@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type Message, type NodeEvent, type NodeId } from '../../harness/node/node.ts';
 import { ClusterObserver } from '../cluster-observer.ts';
@@ -136,7 +135,7 @@ class PaxosObserver extends ClusterObserver<PaxosTypes> implements PaxosObservat
   }
 
   #historyOf(node: NodeId): ProposerHistory {
-    return getOrCreate(this.#histories, node, () => ({
+    return this.#histories.getOrInsertComputed(node, () => ({
       answers: 0,
       promises: new Map(),
       votes: new Map(),

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type Message, type NodeEvent, type NodeId } from '../../harness/node/node.ts';
 import { primaryOf } from './assemble.ts';
@@ -148,7 +147,7 @@ class PbftObserver extends TraceReader<PbftTypes> implements PbftObservations {
   }
 
   #historyOf(node: NodeId): NodeHistory {
-    return getOrCreate(this.#histories, node, () => ({
+    return this.#histories.getOrInsertComputed(node, () => ({
       votes: [],
       replies: [],
       certified: new Set(),

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { MachinePart } from './parts.ts';
 import type { Machine } from './state.ts';
 
@@ -7,5 +6,5 @@ export function memoizeMachineDigest(
   machineModule: Pick<MachinePart, 'digest'>,
 ): (state: { readonly machine: Machine }) => string {
   const cache = new WeakMap<Machine, string>();
-  return ({ machine }) => getOrCreate(cache, machine, () => machineModule.digest(machine));
+  return ({ machine }) => cache.getOrInsertComputed(machine, () => machineModule.digest(machine));
 }

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { Message, NodeId } from '../../harness/node/node.ts';
 import {
   isTendermintMessage,
@@ -102,7 +101,12 @@ class TendermintObserver extends TraceReader<TendermintTypes> implements Tenderm
   }
 
   #historyOf(node: NodeId): NodeHistory {
-    return getOrCreate(this.#histories, node, () => ({ messages: [], ownVotes: [], incarnation: 0, byTimeout: false }));
+    return this.#histories.getOrInsertComputed(node, () => ({
+      messages: [],
+      ownVotes: [],
+      incarnation: 0,
+      byTimeout: false,
+    }));
   }
 
   #onStep(history: NodeHistory, event: StepEvent['event']): void {

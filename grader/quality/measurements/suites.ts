@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
 import { gradeVariants } from './grade-variants.ts';
@@ -47,7 +46,7 @@ type GradeMutations = (context: MeasurementContext) => Promise<MutationResults>;
 /** The tally and the search for stale exemptions share one grading. */
 function oncePerTask(mutate: Mutator, sampleSize: number): GradeMutations {
   const byTask = new Map<string, Promise<MutationResults>>();
-  return (context) => getOrCreate(byTask, context.task.id, () => gradeMutationsOf(context, mutate, sampleSize));
+  return (context) => byTask.getOrInsertComputed(context.task.id, () => gradeMutationsOf(context, mutate, sampleSize));
 }
 
 export function mutateReference({ name, file, program }: Design): readonly Mutation[] | Promise<readonly Mutation[]> {

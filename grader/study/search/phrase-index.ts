@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { wordsOf } from '../words.ts';
 import type { SearchEntry } from './search-entry.ts';
 import { termsOf } from './terms.ts';
@@ -58,12 +57,12 @@ export class PhraseIndex {
   }
 
   rarityOfTerm(term: string): number {
-    return getOrCreate(this.#rarities, term, () => this.rarityOf(this.find([term]).size));
+    return this.#rarities.getOrInsertComputed(term, () => this.rarityOf(this.find([term]).size));
   }
 
   #addField(entry: SearchEntry, terms: readonly string[], weight: number): void {
     for (const [position, term] of terms.entries()) {
-      getOrCreate(this.#occurrences, term, () => []).push({ entry, terms, position, weight });
+      this.#occurrences.getOrInsertComputed(term, () => []).push({ entry, terms, position, weight });
     }
   }
 }

@@ -1,5 +1,4 @@
 import { stemmer } from 'stemmer';
-import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { wordsOf } from '../words.ts';
 import { VAGUE_WORDS } from './vague-words.ts';
 
@@ -53,7 +52,9 @@ const productTerms = new Set(termsOf(PRODUCTS));
 
 /** Returns what all forms of a lowercase word have in common, in British and American spelling. */
 export function stemOf(word: string): string {
-  return getOrCreate(stems, word, () => stemmer(baseForms.get(word) ?? word.replace(/(?<=.{5})is(?=e|a|ing)/, 'iz')));
+  return stems.getOrInsertComputed(word, () =>
+    stemmer(baseForms.get(word) ?? word.replace(/(?<=.{5})is(?=e|a|ing)/, 'iz')),
+  );
 }
 
 export function isProduct(term: string): boolean {

@@ -9,7 +9,7 @@ import { REQUIRED_BUILT_INS } from './required-features.ts';
 function runInOtherEngine(code: string) {
   const context = createContext();
   const scope = runInContext(
-    `delete Map.prototype.getOrInsert; delete globalThis.Temporal; delete globalThis.DisposableStack;
+    `delete Uint8Array.prototype.toHex; delete globalThis.Temporal; delete globalThis.DisposableStack;
     globalThis.Symbol = {}; Math.sumPrecise = () => 0; globalThis`,
     context,
   ) as object;
@@ -25,7 +25,7 @@ test.runIf(Number.parseInt(process.versions.node) === NODE_VERSION)('the lists a
 });
 
 test.each([
-  ['new Map().getOrInsert(1, 2)', 'Map.prototype.getOrInsert'],
+  ['new Uint8Array(1).toHex()', 'Uint8Array.prototype.toHex'],
   ['Temporal.Duration.from({ seconds: 1 })', 'Temporal'],
   ['new Temporal.Instant(0n)', 'Temporal'],
   ['new (class extends DisposableStack {})()', 'DisposableStack'],
@@ -36,14 +36,14 @@ test.each([
 });
 
 test.each([
-  ['[].getOrInsert(1, 2)', '[].getOrInsert is not a function'],
-  ['new Map().getOrinsert(1, 2)', '(intermediate value).getOrinsert is not a function'],
+  ['[].toHex()', '[].toHex is not a function'],
+  ['new Uint8Array(1).tohex()', '(intermediate value).tohex is not a function'],
   ['Math.sumPrecise([1])', 'Math.sumPrecise is not a function'],
-  ['new (class extends Map { getOrInsert() { return 3; } })().getOrInsert()', 3],
-  ['Map.prototype.getOrInsert = () => 3; new Map().getOrInsert()', 3],
-  ['new WeakMap().getOrInsert({}, 3)', 3],
+  ['new (class extends Uint8Array { toHex() { return 3; } })().toHex()', 3],
+  ['Uint8Array.prototype.toHex = () => 3; new Uint8Array(1).toHex()', 3],
+  ['new Uint8Array(3).toBase64()', 'AAAA'],
   ['({}) instanceof Temporal.Instant', false],
-  ['let count = 0; for (const key in new Map()) count++; count', 0],
+  ['let count = 0; for (const key in new Uint8Array()) count++; count', 0],
 ])('%s behaves as in Node.js', (code, result) => {
   expect(runInOtherEngine(code)).toEqual({ reported: [], result });
 });

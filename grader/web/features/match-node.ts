@@ -16,14 +16,12 @@ export const OPTIONAL_BUILT_INS: readonly string[] = [
   ...membersOf('Intl.Locale.prototype', 'getTextInfo getTimeZones getWeekInfo'),
   'Iterator.concat',
   ...membersOf('JSON', 'isRawJSON rawJSON'),
-  ...membersOf('Map.prototype', 'getOrInsert getOrInsertComputed'),
   'Math.f16round',
   'SuppressedError',
   ...membersOf('Symbol', 'asyncDispose dispose'),
   'Temporal',
   ...membersOf('Uint8Array', 'fromBase64 fromHex'),
   ...membersOf('Uint8Array.prototype', 'setFromBase64 setFromHex toBase64 toHex'),
-  ...membersOf('WeakMap.prototype', 'getOrInsert getOrInsertComputed'),
 ];
 
 /** The built-ins that browsers have and Node.js lacks. Code that uses one would pass here, and fail in a course. */

@@ -1,6 +1,6 @@
 /** A feature of JavaScript that the learner's code has used, and that this browser lacks. */
 export interface MissingFeature {
-  /** For example, `Map.prototype.getOrInsert`. */
+  /** For example, `Iterator.concat`. */
   readonly name: string;
   /** Where it is used, if that is known. The file may be an earlier task's. */
   readonly file?: string;

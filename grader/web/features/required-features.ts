@@ -3,8 +3,10 @@ import { MissingFeatureError } from './missing-feature.ts';
 
 // This module and its imports must run in browsers that are too old for the rest.
 
-/** The built-ins of ES2023 to ES2025 that the grader itself may use, newest first. */
+/** The built-ins since ES2023 that the grader itself may use, newest first. */
 export const REQUIRED_BUILT_INS: readonly string[] = [
+  ...membersOf('Map.prototype', 'getOrInsert getOrInsertComputed'),
+  ...membersOf('WeakMap.prototype', 'getOrInsert getOrInsertComputed'),
   'RegExp.escape',
   'Promise.try',
   'Iterator.from',
@@ -24,6 +26,6 @@ export function checkBrowser(): MissingFeatureError | undefined {
   const name = REQUIRED_BUILT_INS.find((path) => !hasBuiltIn(path));
   if (name === undefined) return undefined;
   return new MissingFeatureError(
-    `This browser lacks ${name}, which the grader needs. That is no mistake in your code. Use Chrome or Edge 136, Firefox 134, Safari 18.4 or a later version, or grade in the terminal.`,
+    `This browser lacks ${name}, which the grader needs. That is no mistake in your code. Use Chrome or Edge 145, Firefox 144, Safari 26.2 or a later version, or grade in the terminal.`,
   );
 }

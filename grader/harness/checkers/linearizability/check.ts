@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { defined } from '../../kernel/invariant.ts';
 import type { Plain } from '../../node/plain.ts';
 import { IMPOSSIBLE, TransitionTable, type CallKind } from './transition-table.ts';
@@ -79,7 +78,7 @@ export function groupByKey(
   const keys = new Map<string, Operation[]>();
   for (const operation of operations) {
     const key = keyOf?.(operation.call) ?? '';
-    getOrCreate(keys, key, () => []).push(operation);
+    keys.getOrInsertComputed(key, () => []).push(operation);
   }
   return keys;
 }
@@ -153,7 +152,7 @@ function dropIrrelevant(history: readonly Operation[], transitions: TransitionTa
     const kind = transitions.kindOfOperation(operation);
     if (operation.returnedAt !== undefined || !kind.isBlind) return true;
     const state = transitions.blindState(kind);
-    const last = getOrCreate(lastUses, state, () =>
+    const last = lastUses.getOrInsertComputed(state, () =>
       Math.max(
         -Infinity,
         ...[...lastWitnesses]

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { defined } from '../../kernel/invariant.ts';
 
 /** The id of the empty set. */
@@ -32,6 +31,6 @@ export class ResultSets {
   /** Returns the id of the set of these results. */
   of(results: readonly number[]): number {
     const sorted = [...new Set(results)].sort((a, b) => a - b);
-    return getOrCreate(this.#ids, sorted.join(), () => this.#sets.push(sorted) - 1);
+    return this.#ids.getOrInsertComputed(sorted.join(), () => this.#sets.push(sorted) - 1);
   }
 }

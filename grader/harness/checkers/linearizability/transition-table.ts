@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { defined } from '../../kernel/invariant.ts';
 import { canonicalText, isEqual } from '../../kernel/plain.ts';
 import type { Plain } from '../../node/plain.ts';
@@ -45,11 +44,11 @@ export class TransitionTable {
   }
 
   stateId(state: Plain): number {
-    return getOrCreate(this.#stateIds, canonicalText(state), () => this.states.push(state) - 1);
+    return this.#stateIds.getOrInsertComputed(canonicalText(state), () => this.states.push(state) - 1);
   }
 
   resultId(result: Plain): number {
-    return getOrCreate(this.#resultIds, canonicalText(result), () => this.#results.push(result) - 1);
+    return this.#resultIds.getOrInsertComputed(canonicalText(result), () => this.#results.push(result) - 1);
   }
 
   result(id: number): Plain {
@@ -59,7 +58,7 @@ export class TransitionTable {
   kindOf(call: Plain, recorded?: { readonly result: Plain }): CallKind {
     const text = canonicalText(recorded ? [call, recorded.result] : [call]);
     const { isRead, isBlind } = this.#specification;
-    return getOrCreate(this.#kinds, text, () => ({
+    return this.#kinds.getOrInsertComputed(text, () => ({
       call,
       ...(recorded && { recorded }),
       isRead: isRead?.(call, recorded?.result) ?? false,

@@ -1,5 +1,4 @@
 import type { InspectOptions } from 'node:util';
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { Milliseconds } from '../../node/node.ts';
 import { formatTable } from './format-table.ts';
 import { formatArguments, formatValue, learnerFramesOf } from './format-values.ts';
@@ -29,7 +28,7 @@ const states = new WeakMap<object, ConsoleState>();
 
 function currentState(): ConsoleState {
   const { owner } = outputSource();
-  return getOrCreate(states, owner, () => ({ groupDepth: 0, counts: new Map(), startTimes: new Map() }));
+  return states.getOrInsertComputed(owner, () => ({ groupDepth: 0, counts: new Map(), startTimes: new Map() }));
 }
 
 function printLine(text: () => string): void {

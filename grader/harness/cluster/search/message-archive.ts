@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Envelope } from '../fleet-environment.ts';
@@ -18,9 +17,9 @@ export class MessageArchive {
 
   add(message: ArchivedMessage): void {
     const { to, label } = message.envelope;
-    const kinds = getOrCreate(this.#messages, to, () => new Map());
+    const kinds = this.#messages.getOrInsertComputed(to, () => new Map());
     const kind = `${message.isDelivered} ${label}`;
-    const messages = getOrCreate(kinds, kind, () => []);
+    const messages = kinds.getOrInsertComputed(kind, () => []);
     messages.push(message);
   }
 

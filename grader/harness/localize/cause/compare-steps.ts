@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { isEqual, isRecord, isObject } from '../../kernel/plain.ts';
 import type { EmittedEffect, TraceEvent } from '../../trace/events.ts';
 import { comparableValue } from '../../protocol/value-text.ts';
@@ -432,7 +431,7 @@ function joinPhrases(all: readonly Phrase[]): string {
   const kinds = new Map<string, { readonly act: Phrase; readonly to: string[] }>();
   for (const act of all) {
     const [before, to, after] = act;
-    getOrCreate(kinds, `${before} ${after}`, () => ({ act, to: [] })).to.push(to);
+    kinds.getOrInsertComputed(`${before} ${after}`, () => ({ act, to: [] })).to.push(to);
   }
   return [...kinds.values()]
     .map(({ act: [before, , after], to }) =>

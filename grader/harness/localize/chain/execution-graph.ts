@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Execution, Operand, Recording, StateChange } from '../recorder/recording.ts';
 import { overlaps, type StatePath } from '../recorder/state-paths.ts';
@@ -41,7 +40,7 @@ export class ExecutionGraph {
       };
       this.steps.push(step);
       if (this.isInterrupted(step)) this.#interrupted.push(step);
-      getOrCreate(this.#byCall, step.call, () => []).push(step);
+      this.#byCall.getOrInsertComputed(step.call, () => []).push(step);
     }
   }
 

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { describeLink, describeWait } from '../chain/describe-link.ts';
 import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { isComputedCall, isPassedCheck, passesOn, type Link, type ReachedLink } from '../chain/link.ts';
@@ -55,7 +54,7 @@ export function listCall(
     for (let step: Step | undefined = link.step; step && !ranks.has(step); step = step.caller) ranks.set(step, rank);
   const passes = new Map<Step, Pass>();
   const passOf = (frame: Step): Pass =>
-    getOrCreate(passes, frame, () => choosePass(graph, frame, (step) => ranks.get(step) ?? Infinity));
+    passes.getOrInsertComputed(frame, () => choosePass(graph, frame, (step) => ranks.get(step) ?? Infinity));
   /** Returns the first step of the function's call in which a step ran. A callback belongs to the function around it. */
   const frameOf = (step: Step): Step => {
     const [first = step] = graph.stepsOfCall(step.call);

@@ -1,6 +1,5 @@
 import type { Effect } from '../../cluster/hosted-node.ts';
 import { setStepObserver, type StepObserver } from '../../cluster/step-observer.ts';
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { clip } from '../../protocol/value-text.ts';
@@ -291,7 +290,7 @@ class PathRecorder implements StepObserver {
   }
 
   #historyOf(node: NodeId | undefined): StateHistory {
-    return getOrCreate(this.#histories, node, () => new StateHistory());
+    return this.#histories.getOrInsertComputed(node, () => new StateHistory());
   }
 
   /** Copies the state, and adds it to the node's history. */

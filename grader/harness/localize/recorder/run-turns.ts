@@ -1,5 +1,4 @@
 import type { Run } from '../../cluster/simulation.ts';
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { Milliseconds, NodeId } from '../../node/node.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 
@@ -24,7 +23,7 @@ export function turnsByNode({ trace: { events }, error }: Run): ReadonlyMap<Node
   const turns = new Map<NodeId, RunTurn[]>();
   const restarts = new Map<NodeId, number>();
   const add = (node: NodeId, kind: string, number: number, step: RunStep): void => {
-    const own = getOrCreate(turns, node, () => []);
+    const own = turns.getOrInsertComputed(node, () => []);
     if (kind === 'durable') own.at(-1)?.steps.push(step);
     else own.push({ number: kind === 'start' ? restarts.get(node) : number, isStart: kind === 'start', steps: [step] });
   };

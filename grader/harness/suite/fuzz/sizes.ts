@@ -1,5 +1,4 @@
 import type { Scenario } from '../../cluster/scenario.ts';
-import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { Simulated } from '../simulate.ts';
 
@@ -82,7 +81,7 @@ function pairsOf(positions: Positions): readonly number[] {
 const positionsByTable = new WeakMap<object, readonly Positions[]>();
 
 function possiblePositions<A extends Axes>(table: SizeTable<A>): readonly Positions[] {
-  return getOrCreate(positionsByTable, table, () => listPossiblePositions(table));
+  return positionsByTable.getOrInsertComputed(table, () => listPossiblePositions(table));
 }
 
 /** Lists the possible sizes, smallest first. */

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { EventRange } from '../helpers/locate-phases.ts';
 import { sumBy } from '../helpers/counting.ts';
@@ -14,7 +13,7 @@ const cache = new WeakMap<ParsedTrace, Measures>();
  * against these.
  */
 export function recount(parsed: ParsedTrace): Measures {
-  return getOrCreate(cache, parsed, () => computeMetrics(parsed));
+  return cache.getOrInsertComputed(parsed, () => computeMetrics(parsed));
 }
 
 export function metricOf(parsed: ParsedTrace, name: MetricName): number {

@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import { canonicalText, frozenCopy, isEqual, thawedCopy } from '../../../harness/kernel/plain.ts';
 import {
   isClient,
@@ -139,7 +138,7 @@ export class NodeModel implements PlainModel<State, Event> {
 
   #cachedStep(state: State, id: NodeId, event: NodeEvent, delivered: InFlightMessage | undefined): NodeStepResult {
     const key = canonicalText([id, state.nodes[id], state.disks[id], event]);
-    return getOrCreate(this.#stepCache, key, () => this.#runStep(state, id, event, delivered));
+    return this.#stepCache.getOrInsertComputed(key, () => this.#runStep(state, id, event, delivered));
   }
 
   #runStep(state: State, id: NodeId, event: NodeEvent, delivered: InFlightMessage | undefined): NodeStepResult {

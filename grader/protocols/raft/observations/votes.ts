@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { ClusterObserver } from '../../cluster-observer.ts';
@@ -115,7 +114,7 @@ class VoteObserver extends ClusterObserver<RaftTypes> implements VoteObservation
 
   #votersOf(node: NodeId, term: number): Set<NodeId> {
     const key = `${node} ${term}`;
-    return getOrCreate(this.#voters, key, () => new Set());
+    return this.#voters.getOrInsertComputed(key, () => new Set());
   }
 }
 

@@ -31,12 +31,12 @@ describe.runIf(hasBrowser())('a browser that lacks built-ins', () => {
     const points = await badge.textContent();
     expect(points).toMatch(/^(\d+)\/\1$/);
 
-    const caught = 'try { new Map().getOrInsert(self, 0); } catch { return 0; }';
+    const caught = 'try { Iterator.concat(voters); } catch { return 0; }';
     await write(page, reference.replace('indices.sort(', `${caught} indices.sort(`));
     await page.keyboard.press('Control+Enter');
     await waitForResult(page, 'stopped');
     expect(await page.locator('.missing-feature').innerText()).toMatch(
-      /^This browser lacks Map.prototype.getOrInsert, which line 14 of commitment.ts uses. That is no mistake/,
+      /^This browser lacks Iterator.concat, which line 14 of commitment.ts uses. That is no mistake/,
     );
     expect(await page.locator('.counterexample, .first-failure').count()).toBe(0);
     expect(await badge.textContent()).toBe(points);
@@ -44,16 +44,18 @@ describe.runIf(hasBrowser())('a browser that lacks built-ins', () => {
 
     await page.getByRole('tab', { name: 'Cluster' }).click();
     await page.getByRole('button', { name: 'Run your code' }).click();
-    await page.locator('.cluster-notice', { hasText: 'This browser lacks Map.prototype.getOrInsert' }).waitFor();
+    await page.locator('.cluster-notice', { hasText: 'This browser lacks Iterator.concat' }).waitFor();
 
-    await grade(page, reference.replace('indices.sort(', 'console.log(new Map()); indices.getOrInsert('));
-    expect(await page.locator('.counterexample').innerText()).toContain('indices.getOrInsert is not a function');
+    await grade(page, reference.replace('indices.sort(', 'indices.toHex('));
+    expect(await page.locator('.counterexample').innerText()).toContain('indices.toHex is not a function');
     expect(problems).toEqual([]);
   });
 
   test('says so if the grader needs one, and offers no grading', async () => {
-    const { page } = await openTaskWithout(['RegExp.escape']);
-    expect(await page.getByRole('alert').innerText()).toMatch(/^This browser lacks RegExp.escape, which the grader/);
+    const { page } = await openTaskWithout(['Map.prototype.getOrInsert', 'Map.prototype.getOrInsertComputed']);
+    expect(await page.getByRole('alert').innerText()).toMatch(
+      /^This browser lacks Map.prototype.getOrInsert, which the grader/,
+    );
     await page.getByText('The editor needs a newer browser').waitFor();
   });
 });

@@ -66,7 +66,9 @@ export function nextCommitIndex(view: CommitView): number {
 /** WebKit lacks these, which run while the file loads. */
 const WITH_NEWEST_FEATURES = `${WITH_NEW_FEATURES}
 Temporal.Duration.from({ seconds: Iterator.concat([1], [2]).toArray().length });
-new DisposableStack()[Symbol.dispose]();
+{
+  using stack = new DisposableStack();
+}
 `;
 
 let site: string;

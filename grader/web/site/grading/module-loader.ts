@@ -1,4 +1,3 @@
-import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import type { LoadedModule } from '../../../harness/protocol/node-factory.ts';
 import {
   parseSourceMap,
@@ -49,7 +48,7 @@ export class ModuleLoader {
 
   /** Evaluates a module once for each distinct URL. Its import of `specifier` resolves to the URL from `resolve`. */
   import(url: string, specifier: string, resolve: () => string): Promise<LoadedModule> {
-    return getOrCreate(this.#imported, url, () => this.#evaluate(url, specifier, resolve));
+    return this.#imported.getOrInsertComputed(url, () => this.#evaluate(url, specifier, resolve));
   }
 
   async #evaluate(url: string, specifier: string, resolve: () => string): Promise<LoadedModule> {
