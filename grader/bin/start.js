@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { enableCompileCache } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findBundle } from './bundle.js';
@@ -40,6 +41,7 @@ export async function start() {
     fail(`The grader could not start. ${String(error?.message ?? error)}`);
     return;
   }
+  enableCompileCache(bundle);
   const { main } = await import(pathToFileURL(join(bundle, 'cli.js')).href);
   process.exitCode = await main({ root, bundle, argv });
 }

@@ -1,9 +1,12 @@
-import { enableCompileCache, flushCompileCache } from 'node:module';
+import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { parentPort } from 'node:worker_threads';
 import { isSolved } from '../results/is-conclusive.ts';
-import type { FoundTypeError, RunResult } from '../results/model.ts';
+import type { FoundTypeError, RunResult, TaskResult } from '../results/model.ts';
 import { replaceTypeErrors } from '../results/type-errors.ts';
+import { checkoutUrl } from '../support/checkout-url.ts';
+import { loadWithCodeCache } from '../support/code-cache.ts';
 import { messageOf } from '../support/message-of.ts';
 import { diagnose } from './diagnose.ts';
 import type { DiagnosisRequest, DiagnosisResponse } from './diagnosis-worker.ts';
@@ -23,12 +26,15 @@ interface GradingState {
   readonly typeErrors: Map<string, readonly FoundTypeError[]>;
 }
 
-// Loading the compiler takes most of a type check's time.
-enableCompileCache(import.meta.dirname);
-const { findTypeErrors } = await import('./syntax/type-errors.ts');
-// This thread is ended from outside, so Node.js would never write the cache.
-flushCompileCache();
+/** Loads the compiler's three files, dependencies first. Returns the functions that cache their bytecode. */
+function preloadCompiler(): readonly (() => Promise<void>)[] {
+  const morph = createRequire(checkoutUrl()).resolve('ts-morph');
+  const common = createRequire(morph).resolve('@ts-morph/common');
+  const folder = fileURLToPath(new URL('.', import.meta.url));
+  return [createRequire(common).resolve('./typescript'), common, morph].map((file) => loadWithCodeCache(file, folder));
+}
 
+const bytecodeWriters = preloadCompiler();
 let state: GradingState | undefined;
 let queue = Promise.resolve();
 
@@ -38,19 +44,27 @@ parentPort?.on('message', (request: DiagnosisRequest) => {
 
 async function handle(request: DiagnosisRequest): Promise<void> {
   const { root, grading, tasks } = request;
-  if ('solved' in request) return parentPort?.postMessage({ diagnosed: checkSolved(root, request.solved) });
+  if ('solved' in request) return parentPort?.postMessage({ diagnosed: await checkSolved(root, request.solved) });
   if (state?.id !== grading) state = { id: grading, mistakes: loadMistakes(root, tasks), typeErrors: new Map() };
   // Avoid an unhandled rejection. The error is reported when the diagnosis is requested.
   state.mistakes.catch(() => undefined);
   if ('result' in request) return parentPort?.postMessage(await diagnoseRun(root, request.result, state));
-  state.typeErrors.set(request.failing, findTypeErrors(request.failing));
+  state.typeErrors.set(request.failing, await checkTypes(request.failing));
 }
 
-function checkSolved(root: string, run: RunResult): RunResult {
-  const tasks = run.tasks.map((task) => {
-    const errors = isSolved(task) ? findTypeErrors(resolve(root, task.file)) : [];
-    return errors.length > 0 ? replaceTypeErrors(task, rankTypeErrors(errors, task)) : task;
-  });
+async function checkTypes(path: string): Promise<readonly FoundTypeError[]> {
+  const { findTypeErrors } = await import('./syntax/type-errors.ts');
+  const errors = findTypeErrors(path);
+  await Promise.all(bytecodeWriters.map((write) => write()));
+  return errors;
+}
+
+async function checkSolved(root: string, run: RunResult): Promise<RunResult> {
+  const tasks: TaskResult[] = [];
+  for (const task of run.tasks) {
+    const errors = isSolved(task) ? await checkTypes(resolve(root, task.file)) : [];
+    tasks.push(errors.length > 0 ? replaceTypeErrors(task, rankTypeErrors(errors, task)) : task);
+  }
   return { ...run, tasks };
 }
 
