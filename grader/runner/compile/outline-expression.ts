@@ -4,7 +4,8 @@ import { withoutCounter } from './insert-loop-counters.ts';
 
 const COMPARISON = /^([<>]=?|[!=]==?|in|instanceof)$/;
 /** These names say more than their values would. */
-export const UNOBSERVED_NAME = /^(state|ctx|parts|Math|Object|Array|JSON|Number|String|Promise)$/;
+export const UNOBSERVED_NAME =
+  /^(state|ctx|parts|Math|Object|Array|JSON|Number|String|Promise|Map|Iterator|RegExp|Error|Date|Temporal)$/;
 const LITERAL_LENGTH_MAX = 40;
 
 /** How expressions are instrumented. */

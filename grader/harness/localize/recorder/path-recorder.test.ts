@@ -87,6 +87,22 @@ test('gives a value once in each call of a function', async () => {
   expect(lines.filter(({ depth }) => depth > 0).map(noteOf)).toEqual(['ids = [1]', '', 'ids = [1]', '']);
 });
 
+test('what the caller does after a return is not attributed to a finally block', async () => {
+  const helper = 'function g() {\n  try {\n    return 1;\n  } finally {\n    Math.abs(1);\n  }\n}';
+  const callAndPersist = (call: () => void) => {
+    call();
+    stepObserver?.onEffect({ kind: 'persist', contents: {} });
+  };
+  const { lines } = await record('state.callAndPersist(g);', { callAndPersist }, helper);
+  const writing = lines.filter((line) => noteOf(line).includes('begins a write'));
+  expect(writing.map(({ line }) => line)).toEqual([2]);
+});
+
+test('gives no value for a built-in such as Temporal', async () => {
+  const { notes } = await record('Temporal.Duration.from(Map.groupBy([], String).size);');
+  expect(notes.join()).not.toMatch(/(Temporal|Temporal.Duration|Map) is/);
+});
+
 test('a closing brace has no note', async () => {
   const { recording, outline } = await record('state.term = 1;');
   expect(executedLines(recording, outline).at(-1)).toMatchObject({ kind: 'end', notes: [] });

@@ -41,6 +41,8 @@ interface Call {
   /** Undefined if the current statement is not recorded. */
   running?: RunningStatement | undefined;
   waiting?: { readonly state: StateCopy | undefined } | undefined;
+  /** After that, only its `finally` blocks run, and any of their statements may be its last. */
+  hasReturned?: boolean;
 }
 
 interface OpenTurn {
@@ -273,7 +275,8 @@ class PathRecorder implements StepObserver {
     if (running) running.result = this.#copy(value);
     if (running?.liveReceiver) running.receiver = this.#copy(running.liveReceiver);
     const { kind } = this.#statementOf(call);
-    if (kind === 'return' || kind === 'end') this.#stack.pop();
+    call.hasReturned ||= kind === 'return' || kind === 'end';
+    if (call.hasReturned) this.#stack.pop();
   }
 
   /** Attributes the state's changes since the last snapshot to the call's current statement. */
