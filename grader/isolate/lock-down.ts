@@ -30,6 +30,9 @@ function formatErrorHeader(error: Error): string {
 const escape: unknown = Reflect.get(RegExp, 'escape');
 const isError: unknown = Reflect.get(Error, 'isError');
 const disposeIterator: unknown = Reflect.get(Iterator.prototype, Symbol.dispose);
+const asyncGeneratorPrototype = Object.getPrototypeOf(async function* () {}.prototype) as object;
+const asyncIteratorPrototype = Object.getPrototypeOf(asyncGeneratorPrototype) as object;
+const disposeAsyncIterator: unknown = Reflect.get(asyncIteratorPrototype, Symbol.asyncDispose);
 
 repairIntrinsics({
   // Allow legitimate overrides such as `this.toString = …` or `error.name = …`.
@@ -55,6 +58,7 @@ const restore = (owner: object, key: PropertyKey, value: unknown): void =>
 for (const owner of [RegExp, RegExp.prototype.constructor]) restore(owner, 'escape', escape);
 for (const owner of [Error, Error.prototype.constructor]) restore(owner, 'isError', isError);
 restore(Iterator.prototype, Symbol.dispose, disposeIterator);
+restore(asyncIteratorPrototype, Symbol.asyncDispose, disposeAsyncIterator);
 // Otherwise this class would lead to the original `Error`, which controls the stack traces.
 Object.setPrototypeOf(SuppressedError, Error.prototype.constructor);
 

@@ -40,8 +40,23 @@ function disposalOrder(): string {
   return order.join();
 }
 
+function countCaughtErrors(): number {
+  let count = 0;
+  for (const fails of [true, false]) {
+    try {
+      using nothing = null;
+      if (fails) throw new Error();
+    } catch {
+      count++;
+    }
+  }
+  return count;
+}
+
 const checks = [
   disposalOrder() === 'last,stack',
+  countCaughtErrors() === 1,
+  Symbol.asyncDispose in (async function* () {})(),
   Object.groupBy([1, 2, 3], (n) => (n % 2 ? 'odd' : 'even')).odd?.length === 2,
   new RegExp(RegExp.escape('a.b')).test('a.b') && /(?i:a)b/.test('Ab'),
   Error.isError(new SuppressedError(1, 2)) && new SuppressedError(1, 2) instanceof Error,
@@ -70,9 +85,10 @@ test.runIf(host)("today's JavaScript earns the same points at home and in isolat
 test('the built-ins that SES does not know are frozen, and lead to no original constructor', () => {
   const checks = [
     '[RegExp.escape, Error.isError, Iterator.prototype[Symbol.dispose]].every(Object.isFrozen)',
+    'Object.isFrozen((async function* () {})()[Symbol.asyncDispose].valueOf())',
     '[DisposableStack, AsyncDisposableStack, SuppressedError, Float16Array].every((c) => Object.isFrozen(c.prototype))',
     'Object.getPrototypeOf(SuppressedError) === Error',
   ];
   const scripts = checks.map((check) => `var $exports = { run: () => ${check} };`);
-  expect(runInCompartments(scripts)).toEqual([true, true, true]);
+  expect(runInCompartments(scripts)).toEqual([true, true, true, true]);
 });

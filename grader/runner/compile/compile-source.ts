@@ -128,9 +128,7 @@ function bundle(target: CompileTarget, source: string) {
     // The workbook's tsconfig would preserve type imports that lack the `type` keyword.
     tsconfigRaw: { compilerOptions: { target: 'esnext' } },
     plugins: [submissionImports(target)],
-    // Not every browser has `using`, and the site must run the same code as the terminal.
-    supported: { using: false, 'top-level-await': form === 'module' },
-    ...(form === 'script' && { inject: [RESERVED_NAMES] }),
+    ...(form === 'script' && { inject: [RESERVED_NAMES], supported: { 'top-level-await': false } }),
   });
 }
 

@@ -39,6 +39,18 @@ test.for([
   expect(failure?.path?.excerpt).toMatchObject([call, { ...call, isDeciding: true, isLaterCall: true }]);
 });
 
+test('a function with `using` is listed like one with `const`', async () => {
+  const faulty = referenceOf('task-03-commitment').replace('termAt(quorumIndex) !== currentTerm', 'false');
+  const notesWith = async (keyword: string) => {
+    const code = faulty.replace('const quorumIndex', `${keyword} stack = new DisposableStack();\n$&`);
+    const { failure } = await gradeCode('task-03-commitment', code, { wanted: () => true });
+    return listedLines(failure).map(({ line, notes }) => ({ line, notes }));
+  };
+  const expected = await notesWith('const');
+  expect(expected).not.toEqual([]);
+  expect(await notesWith('using')).toEqual(expected);
+});
+
 test('an event that never ends in the model checker gets a path', async () => {
   const loop = 'for (;;) await ctx.persist();';
   const code = referenceOf('task-11-paxos-prepare').replace(

@@ -50,7 +50,8 @@ export async function compilePlay(
 
 async function learnerScript(code: LearnerCode): Promise<string> {
   const source = `var yours = ${learnerModulesSource(code)};`;
-  return (await transform(source, { charset: 'utf8', legalComments: 'none' })).code;
+  // The target turns `using` into calls, so that a browser without it can name the missing feature.
+  return (await transform(source, { target: BROWSER_TARGET, charset: 'utf8', legalComments: 'none' })).code;
 }
 
 /** Bundles the simulator, protocols and references. Minified so that learners don't read a solution by accident. */

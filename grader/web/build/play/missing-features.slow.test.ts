@@ -11,14 +11,17 @@ import { referenceIn } from '../../../workbook/reference-in.ts';
 import { removeBuiltIns } from '../site/testing/remove-built-ins.ts';
 
 const TASK = 'task-03-commitment';
+const NEWEST_FEATURES = "Temporal.Duration.from('PT1S'); { using stack = new DisposableStack(); }";
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
 copyTask(book, TASK);
 
 test.runIf(hasBrowser())('the page of `grade play` names a feature that the browser lacks', async () => {
   const reference = readFileSync(referenceIn(book.root, TASK) ?? '', 'utf8');
-  writeFileSync(join(book.root, 'tasks', TASK, 'commitment.ts'), `${reference}\nTemporal.Duration.from('PT1S');\n`);
+  writeFileSync(join(book.root, 'tasks', TASK, 'commitment.ts'), `${reference}\n${NEWEST_FEATURES}\n`);
   await grade('play', '3');
+  // A browser without `using` can parse the script only if that has become a call.
+  expect(readFileSync(join(book.root, '.grade/play.html'), 'utf8').includes('const stack = __using(')).toBe(true);
   for (const [name, user] of [
     ['Temporal', 'your code uses'],
     ['RegExp.escape', 'the grader needs'],

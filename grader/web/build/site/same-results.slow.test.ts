@@ -64,12 +64,9 @@ export function nextCommitIndex(view: CommitView): number {
 }
 `;
 /** WebKit lacks these, which run while the file loads. */
-const WITH_NEWEST_FEATURES = `${WITH_NEW_FEATURES}
-Temporal.Duration.from({ seconds: Iterator.concat([1], [2]).toArray().length });
-{
-  using stack = new DisposableStack();
-}
-`;
+const NEWEST_BUILT_INS = 'Temporal.Duration.from({ seconds: Iterator.concat([1], [2]).toArray().length });';
+const NEWEST_SYNTAX = '{ using stack = new DisposableStack(); }';
+const WITH_NEWEST_FEATURES = [WITH_NEW_FEATURES, NEWEST_BUILT_INS, NEWEST_SYNTAX].join('\n');
 
 let site: string;
 let inTerminal: GradeTasks;
@@ -196,10 +193,12 @@ describe.runIf(hasWebKit())('WebKit gives the result of the command line', () =>
   test("for today's JavaScript", () => expectToPass(inWebKit, WITH_NEW_FEATURES));
 
   // If WebKit gains these features, compare the results instead.
-  test('or names the feature that it lacks', async () => {
-    await expect(inWebKit(COMMITMENT, { [COMMITMENT]: WITH_NEWEST_FEATURES }, SEEDS)).rejects.toThrow(
-      'This browser lacks Iterator.concat, which line 18 of commitment.ts uses.',
-    );
+  test.each([
+    [NEWEST_BUILT_INS, 'Iterator.concat, which line 18 of commitment.ts uses.'],
+    [NEWEST_SYNTAX, 'the syntax of “using”, which commitment.ts uses.'],
+  ])('or names the feature that it lacks in %s', async (statement, message) => {
+    const sources = { [COMMITMENT]: `${WITH_NEW_FEATURES}\n${statement}` };
+    await expect(inWebKit(COMMITMENT, sources, SEEDS)).rejects.toThrow(`This browser lacks ${message}`);
   });
 
   test("or names the feature that it lacks for a capstone's earlier part", async () => {

@@ -51,8 +51,8 @@ export async function compileInWorker(task: Task, source: string, form: Compiled
 /** Rejects with a `MissingFeatureError` if this browser can't parse a compiled file. */
 export async function requireSupportedSyntax({ manifest }: Task, output: string, form: CompiledForm): Promise<void> {
   const code = form === 'script' ? (JSON.parse(output) as CompiledScript).code : output;
-  const regExp = await compiler.ask(undefined, (api) => api.findUnsupportedRegExp(code));
-  if (regExp !== undefined) throw missingFeatureError({ name: `the syntax of ${regExp}`, file: manifest.file });
+  const syntax = await compiler.ask(undefined, (api) => api.findUnsupportedSyntax(code));
+  if (syntax !== undefined) throw missingFeatureError({ name: `the syntax of ${syntax}`, file: manifest.file });
 }
 
 /** Firefox throws an `InternalError`. */

@@ -3,7 +3,7 @@ import { initialize } from 'esbuild-wasm';
 import { compileSource } from '../../../runner/compile/compile-source.ts';
 import { fetchAsset } from '../assets.ts';
 import { COMPILER_WASM } from './asset-names.ts';
-import { findUnsupportedRegExp } from './find-unsupported-regexp.ts';
+import { findUnsupportedSyntax } from './find-unsupported-syntax.ts';
 
 // The compiler must be esbuild, because the path's hooks are inserted into its output.
 
@@ -15,7 +15,7 @@ const api = {
     await initialize({ wasmModule, worker: false });
   },
   compileSource,
-  findUnsupportedRegExp,
+  findUnsupportedSyntax,
 };
 
 export type CompilerApi = typeof api;

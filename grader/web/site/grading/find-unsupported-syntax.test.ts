@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { findUnsupportedRegExp } from './find-unsupported-regexp.ts';
+import { findUnsupportedSyntax } from './find-unsupported-syntax.ts';
 
 function lackModifiers(): void {
   onTestFinished(() => void vi.unstubAllGlobals());
@@ -20,5 +20,17 @@ test.each([
   ['export const invalid = /(?i:b/;', undefined],
 ])('an engine without modifiers finds in %s: %s', (code, expected) => {
   lackModifiers();
-  expect(findUnsupportedRegExp(code)).toBe(expected);
+  expect(findUnsupportedSyntax(code)).toBe(expected);
+});
+
+test.each([
+  ['{ using lock = acquire(); }', '“using”'],
+  ['async function f() { for (await using lock of locks); }', '“using”'],
+  ['let using; for (using of [1]) using in {}; "using lock"; export { using as a };', undefined],
+])('only an engine without disposal finds in %s: %s', (code, expected) => {
+  expect(findUnsupportedSyntax(code)).toBeUndefined();
+  vi.stubGlobal('Symbol', { iterator: Symbol.iterator });
+  const found = findUnsupportedSyntax(code);
+  vi.unstubAllGlobals();
+  expect(found).toBe(expected);
 });

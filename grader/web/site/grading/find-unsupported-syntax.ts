@@ -1,0 +1,32 @@
+import { parse, tokTypes, type Token } from 'acorn';
+
+/** acorn's declarations omit a token's value. */
+interface RegExpToken extends Token {
+  readonly value: { readonly value: RegExp | null };
+}
+
+/** These follow a variable that is called `using`. Any other name after that word is being declared. */
+const OPERATOR_WORDS: ReadonlySet<string> = new Set(['as', 'of']);
+
+/**
+ * Returns the first piece of compiled code that is valid JavaScript, but that this engine can't parse: `using`, or a
+ * regular expression such as `/(?i:a)/`. The engine would reject the whole file, so no stand-in can report it.
+ */
+export function findUnsupportedSyntax(code: string): string | undefined {
+  let found: string | undefined;
+  let previous = '';
+  const onToken = (token: Token): void => {
+    const text = code.slice(token.start, token.end);
+    const isUsing = previous === 'using' && token.type === tokTypes.name && !OPERATOR_WORDS.has(text);
+    if (isUsing && !('dispose' in Symbol)) found ??= '“using”';
+    if (token.type === tokTypes.regexp && (token as RegExpToken).value.value === null) found ??= text;
+    previous = text;
+  };
+  try {
+    parse(code, { ecmaVersion: 'latest', sourceType: 'module', onToken });
+  } catch {
+    // No engine accepts the code, so the error is the learner's.
+    return undefined;
+  }
+  return found;
+}
