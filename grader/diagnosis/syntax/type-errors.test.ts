@@ -50,6 +50,10 @@ test.each([
     "1: Argument of type 'LogEntry[]' is not assignable to parameter of type 'LogEntry'. To pass each element, write `...` before the array.",
   ],
   ['return view.voters.union(new Set());', "1: Property 'union' does not exist on type 'readonly string[]'."],
+  [
+    'return new Set(view.voters).union(view.voters);',
+    "1: Argument of type 'readonly string[]' is not assignable to parameter of type 'ReadonlySetLike<unknown>'. Convert the array with `new Set(…)`.",
+  ],
   ['return Math.sumPrecise([1]);', "1: Property 'sumPrecise' does not exist on type 'Math'."],
   [
     'return Temporal.Duration.from({ seconds: 1 }).secnds;',

@@ -5,7 +5,7 @@ const LACKS_PROPERTIES = new Set([2739, 2740, 2741]);
 
 /**
  * Returns the message for TypeScript's error "Argument of type … is not assignable" if an array is passed instead of one
- * object, or an object instead of a primitive. Returns undefined for other mismatches, which are often harmless.
+ * object or a Set, or an object instead of a primitive. Returns undefined for other mismatches, which are often harmless.
  */
 export function describeWrongArgument(
   { start, length = 0, messageText }: ts.Diagnostic,
@@ -19,6 +19,8 @@ export function describeWrongArgument(
   const [message, reason] =
     typeof messageText === 'string' ? [messageText] : [messageText.messageText, messageText.next?.[0]];
   const element = checker.isArrayType(given) ? given.getNumberIndexType() : undefined;
+  if (element && expected.getSymbol()?.name === 'ReadonlySetLike')
+    return `${message} Convert the array with \`new Set(…)\`.`;
   if (element && LACKS_PROPERTIES.has(reason?.code ?? 0) && checker.isTypeAssignableTo(element, expected))
     return `${message} To pass each element, write \`...\` before the array.`;
   return isOnly(given, ts.TypeFlags.Object) && isOnly(expected.getNonNullableType(), PRIMITIVE) ? message : undefined;
