@@ -218,6 +218,7 @@ describe('errors in async code', () => {
     const { cluster } = await runWithRequest(smallCluster(onClientRequest(() => Promise.resolve(() => 1))));
     expect(cluster.fleet.error?.node).toBe('S1');
     expect(cluster.fleet.error?.fault.finding).toBe('G-NOT-PLAIN');
+    expect(cluster.fleet.error?.fault.summary).toContain('The returned value holds a function');
   });
 
   test('a thrown value that throws on inspection is a node error', async () => {

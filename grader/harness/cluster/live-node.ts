@@ -216,7 +216,7 @@ export class LiveNode implements HostedNode {
     try {
       const result = this.#program.step(this.#state, event, new NodeContext(this, this.#operations, request));
       if (isThenable(result)) this.#await(result, request);
-      else if (result !== undefined && request !== undefined) this.reply(request, result);
+      else if (result !== undefined && request !== undefined) this.reply(request, result, 'the returned value');
     } catch (thrown) {
       this.#fail(thrown);
     }
@@ -229,7 +229,7 @@ export class LiveNode implements HostedNode {
         this.#pendingHandlerCount--;
         if (result === undefined || request === undefined) return;
         try {
-          this.reply(request, result);
+          this.reply(request, result, 'the returned value');
         } catch (thrown) {
           this.#fail(thrown);
         }
@@ -319,8 +319,8 @@ export class LiveNode implements HostedNode {
     stepObserver?.onEffect(effect);
   }
 
-  reply(request: RequestId, response: unknown): void {
-    this.addEffect({ kind: 'reply', request, reply: frozenCopy(response, undefined, 'the reply') });
+  reply(request: RequestId, response: unknown, label = 'the reply'): void {
+    this.addEffect({ kind: 'reply', request, reply: frozenCopy(response, undefined, label) });
   }
 
   nextId(): RequestId {

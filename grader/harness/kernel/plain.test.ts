@@ -181,8 +181,10 @@ describe('rejects non-plain data and reports its path', () => {
 
   test('an iterator, with the advice to collect it', () => {
     expect(copyError({ own: { ids: new Set([1]).values().map(String) } }).message).toBe(
-      'In the state, own.ids holds an instance of Iterator. Did you forget toArray()?',
+      'In the state, own.ids holds an iterator instead of data. Did you forget toArray()?',
     );
+    expect(copyError({ ids: (function* () {})() }).message).toContain('an iterator instead of data');
+    expect(() => canonicalText({ ids: [1].values() })).toThrow('The input of a key or digest holds an iterator');
   });
 
   test('nesting beyond the depth limit, but not within it', () => {

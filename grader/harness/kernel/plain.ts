@@ -19,10 +19,11 @@ export class NotPlain extends Error {
 const PATH_LENGTH_MAX = 100;
 
 const PROMISE = 'a promise instead of data';
+const ITERATOR = 'an iterator instead of data';
 
 const ADVICE: ReadonlyMap<string, string> = new Map([
   [PROMISE, 'Did you forget await?'],
-  ['an instance of Iterator', 'Did you forget toArray()?'],
+  [ITERATOR, 'Did you forget toArray()?'],
 ]);
 
 /** Turns `the state.own.notes` into `In the state, own.notes`, and `the reply` into `The reply`. */
@@ -134,7 +135,8 @@ function describeNotPlain(value: unknown, depth: number): string {
   if (depth > DEPTH_MAX) return `a value nested more than ${DEPTH_MAX} deep, or one that contains itself`;
   if (Array.isArray(value) || value instanceof Map || value instanceof Set) return '';
   if (value instanceof Promise) return PROMISE;
-  return isPlainObject(value) ? '' : `an instance of ${nameOfClass(value)}`;
+  if (isPlainObject(value)) return '';
+  return value instanceof Iterator ? ITERATOR : `an instance of ${nameOfClass(value)}`;
 }
 
 function isPlainObject(value: object): boolean {
@@ -485,6 +487,8 @@ function objectText(value: object): string {
   const record = value as Record<string, unknown>;
   let text = '{';
   for (const key of sortedKeys(record)) text += `${text === '{' ? '' : ','}${quote(key)}:${canonicalText(record[key])}`;
+  // An iterator has no fields, so all of them would get the same text.
+  if (text === '{' && value instanceof Iterator) throw new NotPlain('the input of a key or digest', ITERATOR);
   return `${text}}`;
 }
 

@@ -29,6 +29,18 @@ test('lists each line that ran once, in the order of the source, with the iterat
   expect(lines[3]).toMatchObject({ note: 'other 0 → 1', isContext: true });
 });
 
+test("the line that consumes an iterator does not count the calls of the iterator's callback", async () => {
+  const source = `export function f(state, ids) {
+    const doubled = ids.values().map((id) => 2 * id);
+    state.ids = doubled.toArray();
+  }`;
+  const lines = await listingOf(source, { ids: [] }, [1, 2, 3], wrong.state('ids'));
+  expect(lines.map(({ line, iteration }) => [line, iteration])).toEqual([
+    [2, undefined],
+    [3, undefined],
+  ]);
+});
+
 test.each([
   ['ids.length === 0', 'condition is false'],
   ['ids.length === n', 'ids.length is 1, n is 3'],

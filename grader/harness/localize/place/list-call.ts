@@ -134,6 +134,9 @@ function listPass(
       ([head, { nth }]) =>
         nth > 1 && index < head.index && head.statement.isLoop && head.statement.line === statement.line,
     );
+  // An iterator's callback runs during a later statement than the one in which it is written.
+  const hasOwnLine = ({ depth, statement }: Step): boolean =>
+    !steps.some((outer) => outer.depth < depth && spansLine(outer.statement, statement.line));
   const lines = groupByLine(steps.filter((step) => !isInitializer(step))).map((executions): ListedLine => {
     const position = links.findIndex(({ step }) => executions.includes(step));
     const link = links[position];
@@ -151,7 +154,7 @@ function listPass(
     // A callback's iteration is told on its caller's line, if it has lines of its own.
     const [iteration] = [...iterations].flatMap(([head, which]) =>
       executions.includes(head) ||
-      (executions.includes(head.caller as Step) && steps.some(({ call }) => call === head.call))
+      (executions.includes(head.caller as Step) && steps.some((one) => one.call === head.call && hasOwnLine(one)))
         ? which
         : [],
     );

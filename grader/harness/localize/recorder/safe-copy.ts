@@ -20,7 +20,13 @@ export class Omitted extends Opaque {}
 export const FUNCTION: Opaque = new Opaque('a function');
 export const PROMISE: Opaque = new Opaque('a promise');
 const GETTER = new Opaque('a getter');
-export const OBJECT: Opaque = new Opaque('an object');
+const ITERATOR = new Opaque('an iterator');
+const OBJECT = new Opaque('an object');
+
+/** Whether the copy stands for an instance of a class, and so has none of its contents. */
+export function isInstance(copy: unknown): boolean {
+  return copy === PROMISE || copy === ITERATOR || copy === OBJECT;
+}
 
 export type MemberVisitor = (owner: object, key: unknown, member: unknown) => void;
 
@@ -55,7 +61,7 @@ export function safeCopy(original: unknown, itemsMax: number, onMember?: MemberV
       return replaceWith(`${value.slice(0, STRING_LENGTH_MAX)}…`);
     if (typeof value !== 'object' || value === null) return value;
     const size = sizeOf(value);
-    if (size === undefined) return replaceWith(value instanceof Promise ? PROMISE : OBJECT);
+    if (size === undefined) return replaceWith(standInFor(value));
     if (size > itemsLeft || depth > DEPTH_MAX) return replaceWith(new Omitted(size === 1 ? '1 item' : `${size} items`));
     itemsLeft -= size;
     const inner = (item: unknown): unknown => copy(item, depth + 1);
@@ -77,6 +83,11 @@ export function safeCopy(original: unknown, itemsMax: number, onMember?: MemberV
     // A proxy can throw on any access.
     return { value: OBJECT, isComplete: false };
   }
+}
+
+function standInFor(instance: object): Opaque {
+  if (instance instanceof Promise) return PROMISE;
+  return instance instanceof Iterator ? ITERATOR : OBJECT;
 }
 
 /** Returns undefined for an instance of a class other than the collections. */
