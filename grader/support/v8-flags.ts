@@ -5,7 +5,7 @@ export function simulationFlags(semiSpaceMb: number): readonly string[] {
     `--min-semi-space-size=${semiSpaceMb}`,
     `--max-semi-space-size=${semiSpaceMb}`,
     // The optimising compiler takes a third of a run's CPU time, and inlining gains little because states and messages
-    // have many shapes. A sixth of the default budget (920) saves a fifth of the time on Node.js 20, 22 and 24.
+    // have many shapes. A sixth of the default budget (920) saves almost a tenth of the time.
     '--max-inlined-bytecode-size-cumulative=150',
   ];
 }
