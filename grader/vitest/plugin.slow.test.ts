@@ -7,6 +7,7 @@ import { gradeIn } from '../cli/testing/grade-in.ts';
 import type { RunResult } from '../results/model.ts';
 import { titleOf } from '../results/test-title.ts';
 import { copyTask } from '../testing/copy-task.ts';
+import { scratchFolder } from '../testing/scratch.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 
 const book = emptyWorkbook();
@@ -32,8 +33,12 @@ function startVitest(...args: string[]) {
 }
 
 async function runVitest(...args: string[]) {
-  const { code, out } = await finish(startVitest('run', 'tasks/task-03', '--reporter=json', ...args));
-  const tests = (JSON.parse(out) as JsonTestResults).testResults.flatMap(({ assertionResults }) => assertionResults);
+  const report = join(scratchFolder(), 'report.json');
+  const { code } = await finish(
+    startVitest('run', 'tasks/task-03', '--reporter=json', '--outputFile', report, ...args),
+  );
+  const { testResults } = JSON.parse(readFileSync(report, 'utf8')) as JsonTestResults;
+  const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
   return { code, statuses: Object.fromEntries(tests.map(({ title, status }) => [title, status])) };
 }
 
