@@ -1,4 +1,5 @@
 import { build } from 'esbuild';
+import { BROWSER_TARGET } from '../../support/browser-target.ts';
 
 /** Minifies a self-contained module, as the hand-out and the site do with the references. Empty if it is invalid. */
 export async function minifyModule(source: string): Promise<string> {
@@ -9,7 +10,7 @@ export async function minifyModule(source: string): Promise<string> {
     minify: true,
     charset: 'utf8',
     format: 'esm',
-    target: 'es2022',
+    target: BROWSER_TARGET,
     logLevel: 'silent',
     external: ['#harness'],
   }).catch(() => null);

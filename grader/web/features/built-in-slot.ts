@@ -5,15 +5,15 @@ export interface BuiltInSlot {
 }
 
 /** Resolves a path such as `Set.prototype.union`. Returns undefined if the owner itself is missing. */
-export function slotOf(path: string, scope: object = globalThis): BuiltInSlot | undefined {
+export function slotOf(path: string, scope: object): BuiltInSlot | undefined {
   const [key = '', ...rest] = path.split('.');
   if (rest.length === 0) return { owner: scope, key };
   const next = Reflect.get(scope, key) as object | undefined;
   return next && slotOf(rest.join('.'), next);
 }
 
-export function hasBuiltIn(path: string, scope: object = globalThis): boolean {
-  const slot = slotOf(path, scope);
+export function hasBuiltIn(path: string): boolean {
+  const slot = slotOf(path, globalThis);
   return slot !== undefined && slot.key in slot.owner;
 }
 

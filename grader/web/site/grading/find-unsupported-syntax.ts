@@ -1,4 +1,5 @@
 import { parse, tokTypes, type Token } from 'acorn';
+import { hasBuiltIn } from '../../features/built-in-slot.ts';
 
 /** acorn's declarations omit a token's value. */
 interface RegExpToken extends Token {
@@ -18,7 +19,7 @@ export function findUnsupportedSyntax(code: string): string | undefined {
   const onToken = (token: Token): void => {
     const text = code.slice(token.start, token.end);
     const isUsing = previous === 'using' && token.type === tokTypes.name && !OPERATOR_WORDS.has(text);
-    if (isUsing && !('dispose' in Symbol)) found ??= '“using”';
+    if (isUsing && !hasBuiltIn('Symbol.dispose')) found ??= '“using”';
     if (token.type === tokTypes.regexp && (token as RegExpToken).value.value === null) found ??= text;
     previous = text;
   };
