@@ -40,7 +40,7 @@ export function machineZone(): string {
   return isRegion(name) ? name : nameOfOffset(-new Date().getTimezoneOffset());
 }
 
-/** Names without a slash, such as `EST`, are abbreviations to most readers. */
+/** Whether this is an IANA name with a slash. One without, such as `EST`, is treated as an abbreviation. */
 function isRegion(name: string): boolean {
   return name.includes('/') && findTimeZoneId(name) !== null;
 }

@@ -319,7 +319,8 @@ export class LiveNode implements HostedNode {
     stepObserver?.onEffect(effect);
   }
 
-  reply(request: RequestId, response: unknown, label = 'the reply'): void {
+  /** `label` names the response in the error if it is not plain data. */
+  reply(request: RequestId, response: unknown, label: string = 'the reply'): void {
     this.addEffect({ kind: 'reply', request, reply: frozenCopy(response, undefined, label) });
   }
 

@@ -2,7 +2,7 @@ import { createContext, runInContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { NODE_VERSION } from '../../support/node-version.js';
 import { hasBuiltIn } from './built-in-slot.ts';
-import { matchNodeBuiltIns, NEWER_BUILT_INS, OPTIONAL_BUILT_INS } from './match-node.ts';
+import { matchNodeBuiltIns, BROWSER_ONLY_BUILT_INS, OPTIONAL_BUILT_INS } from './match-node.ts';
 import { REQUIRED_BUILT_INS } from './required-features.ts';
 
 /** Runs code in a new realm that lacks some built-ins, and has one that Node.js lacks. */
@@ -21,7 +21,7 @@ function runInOtherEngine(code: string) {
 
 test.runIf(Number.parseInt(process.versions.node) === NODE_VERSION)('the lists agree with Node.js', () => {
   expect([...REQUIRED_BUILT_INS, ...OPTIONAL_BUILT_INS].filter((path) => !hasBuiltIn(path))).toEqual([]);
-  expect(NEWER_BUILT_INS.filter((path) => hasBuiltIn(path))).toEqual([]);
+  expect(BROWSER_ONLY_BUILT_INS.filter((path) => hasBuiltIn(path))).toEqual([]);
 });
 
 test.each([

@@ -24,8 +24,8 @@ export const OPTIONAL_BUILT_INS: readonly string[] = [
   ...membersOf('Uint8Array.prototype', 'setFromBase64 setFromHex toBase64 toHex'),
 ];
 
-/** The built-ins that browsers have and Node.js lacks. Code that uses one would pass here, and fail in a course. */
-export const NEWER_BUILT_INS: readonly string[] = [
+/** Node.js lacks these built-ins. Code that uses one would pass on the site, and fail in a course. */
+export const BROWSER_ONLY_BUILT_INS: readonly string[] = [
   ...membersOf('Iterator', 'zip zipKeyed'),
   ...membersOf('Iterator.prototype', 'includes join'),
   'Math.sumPrecise',
@@ -38,7 +38,7 @@ export const NEWER_BUILT_INS: readonly string[] = [
  */
 export function matchNodeBuiltIns(report: (name: string) => void, scope: object = globalThis): void {
   let hasReported = false;
-  for (const path of NEWER_BUILT_INS) {
+  for (const path of BROWSER_ONLY_BUILT_INS) {
     const slot = slotOf(path, scope);
     if (slot) Reflect.deleteProperty(slot.owner, slot.key);
   }

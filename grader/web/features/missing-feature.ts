@@ -11,8 +11,8 @@ export interface MissingFeature {
 export class MissingFeatureError extends Error {}
 
 export function missingFeatureError({ name, file = 'your code', line }: MissingFeature): MissingFeatureError {
-  const user = line === undefined ? file : `line ${line} of ${file}`;
+  const usedBy = line === undefined ? file : `line ${line} of ${file}`;
   return new MissingFeatureError(
-    `This browser lacks ${name}, which ${user} uses. That is no mistake in your code. Use a newer or another browser, grade in the terminal, or write the code without it.`,
+    `This browser lacks ${name}, which ${usedBy} uses. That is no mistake in your code. Use a newer or different browser, grade in the terminal, or write the code without it.`,
   );
 }

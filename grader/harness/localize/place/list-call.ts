@@ -134,7 +134,7 @@ function listPass(
       ([head, { nth }]) =>
         nth > 1 && index < head.index && head.statement.isLoop && head.statement.line === statement.line,
     );
-  // An iterator's callback runs during a later statement than the one in which it is written.
+  // `isInlineCallback` misses an iterator's callback, because a later statement calls it.
   const hasOwnLine = ({ depth, statement }: Step): boolean =>
     !steps.some((outer) => outer.depth < depth && spansLine(outer.statement, statement.line));
   const lines = groupByLine(steps.filter((step) => !isInitializer(step))).map((executions): ListedLine => {

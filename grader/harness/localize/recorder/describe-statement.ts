@@ -1,6 +1,6 @@
 import { isObject, isRecord } from '../../kernel/plain.ts';
 import { clip } from '../../protocol/value-text.ts';
-import { copyText, isInstance, Opaque, PROMISE, type Copy } from './safe-copy.ts';
+import { copyText, isOpaqueInstance, Opaque, PROMISE, type Copy } from './safe-copy.ts';
 import {
   decidingOperands,
   expressionsIn,
@@ -147,7 +147,7 @@ class StatementDescriber {
     const value = clip(copyText(result.value, VALUE_LENGTH), VALUE_LENGTH);
     if (kind === 'action') return { text: this.#describeAction(expression, false).at(-1), oddity };
     if (kind === 'subject') return { text: this.#ownFact(expression, true), oddity };
-    if (isInstance(result.value)) return {};
+    if (isOpaqueInstance(result.value)) return {};
     // A formula's terms say more than its result.
     const terms = isFormula(expression) && this.expand(expression);
     const text =
@@ -271,7 +271,7 @@ class StatementDescriber {
   #ownFact(expression: Expression, isTested: boolean): string | undefined {
     const { kind } = expression;
     const copy = this.#copyOf(expression);
-    if (!copy || (isInstance(copy.value) && !isTested)) return undefined;
+    if (!copy || (isOpaqueInstance(copy.value) && !isTested)) return undefined;
     const [collection] = operandsOf(expression);
     if (
       kind === 'size' &&

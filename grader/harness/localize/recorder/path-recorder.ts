@@ -41,7 +41,7 @@ interface Call {
   /** Undefined if the current statement is not recorded. */
   running?: RunningStatement | undefined;
   waiting?: { readonly state: StateCopy | undefined } | undefined;
-  /** After that, only its `finally` blocks run, and any of their statements may be its last. */
+  /** A call that has returned still runs its `finally` blocks, and may end after any statement in them. */
   hasReturned?: boolean;
 }
 

@@ -24,7 +24,7 @@ const ITERATOR = new Opaque('an iterator');
 const OBJECT = new Opaque('an object');
 
 /** Whether the copy stands for an instance of a class, and so has none of its contents. */
-export function isInstance(copy: unknown): boolean {
+export function isOpaqueInstance(copy: unknown): boolean {
   return copy === PROMISE || copy === ITERATOR || copy === OBJECT;
 }
 

@@ -6,8 +6,8 @@ interface RegExpToken extends Token {
   readonly value: { readonly value: RegExp | null };
 }
 
-/** These follow a variable that is called `using`. Any other name after that word is being declared. */
-const OPERATOR_WORDS: ReadonlySet<string> = new Set(['as', 'of']);
+/** In `for (using of list)` and `export { using as a }`, `using` is a variable's name and declares nothing. */
+const CONTEXTUAL_KEYWORDS: ReadonlySet<string> = new Set(['as', 'of']);
 
 /**
  * Returns the first piece of compiled code that is valid JavaScript, but that this engine can't parse: `using`, or a
@@ -18,7 +18,7 @@ export function findUnsupportedSyntax(code: string): string | undefined {
   let previous = '';
   const onToken = (token: Token): void => {
     const text = code.slice(token.start, token.end);
-    const isUsing = previous === 'using' && token.type === tokTypes.name && !OPERATOR_WORDS.has(text);
+    const isUsing = previous === 'using' && token.type === tokTypes.name && !CONTEXTUAL_KEYWORDS.has(text);
     if (isUsing && !hasBuiltIn('Symbol.dispose')) found ??= '“using”';
     if (token.type === tokTypes.regexp && (token as RegExpToken).value.value === null) found ??= text;
     previous = text;

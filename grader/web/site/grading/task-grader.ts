@@ -34,7 +34,7 @@ export function openGrader(book: Book, taskId: string): TaskGrader {
   let latest: GradingRequest = { sources: {} };
   let runner: Runner | undefined;
   /** Aborted, with the error as its reason, if the current run needs a missing feature. */
-  let refusal: AbortController | undefined;
+  let missingFeature: AbortController | undefined;
   let queue: Promise<unknown> = Promise.resolve();
   const enqueue = <T>(request: GradingRequest, use: (runner: Runner) => Promise<T>): Promise<T> => {
     abandonOtherSources(request.sources);
@@ -47,7 +47,7 @@ export function openGrader(book: Book, taskId: string): TaskGrader {
           task,
           options,
           currentSources: () => latest.sources,
-          onMissingFeature: (error) => refusal?.abort(error),
+          onMissingFeature: (error) => missingFeature?.abort(error),
         }),
       );
       return use(runner);
@@ -60,15 +60,15 @@ export function openGrader(book: Book, taskId: string): TaskGrader {
     grade: (request) =>
       enqueue(request, async (ready) => {
         const { signal, onTest, onCounterexample } = request;
-        refusal = new AbortController();
+        missingFeature = new AbortController();
         const result = await ready.grade({
-          signal: AbortSignal.any([refusal.signal, ...(signal ? [signal] : [])]),
+          signal: AbortSignal.any([missingFeature.signal, ...(signal ? [signal] : [])]),
           onTest: (_, line) => onTest?.(line),
           ...(onCounterexample && { onCounterexample }),
         });
         // Not awaited: the next run may begin while the workers are still loading.
         void ready.preload();
-        refusal.signal.throwIfAborted();
+        missingFeature.signal.throwIfAborted();
         return result;
       }),
   };

@@ -255,7 +255,7 @@ class Workbench {
       this.#revealFailure(view, source);
     } catch (error) {
       if (run !== this.#currentRun) return;
-      if (error instanceof MissingFeatureError) return this.#refuseRun(run, error);
+      if (error instanceof MissingFeatureError) return this.#stopForMissingFeature(run, error);
       const message = `Your code was not graded. ${messageOf(error)}`;
       this.#panel.failRun(
         message,
@@ -267,8 +267,8 @@ class Workbench {
     }
   }
 
-  /** Also withdraws a failure that the run has shown early, or is about to. */
-  #refuseRun(run: AbortController, { message }: MissingFeatureError): void {
+  /** Stops the run, and shows the missing feature in place of any failure that the run has already reported. */
+  #stopForMissingFeature(run: AbortController, { message }: MissingFeatureError): void {
     run.abort();
     this.#editor.showExcerpt(null);
     const paragraphs = [message, NOT_GRADED];
