@@ -6,12 +6,7 @@ import { writeFileWithParents } from '../../support/replace-file.ts';
 /** Writes a file atomically, creating its folder if needed. A null `text` removes the file. */
 export async function putFile(file: string, text: string | Uint8Array | null): Promise<void> {
   try {
-    if (text === null) return await retryWhileLocked(file, () => rm(file, { force: true }));
-    await writeFileWithParents(file, text).catch(async (error: unknown) => {
-      // Retry once: another grader that is starting up may have removed our temporary file as a leftover.
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-      await writeFileWithParents(file, text);
-    });
+    await (text === null ? retryWhileLocked(file, () => rm(file, { force: true })) : writeFileWithParents(file, text));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const ErrorType = error instanceof FileLockedError ? FileLockedError : Error;

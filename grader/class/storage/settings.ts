@@ -114,7 +114,7 @@ export async function readSettings(out: string): Promise<ClassSettings | null> {
   );
 }
 
-/** Writes the fields in a fixed order, so that equal settings give equal bytes. */
+/** Writes the fields in a fixed order, so that equal settings give equal bytes. Makes git ignore the folder. */
 export async function writeSettings(out: string, settings: ClassSettings): Promise<void> {
   const ordered = {
     format: FORMAT,
@@ -136,6 +136,7 @@ export async function writeSettings(out: string, settings: ClassSettings): Promi
     entrantPrints: settings.entrantPrints,
   };
   await putFile(join(out, FILE), `${JSON.stringify(ordered, null, 2)}\n`);
+  await putFile(join(out, '.gitignore'), '# Marks and rosters are personal data.\n*\n');
 }
 
 /** The command-line options that select the same seeds. */

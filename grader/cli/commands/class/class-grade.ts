@@ -31,16 +31,23 @@ import { warnOfUnlistedSuites } from '../../actions/warn-of-unlisted-suites.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
-import { makePlan } from './class-plan.ts';
+import { withResultsLock } from './class-lock.ts';
+import { makePlan, resolveFolders, type ClassFolders } from './class-plan.ts';
 import { progressReporter } from './class-progress.ts';
 import { reportChangedCode, reportOutdatedResults } from './class-warnings.ts';
 
 /** `grade class`: grades a folder of submissions and writes the scores and reports. */
 export async function gradeSubmissions(session: Session, args: ClassArguments): Promise<ExitCode> {
+  const folders = await resolveFolders(session, args);
+  return withResultsLock(session, folders.out, () => gradeIntoFolder(session, args, folders));
+}
+
+async function gradeIntoFolder(session: Session, args: ClassArguments, folders: ClassFolders): Promise<ExitCode> {
   const { root, cwd, terminal, toolkit } = session;
+  const { out } = folders;
   const formats = parseFormats(args.format);
   const { tasks } = await session.loadTasks();
-  const { out, settings, entrants, isCopy, isAppeal } = await makePlan(session, args, tasks);
+  const { settings, entrants, isCopy, isAppeal } = await makePlan(session, args, folders, tasks);
   await warnOfUnlistedSuites(session, settings.tasks);
   const host = await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }).catch((error: unknown) => {
     if (error instanceof UsageError) return error;

@@ -27,6 +27,7 @@ import {
   requireSettings,
   reportClassResults,
 } from './class-output.ts';
+import { withResultsLock } from './class-lock.ts';
 import { requireDecisionsMerged } from './class-overrides.ts';
 import type { Session } from '../../session.ts';
 
@@ -36,6 +37,27 @@ export async function mergeClassResults(
   folderNames: readonly string[],
   outArgument: string,
   format: string | undefined,
+): Promise<ExitCode> {
+  // Rejects a folder without results, before the output folder is compared with it.
+  for (const name of folderNames) await requireSettings(session, name);
+  const out = await resolveOutputFolder(
+    session,
+    outArgument,
+    folderNames.map((name) => resolve(session.cwd, name)),
+  );
+  return withResultsLock(session, out, () => mergeIntoFolder(session, folderNames, { out, outArgument, format }));
+}
+
+interface MergeOutput {
+  readonly out: string;
+  readonly outArgument: string;
+  readonly format: string | undefined;
+}
+
+async function mergeIntoFolder(
+  session: Session,
+  folderNames: readonly string[],
+  { out, outArgument, format }: MergeOutput,
 ): Promise<ExitCode> {
   const { root, cwd } = session;
   const formats = parseFormats(format);
@@ -49,11 +71,6 @@ export async function mergeClassResults(
   const { tasks } = await session.loadTasks();
   const merged = await mergeShards(shards, createFingerprintsFor(root, tasks));
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));
-  const out = await resolveOutputFolder(
-    session,
-    outArgument,
-    shards.map((shard) => shard.out),
-  );
   await requireSameAssignment(session, outArgument, merged.settings, () =>
     Promise.resolve(merged.submissions.map(attemptedIn)),
   );

@@ -20,6 +20,7 @@ import { resolveSymlinks } from '../../../support/resolve-symlinks.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { requireFormat } from '../../actions/documents.ts';
 import { readGradedTasks } from './class-assignment.ts';
+import { LOCK_NAME } from './class-lock.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 
@@ -59,8 +60,10 @@ export async function resolveOutputFolder(
     if (relativePath !== '..' && !relativePath.startsWith(`..${sep}`) && !isAbsolute(relativePath))
       throw new UsageError(`--out ${argument} is inside an input folder. Choose a folder outside it.`);
   }
-  // A grader that was killed during its first write leaves only a draft.
-  const names = (await readdir(out).catch(() => [])).filter((name) => !/^\.?class\.json\..*draft$/.test(name));
+  // A grader that was killed during its first write leaves only its lock and a draft.
+  const names = (await readdir(out).catch(() => [])).filter(
+    (name) => name !== LOCK_NAME && !/^\.?class\.json\..*draft$/.test(name),
+  );
   if ((await readSettings(out)) === null && names.length > 0)
     throw new UsageError(`--out ${argument} contains other files. Choose a new folder.`);
   return out;

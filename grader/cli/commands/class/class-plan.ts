@@ -31,8 +31,13 @@ import {
 import type { Session } from '../../session.ts';
 import { confineToSelected, selectSubmissions } from './class-only.ts';
 
-interface Plan {
+/** The absolute paths of the submissions and the results. */
+export interface ClassFolders {
+  readonly folder: string;
   readonly out: string;
+}
+
+interface Plan {
   readonly settings: ClassSettings;
   /** The submissions to grade, after applying `--shard` and `--only`. */
   readonly entrants: readonly Entrant[];
@@ -42,10 +47,18 @@ interface Plan {
   readonly isAppeal: boolean;
 }
 
-/** Combines the options with the stored settings. Throws a UsageError for bad input, before anything is written. */
-export async function makePlan(session: Session, args: ClassArguments, tasks: readonly Task[]): Promise<Plan> {
+export async function resolveFolders(session: Session, args: ClassArguments): Promise<ClassFolders> {
   const folder = await requireFolder(session, args.folder);
-  const out = await resolveOutputFolder(session, args.out, [folder]);
+  return { folder, out: await resolveOutputFolder(session, args.out, [folder]) };
+}
+
+/** Combines the options with the stored settings. Throws a UsageError for bad input, before anything is written. */
+export async function makePlan(
+  session: Session,
+  args: ClassArguments,
+  { folder, out }: ClassFolders,
+  tasks: readonly Task[],
+): Promise<Plan> {
   const earlier = await readSettings(out);
   const copied = args.settings === undefined ? null : await requireSettings(session, args.settings);
   const stored = copied ?? earlier;
@@ -115,7 +128,6 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
   if (isConfined) await requireSamePoints(out, earlier, tasks);
   return {
-    out,
     isCopy,
     isAppeal,
     settings: isConfined ? confineToSelected(only, settings, earlier, download) : settings,
