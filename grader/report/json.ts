@@ -1,7 +1,7 @@
 import type { Results, RunResult } from '../results/model.ts';
 import { exitCodeOf } from '../results/exit-code.ts';
 import { pathIn } from '../support/path-in.ts';
-import { totalPoints } from '../results/total-points.ts';
+import { totalPoints, type Points } from '../results/total-points.ts';
 import { version as workbookVersion } from '../../package.json';
 
 const JSON_FORMAT = 'the-consensus/run';
@@ -15,7 +15,7 @@ interface JsonDocument extends Results, Partial<Pick<RunResult, 'firstSeed' | 's
   readonly workbookVersion?: string;
   /** The exit code for these results. That of `grade report` itself may differ. */
   readonly exitCode: number;
-  /** The points earned in all listed tasks, out of `maxPoints`. */
+  /** The points earned in all listed tasks, out of `maxPoints`. In a class's feedback, this is the student's mark. */
   readonly points: number;
   readonly maxPoints: number;
 }
@@ -24,9 +24,9 @@ interface JsonDocument extends Results, Partial<Pick<RunResult, 'firstSeed' | 's
  * Serializes grading results with paths relative to the workbook. Increase `JSON_VERSION` when a field changes its
  * meaning.
  */
-export function jsonReport(result: Results, root: string): string {
+export function jsonReport(result: Results, root: string, { points, maxPoints }: Points = totalPoints(result)): string {
   const head = { format: JSON_FORMAT, version: JSON_VERSION, workbookVersion, exitCode: exitCodeOf(result) } as const;
-  return jsonWithRelativePaths(root, { ...head, ...totalPoints(result), ...result } satisfies JsonDocument);
+  return jsonWithRelativePaths(root, { ...head, points, maxPoints, ...result } satisfies JsonDocument);
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { Discovery, Results } from '../../results/model.ts';
 import type { PageFormat } from '../html/page.ts';
 import { jsonReport } from '../json.ts';
+import { withClassMark, type ClassMark } from './class-mark.ts';
 import { classroom50, type ClassroomSubmission } from './classroom50.ts';
 import { BYTE_ORDER_MARK, csv } from './csv.ts';
 import { exercism } from './exercism.ts';
@@ -9,7 +10,7 @@ import { githubAnnotations } from './github.ts';
 import { gradescope } from './gradescope.ts';
 import { junit } from './junit.ts';
 import { prairielearn } from './prairielearn.ts';
-import { reportCard } from './report-card.ts';
+import { reportCard, type ReportCard } from './report-card.ts';
 import { readTestCode } from './test-code.ts';
 
 /** The input to every output format. */
@@ -33,6 +34,8 @@ export interface FormatInput {
   readonly seconds?: number;
   /** Used only by Gradescope: by task id, the suites that students see before grades are published. By default all. */
   readonly visibleSuites?: ReadonlyMap<string, readonly string[]>;
+  /** Set by `grade class`. It replaces the tests' total. */
+  readonly mark?: ClassMark;
   /** Used only by Classroom 50. */
   readonly submission?: ClassroomSubmission;
 }
@@ -87,7 +90,7 @@ export const formats: readonly Format[] = [
     name: 'json',
     extension: '.json',
     kind: 'data',
-    write: ({ result, root }) => jsonReport(result, root),
+    write: ({ result, root, mark }) => jsonReport(result, root, mark),
   },
   {
     name: 'junit',
@@ -149,8 +152,9 @@ export function formatNamed(nameOrExtension: string): Format | undefined {
   );
 }
 
-function cardOf({ result, root }: FormatInput) {
-  return reportCard(result, root);
+function cardOf({ result, root, mark }: FormatInput): ReportCard {
+  const card = reportCard(result, root);
+  return mark ? withClassMark(card, mark) : card;
 }
 
 function submissionOf({ submission }: FormatInput): ClassroomSubmission {
