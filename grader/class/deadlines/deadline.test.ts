@@ -44,9 +44,12 @@ test('the penalty applies per started day, to the tasks that were late', async (
 test('an extension is a date or a duration, and never shortens the deadline', async () => {
   const files = Object.fromEntries(['a', 'b', 'c', 'd'].map((login) => [attempt(login, '22-17-00-00'), 10]));
   const people = 'Login,Extension (days)\na,2026-12-22\nb,2\nc,+24h\nd,2026-12-01';
-  const { scores, warnings } = await runClass(files, { due, people, latePenalty: '10' });
-  expect(scores.map(({ points }) => points)).toEqual(['10', '10', '9', '8']);
+  const { scores, warnings, held } = await runClass(files, { due, people, latePenalty: '10' });
+  expect(scores.map(({ points }) => points)).toEqual(['10', '10', '9', '']);
+  expect(held).toMatch(/^d: .* `2026-12-01` ends before/);
   expect(warnings).toMatch(/^A date before .* ignored for d\.$/);
+  const dueDates = await runClass(files, { due, people: 'Login,Due date\nd,2026-12-01', latePenalty: '10' });
+  expect(dueDates.marks).toContain('[W3_d]=8');
 });
 
 test.each([
@@ -175,12 +178,14 @@ test("in nbgrader's layout, the time is that of the assignment with the file, in
   expect(marks).toEqual(['[ada]=9']);
 });
 
-test('a deadline without any submission time is reported once, and holds nobody', async () => {
-  const { marks, warnings } = await runClass({ 'ada/one.ts': 5, 'ben/one.ts': 6 }, { due });
-  expect([marks, warnings]).toEqual([
-    ['[ada]=5', '[ben]=6'],
-    expect.stringMatching(/^No submission times were read[^\n]*$/),
-  ]);
+test('a deadline without any submission time holds all marks, for one reason', async () => {
+  const files = { 'ada/one.ts': 5, 'ben/one.ts': 6 };
+  expect((await runClass(files, { due })).held).toMatch(/^ada, ben: .* --due can't be applied\.$/);
+  for (const options of [
+    { due: 'none', latePenalty: '10' },
+    { due, latePenalty: '0' },
+  ])
+    expect((await runClass(files, options)).marks).toEqual(['[ada]=5', '[ben]=6']);
 });
 
 test("a team's extension counts for the folder of each member", async () => {
@@ -214,4 +219,7 @@ test('an extension follows a student whose name has changed', () => {
     'Ada Byron_8',
     'Ben_9',
   ]);
+  const resubmitted = { id: 'submission_31', name: 'Ben Okri', attempts: [], senders: [] };
+  const names = new Map([['Ben_9', 'Ben Okri']]);
+  expect(followRenames(deadline, [resubmitted], names).extensions[1]?.submission).toBe('submission_31');
 });

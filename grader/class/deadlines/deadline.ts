@@ -10,6 +10,8 @@ import { looksLikeDate } from './unread-dates.ts';
 export interface Deadline extends LatePolicy {
   /** The zone was given with `--zone`, so a new due time doesn't replace it. */
   readonly isZoneExplicit: boolean;
+  /** From `--all-late`: a late time that several files share counts for all of them. */
+  readonly isAllLate?: true;
   /** Extensions granted by regrading one submission with a later `--due`, as opposed to those listed in a file. */
   readonly extensions: readonly { readonly submission: string; readonly due: string }[];
   /** Penalties set by regrading one submission with another `--late-penalty`. */
@@ -22,9 +24,13 @@ export interface TimeContext {
   readonly extensions: readonly string[];
   /** Their extensions that are short dates without a single meaning. */
   readonly unclearExtensions: readonly RosterCell[];
+  /** Their extensions that end before the class's deadline, which suggests a mistyped date. */
+  readonly earlyExtensions: readonly RosterCell[];
+  /** Their extensions in an earlier roster, which may or may not have been withdrawn. */
+  readonly droppedExtensions: readonly RosterCell[];
   /** The authors' roster cells that may be a submission time or an extension, but were not understood. */
   readonly unreadCells: readonly RosterCell[];
-  /** The class has submission times, so a missing time is a reason to hold the mark. */
+  /** Most of the class has submission times. */
   readonly expectsTime: boolean;
 }
 
@@ -69,6 +75,8 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
     ...(entrant.holds ?? []),
     ...(isLate ? unreadCells.map(holds.possibleExtension) : []),
     ...(isLate ? context.unclearExtensions.filter(mayMatter).map(holds.unclearExtension) : []),
+    ...(isLate && isTimeRelevant ? context.earlyExtensions.map(holds.earlyExtension) : []),
+    ...(isLate ? context.droppedExtensions.filter(mayMatter).map(holds.droppedExtension) : []),
     // These attempts are not graded, so it is unknown whether they matter.
     ...timed.flatMap((attempt) => (attempts.includes(attempt) ? [] : (attempt.hold ?? []))),
   ];
@@ -148,9 +156,10 @@ function untimedHold(
   if (unclearTime) return holds.unclearTime(unclearTime);
   if (time !== null) return holds.unreadableTime(time);
   if (!isLate && isFromCanvas(entrant)) return undefined;
-  if (expectsTime) return holds.missingTime();
+  if (expectsTime) return isLate ? holds.lateWithoutTime() : holds.missingTime();
   const date = unreadCells.find(({ text }) => looksLikeDate(text));
-  return date && holds.possibleTime(date);
+  if (date) return holds.possibleTime(date);
+  return isLate ? holds.lateWithoutTime() : holds.noTimes();
 }
 
 function describeOwnDeadline(own: Deadline, deadline: Deadline): readonly string[] {
@@ -211,12 +220,21 @@ export function formatLateness(secondsLate: number): string {
   return [hours, ...[minutes, seconds].map((part) => String(part).padStart(2, '0'))].join(':');
 }
 
-/** Moves the extensions and penalties of renamed students to their submissions, by the course system's id. */
-export function followRenames(deadline: Deadline, entrants: readonly Entrant[]): Deadline {
+/**
+ * Moves the extensions and penalties of renamed submissions to their new ids. Finds them by the course system's number,
+ * or else by `earlierNames`, the authors' names by earlier id.
+ */
+export function followRenames(
+  deadline: Deadline,
+  entrants: readonly Entrant[],
+  earlierNames: ReadonlyMap<string, string | undefined> = new Map(),
+): Deadline {
   const follow = <Setting extends { readonly submission: string }>(setting: Setting): Setting => {
     if (entrants.some(({ id }) => id === setting.submission)) return setting;
     const number = /_(\d+)$/.exec(setting.submission)?.[1] ?? '';
-    const [only, another] = entrants.filter(({ senders }) => senders.some(({ ids }) => ids.includes(number)));
+    const byNumber = entrants.filter(({ senders }) => senders.some(({ ids }) => ids.includes(number)));
+    const byName = entrants.filter(({ name }) => name !== undefined && name === earlierNames.get(setting.submission));
+    const [only, another] = byNumber.length > 0 ? byNumber : byName;
     return only && !another ? { ...setting, submission: only.id } : setting;
   };
   const { extensions, penalties } = deadline;
@@ -225,10 +243,11 @@ export function followRenames(deadline: Deadline, entrants: readonly Entrant[]):
 
 /** Sentences that say how the deadline was understood. */
 export function describeDeadline(deadline: Deadline): readonly string[] {
-  const { due, zone, graceMinutes, extensions, penalties = [] } = deadline;
+  const { due, zone, graceMinutes, isAllLate, extensions, penalties = [] } = deadline;
   return [
     `Due ${describeTime(due, zone)}. Submission times without a zone are read in this zone. Late work ${describePenalty(deadline)}.`,
     ...(graceMinutes ? [describeGrace(graceMinutes)] : []),
+    ...(isAllLate ? ['All files of a late submission have the time of its last change.'] : []),
     ...extensions.map((one) => `Extension for ${one.submission}: until ${describeTime(one.due, zone)}.`),
     ...penalties.map((one) => `Late work of ${one.submission} ${describePenalty(one)}.`),
   ];

@@ -116,21 +116,23 @@ test.each<[string, Options, readonly Work[], string, string]>([
     '33',
     'no code has changed',
   ],
-  [
-    'a task that runs later code',
-    { isCapstone: true },
-    [
-      [13, 20],
-      [20, 20],
-    ],
-    '20',
-    'runs code that came later',
-  ],
 ])('%s keeps its time, and gets a warning', async (_name, options, works, mark, warning) => {
   const grade = createRerun();
   const results = [];
   for (const [i, work] of works.entries()) results.push(await grade(20 + i, work, options));
   expect(results.at(-1)).toMatchObject({ mark, warnings: expect.stringContaining(warning) as string });
+});
+
+test('a punctual task that runs late code is held', async () => {
+  const grade = createRerun();
+  await grade(20, [13, 20], { isCapstone: true });
+  expect((await grade(21, [20, 20], { isCapstone: true })).held).toContain('runs code that came late');
+});
+
+test('two files that have both changed since an earlier run are held', async () => {
+  const grade = createRerun();
+  await grade(20, [12, 13]);
+  expect((await grade(23, [20, 20])).held).toContain('one time for several files');
 });
 
 test('a time that the instructor enters for the same files is a correction', async () => {
@@ -193,8 +195,8 @@ test.each(Object.keys(asReleased))('a result of %s gives the earlier time, unles
   const expected = { mark: '29', warnings: '' };
   expect([await grade(23, [15, 20]), await grade(23, [15, 20])]).toMatchObject([expected, expected]);
   expect(await (await createRerunOfRelease(release))(23, [`import 'x';\n${codeFor(15)}`, 20])).toMatchObject({
-    mark: '24.5',
-    warnings: expect.stringContaining('may differ only in comments') as string,
+    mark: 'held',
+    held: expect.stringContaining('may differ only in comments') as string,
   });
 });
 

@@ -139,45 +139,42 @@ export function describeEarlierTimes({ entries }: Recalled, counted: readonly Ve
   });
 }
 
-/** Returns a warning for each time that may be wrong, and has an effect on the mark. */
-export function checkEarlierTimes(recalled: Recalled, counted: readonly Version[]): readonly string[] {
+/** Returns a hold for each time that may be wrong, and a warning for each rule that decided a time. */
+export function checkEarlierTimes(
+  recalled: Recalled,
+  counted: readonly Version[],
+): { readonly holds: readonly Hold[]; readonly warnings: readonly string[] } {
   const { entries, lateCopies, copies, isTimeRelevant } = recalled;
-  if (!isTimeRelevant) return [];
+  if (!isTimeRelevant) return { holds: [], warnings: [] };
   const timed = counted.map(timedCopyOf);
   const kept = timed.filter(({ attempt }) => attempt.isRecalled);
   const isKept = ({ task, path }: Copy): boolean => copies.some((copy) => copy.task === task && copy.path === path);
   const entriesOf = ({ task }: Copy): readonly EarlierEntry[] => entries.filter(({ code }) => code.task === task.id);
-  const ofKept = kept.flatMap((copy) => {
+  const doubts: Hold[] = [];
+  const warnings = new Set(kept.length > 0 && lateCopies.every(isKept) ? [NOTHING_CHANGED] : []);
+  for (const copy of kept) {
     const id = shortId(copy.task.id);
     const later = entriesOf(copy).filter(({ code, at }) => !code.isCorrected && compareInstants(at, copy.attempt) > 0);
-    const hasLaterPart = timed.some(
-      (part) =>
-        copy.task.own?.some((one) => one.id === part.task.id) && compareInstants(part.attempt, copy.attempt) > 0,
+    if (later.some(({ code }) => code.files?.length && !includesCopy(code, copy)))
+      warnings.add(`${id} was replaced, and then changed back. It keeps its first time. ${SET_MARK}`);
+    const isLaterPart = (part: Copy): boolean =>
+      Boolean(copy.task.own?.some((one) => one.id === part.task.id)) && compareInstants(part.attempt, copy.attempt) > 0;
+    if (timed.some(isLaterPart)) doubts.push(holds.runsLaterCode(id));
+  }
+  for (const copy of lateCopies.filter((one) => !kept.some(({ task }) => task === one.task))) {
+    const earlier = entriesOf(copy).filter(({ at }) => isPenalizedLess(at, copy.attempt));
+    const corrected = earlier.find(({ code }) => code.isCorrected && includesCopy(code, copy));
+    const similar = earlier.find(({ code }) =>
+      code.files?.some(({ codeHash }) => codeHash !== undefined && codeHash === copy.facts?.codeHash),
     );
-    return [
-      ...(later.some(({ code }) => code.files?.length && !includesCopy(code, copy))
-        ? [`${id} was replaced, and then changed back. It keeps its first time. ${SET_MARK}`]
-        : []),
-      ...(hasLaterPart ? [`${id} keeps its earlier time, but runs code that came later. ${SET_MARK}`] : []),
-    ];
-  });
-  const ofLate = lateCopies
-    .filter((copy) => !kept.some(({ task }) => task === copy.task))
-    .flatMap((copy) => {
-      const earlier = entriesOf(copy).filter(({ at }) => isPenalizedLess(at, copy.attempt));
-      const corrected = earlier.find(({ code }) => code.isCorrected && includesCopy(code, copy));
-      if (corrected)
-        return `The roster's new time counts as a correction, because no code has changed. If the same files were already handed in ${describeTime(corrected.code.submitted)}, enter that time again.`;
-      const similar = earlier.find(({ code }) =>
-        code.files?.some(({ codeHash }) => codeHash !== undefined && codeHash === copy.facts?.codeHash),
+    if (corrected)
+      warnings.add(
+        `The roster's new time counts as a correction, because no code has changed. If the same files were already handed in ${describeTime(corrected.code.submitted)}, enter that time again.`,
       );
-      return similar
-        ? `${shortId(copy.task.id)} counts as late, but may differ only in comments from the file that was handed in ${describeTime(similar.code.submitted)}. ${SET_MARK}`
-        : [];
-    });
-  return [
-    ...new Set([...(kept.length > 0 && lateCopies.every(isKept) ? [NOTHING_CHANGED] : []), ...ofKept, ...ofLate]),
-  ];
+    else if (similar)
+      doubts.push(holds.similarEarlierFile(shortId(copy.task.id), describeTime(similar.code.submitted)));
+  }
+  return { holds: doubts, warnings: [...warnings] };
 }
 
 /** Work that is left out has no `penaltyPercent`, so only punctual work is better. */

@@ -2,7 +2,7 @@ import { nullIfInvalid } from '../../support/usage-error.ts';
 import { parseExtension, type Deadline, type TimeContext } from './deadline.ts';
 import { sortAndTruncate } from '../list-names.ts';
 import type { RosterCell } from '../marking/holds.ts';
-import { describePerson, type Person } from '../roster/people.ts';
+import { describePerson, isExtensionColumn, type Person } from '../roster/people.ts';
 import { onlyReadingOf, readingsOf } from './roster-dates.ts';
 import { looksLikeExtension } from './unread-dates.ts';
 
@@ -22,7 +22,13 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
   if (!deadline) {
     const hasExtensions = people.some(({ extensions }) => extensions.length > 0);
     return {
-      datesOf: () => ({ extensions: [], unclearExtensions: [], unreadCells: [] }),
+      datesOf: () => ({
+        extensions: [],
+        unclearExtensions: [],
+        earlyExtensions: [],
+        droppedExtensions: [],
+        unreadCells: [],
+      }),
       warnings: hasExtensions ? ['The roster has due dates or extensions, which have no effect without --due.'] : [],
     };
   }
@@ -33,14 +39,17 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
   // An extension with several readings lasts at least until the first.
   const dueOf = (cell: RosterCell): string | null => dues.get(readingsOf(cell)[0] ?? '') ?? null;
   const isUnreadable = (cell: RosterCell): boolean => !isUnclear(cell) && dueOf(cell) === null;
-  const datesOf = ({ extensions, unreadCells }: Person): PersonalDates => ({
+  const isEarly = (cell: RosterCell): boolean =>
+    !isUnclear(cell) && Date.parse(dueOf(cell) ?? deadline.due) < Date.parse(deadline.due);
+  const datesOf = ({ extensions, droppedExtensions, unreadCells }: Person): PersonalDates => ({
     extensions: extensions.flatMap((cell) => dueOf(cell) ?? []),
     unclearExtensions: extensions.filter(isUnclear),
+    // A column of due dates has earlier ones whenever --due gives the class more time than the course system does.
+    earlyExtensions: extensions.filter((cell) => isEarly(cell) && isExtensionColumn(cell)),
+    droppedExtensions,
     unreadCells: [...extensions.filter(isUnreadable), ...unreadCells],
   });
-  const early = people.filter(({ extensions }) =>
-    extensions.some((cell) => !isUnclear(cell) && Date.parse(dueOf(cell) ?? deadline.due) < Date.parse(deadline.due)),
-  );
+  const early = people.filter(({ extensions }) => extensions.some(isEarly));
   const unreadable = people.filter(({ extensions }) => extensions.some(isUnreadable));
   const unclear = people.filter(({ extensions }) => extensions.some(isUnclear));
   const ignoredHeadings = new Set(

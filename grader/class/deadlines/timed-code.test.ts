@@ -13,26 +13,26 @@ const untimed = { people: rosterWith('2026-12-20 17:00') };
 const timed = { ...untimed, due: '2026-12-20 18:00 Europe/Berlin', latePenalty: '10%' };
 const [faulty, correct] = [{ 'ada/one.ts': 10 }, { 'ada/one.ts': 20 }];
 
-/** Returns a function that grades into one folder, and says whether the run warns of changed code. */
+/** Returns a function that grades into one folder, and says whether the run holds the mark because the code has changed. */
 function createRerun(out = scratchFolder()) {
   return async (files: Files, options: Options = timed) =>
-    (await runClass(files, { ...options, out })).warnings.includes('its submission time has not');
+    (await runClass(files, { ...options, out })).held.includes('its submission time has not');
 }
 
-test('the warning lasts until the time changes', async () => {
-  const warns = createRerun();
-  expect([await warns(faulty), await warns(correct), await warns(correct)]).toEqual([false, true, true]);
+test('the hold lasts until the time changes', async () => {
+  const isHeld = createRerun();
+  expect([await isHeld(faulty), await isHeld(correct), await isHeld(correct)]).toEqual([false, true, true]);
   const updated = { ...timed, people: rosterWith('2026-12-21 09:00') };
-  expect([await warns(correct, updated), await warns(correct, updated)]).toEqual([false, false]);
+  expect([await isHeld(correct, updated), await isHeld(correct, updated)]).toEqual([false, false]);
 });
 
-test('the warning survives another zone and a run without a deadline, but not the earlier code', async () => {
-  const warns = createRerun();
-  await warns(faulty, untimed);
-  expect(await warns(correct, untimed)).toBe(false);
-  expect(await warns(correct)).toBe(true);
-  expect(await warns(correct, { ...timed, due: '2026-12-20 18:00 Europe/London' })).toBe(true);
-  expect(await warns(faulty)).toBe(false);
+test('the hold survives another zone and a run without a deadline, but not the earlier code', async () => {
+  const isHeld = createRerun();
+  await isHeld(faulty, untimed);
+  expect(await isHeld(correct, untimed)).toBe(false);
+  expect(await isHeld(correct)).toBe(true);
+  expect(await isHeld(correct, { ...timed, due: '2026-12-20 18:00 Europe/London' })).toBe(true);
+  expect(await isHeld(faulty)).toBe(false);
 });
 
 const team = 'Login,Group,Submission Time,Extension\nada,red,2026-12-21 17:00,\nben,red,2026-12-21 16:00,2 days\n';
@@ -52,9 +52,9 @@ test.each<[string, Files, Files, Options]>([
     { ...correct, 'ada/two.ts': 20 },
     { ...timed, isCapstone: true },
   ],
-])('warns about %s', async (_name, before, after, options) => {
-  const warns = createRerun();
-  expect([await warns(before, options), await warns(after, options)]).toEqual([false, true]);
+])('holds a mark with %s', async (_name, before, after, options) => {
+  const isHeld = createRerun();
+  expect([await isHeld(before, options), await isHeld(after, options)]).toEqual([false, true]);
 });
 
 const versions = { ...faulty, 'ada/new.ts': 20 };
@@ -76,10 +76,10 @@ test.each<[string, Files, Files, Options]>([
     { [blackboard('16-00-00')]: 10, [blackboard('17-30-00')]: 20 },
     timed,
   ],
-])("doesn't warn about %s", async (_name, before, after, options) => {
-  const warns = createRerun();
-  await warns(before);
-  expect(await warns(after, options)).toBe(false);
+])('holds nothing with %s', async (_name, before, after, options) => {
+  const isHeld = createRerun();
+  await isHeld(before);
+  expect(await isHeld(after, options)).toBe(false);
 });
 
 /** Grades `faulty`, and rewrites its result as version 1.2.0 stored it. */
@@ -92,14 +92,14 @@ async function createRerunOfReleasedResult(changes: Partial<StoredTask> = {}) {
 }
 
 test('compares with a result that has no `timedCode`', async () => {
-  const warns = await createRerunOfReleasedResult();
-  expect([await warns(correct), await warns(correct), await warns(faulty)]).toEqual([true, true, false]);
+  const isHeld = await createRerunOfReleasedResult();
+  expect([await isHeld(correct), await isHeld(correct), await isHeld(faulty)]).toEqual([true, true, false]);
 });
 
 test.each([
   ['other tests', { suites: 'earlier', print: 'earlier' }],
   ['another parser', { codeHash: 'earlier' }],
-])('unchanged code gets no warning if such a result comes from %s', async (_name, changes) => {
-  const warns = await createRerunOfReleasedResult(changes);
-  expect(await warns(faulty)).toBe(false);
+])('unchanged code is not held if such a result comes from %s', async (_name, changes) => {
+  const isHeld = await createRerunOfReleasedResult(changes);
+  expect(await isHeld(faulty)).toBe(false);
 });

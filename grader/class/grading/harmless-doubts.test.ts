@@ -3,6 +3,8 @@ import { runClass, type Files } from '../testing/run-class.ts';
 
 const deadline = { due: '2026-12-20 18:00 UTC', latePenalty: '10' };
 const attempt = (day: number, name: string): string => `W_ada_attempt_2026-12-${day}-10-00-00_${name}`;
+/** Plain folders have no times, so a deadline would hold their marks. */
+const grade = (files: Files) => runClass(files, Object.keys(files)[0]?.startsWith('ada/') ? {} : deadline);
 
 test.each<[string, Files]>([
   ['an archive', { 'ada/one.ts': 20, 'ada/w.tar.gz': 1 }],
@@ -12,7 +14,7 @@ test.each<[string, Files]>([
   ['backups', { 'ada/one.ts': 20, 'ada/one_old.ts': 5, 'ada/old/one.ts': 6 }],
   ['a backup in Canvas', { 'ada_1_8_one.ts': 20, 'ada_1_9_one_old.ts': 5 }],
 ])('a correct file counts beside %s, and is listed for checking', async (_, files) => {
-  const { scores, warnings } = await runClass(files, deadline);
+  const { scores, warnings } = await grade(files);
   expect(scores).toMatchObject([{ points: '20' }]);
   expect(warnings).toContain('full points, so');
 });
@@ -27,7 +29,7 @@ test.each<[string, Files]>([
   ["the task's own place has a worse file", { 'ada/one.ts': 20, 'ada/tasks/task-01-one/one.ts': 5 }],
   ['Canvas has numbered a worse upload', { 'ada_1_8_one.ts': 20, 'ada_1_9_one-1.ts': 5 }],
 ])('the mark is held if %s', async (_, files) => {
-  expect((await runClass(files, deadline)).scores).toMatchObject([{ decision: 'held' }]);
+  expect((await grade(files)).scores).toMatchObject([{ decision: 'held' }]);
 });
 
 test('an archive may contain a missing task', async () => {

@@ -2,8 +2,9 @@ import { UsageError } from '../../support/usage-error.ts';
 import { assignSubmissions, type Warning } from '../roster/assign.ts';
 import { compareTimes, tryParseTime } from '../deadlines/dates.ts';
 import { applyDeadline, type Deadline } from '../deadlines/deadline.ts';
+import { withEarlierExtensions } from '../deadlines/earlier-extensions.ts';
 import type { Attempt } from '../uploads/attempt.ts';
-import { isFromCanvas, mayContainWork, type Download, type Entrant, type RefusedEntry } from '../uploads/download.ts';
+import { mayContainWork, type Download, type Entrant, type RefusedEntry } from '../uploads/download.ts';
 import { extendsName } from '../file-name-key.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
 import { groupBy } from '../../support/group-by.ts';
@@ -53,11 +54,12 @@ export function planClass(
     return applyDeadline(withRefusedNamesakes(withChoices, matched.refused), deadline, {
       extensions: own.flatMap(({ extensions }) => extensions),
       unclearExtensions: own.flatMap(({ unclearExtensions }) => unclearExtensions),
+      earlyExtensions: own.flatMap(({ earlyExtensions }) => earlyExtensions),
+      droppedExtensions: own.flatMap(({ droppedExtensions }) => droppedExtensions),
       unreadCells: own.flatMap(({ unreadCells }) => unreadCells),
       expectsTime,
     });
   });
-  const isCanvas = entrants.some(isFromCanvas);
   const warnings = [
     ...(matched.warnings ?? []),
     ...[...(deadline?.extensions ?? []), ...(deadline?.penalties ?? []), ...choices]
@@ -66,13 +68,6 @@ export function planClass(
         submission,
         text: 'It has an extension, penalty or chosen file of its own, but is no longer in the download. If it was renamed, set that again with --only.',
       })),
-    ...(deadline && !expectsTime && !isCanvas
-      ? [
-          {
-            text: 'No submission times were read, so --due has no effect. Add a roster with a column "Submission Time".',
-          },
-        ]
-      : []),
   ];
   return {
     ...matched,
@@ -103,11 +98,16 @@ function withRefusedNamesakes(entrant: Entrant, refused: readonly RefusedEntry[]
   return doubts.length > 0 ? { ...entrant, holds: doubts } : entrant;
 }
 
-function matchRoster(download: Download, { table, teams }: Roster, deadline: Deadline | undefined): MatchedClass {
+function matchRoster(
+  download: Download,
+  { table, teams, earlierExtensions }: Roster,
+  deadline: Deadline | undefined,
+): MatchedClass {
   if (teams && findColumns(table.header, 'group').length !== 1)
     throw new UsageError('--teams needs a roster with exactly one column called Group, Team or Pair.');
   const { people: listed, warnings: rowWarnings } = readPeople(table);
-  const people = deadline ? withDateReadings(listed, deadline) : listed;
+  const extended = withEarlierExtensions(listed, earlierExtensions);
+  const people = deadline ? withDateReadings(extended, deadline) : extended;
   const assignment = assignSubmissions(download, people, { system: exportingSystem(table), teams });
   const { datesOf, warnings: dateWarnings } = readExtensions(people, deadline);
   const warnings: Warning[] = [

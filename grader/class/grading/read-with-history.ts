@@ -2,7 +2,8 @@ import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { recallEarlierTimes, type Recalled } from '../deadlines/earlier-times.ts';
 import { timedCodeOf, type IsGradedText } from '../deadlines/released-timed-code.ts';
 import { listTimedCode, withCorrections, withEarlierCode } from '../deadlines/timed-code.ts';
-import { fingerprintResult } from '../storage/fingerprint.ts';
+import { sum } from '../../support/sum.ts';
+import { fingerprintResult, fingerprintTaskFiles } from '../storage/fingerprint.ts';
 import { hasSameAuthors, type StoredSubmission, type TimedCode } from '../storage/stored.ts';
 import type { Attempt } from '../uploads/attempt.ts';
 import { isFromCanvas, type Entrant } from '../uploads/download.ts';
@@ -18,6 +19,8 @@ export interface TimedSubmission extends Submission {
   readonly recalled: Recalled | undefined;
   /** Ids of the assigned tasks that have code only in attempts that are left out for being late. */
   readonly lateTasks: readonly string[];
+  readonly hasSharedTime: boolean;
+  readonly taskFiles: Readonly<Record<string, string>>;
 }
 
 interface Context {
@@ -57,6 +60,8 @@ export async function readWithHistory(
         copies: recalled?.copies.filter((copy) => copy.attempt === attempt) ?? [],
         doubts: [],
         others: [],
+        fileCount: 0,
+        taskFiles: [],
       },
   );
   const submission = assembleSubmission(entrant, findings, scope, assigned);
@@ -72,5 +77,23 @@ export async function readWithHistory(
     timedCode,
     recalled,
     lateTasks,
+    hasSharedTime: entrant.isTimeFromRoster === true && isLateTimeShared(found, recalled),
+    taskFiles: fingerprintTaskFiles([...found.values()]),
   };
+}
+
+/**
+ * Whether the course system's time of the last change is late, and may not be the time of some task's file. A time that
+ * the instructor has entered applies to all files.
+ */
+function isLateTimeShared(found: ReadonlyMap<Attempt, Findings>, recalled: Recalled | undefined): boolean {
+  const late = [...found].flatMap(([{ timing, isTimeEntered }, findings]) =>
+    timing?.secondsLate && !isTimeEntered ? findings : [],
+  );
+  if (sum(late.map(({ fileCount }) => fileCount)) < 2) return false;
+  const undated = late
+    .flatMap(({ copies }) => copies)
+    .filter((copy) => isWritten(copy) && !recalled?.copies.some(({ path }) => path === copy.path));
+  // If an earlier run saw the submission, the only task that has changed since is taken for the last change.
+  return new Set(undated.map(({ task }) => task)).size > (recalled ? 1 : 0);
 }

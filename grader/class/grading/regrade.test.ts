@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { describeLostExtensions } from '../deadlines/lost-extensions.ts';
 import { describeMarkChanges, readScoreRows } from '../output/mark-changes.ts';
 import { findOthersDisplaced } from './partial-regrade.ts';
 import { runClass } from '../testing/run-class.ts';
@@ -24,26 +23,4 @@ test('--only accepts its own rename and a late file, but not the loss of another
   const folders = ['Ada King', 'ben', 'ben_final', 'dana', 'eve'];
   const { settings } = await runClass(Object.fromEntries(folders.map((name) => [`${name}/one.ts`, 1])), { people });
   expect(findOthersDisplaced(['Ada King'], settings, first.settings)).toEqual(['Ben Okri', 'Cem Öz']);
-});
-
-test('names a lost extension, even before the student has submitted', async () => {
-  const settingsWith = async (rows: string) =>
-    (await runClass({ 'ada/one.ts': 1 }, { people: `Login,Extension\n${rows}`, due: '2026-12-20' })).settings;
-  const earlier = await settingsWith('ada,1 day\nben,2 days\ncem,2026-12-20');
-  expect(describeLostExtensions(earlier.roster, earlier)).toEqual([]);
-  expect(describeLostExtensions(earlier.roster, await settingsWith('ada,3 days\nben,\ncem,'))).toEqual([
-    expect.stringContaining('gone: ben had "2 days". To restore'),
-  ]);
-});
-
-test.each([
-  ['is unclear', 'Login,Extension\nada,09/11/2026'],
-  ["can't be read", 'Login,Extension\nada,until Monday'],
-  ['has another spelling of the login', 'Login,Extension\nADA,3 days'],
-  ['has only the name, in another order', 'Name,Extension\nKing Ada,3 days'],
-])('an extension is not gone if its row %s', async (_name, roster) => {
-  const settingsWith = async (csv: string) =>
-    (await runClass({ 'ada/one.ts': 1 }, { people: csv, due: '2026-11-06' })).settings;
-  const earlier = await settingsWith('Name,Login,Extension\nAda King,ada,2026-11-09');
-  expect(describeLostExtensions(earlier.roster, await settingsWith(roster))).toEqual([]);
 });

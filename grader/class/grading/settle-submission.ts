@@ -103,7 +103,7 @@ function metadataOf(
 ): Omit<StoredSubmission, 'tasks'> {
   const { senders: _senders, attempts: _attempts, lateWork: _lateWork, ...rest } = entrant;
   const { notes: entrantNotes = [], holds: entrantHolds = [], tooLate, ...identity } = rest;
-  const { attempts, recalled, lateTasks } = submission;
+  const { attempts, recalled, lateTasks, hasSharedTime, taskFiles } = submission;
   const versions = choices.map(({ version }) => version);
   const notes = [
     ...entrantNotes,
@@ -116,16 +116,18 @@ function metadataOf(
   const lifted = submission.unsearched
     .filter((doubt) => isFullMark && choices.every(({ version }) => outweighsUnsearched(version, doubt)))
     .map(({ hold }) => hold);
+  const timeDoubts = recalled ? checkEarlierTimes(recalled, versions) : { holds: [], warnings: [] };
   const holds = [
     ...entrantHolds,
     ...submission.holds.filter((hold) => !lifted.includes(hold)),
     ...choices.flatMap((choice) => choice.holds),
+    ...timeDoubts.holds,
   ];
   const warnings = [
     ...lifted.map(({ why }) => `${why} The files that were read have full points, so they count.`),
     ...submission.warnings.flatMap(({ task, text }) => (solved.includes(task) ? [] : text)),
     ...choices.flatMap((choice) => choice.warnings),
-    ...(recalled ? checkEarlierTimes(recalled, versions) : []),
+    ...timeDoubts.warnings,
   ];
   const uploads = attempts.filter((attempt) =>
     choices.some(({ version: { copy } }) => copy.attempt === attempt && assigned.includes(copy.task.id)),
@@ -141,6 +143,8 @@ function metadataOf(
     ...(warnings.length > 0 && { warnings }),
     uploads: [...new Set(uploads.map(({ name }) => name))],
     ...(attempts.some(({ isLate, timing }) => isLate && timing?.secondsLate == null) && { isMarkedLate: true }),
+    ...(hasSharedTime && { hasSharedTime }),
+    taskFiles,
     // Lets a later run detect that the names, attempts or deadline have changed.
     entrantPrint: fingerprintEntrant(entrant, assigned),
     problem: submission.problem,

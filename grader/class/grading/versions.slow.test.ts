@@ -49,9 +49,12 @@ test.each<[string, Files, string]>([
   expect(await outcomeOf(inFolder(files))).toBe(outcome);
 });
 
+test('a folder and a zip with one name are one submission', async () => {
+  expect(await outcomeOf({ [`ada/${OWN}`]: 9, 'ada.zip': workbookZip(5) })).toBe('9');
+});
+
 test.each<[string, Files, string]>([
   ["Canvas's attachment ids", { 'ada_1_8_one.ts': 5, 'ada_1_9_one-1.ts': 9 }, 'held'],
-  ['a folder and a zip with one name', { [`ada/${OWN}`]: 9, 'ada.zip': workbookZip(5) }, '9'],
   ['times', { [attempt(18, 'w.zip')]: workbookZip(9), [attempt(19, 'final.ts')]: 5 }, '5'],
   ['a later starter', { [attempt(18, 'one.ts')]: 9, [attempt(19, 'one.ts')]: STARTER }, '9'],
   ['a late change', { [attempt(18, 'one.ts')]: 5, [attempt(21, 'one.ts')]: 10 }, '9'],

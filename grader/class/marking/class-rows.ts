@@ -3,7 +3,7 @@ import { decide, type Decision, type GradebookCell, type StudentFacts } from './
 import { mayContainWork } from '../uploads/download.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { holds } from './holds.ts';
-import { findManualMark } from './manual-marks.ts';
+import { findDisplacedMarks, findManualMark, identifiersOf, mayBelongTo } from './manual-marks.ts';
 import type { TotalChange } from './total-change.ts';
 import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
@@ -28,20 +28,36 @@ interface Scale {
 
 /** Returns the marked rows, then those without a mark, then the pending ones. */
 export function classRows(
-  { members = [], refused, deadline, manualMarks = [] }: ClassSettings,
+  { members = [], refused, deadline, manualMarks = [], submissions: ids }: ClassSettings,
   submissions: readonly StoredSubmission[],
   pendingIds: readonly string[],
   { cellOf, total, totalChangeOf }: Scale,
 ): readonly ClassRow[] {
+  const displaced = findDisplacedMarks(manualMarks, members, ids);
   const rowOf = (label: string, facts: Pick<StudentFacts, 'member' | 'submission' | 'holds'>): ClassRow => {
     const { member } = facts;
     const manual = findManualMark(manualMarks, members, member, member ? member.submission : label);
     const totalChange = manual && totalChangeOf(manual);
+    const { submission } = facts;
+    const names = [
+      label,
+      ...(member ? identifiersOf(member) : []),
+      ...(typeof submission === 'object' && 'name' in submission ? [submission.name ?? ''] : []),
+    ];
+    const doubts = displaced.filter((mark) => mayBelongTo(mark, names)).map(({ name }) => holds.displacedMark(name));
     return {
       label,
       member,
       isPending: facts.submission === 'pending' && !manual,
-      decision: decide({ ...facts, deadline, total, cell: member && cellOf?.(member), manual, totalChange }),
+      decision: decide({
+        ...facts,
+        holds: [...(facts.holds ?? []), ...doubts],
+        deadline,
+        total,
+        cell: member && cellOf?.(member),
+        manual,
+        totalChange,
+      }),
     };
   };
   const authors = groupBy(members, ({ submission }) => [submission ?? '']);
@@ -62,6 +78,13 @@ export function classRows(
     ...rows.filter(({ decision }) => decision.kind !== 'marked').sort((a, b) => compareTexts(a.label, b.label)),
     ...pendingIds.flatMap((id) => authorsOf(id).map((member) => rowOf(id, { member, submission: 'pending' }))),
   ];
+}
+
+/** Of the authors of one submission, returns those with a mark set by hand, unless all have the same mark and reason. */
+export function findPersonalMarks(authors: readonly ClassRow[]): readonly ClassRow[] {
+  const manualOf = ({ decision }: ClassRow): string | undefined =>
+    decision.kind === 'marked' && decision.manual ? `${decision.points} ${decision.manual.reason}` : undefined;
+  return new Set(authors.map(manualOf)).size > 1 ? authors.filter((row) => manualOf(row) !== undefined) : [];
 }
 
 /** Names a row in a message for the instructor. */

@@ -1,6 +1,7 @@
 import type { Deadline } from '../deadlines/deadline.ts';
 import { holds, withoutDuplicates, type Hold } from './holds.ts';
 import { findMachineDoubts } from './machine-doubts.ts';
+import { findTimeDoubts } from './time-doubts.ts';
 import type { TotalChange } from './total-change.ts';
 import { markOf, roundPoints, timingOf, type Mark } from './marks.ts';
 import type { ManualMark, Member } from '../storage/settings.ts';
@@ -72,7 +73,9 @@ export function decide({
   }
   if (submission === 'pending') return { kind: 'held', holds: [holds.pending()] };
   const isAbsent = 'absence' in submission;
-  const own = isAbsent ? [] : [...(submission.holds ?? []), ...findMachineDoubts(submission)];
+  const own = isAbsent
+    ? []
+    : [...(submission.holds ?? []), ...findTimeDoubts(submission, deadline), ...findMachineDoubts(submission)];
   const doubts = withoutDuplicates([...others, ...(member?.holds ?? []), ...own]);
   if (doubts.length > 0) return { kind: 'held', holds: doubts };
   if (isAbsent) return { kind: 'nothing submitted', why: submission.absence };

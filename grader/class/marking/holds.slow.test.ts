@@ -191,13 +191,3 @@ test.each<[string, Files, RegExp]>([
 ])('checks a mark with %s', async (_, files, warning) => {
   expect(await gradeAda(files)).toMatchObject({ held: '', warnings: expect.stringMatching(warning) as string });
 });
-
-test('work that Canvas marks as late is listed for checking if there is a deadline', async () => {
-  const files = { 'ada_LATE_1_8_one.ts': 5, 'ben_2_9_one.ts': 6 };
-  const { scores } = await runClass(files, { due: deadline.due });
-  expect(scores.map(({ points, remark }) => [points, remark?.includes('--due was not applied')])).toEqual([
-    ['5', true],
-    ['6', false],
-  ]);
-  expect((await runClass(files)).warnings).toBe('');
-});

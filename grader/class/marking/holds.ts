@@ -43,6 +43,10 @@ export const holds = {
     why: `${list(names)} may be another submission of the same student.`,
     remedy: 'Keep the one that counts, in a folder or zip with their name, or add its author to the roster.',
   }),
+  teamAcrossSections: (submission: string, sections: readonly string[]): Hold => ({
+    why: `The team of ${submission} has several members in each of the sections ${list(sections)}, who may be different teams.`,
+    remedy: 'Give each team its own name on the roster. If it is one team, give its members the same section.',
+  }),
   anonymous: (): Hold => ({
     why: 'Canvas hides who handed in what, and imports no marks while an assignment is anonymous.',
     remedy: 'Turn off anonymous grading, and download the submissions and the gradebook again.',
@@ -105,6 +109,36 @@ export const holds = {
     remedy: ENTER_TIME,
   }),
   missingTime: (): Hold => ({ why: 'The submission time is missing.', remedy: ENTER_TIME }),
+  noTimes: (): Hold => ({
+    why: "Neither the download nor a roster has submission times, so --due can't be applied.",
+    remedy:
+      'If all work is punctual, repeat the command with --due none. Otherwise add a roster with a column "Submission Time".',
+  }),
+  lateWithoutTime: (): Hold => ({
+    why: "Canvas marks the work as LATE, but doesn't say when it came.",
+    remedy:
+      'Enter the time like 2026-12-20 18:00 in a roster column "Submission Time". To leave all penalties to Canvas, repeat the command with --late-penalty 0.',
+  }),
+  sharedTime: (): Hold => ({
+    why: 'The work is late, but the roster has one time for several files, and some may have come earlier.',
+    remedy: `To give all files that time, repeat the command with --all-late. If some came earlier, ${SET_MARK}`,
+  }),
+  changedAtSameTime: (isPunctual: boolean): Hold => ({
+    why: `The code has changed since an earlier run, but its submission time has not, so it may be ${isPunctual ? 'late' : 'later than it seems'}.`,
+    remedy: `Download the roster again, and pass --people. If you changed the code yourself, ${isPunctual ? 'add --only <student> --late-penalty 0.' : SET_MARK}`,
+  }),
+  runsLaterCode: (task: string): Hold => ({
+    why: `${task} was handed in earlier, but runs code that came late.`,
+    remedy: `Waive the penalty with --only and --late-penalty 0, or ${SET_MARK}`,
+  }),
+  similarEarlierFile: (task: string, when: string): Hold => ({
+    why: `${task} is late, but may differ only in comments from the file that was handed in ${when}.`,
+    remedy: `Waive the penalty with --only and --late-penalty 0, or ${SET_MARK}`,
+  }),
+  uncheckedTime: (): Hold => ({
+    why: 'An earlier version of the grader gave this mark, although it may not have known the time of each file.',
+    remedy: 'Run the command for the whole class.',
+  }),
   timeContradictsLate: (text: string): Hold => ({
     why: `Canvas marks the work as LATE, but the submission time \`${text}\` is not after the deadline.`,
     remedy:
@@ -123,6 +157,14 @@ export const holds = {
     why: `The work is late, but \`${text}\` in the column "${heading}" may be an extension.`,
     remedy:
       'Clear that cell. If it is an extension, enter it in a column "Extension", like 2026-12-22 18:00 or 2 days.',
+  }),
+  earlyExtension: ({ text }: RosterCell): Hold => ({
+    why: `The work is late, and its extension \`${text}\` ends before the class's deadline.`,
+    remedy: 'Correct that cell, or clear it.',
+  }),
+  droppedExtension: ({ text }: RosterCell): Hold => ({
+    why: `The work is late, and the extension \`${text}\` of an earlier roster is gone.`,
+    remedy: 'Enter it in a roster column "Extension", or write none there to withdraw it.',
   }),
   lostEarlierFile: (task: string, when: string): Hold => ({
     why: `The file for ${task} that was handed in ${when} is no longer in the download, and no later one counts.`,
@@ -151,6 +193,10 @@ export const holds = {
   changedTotal: (name: string, change: TotalChange): Hold => ({
     why: describeTotalChange(name, change),
     remedy: `Set it again with --only "${name}" --mark <number> --reason <text>, or withdraw it with --mark none.`,
+  }),
+  displacedMark: (name: string): Hold => ({
+    why: `The mark that you set for ${name} no longer fits exactly one student, and may be this one's.`,
+    remedy: `Withdraw it with --only "${name}" --mark none, and set it again.`,
   }),
   untested: (): Hold => ({
     why: 'The tests could not be run.',

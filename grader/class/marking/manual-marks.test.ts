@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { resolveManualMarks } from '../../cli/commands/class/class-marks.ts';
+import { readOutputFiles } from '../testing/fake-class.ts';
 import { runClass } from '../testing/run-class.ts';
 
 const canvas = (maximum: number) =>
@@ -22,11 +22,42 @@ test.each([
   expect(gradebook?.csv).toContain(',9.5\r\n');
 });
 
-test("a team's feedback says whose mark was set, on the gradebook's current scale", async () => {
-  const { out } = await runClass(files, { people: canvas(100), manualMarks: set('ada', '9.5') });
-  expect(readFileSync(join(out, 'students/red/report.html'), 'utf8')).toMatch(
-    /mark of Ada King to 95 of 100\. Reason: An oral exam\.[^]*other authors[^]*Your mark is 40 of 100/,
+async function teamFeedback(manualMarks: ReturnType<typeof set>) {
+  const { out, warnings } = await runClass(files, { people: canvas(100), manualMarks, format: 'markdown,gradescope' });
+  return { reports: readOutputFiles(join(out, 'students/red')), warnings };
+}
+
+test("a team's feedback is the same whether or not one member's mark was set", async () => {
+  const [plain, { reports, warnings }] = [await teamFeedback([]), await teamFeedback(set('ada', '9.5'))];
+  const { 'gradescope.json': score, ...pages } = plain.reports;
+  expect(JSON.parse(score ?? '')).toMatchObject({ score: 8 });
+  expect(reports).toEqual(pages);
+  expect(reports['markdown.md']).toContain("Your team's mark is 40 of 100");
+  expect(warnings).toContain('leaves out the mark and reason of Ada King');
+});
+
+test("a team's feedback has a mark that was set only if all members have it", async () => {
+  const { reports, warnings } = await teamFeedback(set('red', '9.5'));
+  expect([reports['markdown.md'], warnings]).toEqual([expect.stringContaining('95 of 100. Reason: An oral exam.'), '']);
+  const different = await teamFeedback(set('ben', '7', set('red', '9.5')));
+  expect(Object.values(different.reports).join()).not.toMatch(/oral exam|\d+ of 100/);
+});
+
+test("without a roster, one author's name doesn't set a team's mark", () => {
+  const team = { selected: ['submission_7'], teams: ['submission_7'], total: 20, isAppeal: false };
+  expect(() => resolveManualMarks({ only: 'Ada King', mark: '3', reason: 'Ill.' }, [], team)).toThrow(
+    'several authors',
   );
+  expect(resolveManualMarks({ only: 'submission_7', mark: '3', reason: 'Read.' }, [], team)).toHaveLength(1);
+});
+
+test("the tests' mark doesn't replace one that was set, if the student's id changes", async () => {
+  const people = canvas(10).replace('King,1,', 'King,11,');
+  const { marks, held, settings: changed } = await runClass(files, { people, manualMarks: set('ada', '0') });
+  expect([marks, held]).toEqual([['Ada King=', 'Ben Okri=8', 'Cem Öz='], expect.stringContaining('no longer fits')]);
+  const again = { only: 'Ada King', mark: '0', reason: 'Copied.' };
+  const manualMarks = resolveManualMarks(again, set('ada', '0'), { ...context, ...changed });
+  expect(manualMarks).toMatchObject([{ owner: { person: '11' } }]);
 });
 
 test('a mark settles a hold, and is in points without a gradebook', async () => {

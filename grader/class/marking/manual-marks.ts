@@ -30,6 +30,25 @@ export function findManualMark(
   );
 }
 
+/** Returns the marks that apply to nobody, because the roster or the download has changed. */
+export function findDisplacedMarks(
+  marks: readonly ManualMark[],
+  members: readonly Member[],
+  submissions: readonly string[],
+): readonly ManualMark[] {
+  return marks.filter(
+    (mark) =>
+      members.filter((member) => isOwnedBy(mark, member, null)).length !== 1 &&
+      !submissions.some((id) => isOwnedBy(mark, undefined, id)),
+  );
+}
+
+/** Whether a displaced mark was set for one of these names or ids. */
+export function mayBelongTo({ owner, name }: ManualMark, names: readonly string[]): boolean {
+  const keys = [name, 'person' in owner ? owner.person : owner.submission].map(fileNameKey);
+  return names.some((one) => keys.includes(fileNameKey(one)));
+}
+
 /** Returns each author's manual mark, if any. A submission that belongs to nobody on the roster has one author. */
 export function manualMarksOf(
   { manualMarks = [], members = [] }: ClassSettings,

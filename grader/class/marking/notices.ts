@@ -1,15 +1,13 @@
 import { shortId } from '../../workbook/task-id.ts';
-import { latePenaltyOf } from '../deadlines/deadline.ts';
-import { hasChangedAtSameTime } from '../deadlines/timed-code.ts';
 import type { Warning } from '../roster/assign.ts';
-import { describeRow, type ClassRow } from './class-rows.ts';
+import { describeRow, findPersonalMarks, type ClassRow } from './class-rows.ts';
 import { describeGrader } from '../storage/grader-version.ts';
 import { groupBy } from '../../support/group-by.ts';
 import type { Hold } from './holds.ts';
-import { isOwnedBy } from './manual-marks.ts';
+import { findDisplacedMarks } from './manual-marks.ts';
 import { describeTotalChange } from './total-change.ts';
 import { totalOf } from './mark-totals.ts';
-import { markOf, timingOf } from './marks.ts';
+import { markOf } from './marks.ts';
 import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 
@@ -27,10 +25,6 @@ export interface WarningGroup {
 }
 
 const NO_CODE = 'Something was handed in, but no code that can be graded. Look at it before you enter a zero.';
-const MARKED_LATE =
-  'Canvas marks it as LATE, but gives no time, so --due was not applied and it is graded in full. Use Canvas\'s late policy, or enter the time in a column "Submission Time".';
-const CHANGED_AT_SAME_TIME =
-  'The code has changed since an earlier run, but its submission time has not, so it may be later than it seems. Unless you changed it yourself, download the submissions and the roster again, and pass --people.';
 
 /** Leaves out the submissions that only wait to be graded. */
 export function groupHolds(rows: readonly ClassRow[]): readonly HoldGroup[] {
@@ -51,7 +45,7 @@ export function groupWarnings(warnings: readonly Warning[]): readonly WarningGro
 
 /** Returns the warnings about the roster and the download, followed by those about graded submissions. */
 export function collectWarnings(
-  { warnings = [], deadline, manualMarks = [], members = [], submissions }: ClassSettings,
+  { warnings = [], manualMarks = [], members = [], submissions }: ClassSettings,
   rows: readonly ClassRow[],
 ): readonly Warning[] {
   const decided = rows.flatMap(({ submission, decision }) =>
@@ -62,16 +56,13 @@ export function collectWarnings(
     ...warnings,
     ...checkManualMarks(manualMarks, members, submissions, rows),
     ...rows.flatMap(checkManualTotal),
+    ...checkSharedReports(rows),
     ...[...new Set(decided)].flatMap((submission) => {
-      const { id, problem, tooLate, isMarkedLate } = submission;
-      const isUnpenalized = deadline && deadline.latePenalty !== 0 && isMarkedLate && !timingOf(submission);
-      const isTimeRelevant = deadline !== undefined && latePenaltyOf(id, deadline) !== 0;
+      const { id, problem, tooLate } = submission;
       return [
-        ...(isTimeRelevant && hasChangedAtSameTime(submission) ? [CHANGED_AT_SAME_TIME] : []),
         ...(submission.warnings ?? []),
         ...(problem !== null && !tooLate ? [NO_CODE] : []),
         ...describeZeros(submission),
-        ...(problem === null && isUnpenalized ? [MARKED_LATE] : []),
       ].map((text) => ({ submission: id, text }));
     }),
   ];
@@ -110,21 +101,26 @@ function checkManualMarks(
   submissions: readonly string[],
   rows: readonly ClassRow[],
 ): readonly Warning[] {
-  const hasOwner = (mark: ManualMark): boolean =>
-    members.filter((member) => isOwnedBy(mark, member, null)).length === 1 ||
-    submissions.some((id) => isOwnedBy(mark, undefined, id));
   return [
-    ...marks
-      .filter((mark) => !hasOwner(mark))
-      .map(({ name }) => ({
-        text: `The mark that you set for ${name} is not used, because it no longer fits exactly one student. Withdraw it with --only "${name}" --mark none, and set it again.`,
-      })),
+    ...findDisplacedMarks(marks, members, submissions).map(({ name }) => ({
+      text: `The mark that you set for ${name} is not used, because it no longer fits exactly one student. Withdraw it with --only "${name}" --mark none, and set it again.`,
+    })),
     ...rows.flatMap(({ submission, decision }) =>
       submission && decision.kind === 'marked' && decision.manual && markOf(submission).points > decision.points
         ? { submission: submission.id, text: 'The tests give more than the mark that you set, which still counts.' }
         : [],
     ),
   ];
+}
+
+/** Names the marks that no report shows. */
+function checkSharedReports(rows: readonly ClassRow[]): readonly Warning[] {
+  return [...groupBy(rows, ({ submission }) => (submission ? [submission.id] : []))].flatMap(([submission, authors]) =>
+    findPersonalMarks(authors).map((row) => ({
+      submission,
+      text: `The team shares one report, so it leaves out the mark and reason of ${describeRow(row)}. Send the reason yourself.`,
+    })),
+  );
 }
 
 /** Warns of a manual mark that counts although its total has changed, or may have. */

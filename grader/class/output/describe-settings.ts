@@ -2,6 +2,7 @@ import type { Task } from '../../results/model.ts';
 import { plural } from '../../support/plural.ts';
 import { withoutElectives, isElective, shortId } from '../../workbook/task-id.ts';
 import { describeDeadline } from '../deadlines/deadline.ts';
+import { sortAndTruncate } from '../list-names.ts';
 import { formatManualMark, manualMarksOf } from '../marking/manual-marks.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from '../roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../storage/settings.ts';
@@ -18,6 +19,7 @@ export function describeSettings({
   return [
     ...(deadline ? describeDeadline(deadline) : []),
     ...(roster ? [describeRoster(roster, members.length)] : []),
+    ...describeKeptExtensions(roster),
     ...(takesBest ? ['Of versions in no known order, the best counts.'] : []),
     ...choices.map(({ task, path }) => `Chosen for ${shortId(task)}: ${path}.`),
     ...manualMarks.map((one) => `Set by hand for ${one.name}: ${formatManualMark(one)}. Reason: ${one.reason}`),
@@ -26,7 +28,7 @@ export function describeSettings({
 
 /** Leaves out what the instructor has set for other submissions than these. */
 export function withoutOthersOverrides(settings: ClassSettings, ids: readonly string[]): ClassSettings {
-  const { deadline, choices } = settings;
+  const { deadline, choices, roster } = settings;
   const isOwn = ({ submission }: { readonly submission: string }): boolean => ids.includes(submission);
   return {
     ...settings,
@@ -35,9 +37,18 @@ export function withoutOthersOverrides(settings: ClassSettings, ids: readonly st
       extensions: deadline.extensions.filter(isOwn),
       penalties: deadline.penalties?.filter(isOwn) ?? [],
     },
+    roster: roster && { ...roster, earlierExtensions: [] },
     choices: choices?.filter(isOwn),
     manualMarks: [...new Set(ids.flatMap((id) => manualMarksOf(settings, id)))].filter((mark) => mark !== undefined),
   };
+}
+
+function describeKeptExtensions(roster: Roster | undefined): readonly string[] {
+  const kept = (roster?.earlierExtensions ?? []).filter(({ isCleared }) => !isCleared);
+  const list = sortAndTruncate(kept.map(({ name, ids, text }) => `${name || ids[0]} (${text})`)).join(', ');
+  return list
+    ? [`Extensions kept from an earlier roster: ${list}. To withdraw one, write none in a column "Extension".`]
+    : [];
 }
 
 function describeRoster({ table: { header }, teams }: Roster, size: number): string {
@@ -69,6 +80,7 @@ export function appealOptions(settings: ClassSettings, workbookTasks: readonly T
     ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
     ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
     ...(deadline?.graceMinutes ? [`--grace ${deadline.graceMinutes}m`] : []),
+    ...(deadline?.isAllLate ? ['--all-late'] : []),
     ...(takesBest ? ['--take-best'] : []),
     '--settings <this folder>',
   ].join(' ');

@@ -1,5 +1,6 @@
 import { readdir, rm, rmdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import glob from 'fast-glob';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { formats, type Format } from '../../report/formats/formats.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -8,7 +9,7 @@ import { renderFeedback, type Addressee, type PageFormat } from '../../report/ht
 import type { Task } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { ClassResults } from '../marking/class-results.ts';
-import { describeRow, type ClassRow } from '../marking/class-rows.ts';
+import { findPersonalMarks, type ClassRow } from '../marking/class-rows.ts';
 import { formatLateness } from '../deadlines/deadline.ts';
 import type { MarkedDecision } from '../marking/decision.ts';
 import { groupBy } from '../../support/group-by.ts';
@@ -17,12 +18,15 @@ import { roundPoints } from '../marking/marks.ts';
 import { putFile } from '../storage/put-file.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 import { missingTaskNotes, toRunResults } from './missing-task-feedback.ts';
+import { platformMarkOf } from './platform-mark.ts';
 import { textFeedback } from './text-feedback.ts';
 
 export const FEEDBACK_ZIP = 'upload/feedback.zip';
 export const REPORT = 'report.html';
 /** A fixed local time gives the same bytes on every run and in every zone. */
 const ZIP_TIME = '2000-01-01T12:00:00';
+const OWN_MARKS = "Each member's own mark is in the gradebook.";
+const NOT_ENTERED = 'This result was not entered in the gradebook, where you are excused or your mark is locked.';
 
 /**
  * Writes each submission's reports to `students/<id>/`, and a zip of them for bulk upload to the course system. Every
@@ -42,19 +46,21 @@ export async function writeFeedback(
     if (error) throw error;
     chunks.push(chunk);
   });
+  const earlierFiles = await listReportNames(out);
+  const usedFormats = formats.filter((one) => requestedFormats.includes(one) || earlierFiles.has(fileName(one)));
   for (const submission of submissions) {
-    const { id, tasks } = submission;
+    const { id } = submission;
     const folder = join(out, 'students', id);
     const result = toRunResults(submission, countedTasks);
     const addressee = addresseeOf(submission, rows.get(id) ?? [], countedTasks);
     const render = (format: PageFormat): Promise<string> => renderFeedback(format, result, root, addressee);
     const page = await render('html');
     await putFile(join(folder, REPORT), page);
-    const existing = await readdir(folder);
-    for (const format of formats.filter((one) => requestedFormats.includes(one) || existing.includes(fileName(one)))) {
+    const mark = platformMarkOf(rows.get(id) ?? [], countedTasks);
+    for (const format of usedFormats) {
       const file = join(folder, fileName(format));
       if (format.name === 'markdown') await putFile(file, await render('markdown'));
-      else await putFile(file, tasks.length === 0 ? null : await format.write({ result, root }));
+      else await putFile(file, mark && (await format.write({ result, root, mark })));
     }
     const upload = uploads.get(id);
     if (upload?.endsWith('.zip')) addToZip(zip, upload, zipSync({ [REPORT]: Buffer.from(page) }, { mtime: ZIP_TIME }));
@@ -65,6 +71,11 @@ export async function writeFeedback(
   zip.end();
   await putFile(join(out, FEEDBACK_ZIP), isEmpty ? null : Buffer.concat(chunks));
   await removeOtherReports(out, new Set(submissions.map(({ id }) => id)));
+}
+
+/** A format that any student got before is written for all, including those whose mark was held then. */
+async function listReportNames(out: string): Promise<ReadonlySet<string>> {
+  return new Set((await glob('students/*/*', { cwd: out })).map((path) => basename(path)));
 }
 
 function rowsBySubmission({ rows }: ClassResults): ReadonlyMap<string, readonly ClassRow[]> {
@@ -90,56 +101,53 @@ function addToZip(zip: Zip, name: string, contents: Uint8Array): void {
   entry.push(contents, true);
 }
 
-/** Returns the student's name and the personal remarks to show in their report. */
+/** Returns the name and the remarks to show in a report. Those of a team's report apply to all its authors. */
 function addresseeOf(
   submission: StoredSubmission,
-  rows: readonly ClassRow[],
+  authors: readonly ClassRow[],
   countedTasks: readonly Task[],
 ): Addressee {
-  const { id, name = id, notes = [] } = submission;
-  const byTests = rows.filter(({ decision }) => !('manual' in decision));
-  const lines = [
-    ...rows.flatMap((row) => describeManualMark(row, rows.length > 1)),
-    ...(byTests.length > 0 && byTests.length < rows.length ? ['For the other authors:'] : []),
-    ...(byTests.length > 0 ? [...describeDecisions(submission, byTests), ...latenessNotes(submission), ...notes] : []),
-    ...(byTests.length === 0 && submission.tasks.length > 0 ? ["That mark replaces the tests' points below."] : []),
-    ...missingTaskNotes(submission, countedTasks),
-  ];
+  const { id, name = id } = submission;
+  const lines = [...describeOutcome(submission, authors), ...missingTaskNotes(submission, countedTasks)];
   return { name: escapeText(name), notes: lines.map(escapeText) };
 }
 
-function describeManualMark(row: ClassRow, isShared: boolean): readonly string[] {
-  const { decision } = row;
-  if (decision.kind !== 'marked' || !decision.manual) return [];
-  const { manual, entry } = decision;
-  const mark = formatManualMark(entry ?? manual);
+function describeOutcome(submission: StoredSubmission, authors: readonly ClassRow[]): readonly string[] {
+  const personal = findPersonalMarks(authors);
+  const decisions = authors.filter((row) => !personal.includes(row)).map(({ decision }) => decision);
+  const isShared = authors.length > 1;
+  const [decision] = decisions;
+  if (!decision) return [OWN_MARKS];
+  const remarks = [...latenessNotes(submission), ...(submission.notes ?? [])];
+  // The reason for a hold may name other students.
+  if (decision.kind === 'held' || decisions.some(({ kind }) => kind === 'held'))
+    return ['There is no mark yet: your instructor has to check something about this submission first.', ...remarks];
+  if (decision.kind === 'nothing submitted') {
+    const { tooLate } = submission;
+    const why = tooLate ? `it was submitted at ${tooLate.submitted}, after the due date.` : decision.why;
+    return [`Not graded: ${why}`, ...remarks];
+  }
+  const isExempt = !isShared && decision.entry?.isExcusedOrLocked;
+  if (decision.manual)
+    return [
+      `Your instructor set your mark to ${formatManualMark(decision.entry ?? decision.manual)}. Reason: ${decision.manual.reason}`,
+      ...(isExempt ? [NOT_ENTERED] : []),
+      ...(submission.tasks.length > 0 ? ["That mark replaces the tests' points below."] : []),
+    ];
+  if (isExempt) return [NOT_ENTERED, ...remarks];
+  // Every team's report has these words, so that they don't show which teams have an exception.
   return [
-    `Your instructor set ${isShared ? `the mark of ${describeRow(row)}` : 'your mark'} to ${mark}. Reason: ${manual.reason}`,
-    ...(entry?.isExcusedOrLocked ? describeMark(decision) : []),
+    isShared ? `${describeMark("Your team's mark", decision)} ${OWN_MARKS}` : describeMark('Your mark', decision),
+    ...remarks,
   ];
 }
 
-/** The authors of a submission have the same points, but one of them may be held or excused. */
-function describeDecisions({ tooLate }: StoredSubmission, rows: readonly ClassRow[]): readonly string[] {
-  const decisions = rows.map(({ decision }) => decision);
-  // The reason for a hold may name other students.
-  if (decisions.some(({ kind }) => kind === 'held'))
-    return ['There is no mark yet: your instructor has to check something about this submission first.'];
-  const decision = decisions.find((one) => one.kind === 'marked' && !one.entry?.isExcusedOrLocked) ?? decisions[0];
-  if (decision?.kind === 'marked') return describeMark(decision);
-  if (tooLate) return [`Not graded: it was submitted at ${tooLate.submitted}, after the due date.`];
-  return decision?.kind === 'nothing submitted' ? [`Not graded: ${decision.why}`] : [];
-}
-
-function describeMark({ points, rawPoints, entry }: MarkedDecision): readonly string[] {
+function describeMark(subject: string, { points, rawPoints, entry }: MarkedDecision): string {
   const penalty = points === rawPoints ? '' : `, and the late penalty leaves ${points}`;
-  if (!entry)
-    return [`Your mark is ${plural(points, 'point')}.${penalty && ` The tests gave ${rawPoints}${penalty}.`}`];
-  if (entry.isExcusedOrLocked)
-    return ['This result was not entered in the gradebook, where you are excused or your mark is locked.'];
+  if (!entry) return `${subject} is ${plural(points, 'point')}.${penalty && ` The tests gave ${rawPoints}${penalty}.`}`;
   const mark = `${entry.mark} of ${entry.maximum}`;
   const steps = penalty + (entry.total === entry.maximum ? '' : `, which is ${mark} in the gradebook`);
-  return [`Your mark is ${mark}.${steps && ` The tests gave ${rawPoints} of ${entry.total} points${steps}.`}`];
+  return `${subject} is ${mark}.${steps && ` The tests gave ${rawPoints} of ${entry.total} points${steps}.`}`;
 }
 
 /** A sentence for each task that was graded although it was late. */

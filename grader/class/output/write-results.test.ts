@@ -94,7 +94,7 @@ test('no report is left over from an earlier run', async () => {
     'ben/report.html',
     'dan/mine.txt',
   ]);
-  expect(JSON.parse(ben)).toMatchObject({ score: 0 });
+  expect(JSON.parse(ben)).toMatchObject({ score: 3 });
   for (const file of ['ada/markdown.md', 'ada/report.html']) {
     expect(files[file]).toMatch(/Feedback for ada[^]*Not graded: .*essay/);
     expect(files[file]).not.toMatch(/\d of \d+ points/);

@@ -1,3 +1,4 @@
+import { groupBy } from '../../support/group-by.ts';
 import { mayContainWork, stemOf, type Download, type RefusedEntry } from '../uploads/download.ts';
 import { extendsName } from '../file-name-key.ts';
 import { sortAndTruncate } from '../list-names.ts';
@@ -64,6 +65,7 @@ export function assignSubmissions(
   );
   const claims = new Map<Person, Claim[]>(people.map((person) => [person, []]));
   const warnings: Warning[] = [];
+  const teamDoubts = new Map<Person, Hold>();
   const found = entrants.flatMap(({ id, senders }) =>
     senders
       .filter((sender) => !isAnonymous(sender))
@@ -74,11 +76,16 @@ export function assignSubmissions(
     const claimed = claimsOf(sender, index, teams);
     for (const [person, claim] of claimed) claims.get(person)?.push(claim);
     if (warning !== undefined) warnings.push({ submission, text: warning });
-    const sections = [...new Set(claimed.map(([{ section }]) => section))].filter(Boolean);
-    if (kind !== 'conflict' && sender.team === undefined && sections.length > 1)
+    const sections = groupBy(claimed, ([{ section }]) => [section]);
+    if (kind === 'conflict' || sender.team !== undefined || sections.size < 2) continue;
+    // Sections that number their teams separately have a whole team of that name each.
+    const withTeam = [...sections].flatMap(([section, members]) => (members.length > 1 ? section : []));
+    if (withTeam.length > 1)
+      for (const [person] of claimed) teamDoubts.set(person, holds.teamAcrossSections(submission, withTeam));
+    else
       warnings.push({
         submission,
-        text: `It counts for students of sections ${sortAndTruncate(sections).join(', ')}. If they are different teams, give each its own name.`,
+        text: `It counts for students of sections ${sortAndTruncate([...sections.keys()]).join(', ')}. If they are different teams, give each its own name.`,
       });
   }
 
@@ -100,7 +107,9 @@ export function assignSubmissions(
   const outcomes = [...claims].map(([person, personClaims]) => {
     const files = refusals.filter((one) => one.person === person).map(({ file }) => file);
     const mentioning = mentions.filter((one) => one.people.includes(person)).map(({ id }) => id);
-    return { person, ...outcomeOf(person, personClaims, { refusals: files, unknown, mentioning, isAnonymousClass }) };
+    const outcome = outcomeOf(person, personClaims, { refusals: files, unknown, mentioning, isAnonymousClass });
+    const doubt = teamDoubts.get(person);
+    return { person, ...outcome, ...(doubt && { holds: [...(outcome.holds ?? []), doubt] }) };
   });
   const teammates = new Map(found.flatMap(({ submission, team }) => (team ? [[submission, index.byGroup(team)]] : [])));
   const isMentioned = (file: RefusedEntry): boolean =>

@@ -50,7 +50,12 @@ export function createIdentifier(
         : identifyByLabel(index, sender, prefixes.get(String(sender.system)) ?? new Map());
     if (findByIds(index, sender).length > 0) return { evidence: 'the id', ...found };
     const isDoubtful = found.people.some(({ name }) => haveOtherAccents(name, sender.name));
-    return isDoubtful ? asGuess(found, 'a name with other accents') : found;
+    if (!isDoubtful || found.kind === 'conflict') return found;
+    return {
+      kind: 'conflict',
+      people: found.people,
+      warning: `\`${sender.name}\` has other accents than ${describeAll(found.people)}. Correct the roster or the submission's name.`,
+    };
   };
 }
 

@@ -28,6 +28,10 @@ export interface Person {
   readonly groupCells: readonly string[];
   readonly section: string;
   readonly extensions: readonly RosterCell[];
+  /** An extension's cell says `none` or `0`. */
+  readonly hasNoExtension: boolean;
+  /** Extensions of an earlier roster that may or may not have been withdrawn. */
+  readonly droppedExtensions: readonly RosterCell[];
   /** Cells of unknown meaning that may be an extension or a submission time. */
   readonly unreadCells: readonly RosterCell[];
   /** The course system's submission times, unparsed; at most one for each row. */
@@ -48,6 +52,7 @@ const NO_GROUP =
 /** The date in a Moodle status such as "Extension granted until: …", in each supported language. */
 const GRANTED_UNTIL =
   /(?:exten|verläng|prolong|prórroga|amplia)\D*?(?:until|bis|jusqu.au|hasta(?: el)?) ?:? (.+?)(?: -|$)/i;
+const NO_EXTENSION = /^(?:0|no|none)$/i;
 const DRAFT = /^(?:Draft|Entwurf|Brouillon|Borrador)/i;
 const NO_SUBMISSION =
   /^(?:No submission|Not submitted|Missing|Keine Abgabe|Pas de travail remis|Aucun|Sin entrega|No entregado)/i;
@@ -120,6 +125,7 @@ function mergeRows(first: Person, second: Person): Person {
     groups: [...new Set([...first.groups, ...second.groups])],
     groupCells: [...new Set([...first.groupCells, ...second.groupCells])],
     extensions: [...first.extensions, ...second.extensions],
+    hasNoExtension: first.hasNoExtension || second.hasNoExtension,
     unreadCells: [...first.unreadCells, ...second.unreadCells],
     isListedAsAbsent: first.isListedAsAbsent && second.isListedAsAbsent,
     submitted: [...new Map([...first.submitted, ...second.submitted].map((cell) => [cell.text, cell])).values()],
@@ -150,6 +156,8 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
       groupCells: cells('group'),
       section: cell('section'),
       extensions: [...filled(columnsOf('extension')).flatMap(readExtensionCell), ...statuses.flatMap(readGrantedUntil)],
+      hasNoExtension: cells('extension').some((text) => NO_EXTENSION.test(text)),
+      droppedExtensions: [],
       unreadCells: [
         ...filled(unknownColumns).filter((one) => looksLikeDate(one.text) || looksLikeExtension(one)),
         ...statuses.filter(({ text }) => !GRANTED_UNTIL.test(text) && looksLikeDate(text)),
@@ -168,6 +176,11 @@ export function isInstructorTimeColumn({ heading }: RosterCell): boolean {
   return nameKey(heading) === 'submissiontime';
 }
 
+/** Unlike a column of due dates, which a course system fills in for everybody, this one has only exceptions. */
+export function isExtensionColumn({ heading }: RosterCell): boolean {
+  return nameKey(heading).startsWith('exten');
+}
+
 function readGrantedUntil({ heading, text: status }: RosterCell): readonly RosterCell[] {
   const text = GRANTED_UNTIL.exec(status)?.[1];
   return text === undefined ? [] : [{ heading, text }];
@@ -175,7 +188,7 @@ function readGrantedUntil({ heading, text: status }: RosterCell): readonly Roste
 
 /** A bare number takes its unit from a heading such as "Extension (days)". */
 function readExtensionCell({ heading, text }: RosterCell): readonly RosterCell[] {
-  if (/^(?:0|no|none)$/i.test(text)) return [];
+  if (NO_EXTENSION.test(text)) return [];
   return [{ heading, text: /^[\d.]+$/.test(text) ? `${text}${/days|hours/i.exec(heading)?.[0] ?? ''}` : text }];
 }
 

@@ -3,6 +3,7 @@ import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { Task } from '../../results/model.ts';
 import { findFiles, type FilePatterns } from '../../support/find-files.ts';
 import type { Entrant } from '../uploads/download.ts';
+import type { Findings } from '../uploads/find-copies.ts';
 import { snapshotSharedInputs, snapshotTaskInputs } from '../../workbook/result-inputs.ts';
 import { takeSnapshot } from '../../workbook/snapshot.ts';
 
@@ -56,6 +57,17 @@ export function fingerprintResult(
  */
 export function fingerprintEntrant({ attempts, lateWork: _, ...entrant }: Entrant, tasks: readonly string[]): string {
   return hashOf([tasks, entrant, attempts.map(({ name, timing, hold }) => [name, timing, hold])]);
+}
+
+/** Returns a hash of each task's files, whatever their order and line endings, by task id. */
+export function fingerprintTaskFiles(findings: readonly Findings[]): Readonly<Record<string, string>> {
+  const byTask = Map.groupBy(
+    findings.flatMap(({ taskFiles }) => taskFiles),
+    ({ task }) => task,
+  );
+  const hashOfTexts = (files: Findings['taskFiles']): string =>
+    hashOf([...new Set(files.map(({ source }) => source.replaceAll(/\r\n?/g, '\n')))].sort());
+  return Object.fromEntries([...byTask].map(([task, files]) => [task, hashOfTexts(files)]));
 }
 
 export function hashOf(value: unknown): string {

@@ -57,6 +57,7 @@ export function stateOf(
     'the grace period': hashOf([deadline?.graceMinutes]),
     'the roster or its options': hashOf([roster]),
     '--take-best': hashOf([takesBest]),
+    ...(deadline?.isAllLate && { '--all-late': hashOf(true) }),
   };
   for (const { id, uploads, tasks: graded } of submissions)
     state[`the work of ${id}`] = hashOf([uploads, graded.map(({ codeHash }) => codeHash)]);

@@ -93,7 +93,7 @@ function compareSettings(first: ShardFolder, other: ShardFolder): readonly strin
   if (differs('tasks')) return [`${first.name} and ${other.name} were graded for different --tasks.`];
   if (differs('deadline'))
     return [
-      `${first.name} and ${other.name} have different deadlines. Give all parts the same --due with a zone, and the same --late-penalty and --grace.`,
+      `${first.name} and ${other.name} have different deadlines. Give all parts the same --due with a zone, and the same --late-penalty, --grace and --all-late.`,
     ];
   if (differs('roster'))
     return [`${first.name} and ${other.name} were graded with different --people, --teams or --column.`];

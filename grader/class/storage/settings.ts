@@ -62,6 +62,18 @@ export interface Roster {
   readonly teams: boolean;
   /** The Canvas gradebook column to fill in, from `--column`. */
   readonly column: string | null;
+  readonly earlierExtensions?: readonly EarlierExtension[];
+}
+
+/** An extension's cell in an earlier roster, which the current one lacks. */
+export interface EarlierExtension {
+  /** The owner's name, and their ids, logins and emails. */
+  readonly name: string;
+  readonly ids: readonly string[];
+  readonly heading: string;
+  readonly text: string;
+  /** The next roster had the same column, and this cell was empty there. */
+  readonly isCleared?: true;
 }
 
 /** A person's id, login, email or name. A submission that belongs to nobody on the roster is named by its id. */

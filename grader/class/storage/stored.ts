@@ -9,7 +9,7 @@ import { putFile } from './put-file.ts';
 import type { ClassSettings } from './settings.ts';
 import { selectShard } from '../grading/shard.ts';
 
-const VERSION = 1;
+const VERSION = 2;
 
 /**
  * The graded submission of one student or team (`Entrant`), as stored in `results/<id>.json`. The file is replaced
@@ -22,6 +22,12 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts' |
   readonly gradedBy?: GraderVersion;
   /** The course system has marked one of its attempts as late, and it is unknown by how much. */
   readonly isMarkedLate?: boolean;
+  /** It is late, and the roster's one time is all that dates several of its files. */
+  readonly hasSharedTime?: true;
+  /** The result was first stored in version 1, which has no hold for a file without a time of its own. */
+  readonly isTimeUnchecked?: true;
+  /** By task id, a hash of the files with that task's file name, assigned or not. Absent in version 1. */
+  readonly taskFiles?: Readonly<Record<string, string>>;
   /** The names of the attempts that the graded files come from. */
   readonly uploads?: readonly string[];
   /** The name under which the course system accepts feedback in a bulk upload. */
@@ -94,7 +100,9 @@ export async function readStored(out: string, id: string): Promise<StoredSubmiss
     const { version, ...stored } = JSON.parse(await readFile(fileOf(out, id), 'utf8')) as StoredSubmission & {
       readonly version?: unknown;
     };
-    return version === VERSION && stored.id === id && Array.isArray(stored.tasks) ? stored : null;
+    if (stored.id !== id || !Array.isArray(stored.tasks)) return null;
+    if (version === 1) return { ...stored, isTimeUnchecked: true };
+    return version === VERSION ? stored : null;
   } catch {
     return null;
   }

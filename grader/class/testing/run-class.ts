@@ -7,6 +7,7 @@ import { resolveDeadline } from '../../cli/commands/class/class-settings.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { readDownload } from '../uploads/download.ts';
+import { carryExtensions } from '../deadlines/earlier-extensions.ts';
 import { gradeClass } from '../grading/grade-class.ts';
 import { groupHolds } from '../marking/notices.ts';
 import { planClass, createRosterMatchScorer } from '../grading/plan-class.ts';
@@ -27,10 +28,14 @@ export type Files = Readonly<Record<string, string | number | Buffer>>;
 
 interface Options
   extends
-    Partial<Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'grace' | 'teams' | 'column' | 'out' | 'format'>>,
+    Partial<
+      Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'grace' | 'allLate' | 'teams' | 'column' | 'out' | 'format'>
+    >,
     Pick<ClassSettings, 'takesBest' | 'choices' | 'manualMarks'> {
   /** The roster's contents. */
   readonly people?: string | Buffer;
+  /** The settings of the run before. */
+  readonly earlier?: ClassSettings;
   readonly bothTasks?: boolean;
   /** Task 2 is assigned alone, and also runs the code of task 1. */
   readonly isCapstone?: boolean;
@@ -38,18 +43,24 @@ interface Options
 
 /** Runs submitted files through every stage of `grade class`, with a fake runner. */
 export async function runClass(files: Files, options: Options = {}) {
-  const { people, teams = false, column = null, out = scratchFolder() } = options;
+  const { people, teams = false, column = null, earlier, out = scratchFolder() } = options;
   const folder = scratchFolder();
   for (const [path, contents] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), typeof contents === 'number' ? textFor(path, contents) : contents);
   }
+  const table = people === undefined ? undefined : parseRosterTable(Buffer.from(people));
   const baseSettings = {
     tasks: (options.isCapstone ? tasks.slice(1, 2) : tasks.slice(0, options.bothTasks ? 2 : 1)).map(({ id }) => id),
     takesBest: options.takesBest,
     choices: options.choices,
     manualMarks: options.manualMarks,
-    roster: people === undefined ? undefined : { table: parseRosterTable(Buffer.from(people)), teams, column },
+    roster: table && {
+      table,
+      teams,
+      column,
+      ...(earlier?.roster && { earlierExtensions: carryExtensions(earlier.roster, earlier.deadline, table) }),
+    },
     deadline: resolveDeadline(options, undefined),
   };
   const { entrants, ...plan } = planClass(

@@ -59,6 +59,10 @@ export interface Findings {
   readonly doubts: readonly Doubt[];
   /** The files that belong neither to a task nor to the workbook, relative to the attempt. */
   readonly others: readonly string[];
+  /** How many files were uploaded. A zip counts as one. */
+  readonly fileCount: number;
+  /** The texts of the files that have the file name of any task of the workbook. */
+  readonly taskFiles: readonly { readonly task: string; readonly source: string }[];
 }
 
 type Candidate = ListedFile & { readonly task: Task; readonly facts: CodeFacts | undefined };
@@ -75,6 +79,7 @@ export async function findCopies(attempt: Attempt, scope: SearchScope): Promise<
   const paths: string[] = [];
   const candidates: Candidate[] = [];
   const doubts: Doubt[] = [];
+  const taskFiles: Findings['taskFiles'][number][] = [];
   const parsed: (CodeFacts | undefined)[] = [];
   for await (const file of listFiles(attempt)) {
     if ('why' in file) {
@@ -82,6 +87,8 @@ export async function findCopies(attempt: Attempt, scope: SearchScope): Promise<
       continue;
     }
     paths.push(file.path);
+    const named = scope.tasks.find((task) => hasTaskFileName(file, task, scope));
+    if (named && typeof file.source === 'string') taskFiles.push({ task: named.id, source: file.source });
     const tasks = [...scope.wanted.keys()].filter((task) => isCandidate(file, task, scope));
     const isParsed = tasks.length > 0 && typeof file.source === 'string';
     const facts = isParsed ? inspectCode(file.source) : undefined;
@@ -98,7 +105,9 @@ export async function findCopies(attempt: Attempt, scope: SearchScope): Promise<
     if (found && 'hold' in found) doubts.push(found);
     else if (found) copies.push(found);
   }
-  return { copies, doubts, others: listOthers(attempt, paths, copies, scope) };
+  const uploaded = new Set(paths.map((path) => path.replace(/(?<=\.zip)\/.*/is, '')));
+  const fileCount = [...uploaded].filter((path) => !path.split('/').some(isClutter)).length;
+  return { copies, doubts, others: listOthers(attempt, paths, copies, scope), fileCount, taskFiles };
 }
 
 /** Whether the file is more than the starter. */
@@ -176,8 +185,9 @@ function declaresMost(source: string, task: Task, facts?: CodeFacts): boolean {
 
 /** A file with the task's file name is graded whatever it exports, as in the student's own runs. */
 function hasTaskFileName({ path, name }: ListedFile, task: Task, { tasks }: SearchScope): boolean {
+  if (name.toLowerCase() !== task.manifest.file.toLowerCase()) return false;
   const isShared = tasks.some((other) => other !== task && other.manifest.file === task.manifest.file);
-  return name.toLowerCase() === task.manifest.file.toLowerCase() && (!isShared || basename(dirname(path)) === task.id);
+  return !isShared || basename(dirname(path)) === task.id;
 }
 
 /** A workbook inside another one that has the task's file too is a backup. */

@@ -10,7 +10,11 @@ import {
 } from '../../../class/storage/other-assignment.ts';
 import { createSearchScope, readSubmission } from '../../../class/uploads/read-submission.ts';
 import { readSettings, type ClassSettings } from '../../../class/storage/settings.ts';
-import { readStored } from '../../../class/storage/stored.ts';
+import { fingerprintTaskFiles } from '../../../class/storage/fingerprint.ts';
+import { compareDownloads, type NextSubmission } from '../../../class/storage/replaced-download.ts';
+import { findCopies } from '../../../class/uploads/find-copies.ts';
+import type { Task } from '../../../results/model.ts';
+import { readAllStored, readStored } from '../../../class/storage/stored.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { shortId } from '../../../workbook/task-id.ts';
@@ -22,6 +26,15 @@ type AttemptedTasks = readonly (readonly string[])[];
 /** A download is accepted without reading further once this many submissions contain the folder's tasks. */
 const CONFIRMATIONS_MAX = 20;
 
+/** What a run or a merge would store in a results folder. */
+interface NextResults {
+  readonly settings: ClassSettings;
+  readonly submissions: readonly NextSubmission[];
+  readonly readAttempted: () => Promise<AttemptedTasks>;
+  /** The instructor has named the tasks for this run, so they are not taken over from the folder. */
+  readonly namesTasks: boolean;
+}
+
 /**
  * Throws a UsageError if the folder has results of another assignment, whose column, extensions and marks would
  * otherwise apply to this one. Without `--tasks`, the submissions show which tasks were assigned.
@@ -29,28 +42,57 @@ const CONFIRMATIONS_MAX = 20;
 export async function requireSameAssignment(
   session: Session,
   folderArgument: string,
-  next: ClassSettings,
-  readAttempted: () => Promise<AttemptedTasks>,
+  { settings: next, submissions, readAttempted, namesTasks }: NextResults,
 ): Promise<void> {
   const folder = resolve(session.cwd, folderArgument);
   const earlier = await readSettings(folder);
   if (!earlier) return;
-  const { tasks } = await session.loadTasks();
-  const dependsOnDownload = !hasTaskSelection(next, tasks) && hasAssignmentOnlySettings(earlier);
-  if (!dependsOnDownload && compareAssignments(earlier, next).length === 0) return;
-  const graded = await readGradedTasks(folder, earlier);
+  const graded = (await readAllStored(folder, earlier.submissions)).filter((one) => attemptedIn(one).length > 0);
   // If the earlier run graded nothing, such as after a mistyped --tasks, it has no marks to protect.
-  if (graded.flat().length === 0) return;
-  const signs = signsOfOtherAssignment(
-    hasTaskSelection(earlier, tasks) ? earlier : { ...earlier, tasks: commonTasks(graded) },
-    hasTaskSelection(next, tasks) ? next : { ...next, tasks: commonTasks(await readAttempted()) },
-  );
-  if (signs.length === 0) return;
-  throw new UsageError(
-    escapeText(
-      `${folderArgument} has the results of another assignment: this run ${signs.join(', and ')}. Nothing was changed. Choose a new folder with --out for each assignment, and don't copy another's --settings. To correct the same assignment, keep one of its tasks, and change one thing per run.`,
-    ),
-  );
+  if (graded.length === 0) return;
+  const { tasks } = await session.loadTasks();
+  const before = hasTaskSelection(earlier, tasks)
+    ? earlier
+    : { ...earlier, tasks: commonTasks(graded.map(attemptedIn)) };
+  const changes = await compareDownloads(graded, submissions, before.tasks);
+  const changed = changes.filter((change) => change !== 'unchanged');
+  const isReplaced = 2 * changed.length > changes.length;
+  const dependsOnDownload = !hasTaskSelection(next, tasks) && hasAssignmentOnlySettings(earlier);
+  if (!isReplaced && !dependsOnDownload && compareAssignments(earlier, next).length === 0) return;
+  const after = hasTaskSelection(next, tasks) ? next : { ...next, tasks: commonTasks(await readAttempted()) };
+  const signs = signsOfOtherAssignment(before, after, isReplaced);
+  if (signs.length > 0)
+    throw new UsageError(
+      escapeText(
+        `${folderArgument} has the results of another assignment: this run ${signs.join(', and ')}. Nothing was changed. Choose a new folder with --out for each assignment, and don't copy another's --settings. To correct the same assignment, keep one of its tasks, and change one thing per run.`,
+      ),
+    );
+  // One student's resubmission is no sign, even in a class of one.
+  if (isReplaced && !namesTasks && (changed.length > 1 || changed.includes('other tasks changed'))) {
+    const list = before.tasks.map(shortId).sort().join(',');
+    throw new UsageError(
+      escapeText(
+        `${folderArgument} may have the results of another assignment: this run replaces most submissions. Nothing was changed. Choose a new folder with --out for each assignment. If these are resubmissions of ${list}, add --tasks ${list}.`,
+      ),
+    );
+  }
+}
+
+/** Describes the planned submissions for `requireSameAssignment`. Their files are read only on demand. */
+export function toNextSubmissions(tasks: readonly Task[], entrants: readonly Entrant[]): readonly NextSubmission[] {
+  const scope = { tasks, wanted: new Map(), rootNames: [] };
+  return entrants.map((entrant) => ({
+    ...entrant,
+    readHandIn: async () => {
+      const attempts = [...entrant.attempts, ...(entrant.lateWork?.leftOut ?? [])];
+      return {
+        // A time that the instructor has entered may be a correction.
+        times: attempts.flatMap(({ timing, isTimeEntered }) => (timing && !isTimeEntered ? timing.submitted : [])),
+        uploads: attempts.map(({ name }) => name),
+        taskFiles: fingerprintTaskFiles(await Array.fromAsync(attempts, (attempt) => findCopies(attempt, scope))),
+      };
+    },
+  }));
 }
 
 /** Throws a UsageError if the download mostly has code for other tasks than those graded in the results folder. */

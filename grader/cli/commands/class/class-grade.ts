@@ -10,7 +10,6 @@ import { fingerprintSuites } from '../../../class/storage/fingerprint.ts';
 import { gradeClass, openClass, type ClassRequest } from '../../../class/grading/grade-class.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { manualMarksOf } from '../../../class/marking/manual-marks.ts';
-import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
 import { nextMergeBase, writeMergeBase } from '../../../class/storage/merge-base.ts';
 import { removeDrafts } from '../../../class/storage/put-file.ts';
 import { readSettings, formatSeedOptions, writeSettings } from '../../../class/storage/settings.ts';
@@ -24,7 +23,7 @@ import { run } from '../../../runner/run-once.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { checkClassTests } from './class-check.ts';
 import type { ClassArguments } from './class-options.ts';
-import { parseFormats, printNotices, tryLoadMistakes, reportAppeal, reportClassResults } from './class-output.ts';
+import { parseFormats, tryLoadMistakes, reportAppeal, reportClassResults } from './class-output.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { describeFault } from '../../actions/check-tests.ts';
 import { warnOfUnlistedSuites } from '../../actions/warn-of-unlisted-suites.ts';
@@ -116,7 +115,6 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
       ? Promise.resolve({ ...options, tasks: [], graderError: describeFault(fault) })
       : request.run(submitted, listener);
   };
-  const stored = await readSettings(source);
   const base = await nextMergeBase(out, source, { isCopy, isShard: settings.shard !== null });
   await removeDrafts(out);
   await writeSettings(out, settings);
@@ -129,7 +127,6 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
     terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined)
     terminal.note('Using the stored roster. Pass --people to read the file again.');
-  printNotices(session, describeLostExtensions(stored?.roster, settings));
 
   await reportOutdatedResults(session, source, toGrade, suiteFingerprints);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({

@@ -1,5 +1,6 @@
 import { findMarkColumn, parseNumber } from '../../../class/roster/gradebook-column.ts';
-import { findMembersNamed, identifiersOf, isOwnedBy } from '../../../class/marking/manual-marks.ts';
+import { fileNameKey } from '../../../class/file-name-key.ts';
+import { findDisplacedMarks, findMembersNamed, identifiersOf, isOwnedBy } from '../../../class/marking/manual-marks.ts';
 import { roundPoints } from '../../../class/marking/marks.ts';
 import type { ClassSettings, ManualMark, Member } from '../../../class/storage/settings.ts';
 import { suggestNames } from '../../../class/grading/suggest-names.ts';
@@ -11,6 +12,8 @@ import { NONE } from './class-settings.ts';
 interface MarkContext extends Pick<ClassSettings, 'roster' | 'members'> {
   /** The submissions that `--only` selects. */
   readonly selected: readonly string[];
+  /** The submissions for which the course system names several authors. */
+  readonly teams?: readonly string[];
   /** The points of the assigned tasks. */
   readonly total: number;
   /** Whether the run repeats a grading in another folder. */
@@ -41,8 +44,11 @@ export function resolveManualMarks(
     throw new UsageError(
       "A mark must be stored with the class's results. Give their folder as --out, without --settings.",
     );
+  const displaced = findDisplacedMarks(stored, context.members ?? [], context.submissions ?? context.selected);
+  const named = displaced.filter(({ name }) => name === only);
+  if (mark === NONE && named.length > 0) return stored.filter((one) => !named.includes(one));
   const students = findStudents(only, context);
-  const replaced = students.length > 0 ? marksOf(students, stored) : stored.filter(({ name }) => name === only);
+  const replaced = [...marksOf(students, stored), ...named];
   const others = stored.filter((one) => !replaced.includes(one));
   if (mark === NONE && replaced.length > 0) return others;
   if (students.length === 0)
@@ -57,6 +63,15 @@ export function resolveManualMarks(
 function findStudents(argument: string, context: MarkContext): readonly Student[] {
   const named = findMembersNamed(context.members ?? [], argument);
   if (named.length === 1) return named;
+  const [team] = context.selected.filter(
+    (id) => context.teams?.includes(id) && fileNameKey(id) !== fileNameKey(argument),
+  );
+  if (named.length === 0 && team !== undefined)
+    throw new UsageError(
+      escapeText(
+        `${team} has several authors. To mark them all, use --only "${team}". To mark one, add a roster with --people.`,
+      ),
+    );
   if (named.length === 0 && context.selected.length <= 1) return authorsOf(context);
   throw new UsageError(
     escapeText(`--only \`${argument}\` fits several students or submissions. Use a login or an id.`),

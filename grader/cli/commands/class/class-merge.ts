@@ -2,7 +2,6 @@ import { resolve } from 'node:path';
 import { createEarlierReader, createFingerprintsFor } from '../../../class/storage/earlier-results.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { attemptedIn } from '../../../class/marking/mark-totals.ts';
-import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
 import {
   findDifferences,
   NO_MERGE_BASE,
@@ -13,6 +12,7 @@ import {
 } from '../../../class/storage/merge-base.ts';
 import { mergeShards, withReplacedResults, type ShardFolder } from '../../../class/storage/merge.ts';
 import { removeDrafts } from '../../../class/storage/put-file.ts';
+import { handInOf } from '../../../class/storage/replaced-download.ts';
 import { formatSeedOptions, readSettings, writeSettings } from '../../../class/storage/settings.ts';
 import { mergeTimes } from '../../../class/grading/stopwatch.ts';
 import { writeStored } from '../../../class/storage/stored.ts';
@@ -28,7 +28,7 @@ import {
   reportClassResults,
 } from './class-output.ts';
 import { withResultsLock } from './class-lock.ts';
-import { requireDecisionsMerged } from './class-overrides.ts';
+import { requireDecisionsMerged, requireExtensionsMerged } from './class-overrides.ts';
 import type { Session } from '../../session.ts';
 
 /** `grade class merge`: combines the results folders of separately graded shards into one. */
@@ -71,9 +71,12 @@ async function mergeIntoFolder(
   const { tasks } = await session.loadTasks();
   const merged = await mergeShards(shards, createFingerprintsFor(root, tasks));
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));
-  await requireSameAssignment(session, outArgument, merged.settings, () =>
-    Promise.resolve(merged.submissions.map(attemptedIn)),
-  );
+  await requireSameAssignment(session, outArgument, {
+    settings: merged.settings,
+    submissions: merged.submissions.map((one) => ({ ...one, readHandIn: () => Promise.resolve(handInOf(one)) })),
+    readAttempted: () => Promise.resolve(merged.submissions.map(attemptedIn)),
+    namesTasks: true,
+  });
   const earlier = await readSettings(out);
   const state = stateOf(merged.settings, merged.submissions);
   if (earlier) {
@@ -90,9 +93,9 @@ async function mergeIntoFolder(
     const replaced = findDifferences(current, state);
     const target = { folder: outArgument, settings: earlier, state: current, replaced };
     for (const shard of shards) requireDecisionsMerged(target, shard.settings, await readMergeBase(shard.out));
+    requireExtensionsMerged(target, merged.settings);
     const names = sortAndTruncate(replaced.filter((name) => name in current)).join(', ');
     if (names) printNotices(session, [`Check: The parts replace ${names} in ${outArgument}.`]);
-    printNotices(session, describeLostExtensions(earlier.roster, merged.settings));
   }
   const readEarlier = await createEarlierReader([out], merged.settings.submissions);
   await removeDrafts(out);

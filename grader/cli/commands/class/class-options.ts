@@ -57,6 +57,10 @@ export const classOptions = {
     requiresArg: true,
     describe: 'Work is still punctual this long after the deadline or an extension, such as 15m or 2h',
   },
+  'all-late': {
+    type: 'boolean',
+    describe: "Give all files of a late submission the roster's time, instead of holding the mark if there are several",
+  },
   only: {
     type: 'string',
     requiresArg: true,
@@ -76,7 +80,11 @@ export const classOptions = {
     requiresArg: true,
     describe: "With --only: set the mark by hand, on the gradebook's scale or else in points; none withdraws it",
   },
-  reason: { type: 'string', requiresArg: true, describe: 'The reason for --mark, which the student will see' },
+  reason: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'The reason for --mark, which the student will see unless teammates share the report',
+  },
   settings: {
     type: 'string',
     requiresArg: true,
@@ -104,6 +112,7 @@ export interface ClassArguments extends Pick<RunArguments, 'seed' | 'seeds' | 'u
   readonly zone?: string | undefined;
   readonly latePenalty?: string | undefined;
   readonly grace?: string | undefined;
+  readonly allLate?: boolean | undefined;
   readonly settings?: string | undefined;
   readonly only?: string | undefined;
   readonly takeBest?: boolean | undefined;

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { carryExtensions } from '../../../class/deadlines/earlier-extensions.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { listOverrides, type ClassState, type MergeBase, type Override } from '../../../class/storage/merge-base.ts';
 import type { ClassSettings } from '../../../class/storage/settings.ts';
@@ -38,6 +39,18 @@ export function requireDecisionsMerged(
   refuseToMerge(folder, [...lost, ...revived].map(describeOverride));
   const corrected = replaced.filter((name) => base.states.every((seen) => seen[name] !== state[name]));
   if (base.states.length > 0) refuseToMerge(folder, corrected);
+}
+
+/** Throws a UsageError if the shards were graded with a roster that lacks extensions of the folder's. */
+export function requireExtensionsMerged({ folder, settings }: MergeTarget, { roster }: ClassSettings): void {
+  if (!settings.roster || !roster) return;
+  const lost = carryExtensions(settings.roster, settings.deadline, roster.table).filter(
+    (extension) => !roster.earlierExtensions?.some((kept) => isDeepStrictEqual(kept, extension)),
+  );
+  refuseToMerge(
+    folder,
+    lost.map(({ name, ids }) => `the extension of ${name || ids[0]}`),
+  );
 }
 
 function describeOverride({ kind, name }: Override): string {

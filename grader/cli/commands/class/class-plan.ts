@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { assignedPoints } from '../../../class/marking/class-results.ts';
-import { followRenames } from '../../../class/deadlines/deadline.ts';
+import { followRenames, type Deadline } from '../../../class/deadlines/deadline.ts';
 import { hasTaskSelection } from '../../../class/output/describe-settings.ts';
 import { readDownload, type Download, type Entrant } from '../../../class/uploads/download.ts';
 import { readMergeBase } from '../../../class/storage/merge-base.ts';
@@ -9,12 +9,17 @@ import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignme
 import { findRescaledTask, hasOtherResults } from '../../../class/grading/partial-regrade.ts';
 import { planClass, createRosterMatchScorer } from '../../../class/grading/plan-class.ts';
 import { readSettings, formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
-import { listStoredIds } from '../../../class/storage/stored.ts';
+import { listStoredIds, readAllStored } from '../../../class/storage/stored.ts';
 import type { Task } from '../../../results/model.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
-import { readAttemptedTasks, requireSameAssignment, requireSameDownload } from './class-assignment.ts';
+import {
+  readAttemptedTasks,
+  requireSameAssignment,
+  requireSameDownload,
+  toNextSubmissions,
+} from './class-assignment.ts';
 import { resolveChoices } from './class-choices.ts';
 import { withTotals } from './class-mark-totals.ts';
 import { resolveManualMarks } from './class-marks.ts';
@@ -70,11 +75,14 @@ export async function makePlan(
   const shard = resolveShard(args, earlier);
   const assigned = await resolveAssignedTasks(session, args, stored);
   const chosen = assigned.tasks;
-  const roster = await resolveRoster(session.cwd, args, stored?.roster);
+  const roster = await resolveRoster(session.cwd, args, stored);
   const download = await requireSubmissions(folder, args.folder, tasks, roster);
 
   const { only, selectedIds } = selectSubmissions(args, download, { tasks: chosen, roster, shard });
-  const storedDeadline = stored?.deadline && followRenames(stored.deadline, download.entrants);
+  const source = args.settings === undefined ? out : resolve(session.cwd, args.settings);
+  const storedDeadline =
+    stored?.deadline &&
+    (await followAuthors(stored.deadline, source, planClass(download, { tasks: chosen, roster }).entrants));
   const deadline =
     only && storedDeadline
       ? resolveIndividualDeadline(args, storedDeadline, only)
@@ -97,13 +105,14 @@ export async function makePlan(
     ...plan,
     roster,
     selected: selectedIds,
+    teams: entrants.flatMap(({ id, senders }) => (senders.length > 1 ? id : [])),
     total: assignedPoints(rules, tasks),
     isAppeal: isCopy,
     appealed: await listStoredIds(out),
   });
   const selectedEntrants = entrants.filter(({ id }) => selected.has(id));
   const marks = await withTotals(session, resolvedMarks, {
-    source: args.settings === undefined ? out : resolve(session.cwd, args.settings),
+    source,
     stored,
     next: { ...assigned, roster, submissions: plan.submissions },
     selected: selectedEntrants,
@@ -118,12 +127,19 @@ export async function makePlan(
     ...plan,
   };
   const requireSameAs = (results: string): Promise<void> =>
-    requireSameAssignment(session, results, settings, () => readAttemptedTasks(session, entrants, chosen));
+    requireSameAssignment(session, results, {
+      settings,
+      submissions: toNextSubmissions(tasks, entrants),
+      readAttempted: () => readAttemptedTasks(session, entrants, chosen),
+      // An appeal may have only its own student's files.
+      namesTasks: args.tasks !== undefined || isAppeal,
+    });
   // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
   const isAppeal = isCopy && only !== null;
-  if (!isAppeal) await requireSameAs(args.out);
   if (!isAppeal && earlier) await requireSameDownload(session, args, earlier, download.entrants);
-  if (args.settings !== undefined && copied && hasAssignmentOnlySettings(copied)) await requireSameAs(args.settings);
+  if (!isAppeal) await requireSameAs(args.out);
+  if (args.settings !== undefined && copied && [copied, settings].some(hasAssignmentOnlySettings))
+    await requireSameAs(args.settings);
   if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings, await readMergeBase(out));
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
   if (isConfined) await requireSamePoints(out, earlier, tasks);
@@ -133,6 +149,13 @@ export async function makePlan(
     settings: isConfined ? confineToSelected(only, settings, earlier, download) : settings,
     entrants: selectedEntrants,
   };
+}
+
+/** Keeps a submission's extension and penalty if it gets another id, as each resubmission does in Gradescope. */
+async function followAuthors(deadline: Deadline, folder: string, entrants: readonly Entrant[]): Promise<Deadline> {
+  const ids = [...deadline.extensions, ...(deadline.penalties ?? [])].map(({ submission }) => submission);
+  const results = await readAllStored(folder, ids);
+  return followRenames(deadline, entrants, new Map(results.map(({ id, name }) => [id, name])));
 }
 
 /** Without `--tasks`, the stored tasks apply. If those were all tasks, a rerun of the whole class includes new ones. */

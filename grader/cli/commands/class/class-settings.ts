@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { parseTime } from '../../../class/deadlines/dates.ts';
 import type { Deadline } from '../../../class/deadlines/deadline.ts';
+import { carryExtensions } from '../../../class/deadlines/earlier-extensions.ts';
 import { toIso, toUniqueInstant } from '../../../class/deadlines/instants.ts';
 import { machineZone, parseZone } from '../../../class/deadlines/zones.ts';
 import { findMarkColumn } from '../../../class/roster/gradebook-column.ts';
@@ -17,7 +18,7 @@ import { suiteOptions } from '../../options.ts';
 /** The value that removes a stored setting. */
 export const NONE = 'none';
 
-type DeadlineArguments = Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'grace'>;
+type DeadlineArguments = Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'grace' | 'allLate'>;
 
 export function resolveDeadline(args: DeadlineArguments, stored: Deadline | undefined): Deadline | undefined {
   const { due, latePenalty, grace } = args;
@@ -25,7 +26,9 @@ export function resolveDeadline(args: DeadlineArguments, stored: Deadline | unde
   const zone = args.zone === undefined ? storedZone : parseZone(args.zone);
   const time = due === undefined ? stored : parseDue(due, zone ?? stored?.zone);
   if (!time) {
+    if (due === NONE) return undefined;
     if ((grace ?? NONE) !== NONE) throw new UsageError('--grace needs a deadline. Add --due.');
+    if (args.allLate) throw new UsageError('--all-late needs a deadline. Add --due.');
     if (args.zone === undefined && (latePenalty ?? NONE) === NONE) return undefined;
     throw new UsageError('--zone and --late-penalty need a deadline. Add --due.');
   }
@@ -36,6 +39,7 @@ export function resolveDeadline(args: DeadlineArguments, stored: Deadline | unde
     isZoneExplicit: zone !== undefined,
     latePenalty: latePenalty === undefined ? (stored?.latePenalty ?? null) : parsePenalty(latePenalty),
     ...(graceMinutes > 0 && { graceMinutes }),
+    ...((args.allLate ?? stored?.isAllLate) && { isAllLate: true }),
     extensions: stored?.extensions ?? [],
     ...(stored?.penalties && { penalties: stored.penalties }),
   };
@@ -51,6 +55,10 @@ export function resolveIndividualDeadline(
   if (deadline.graceMinutes !== stored.graceMinutes)
     throw new UsageError(
       '--grace applies to the whole class. Leave out --only to change it, or grant an extension with --only and --due.',
+    );
+  if (deadline.isAllLate !== stored.isAllLate)
+    throw new UsageError(
+      '--all-late applies to the whole class. Leave out --only, or enter one student\'s time in a roster column "Submission Time".',
     );
   if (due !== undefined) deadline = grantExtension(deadline, due, submissions);
   return latePenalty === undefined ? deadline : setIndividualPenalty(deadline, parsePenalty(latePenalty), submissions);
@@ -117,15 +125,22 @@ function parseGraceMinutes(argument: string): number {
 export async function resolveRoster(
   cwd: string,
   { people, teams, column }: ClassArguments,
-  stored: Roster | undefined,
+  settings: Pick<ClassSettings, 'roster' | 'deadline'> | null,
 ): Promise<Roster | undefined> {
+  const stored = settings?.roster;
   const table = people === undefined ? stored?.table : await readRosterFile(cwd, people);
   if (!table) {
     if (!teams && column === undefined) return undefined;
     throw new UsageError('--teams and --column need a roster. Add --people.');
   }
   const storedColumn = exportingSystem(table) === 'canvas' ? stored?.column : null;
-  const roster = { table, teams: teams ?? stored?.teams ?? false, column: column ?? storedColumn ?? null };
+  const earlierExtensions = stored ? carryExtensions(stored, settings.deadline, table) : [];
+  const roster = {
+    table,
+    teams: teams ?? stored?.teams ?? false,
+    column: column ?? storedColumn ?? null,
+    ...(earlierExtensions.length > 0 && { earlierExtensions }),
+  };
   // Reject a wrong --column before grading.
   findMarkColumn(roster);
   return roster;

@@ -28,7 +28,7 @@ export const addClass: AddCommand = (yargs, session, finish) =>
           .options(classOptions)
           .group(['out', 'tasks', 'format', 'take-best'], 'The assignment:')
           .group(['people', 'teams', 'column'], 'The roster:')
-          .group(['due', 'zone', 'late-penalty', 'grace'], 'The deadline:')
+          .group(['due', 'zone', 'late-penalty', 'grace', 'all-late'], 'The deadline:')
           .group(['only', 'choose', 'mark', 'reason', 'settings'], 'One submission, and appeals:')
           .group(['shard', 'seeds', 'seed', 'unsafe'], 'Running the tests:')
           .example([
@@ -46,7 +46,7 @@ export const addClass: AddCommand = (yargs, session, finish) =>
           ])
           .epilogue(
             [
-              'Later runs keep the tasks, seeds, roster, column, deadline, penalty, chosen versions and marks set by hand. To remove a setting, give `none` to --people, --due, --late-penalty, --grace or --choose, or add --no-teams or --no-take-best.',
+              'Later runs keep the tasks, seeds, roster, column, deadline, penalty, chosen versions and marks set by hand. To remove a setting, give `none` to --people, --due, --late-penalty, --grace or --choose, or add --no-teams, --no-all-late or --no-take-best.',
               'Exit codes: 0 if every submission has a result or a mark set by hand, even if marks are held; 2 for bad input; 3 if the grader or the disk failed, or a reference solution fails a test; 130 after Ctrl-C.',
             ].join('\n\n'),
           ),
