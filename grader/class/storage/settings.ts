@@ -40,6 +40,8 @@ export interface ClassSettings {
   readonly refused: readonly RefusedEntry[];
   readonly deadline?: Deadline | undefined;
   readonly roster?: Roster | undefined;
+  /** The value of `--people`, as it was typed. */
+  readonly rosterFile?: string | undefined;
   /** From `--take-best`. */
   readonly takesBest?: true | undefined;
   /** From `--choose`. */
@@ -140,6 +142,7 @@ export async function writeSettings(out: string, settings: ClassSettings): Promi
     refused: settings.refused,
     deadline: settings.deadline,
     roster: settings.roster,
+    rosterFile: settings.rosterFile,
     takesBest: settings.takesBest,
     choices: settings.choices,
     manualMarks: settings.manualMarks,

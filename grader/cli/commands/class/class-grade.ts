@@ -125,8 +125,7 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
   const ids = entrants.map(({ id }) => id);
   for (const line of describeSettings(isAppeal ? withoutOthersOverrides(settings, ids) : settings))
     terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
-  if (settings.roster && args.people === undefined)
-    terminal.note('Using the stored roster. Pass --people to read the file again.');
+  if (settings.roster && args.people === undefined) terminal.note('Using the stored roster.');
 
   await reportOutdatedResults(session, source, toGrade, suiteFingerprints);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({

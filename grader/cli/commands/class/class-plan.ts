@@ -27,6 +27,7 @@ import type { ClassArguments } from './class-options.ts';
 import { resolveOutputFolder, requireSettings } from './class-output.ts';
 import { requireOverridesKept } from './class-overrides.ts';
 import {
+  requireRosterUnchanged,
   resolveDeadline,
   resolveIndividualDeadline,
   resolveRoster,
@@ -122,6 +123,7 @@ export async function makePlan(
     ...rules,
     ...assigned,
     shard,
+    rosterFile: roster && (args.people ?? stored?.rosterFile),
     choices,
     ...(marks.length > 0 && { manualMarks: marks }),
     ...plan,
@@ -140,6 +142,9 @@ export async function makePlan(
   if (!isAppeal) await requireSameAs(args.out);
   if (args.settings !== undefined && copied && [copied, settings].some(hasAssignmentOnlySettings))
     await requireSameAs(args.settings);
+  // An appeal repeats the stored grading, and a mark set by hand doesn't depend on the roster's dates.
+  if (args.people === undefined && !isAppeal && args.mark === undefined)
+    await requireRosterUnchanged(session.cwd, settings);
   if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings, await readMergeBase(out));
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
   if (isConfined) await requireSamePoints(out, earlier, tasks);

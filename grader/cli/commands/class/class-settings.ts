@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { parseTime } from '../../../class/deadlines/dates.ts';
 import type { Deadline } from '../../../class/deadlines/deadline.ts';
 import { carryExtensions } from '../../../class/deadlines/earlier-extensions.ts';
@@ -9,6 +11,7 @@ import { findMarkColumn } from '../../../class/roster/gradebook-column.ts';
 import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
 import { parseShard, type Shard } from '../../../class/grading/shard.ts';
+import { escapeText } from '../../../support/escape.ts';
 import { UsageError, withContext } from '../../../support/usage-error.ts';
 import type { ClassArguments } from './class-options.ts';
 import { suiteOptions } from '../../options.ts';
@@ -144,6 +147,17 @@ export async function resolveRoster(
   // Reject a wrong --column before grading.
   findMarkColumn(roster);
   return roster;
+}
+
+/** Throws a UsageError if the stored roster's file has been edited or replaced, so that either may be meant. */
+export async function requireRosterUnchanged(cwd: string, { roster, rosterFile }: ClassSettings): Promise<void> {
+  if (!roster || rosterFile === undefined || !existsSync(resolve(cwd, rosterFile))) return;
+  if (isDeepStrictEqual(await readRosterFile(cwd, rosterFile), roster.table)) return;
+  throw new UsageError(
+    escapeText(
+      `${rosterFile} differs from the roster of the last run. Nothing was changed. To use it, add --people "${rosterFile}". If it belongs to another assignment, rename it.`,
+    ),
+  );
 }
 
 async function readRosterFile(cwd: string, argument: string): Promise<RosterTable | undefined> {

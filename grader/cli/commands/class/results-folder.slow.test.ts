@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
@@ -110,6 +110,21 @@ test('an extension survives a new roster and shards, but reaches no other assign
   expect((await gradeClass(folder, out, ...fresh)).err).toMatch(/kept\sfrom\san\searlier\sroster: ada/);
   expect(pointsIn(out)).toEqual(['ada=20']);
   expect((await gradeClass(folder, scratchFolder(), '--settings', out, '--tasks', '22', ...fresh)).code).toBe(2);
+});
+
+test('an edited roster is not silently ignored', async () => {
+  const [out, folder] = [scratchFolder(), folderWith({ 'ada/one.ts': solution })];
+  const roster = rosterWith('Login,Submission Time,Extension\nada,2026-12-22 12:00,');
+  await gradeClass(folder, out, ...timed, '--people', roster);
+  expect([(await gradeClass(folder, out)).code, pointsIn(out)]).toEqual([0, ['ada=16']]);
+  appendFileSync(roster, '2 days');
+  expect(await gradeClass(folder, out)).toMatchObject({
+    code: 2,
+    err: expect.stringMatching(/add\s--people/) as string,
+  });
+  expect([(await gradeClass(folder, out, '--people', roster)).code, pointsIn(out)]).toEqual([0, ['ada=20']]);
+  rmSync(roster);
+  expect([(await gradeClass(folder, out)).code, pointsIn(out)]).toEqual([0, ['ada=20']]);
 });
 
 test("every format has the student's mark, and none is written while it is held", async () => {
