@@ -9,7 +9,14 @@ import { packedSources } from './packed-sources.js';
 import { NODE_TARGET } from '../support/node-version.js';
 
 /** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
-const BUNDLED = new Set(['diff', 'fast-glob', 'get-east-asian-width', 'ses', 'valibot']);
+const BUNDLED = new Set([
+  '@exodus/bytes/encoding-lite.js',
+  'diff',
+  'fast-glob',
+  'get-east-asian-width',
+  'ses',
+  'valibot',
+]);
 /** CommonJS packages to load with `require`. An `import` would first scan them for export names, which is slow. */
 const LOADED_BY_REQUIRE = new Set(['esbuild', 'ts-morph']);
 /** The JSON files in `grader/` that affect the bundle. The others are read at run time, or only by tests. */

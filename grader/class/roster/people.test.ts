@@ -32,6 +32,43 @@ test.each([
   expect(() => read(text)).toThrow(message);
 });
 
+const windows1252 = (text: string): Buffer => Buffer.from(text.replaceAll('’', '\x92'), 'latin1');
+const namesIn = (bytes: Buffer): readonly string[] => read(bytes).people.map(({ name }) => name);
+
+test.each(['Jürgen Weiß', 'Chloé Lefèvre', 'José Muñoz', 'João Gonçalves', 'Søren Åberg', 'Sean O’Brien', 'Zoë'])(
+  'reads %s as the only accented name, in Windows-1252 and in UTF-8',
+  (name) => {
+    const text = `ID,Name\n1,Ada King\n2,${name}`;
+    for (const bytes of [windows1252(text), Buffer.from(text)]) expect(namesIn(bytes)).toEqual(['Ada King', name]);
+  },
+);
+
+test('finds the encoding if the first accent comes late', () => {
+  const text = `Name,Online text\nAda,${'word '.repeat(100_000)}\nCem Öz,\n`;
+  for (const bytes of [windows1252(text), Buffer.from(text)]) expect(namesIn(bytes)).toEqual(['Ada', 'Cem Öz']);
+});
+
+test('takes no real name for garbled text', () => {
+  const names = ['MATÚŠ ŽÁK', 'ÅSA ÄLG', 'JOÃO', 'Nguyễn Hưng', 'Ольга', '李雷', 'Tomáš'];
+  expect(namesIn(Buffer.from(['Name', ...names].join('\n')))).toEqual(names);
+});
+
+test.each([
+  ['a stray byte', 'Name\nCem Öz\n', 'B\xffn\n', '`Bÿn` in row 3 is damaged, or in another encoding than row 2'],
+  ['a row in Windows-1252', 'Name\n李雷\nAda\n', 'Zoë King\n', '`Zoë King` in row 4'],
+  ['a stray byte in a text', 'Name,Online text\nŁukasz,\n', 'Ada,a\xffb\n', '`aÿb` in row 3'],
+  ['a stray byte after a byte order mark', '\uFEFFName\nCem Öz\n', 'B\xffn\n', 'in row 3 is damaged.'],
+  ['a cut-off letter', 'Name\nCem Öz\n', 'Zo\xc3', 'in row 3 is damaged.'],
+  ['a byte that no encoding has', 'Name\nAda\n', 'B\x81n\n', 'in row 3 is damaged.'],
+  ['a name that a spreadsheet has garbled', 'Name\nAda\nJÃ¼rgen\n', '', '`JÃ¼rgen` in row 3 is damaged.'],
+])('names the row of a UTF-8 roster with %s', (_, intact, bytes, message) => {
+  expect(() => read(Buffer.concat([Buffer.from(intact), Buffer.from(bytes, 'latin1')]))).toThrow(message);
+});
+
+test("a student's online text can't make the roster unreadable", () => {
+  expect(namesIn(Buffer.from('Name,Online text\nCem Öz,Ã¼ \uFFFD \x07'))).toEqual(['Cem Öz']);
+});
+
 test('repeated people, shared ids and rows without a person are reported', () => {
   const { people, warnings } = read('Name,SID,Lab\nAda,01,A\nAda,1,B\nBen,2,A\nCem,2,A\n,,B');
   expect(people.map(({ name }) => name)).toEqual(['Ada', 'Ben', 'Cem']);

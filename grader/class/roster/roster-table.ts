@@ -1,6 +1,8 @@
+import { chardet } from 'jschardet';
 import Papa from 'papaparse';
 import { decodeText } from '../../support/decode-text.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { refuseDamagedText } from './damaged-text.ts';
 
 /** A roster's cells as they were saved. */
 export interface RosterTable {
@@ -55,6 +57,9 @@ export const PARTICIPANT = /^(?:Participante?|Teilnehmer\S*?) ?(?<number>\d+)$/i
 export const CANVAS_ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
 const DELIMITERS = [',', ';', '\t', '|'];
 const TITLE_ROWS_MAX = 20;
+export const ROSTER_BYTES_MAX = 32 * 1024 ** 2;
+/** The encodings without a byte order mark. A few names are too little evidence to tell more code pages apart. */
+const ENCODINGS = ['utf-8', 'windows-1252'];
 
 /** Keeps only letters and digits, in lower case and without accents: each system drops different characters. */
 export function nameKey(text: string): string {
@@ -91,13 +96,15 @@ export function isPointsPossible(row: readonly string[]): boolean {
 
 /** Parses CSV in any usual encoding, delimiter and mix of line ends. Throws a UsageError if a row could be misread. */
 export function parseRosterTable(bytes: Uint8Array): RosterTable {
-  const text = decodeText(bytes, 'windows-1252').replaceAll(/\r\n?/g, '\n');
+  const { encoding } = chardet.detect(bytes, { includeEncodings: ENCODINGS, maxBytes: ROSTER_BYTES_MAX });
+  const text = decodeText(bytes, encoding ?? undefined).replaceAll(/\r\n?/g, '\n');
   if (text.startsWith('PK\x03\x04')) throw new UsageError('It is a spreadsheet file. Save it as CSV.');
   const { delimiter, at } = findHeader(text);
   const { data, errors } = Papa.parse<string[]>(text, { delimiter, newline: '\n' });
   const [error] = errors;
   if (error) throw new UsageError(`Row ${(error.row ?? 0) + 1} has an unmatched quotation mark. Close or remove it.`);
   const [header = [], ...rows] = data.slice(at);
+  refuseDamagedText(data, new Set(findColumns(header, 'irrelevant')));
   const table = { header, rows, firstRow: at + 2 };
   // In a list with one column, the comma of "Lovelace, Ada" often has no quotes around it.
   if (header.length === 1) return { ...table, rows: rows.map((row) => [row.join(delimiter)]) };

@@ -1,6 +1,7 @@
 import { lstat, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
+import { decodeText } from '../../support/decode-text.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { folderTree } from './folder-tree.ts';
 import type { Sender } from '../roster/identify.ts';
@@ -44,7 +45,7 @@ async function readGradescope(file: string): Promise<ReadonlyMap<string, SystemR
     throw new UsageError(`${file} is larger than 100 MiB. Remove its :history: entries.`);
   try {
     // The failsafe schema keeps ids as text. Checking keys for uniqueness would take quadratic time.
-    const entries = parse(await readFile(file, 'utf8'), {
+    const entries = parse(decodeText(await readFile(file)), {
       schema: 'failsafe',
       uniqueKeys: false,
       logLevel: 'error',

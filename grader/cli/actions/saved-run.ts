@@ -7,6 +7,7 @@ import { readRunSetup, readPlayedRun } from '../../progress/played-run.ts';
 import type { Puzzle } from '../../workbook/puzzle.ts';
 import type { RunToReplay } from '../../play/with-replay-task.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { decodeText } from '../../support/decode-text.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { requirePlayable } from './playable.ts';
 import { requirePuzzle } from '../commands/puzzle.ts';
@@ -58,7 +59,7 @@ async function readRunText(
   task: Task,
 ): Promise<readonly [text: string, called: string]> {
   try {
-    return [await readFile(resolve(session.cwd, pathOrFragment), 'utf8'), pathOrFragment];
+    return [decodeText(await readFile(resolve(session.cwd, pathOrFragment))), pathOrFragment];
   } catch (error) {
     const text = decodeFragment(pathOrFragment);
     if (text !== null) return [text, 'This run'];
