@@ -358,7 +358,7 @@ test('lists exactly the packages that its sources import, and none that only gra
   expect(new Set(Object.keys(manifest.dependencies))).toEqual(new Set(imported));
   const typed = Object.keys(manifest.devDependencies).map((name) => name.replace('@types/', ''));
   expect(typed.filter((name) => !imported.includes(name))).toEqual(['node', 'grader', 'typescript']);
-  expect(read('package-lock.json').match(/papaparse/g)).toBeNull();
+  expect(read('package-lock.json').match(/jschardet/g)).toBeNull();
 });
 
 test('refuses to write into a folder with unrelated files', async () => {

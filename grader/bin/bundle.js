@@ -14,6 +14,7 @@ const BUNDLED = new Set([
   'diff',
   'fast-glob',
   'get-east-asian-width',
+  'papaparse',
   'ses',
   'valibot',
 ]);

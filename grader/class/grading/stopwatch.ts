@@ -1,7 +1,7 @@
 import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestLine } from '../../harness/suite/outcome.ts';
-import { csvTable } from '../../report/formats/csv.ts';
+import { csvTable } from '../../report/formats/csv-table.ts';
 import type { Task } from '../../results/model.ts';
 import { retryWhileLocked } from '../../support/platform.ts';
 import { putFile } from '../storage/put-file.ts';

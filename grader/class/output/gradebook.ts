@@ -1,4 +1,4 @@
-import Papa from 'papaparse';
+import { csvTable } from '../../report/formats/csv-table.ts';
 import { plural } from '../../support/plural.ts';
 import type { ClassResults } from '../marking/class-results.ts';
 import { describeRow, type ClassRow } from '../marking/class-rows.ts';
@@ -85,13 +85,11 @@ function toCsv(
     return [table.header.map((_, j) => (j === column ? String(mark).replace('.', decimalMark) : (row[j] ?? '')))];
   });
   const columns = target.system === 'canvas' ? canvasColumns(target) : moodleColumns(target);
-  // Students choose their names, and a spreadsheet would run one that is a formula. A lone "-" is Moodle's empty date.
-  const escapeFormulae = /^\s*(?:=|[+@-][^\s]*[(|])/;
   const lines = [
     columns.map(({ heading }) => heading),
     ...rows.map((row) => columns.map(({ index }) => row[index] ?? '')),
   ];
-  return `${Papa.unparse(lines, { escapeFormulae })}\r\n`;
+  return csvTable(lines, 'where needed');
 }
 
 interface UploadedColumn {

@@ -1,4 +1,4 @@
-import { csvTable } from '../../report/formats/csv.ts';
+import { csvTable } from '../../report/formats/csv-table.ts';
 import { truncateText } from '../../report/formats/truncate.ts';
 import type { Task } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';

@@ -54,9 +54,11 @@ test('neither the assignment nor the scale is guessed, and an earlier gradebook 
   await expect(summary({ column: 'Week 4' })).rejects.toThrow('fits no column');
 });
 
-test('a name that is a formula is escaped in the upload', async () => {
-  const { gradebook } = await runClass({ 'cem/one.ts': 20 }, { people: canvas, column: '77' });
-  expect(gradebook?.csv).toContain(`"'=1+1",3,003,cem,A,50`);
+test.each(['=1+1', '+ SUM(1;2)', '-2+3'])('the name %s is escaped in the upload and the scores', async (name) => {
+  const people = canvas.replace('=1+1', name);
+  const { gradebook, scores } = await runClass({ 'cem/one.ts': 20 }, { people, column: '77' });
+  expect(gradebook?.csv).toContain(`"'${name}",3,003,cem,A,50`);
+  expect(scores.find(({ login }) => login === 'cem')).toMatchObject({ name: `'${name}` });
 });
 
 test("Canvas's feedback is attached to the graded file, and is a zip for a zip", async () => {

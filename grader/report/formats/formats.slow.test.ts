@@ -7,7 +7,7 @@ import type { Results, TaskResult, TestResult, Verdict } from '../../results/mod
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import type { ClassroomSubmission } from './classroom50.ts';
-import { csvTable } from './csv.ts';
+import { csvTable } from './csv-table.ts';
 import { truncateText } from './truncate.ts';
 import { formatNamed, formats } from './formats.ts';
 import { escapeWorkflowCommands } from './github.ts';
@@ -409,7 +409,7 @@ test('CSV cells round-trip as text and never start a formula', async () => {
       const cells = Array.from(csvTable(rows).matchAll(/"((?:[^"]|"")*)"(?:,|\r\n)/g), ([, cell = '']) =>
         cell.replaceAll('""', '"'),
       );
-      expect(cells.filter((cell) => /^\s*[=+\-@]/.test(cell))).toEqual([]);
+      expect(cells.filter((cell) => /^\s*[=+\-@]/.test(cell) && !/^-\d*$/.test(cell))).toEqual([]);
       expect(cells.map((cell, i) => (cell === `'${rows.flat()[i]}` ? cell.slice(1) : cell))).toEqual(rows.flat());
     }),
     { seed: 1 },
