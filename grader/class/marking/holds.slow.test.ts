@@ -49,7 +49,7 @@ test.each<[string, Files, Record<string, string>, RegExp]>([
   ['a missing time', { 'one.ts': 5 }, { 'Last modified (submission)': '-' }, /time is missing/],
   ['a status without a submission', { 'one.ts': 5 }, { Status: 'Keine Abgabe' }, /the roster lists none/],
   ['an unreadable maximum', { 'one.ts': 5 }, { 'Maximum grade': '#REF!' }, /maximum is missing/],
-  ['a maximum with two readings', { 'one.ts': 5 }, { 'Maximum grade': '1,000' }, /maximum is missing/],
+  ['a maximum that is no number', { 'one.ts': 5 }, { 'Maximum grade': 'twenty' }, /maximum is missing/],
   ...['2', 'yes', '#N/A', '31/02/2027'].map((cell): [string, Files, Record<string, string>, RegExp] => [
     `the extension ${cell}`,
     { 'one.ts': 5 },

@@ -46,9 +46,11 @@ export function fillGradebook({ gradebook: target, rows }: ClassResults): Gradeb
     return entry ? [{ row, entry }] : [];
   });
   const unchanged = members.filter(({ decision }) => !uploadedEntry(decision));
-  const kept = unchanged.filter(({ member }) => member && parseNumber(readCell(target, target.total, member).previous));
+  const kept = unchanged.filter(
+    ({ member }) => member && parseNumber(readCell(target, target.total, member).previous, target.system),
+  );
   const replaced = uploads.flatMap(({ row, entry }) =>
-    replacesMark(entry) ? [`${describeRow(row)} (${entry.previous} → ${entry.mark})`] : [],
+    replacesMark(entry, target) ? [`${describeRow(row)} (${entry.previous} → ${entry.mark})`] : [],
   );
   const details = [
     ...(replaced.length > 0 ? [`It replaces the marks of ${replaced.sort().join(', ')}.`] : []),
@@ -63,8 +65,8 @@ export function fillGradebook({ gradebook: target, rows }: ClassResults): Gradeb
   return { csv: toCsv(target, uploads), summary: [`${GRADEBOOK_FILE}: ${facts.join(', ')}.`, ...details].join(' ') };
 }
 
-function replacesMark({ previous, mark }: GradebookEntry): boolean {
-  return previous !== '' && parseNumber(previous) !== mark;
+function replacesMark({ previous, mark }: GradebookEntry, { system }: MarkColumn): boolean {
+  return previous !== '' && parseNumber(previous, system) !== mark;
 }
 
 /**

@@ -50,7 +50,7 @@ function canvasMarkColumn(table: RosterTable, wanted: string | null): MarkColumn
   const [only, another] = assignments.filter(({ keys }) => wanted === null || keys.includes(nameKey(wanted)));
   if (only && !another) {
     const maxima = table.rows.filter(isPointsPossible).map((row) => row[only.column] ?? '');
-    return { system: 'canvas', table, column: only.column, ...readMaximum(maxima) };
+    return { system: 'canvas', table, column: only.column, ...readMaximum(maxima, 'canvas') };
   }
   const problem =
     assignments.length === 0
@@ -75,23 +75,38 @@ function moodleMarkColumn(table: RosterTable): MarkColumn | GradebookProblem {
     };
   // A row of totals that somebody added has another number in this column.
   const participants = rows.filter((row) => row.some((cell) => PARTICIPANT.test(cell.trim())));
-  return { system: 'moodle', table, column, ...readMaximum(participants.map((row) => row[maximum] ?? '')) };
-}
-
-/** Moodle repeats the maximum in every row, so one readable cell is enough unless another contradicts it. */
-function readMaximum(cells: readonly string[]): Pick<MarkColumn, 'maximum' | 'decimalMark'> {
-  const readable = cells.filter((cell) => parseNumber(cell) !== null);
-  const [maximum, another] = new Set(readable.map(parseNumber));
   return {
-    maximum: maximum && another === undefined ? maximum : null,
-    decimalMark: /,\d{1,2}$/.test(readable[0]?.trim() ?? '') ? ',' : '.',
+    system: 'moodle',
+    table,
+    column,
+    ...readMaximum(
+      participants.map((row) => row[maximum] ?? ''),
+      'moodle',
+    ),
   };
 }
 
-/** Reads `1,000.00` and `1.000,00` alike. Returns null for anything else, such as `1,000`, which has two readings. */
-export function parseNumber(text: string): number | null {
+/** Moodle repeats the maximum in every row, so one readable cell is enough unless another contradicts it. */
+function readMaximum(
+  cells: readonly string[],
+  system: MarkColumn['system'],
+): Pick<MarkColumn, 'maximum' | 'decimalMark'> {
+  const readable = cells.filter((cell) => parseNumber(cell, system) !== null);
+  const [maximum, another] = new Set(readable.map((cell) => parseNumber(cell, system)));
+  return {
+    maximum: maximum && another === undefined ? maximum : null,
+    decimalMark: /,\d+$/.test(readable[0]?.trim() ?? '') ? ',' : '.',
+  };
+}
+
+/**
+ * Reads `1,000.00` and `1.000,00` alike, and returns null for text that is no number. `1,000` has two readings, and is
+ * null too, except from Moodle: it writes up to five decimals, and never separates thousands.
+ */
+export function parseNumber(text: string, system?: MarkColumn['system']): number | null {
   const plain = text.trim().replaceAll(/[.,\s](?=\d{3}[.,])/g, '');
-  return /^\d+(?:[.,](?:\d{1,2}|\d{4,}))?$/.test(plain) ? Number(plain.replace(',', '.')) : null;
+  if (system !== 'moodle' && /[.,]\d{3}$/.test(plain)) return null;
+  return /^\d+(?:[.,]\d+)?$/.test(plain) ? Number(plain.replace(',', '.')) : null;
 }
 
 /** `total` is the number of points that earn the assignment's maximum. */
