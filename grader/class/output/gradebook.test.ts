@@ -41,3 +41,23 @@ test("Canvas's maximum may separate thousands, so one with two readings holds th
   expect((await gradeWith('1,000.00')).scores).toMatchObject([{ 'gradebook mark': '750' }]);
   expect((await gradeWith('1,000')).scores).toMatchObject([{ decision: 'held' }]);
 });
+
+test.each([
+  ['Tuesday, 2 March 2027, 6:05 PM', '2027-03-02 18:05:00'],
+  ['Dienstag, 2. März 2027, 18:05', '2027-03-02 18:05:00'],
+  ['mardi 2 mars 2027, 18:05', '2027-03-02 18:05:00'],
+  ['mardi 2 février 2027,  08:05', '2027-02-02 08:05:00'],
+  ['martes, 2 de marzo de 2027, 18:05', '2027-03-02 18:05:00'],
+  ['22.03.2027 18:05', '2027-03-22 18:05:00'],
+  ['2027-03-02 18:05 Europe/Berlin', '2027-03-02 18:05:00+01:00'],
+  ['-', '-'],
+])('writes the grading time %s as %s for Moodle', async (gradedAt, time) => {
+  expect(await uploadToMoodle(15, { gradedAt })).toMatchObject({ time });
+});
+
+test('a mark of 0 is positive for the importer, and 0 in the five decimals that Moodle stores', async () => {
+  const { mark, scores } = await uploadToMoodle(0, { previous: '12.00' });
+  expect(Number(mark)).toBeGreaterThan(0);
+  expect(Number(mark).toFixed(5)).toBe('0.00000');
+  expect(scores).toMatchObject([{ 'gradebook mark': '0' }]);
+});

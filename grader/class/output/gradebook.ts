@@ -1,5 +1,7 @@
 import { csvTable } from '../../report/formats/csv-table.ts';
 import { plural } from '../../support/plural.ts';
+import { tryParseTime } from '../deadlines/dates.ts';
+import { toInstant, toIso } from '../deadlines/instants.ts';
 import type { ClassResults } from '../marking/class-results.ts';
 import { describeRow, type ClassRow } from '../marking/class-rows.ts';
 import { uploadedEntry, type GradebookEntry } from '../marking/decision.ts';
@@ -33,6 +35,9 @@ const CANVAS_IDENTITY = [
   'Integration ID',
   'Root Account',
 ];
+
+/** Moodle's newest importer skips a mark of 0. It accepts this one, and stores it with five decimals, which is 0. */
+const MOODLE_ZERO = '0.000001';
 
 /** Returns null if the roster is not a gradebook. */
 export function fillGradebook({ gradebook: target, rows }: ClassResults): Gradebook | null {
@@ -77,21 +82,37 @@ function toCsv(
   target: MarkColumn,
   uploads: readonly { readonly row: ClassRow; readonly entry: GradebookEntry }[],
 ): string {
-  const { table, column, decimalMark } = target;
+  const { table, column, system } = target;
+  const timeColumns = system === 'moodle' ? findColumns(table.header, 'gradedAt') : [];
   const marks = new Map(
     uploads.flatMap(({ row, entry }) => row.member?.rows.map((i) => [i, entry.mark] as const) ?? []),
   );
   const rows = table.rows.flatMap((row, i) => {
     const mark = marks.get(i);
     if (mark === undefined) return isPointsPossible(row) ? [row] : [];
-    return [table.header.map((_, j) => (j === column ? String(mark).replace('.', decimalMark) : (row[j] ?? '')))];
+    const cellAt = (j: number): string => (timeColumns.includes(j) ? formatMoodleTime(row[j] ?? '') : (row[j] ?? ''));
+    return [table.header.map((_, j) => (j === column ? formatMark(mark, target) : cellAt(j)))];
   });
-  const columns = target.system === 'canvas' ? canvasColumns(target) : moodleColumns(target);
+  const columns = system === 'canvas' ? canvasColumns(target) : moodleColumns(target);
   const lines = [
     columns.map(({ heading }) => heading),
     ...rows.map((row) => columns.map(({ index }) => row[index] ?? '')),
   ];
   return csvTable(lines, 'where needed');
+}
+
+function formatMark(mark: number, { system, decimalMark }: MarkColumn): string {
+  return (system === 'moodle' && mark === 0 ? MOODLE_ZERO : String(mark)).replace('.', decimalMark);
+}
+
+/**
+ * Moodle exports times in the user's language, but imports them with PHP's `strtotime`, which knows only English and
+ * numbers. It skips a graded student whose time it can't read. Other text stays, such as the `-` of an ungraded one.
+ */
+function formatMoodleTime(cell: string): string {
+  const time = tryParseTime(cell);
+  if (!time) return cell;
+  return (time.zone === null ? time.local : toIso(toInstant(time, time.zone))).replace('T', ' ');
 }
 
 interface UploadedColumn {

@@ -113,7 +113,9 @@ export async function uploadOf(system: System, { files, rows, latePenalty }: Cla
   });
   const uploaded = Papa.parse<Row>(gradebook?.csv ?? '', { header: true, skipEmptyLines: true }).data;
   const outcomes = new Map(scores.flatMap(({ id, decision = '' }) => (id ? [[id, decision]] : [])));
-  for (const row of uploaded) if (idOf(row)) outcomes.set(idOf(row), row[ASSIGNMENT] ?? row['Grade'] ?? '');
+  // Moodle stores five decimals.
+  for (const row of uploaded)
+    if (idOf(row)) outcomes.set(idOf(row), row[ASSIGNMENT] ?? String(Number(Number(row['Grade']).toFixed(5))));
   return { rows: uploaded, outcomes };
 }
 
