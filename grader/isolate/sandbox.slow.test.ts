@@ -1,8 +1,10 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { json } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
 import { stubPlatform } from '../testing/stub-platform.ts';
@@ -30,6 +32,21 @@ const sandbox = await sandboxForTests(write('hello.mjs', "console.log('hello');"
 test.runIf(sandbox)('the sandbox does not run .bashrc', () => {
   write('.bashrc', 'echo Welcome');
   expect(sandbox && outputOf(sandbox)).toBe('hello\n');
+});
+
+const waitingSandbox = await sandboxForTests(write('wait.mjs', "console.log('ready'); process.stdin.resume();"));
+
+test.runIf(waitingSandbox)('the sandboxed process has no capabilities, even under root', async () => {
+  const { command = '', args = [], env } = waitingSandbox ?? {};
+  const child = spawn(command, args, { env, stdio: ['pipe', 'pipe', 'pipe', 'pipe', 'pipe'] });
+  try {
+    const [info] = await Promise.all([json(child.stdio[4] as Readable), once(child.stdout, 'data')]);
+    const status = readFileSync(`/proc/${(info as { 'child-pid': number })['child-pid']}/status`, 'utf8');
+    expect(status.match(/^Cap(?:Inh|Prm|Eff):\s+0+$/gm), status).toHaveLength(3);
+  } finally {
+    child.stdin.end();
+    await once(child, 'exit');
+  }
 });
 
 test('the unsandboxed host starts from a linked folder', () => {

@@ -23,7 +23,12 @@ const DATA_KIB = 2 * 1024 ** 2;
 const NODE_PATH = '/node';
 const HOST_PATH = '/host.mjs';
 const INFO_FD = '4';
-const ISOLATION_FLAGS = ['--unshare-all', '--die-with-parent', '--new-session', '--as-pid-1', '--hostname', 'holder'];
+const ISOLATION_FLAGS = [
+  ['--unshare-all', '--die-with-parent', '--new-session', '--as-pid-1'],
+  ['--hostname', 'holder'],
+  // Under root, bubblewrap would pass on root's capabilities.
+  ['--cap-drop', 'ALL'],
+].flat();
 
 /**
  * A shell script that closes inherited descriptors (those above 9 only in bash), forbids core dumps and file writes,
