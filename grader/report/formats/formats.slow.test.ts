@@ -443,3 +443,17 @@ test("truncates long text to each platform's limit", async () => {
   expect(reported[0]?.output).toMatch(/^漢👩‍👩‍👧[^]*\nOutput was truncated\. Please limit to 500 chars$/u);
   expect(Buffer.byteLength(reported[0]?.message ?? '')).toBeLessThanOrEqual(65_535);
 });
+
+test("Exercism's whole file stays under 500 kB, and keeps the first failure's message", async () => {
+  const text = '漢"'.repeat(2_000);
+  const tests = Array.from({ length: 400 }, (_, i) => ({
+    ...testResult(`t${i}`, 'fail'),
+    failure: { summary: `${text} end`, output: [text] },
+  }));
+  const result = { tasks: [taskOf('task-03-commitment', tests)] };
+  expect(Buffer.byteLength(await textOf('exercism', result))).toBeLessThanOrEqual(500_000);
+  const { tests: reported } = (await gradeOf('exercism', result)) as { tests: { message: string }[] };
+  expect(reported).toHaveLength(400);
+  expect(reported[0]?.message).toMatch(/end$/);
+  expect(reported[1]?.message).toMatch(/^漢[^]*…$/);
+});
