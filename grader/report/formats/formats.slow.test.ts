@@ -138,7 +138,7 @@ test("awards all or none of a test's points, with equal totals in every format",
   expect(await gradeOf('github-classroom', graded)).toMatchObject({
     status: 'fail',
     max_score: 7,
-    tests: [{ score: 3 }, { score: 0 }, { score: 0 }],
+    tests: [1, 1, 1, 0, 0, 0, 0].map((score) => ({ score })),
   });
   expect(await gradeOf('gradescope', graded)).toMatchObject({
     score: 3,
