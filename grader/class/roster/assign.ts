@@ -99,15 +99,25 @@ export function assignSubmissions(
   ];
   const mentions = entrants
     .filter(({ id, senders }) => unknown.includes(id) && senders.every((sender) => sender.system === null))
-    .map(({ id, attempts }) => ({
-      id,
-      people: [id, ...attempts.flatMap(({ entries = [] }) => entries)].flatMap((label) => findMentioned(index, label)),
-    }));
+    .flatMap(({ id, attempts }) =>
+      [id, ...attempts.flatMap(({ entries = [] }) => entries)]
+        .flatMap((label) => findMentioned(index, label))
+        .map((person) => ({ id, person })),
+    );
+  const refusalsOf = Map.groupBy(refusals, ({ person }) => person);
+  const mentionsOf = Map.groupBy(mentions, ({ person }) => person);
+  const unidentified = unknown.length > 0 ? holds.unidentifiedSubmissions(unknown) : null;
   const isAnonymousClass = entrants.some(({ senders }) => senders.some(isAnonymous));
   const outcomes = [...claims].map(([person, personClaims]) => {
-    const files = refusals.filter((one) => one.person === person).map(({ file }) => file);
-    const mentioning = mentions.filter((one) => one.people.includes(person)).map(({ id }) => id);
-    const outcome = outcomeOf(person, personClaims, { refusals: files, unknown, mentioning, isAnonymousClass });
+    const files = refusalsOf.get(person)?.map(({ file }) => file) ?? [];
+    const mentioning = mentionsOf.get(person)?.map(({ id }) => id) ?? [];
+    const outcome = outcomeOf(person, personClaims, {
+      refusals: files,
+      unknown,
+      unidentified,
+      mentioning,
+      isAnonymousClass,
+    });
     const doubt = teamDoubts.get(person);
     return { person, ...outcome, ...(doubt && { holds: [...(outcome.holds ?? []), doubt] }) };
   });
@@ -145,6 +155,8 @@ interface Unassigned {
   readonly refusals: readonly RefusedEntry[];
   /** The submissions without a known name or any id. */
   readonly unknown: readonly string[];
+  /** The hold that the `unknown` submissions put on everybody without one. */
+  readonly unidentified: Hold | null;
   /** The `unknown` submissions that mention the person in their name, or in the name of something directly inside. */
   readonly mentioning: readonly string[];
   readonly isAnonymousClass: boolean;
@@ -181,11 +193,11 @@ function mayBeResubmission(name: string, own: string, mentionsAuthor: boolean): 
 /** Doubts that a person without a submission has really submitted nothing. */
 function absenceHolds(
   { isListedAsAbsent, submitted }: Person,
-  { unknown, isAnonymousClass }: Unassigned,
+  { unidentified, isAnonymousClass }: Unassigned,
 ): readonly Hold[] {
   if (isListedAsAbsent) return [];
   if (isAnonymousClass) return [holds.anonymous()];
-  if (unknown.length > 0) return [holds.unidentifiedSubmissions(unknown)];
+  if (unidentified) return [unidentified];
   return submitted.length > 0 ? [holds.missingFromDownload()] : [];
 }
 

@@ -5,6 +5,9 @@ import type { CourseSystem } from './system-names.ts';
 
 type Lookup = (text: string) => readonly Person[];
 
+/** No name has more words. Rotating all those of a long text would take quadratic time. */
+const NAME_WORDS_MAX = 20;
+
 /** Constant-time lookups in a roster. Each returns everyone who fits. */
 export interface PeopleIndex {
   /** By the id that a course system such as Canvas puts into file names. */
@@ -85,7 +88,8 @@ function isSubsequence(part: string, whole: string): boolean {
 }
 
 function rotations(name: string): readonly string[] {
-  return name.split(' ').map((_, i, words) => [...words.slice(i), ...words.slice(0, i)].join());
+  const words = name.split(' ');
+  return words.slice(0, NAME_WORDS_MAX).map((_, i) => [...words.slice(i), ...words.slice(0, i)].join());
 }
 
 function spellOutUmlauts(name: string): string {

@@ -69,6 +69,16 @@ test("a student's online text can't make the roster unreadable", () => {
   expect(namesIn(Buffer.from('Name,Online text\nCem Öz,Ã¼ \uFFFD \x07'))).toEqual(['Cem Öz']);
 });
 
+test('refuses a roster beyond each limit, and accepts one at the limit', () => {
+  const rows = `Name,ID\n${'Ada,1\n'.repeat(20_000)}`;
+  expect(parseRosterTable(Buffer.from(rows + ',\n'.repeat(50_000))).rows).toHaveLength(20_000);
+  expect(() => read(`${rows}Ben,2`)).toThrow('more than 20,000 rows');
+  expect(() => read(`${rows}${'\n'.repeat(9)}Ben,2`)).toThrow('more than 20,000 rows');
+  expect(read(`Name${',x'.repeat(1_999)}\nAda`).people).toHaveLength(1);
+  expect(() => read(`Name${',x'.repeat(2_000)}\nAda`)).toThrow('more than 2,000 columns');
+  expect(() => read(Buffer.alloc(32 * 1024 ** 2 + 1, 'a'))).toThrow('more than 32 MiB');
+});
+
 test('repeated people, shared ids and rows without a person are reported', () => {
   const { people, warnings } = read('Name,SID,Lab\nAda,01,A\nAda,1,B\nBen,2,A\nCem,2,A\n,,B');
   expect(people.map(({ name }) => name)).toEqual(['Ada', 'Ben', 'Cem']);

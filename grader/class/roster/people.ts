@@ -100,7 +100,9 @@ export function readPeople(table: RosterTable): People {
       warnings.push(`Roster row ${rowNumbers([person])} has no name, id, login or email, and was skipped.`);
   }
   if (listed.length === 0) throw new UsageError('The roster has no students. Add a row for each student.');
-  const people = [...groupBy(listed, (person) => [identityOf(person)]).values()].map((same) => same.reduce(mergeRows));
+  const people = [...groupBy(listed, (person) => [identityOf(person)]).values()].flatMap((same) =>
+    same[0] && same[1] ? mergeRows(same[0], same) : same,
+  );
   for (const person of people.filter(({ rows }) => rows.length > 1))
     warnings.push(
       `Roster rows ${rowNumbers([person])} all list ${describePerson(person)}, who is counted once${person.submitted.length > 1 ? ', with the latest submission time' : ''}.`,
@@ -118,28 +120,28 @@ function identityOf(person: Person): string {
   return JSON.stringify(ids.length > 0 ? [nameKey(person.name), ids] : person.rows);
 }
 
-function mergeRows(first: Person, second: Person): Person {
+/** Merges the rows of one person. */
+function mergeRows(first: Person, same: readonly Person[]): Person {
   return {
     ...first,
-    rows: [...first.rows, ...second.rows],
-    groups: [...new Set([...first.groups, ...second.groups])],
-    groupCells: [...new Set([...first.groupCells, ...second.groupCells])],
-    extensions: [...first.extensions, ...second.extensions],
-    hasNoExtension: first.hasNoExtension || second.hasNoExtension,
-    unreadCells: [...first.unreadCells, ...second.unreadCells],
-    isListedAsAbsent: first.isListedAsAbsent && second.isListedAsAbsent,
-    submitted: [...new Map([...first.submitted, ...second.submitted].map((cell) => [cell.text, cell])).values()],
+    rows: same.flatMap(({ rows }) => rows),
+    groups: [...new Set(same.flatMap(({ groups }) => groups))],
+    groupCells: [...new Set(same.flatMap(({ groupCells }) => groupCells))],
+    extensions: same.flatMap(({ extensions }) => extensions),
+    hasNoExtension: same.some(({ hasNoExtension }) => hasNoExtension),
+    unreadCells: same.flatMap(({ unreadCells }) => unreadCells),
+    isListedAsAbsent: same.every(({ isListedAsAbsent }) => isListedAsAbsent),
+    submitted: [...new Map(same.flatMap(({ submitted }) => submitted).map((cell) => [cell.text, cell])).values()],
   };
 }
 
 function rowReader(header: readonly string[]): (row: readonly string[], index: number) => Person {
-  const columns = new Map<ColumnKind, readonly number[]>();
-  const columnsOf = (kind: ColumnKind): readonly number[] =>
-    columns.getOrInsertComputed(kind, () => findColumns(header, kind));
+  const columnsOf = (kind: ColumnKind): readonly number[] => findColumns(header, kind);
   const unknownColumns = findUnknownColumns(header);
   return (row, index) => {
     const filled = (indexes: readonly number[]): readonly RosterCell[] =>
       indexes
+        .filter((i) => row[i])
         .map((i) => ({ heading: header[i]?.trim() ?? '', text: (row[i] ?? '').replaceAll(/\s+/g, ' ').trim() }))
         .filter(({ text }) => !EMPTY_CELL.test(text));
     const cells = (kind: ColumnKind): readonly string[] => filled(columnsOf(kind)).map(({ text }) => text);

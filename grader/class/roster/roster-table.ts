@@ -57,7 +57,10 @@ export const PARTICIPANT = /^(?:Participante?|Teilnehmer\S*?) ?(?<number>\d+)$/i
 export const CANVAS_ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
 const DELIMITERS = [',', ';', '\t', '|'];
 const TITLE_ROWS_MAX = 20;
+const HEADER_END_MAX = 500_000;
 export const ROSTER_BYTES_MAX = 32 * 1024 ** 2;
+const ROWS_MAX = 20_000;
+const COLUMNS_MAX = 2_000;
 /** The encodings without a byte order mark. A few names are too little evidence to tell more code pages apart. */
 const ENCODINGS = ['utf-8', 'windows-1252'];
 
@@ -69,10 +72,17 @@ export function nameKey(text: string): string {
     .toLowerCase();
 }
 
+/** A header's columns are looked up for every student. */
+const columnsByHeader = new WeakMap<readonly string[], Map<ColumnKind, readonly number[]>>();
+
 /** Returns the indexes of all columns of these kinds. */
 export function findColumns(header: readonly string[], ...kinds: readonly ColumnKind[]): readonly number[] {
-  const keys = header.map(nameKey);
-  return kinds.flatMap((kind) => keys.flatMap((key, i) => (headings[kind].test(key) ? [i] : [])));
+  const columns = columnsByHeader.getOrInsertComputed(header, () => new Map());
+  return kinds.flatMap((kind) =>
+    columns.getOrInsertComputed(kind, () =>
+      header.flatMap((text, i) => (headings[kind].test(nameKey(text)) ? [i] : [])),
+    ),
+  );
 }
 
 /** Returns the indexes of the columns whose meaning is unknown. */
@@ -96,11 +106,15 @@ export function isPointsPossible(row: readonly string[]): boolean {
 
 /** Parses CSV in any usual encoding, delimiter and mix of line ends. Throws a UsageError if a row could be misread. */
 export function parseRosterTable(bytes: Uint8Array): RosterTable {
+  if (bytes.length > ROSTER_BYTES_MAX) throw tooLarge(`${ROSTER_BYTES_MAX / 1024 ** 2} MiB`);
   const { encoding } = chardet.detect(bytes, { includeEncodings: ENCODINGS, maxBytes: ROSTER_BYTES_MAX });
   const text = decodeText(bytes, encoding ?? undefined).replaceAll(/\r\n?/g, '\n');
   if (text.startsWith('PK\x03\x04')) throw new UsageError('It is a spreadsheet file. Save it as CSV.');
   const { delimiter, at } = findHeader(text);
-  const { data, errors } = Papa.parse<string[]>(text, { delimiter, newline: '\n' });
+  const { data, errors, meta } = parseRows(text, delimiter, at + 1 + ROWS_MAX);
+  // A spreadsheet may save any number of empty rows at the end.
+  if (/[^\s",;|]/.test(text.slice(meta.cursor))) throw tooLarge(`${ROWS_MAX.toLocaleString('en')} rows`);
+  if (data.some((row) => row.length > COLUMNS_MAX)) throw tooLarge(`${COLUMNS_MAX.toLocaleString('en')} columns`);
   const [error] = errors;
   if (error) throw new UsageError(`Row ${(error.row ?? 0) + 1} has an unmatched quotation mark. Close or remove it.`);
   const [header = [], ...rows] = data.slice(at);
@@ -120,16 +134,23 @@ export function parseRosterTable(bytes: Uint8Array): RosterTable {
   return table;
 }
 
+/** Stops after `count` rows. The fast mode would first split the whole text. */
+function parseRows(text: string, delimiter: string, count: number): Papa.ParseResult<string[]> {
+  return Papa.parse<string[]>(text, { delimiter, newline: '\n', preview: count, fastMode: false });
+}
+
+function tooLarge(limit: string): UsageError {
+  return new UsageError(`It has more than ${limit}, the limit. Export only this class and assignment.`);
+}
+
 /** Finds the first row with a known heading, and its delimiter. Skips title lines such as `Name:,Week 3`. */
 function findHeader(text: string): { readonly delimiter: string; readonly at: number } {
+  // With a wrong delimiter, one quoted cell can run to the end of the text.
+  const start = text.slice(0, HEADER_END_MAX);
   const [best] = DELIMITERS.flatMap((delimiter) =>
-    Papa.parse<string[]>(text, { delimiter, newline: '\n', preview: TITLE_ROWS_MAX }).data.map((row, at) => ({
-      delimiter,
-      at,
-      row,
-    })),
+    parseRows(start, delimiter, TITLE_ROWS_MAX).data.map((row, at) => ({ delimiter, at, row })),
   )
-    .filter(({ row }) => findColumns(row, ...IDENTITY_COLUMNS).length > 0 && !isTitle(row))
+    .filter(({ row }) => findColumns(row.slice(0, COLUMNS_MAX), ...IDENTITY_COLUMNS).length > 0 && !isTitle(row))
     .sort((a, b) => a.at - b.at || b.row.length - a.row.length);
   if (best) return best;
   throw new UsageError('It has no column called Name, First name, Last name, ID, Login or Email. Add a header row.');

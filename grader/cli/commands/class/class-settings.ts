@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { createReadStream, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { isDeepStrictEqual } from 'node:util';
 import { parseTime } from '../../../class/deadlines/dates.ts';
 import type { Deadline } from '../../../class/deadlines/deadline.ts';
@@ -8,7 +8,12 @@ import { carryExtensions } from '../../../class/deadlines/earlier-extensions.ts'
 import { toIso, toUniqueInstant } from '../../../class/deadlines/instants.ts';
 import { machineZone, parseZone } from '../../../class/deadlines/zones.ts';
 import { findMarkColumn } from '../../../class/roster/gradebook-column.ts';
-import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster/roster-table.ts';
+import {
+  exportingSystem,
+  parseRosterTable,
+  ROSTER_BYTES_MAX,
+  type RosterTable,
+} from '../../../class/roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
 import { parseShard, type Shard } from '../../../class/grading/shard.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -162,7 +167,8 @@ export async function requireRosterUnchanged(cwd: string, { roster, rosterFile }
 
 async function readRosterFile(cwd: string, argument: string): Promise<RosterTable | undefined> {
   if (argument === NONE) return undefined;
-  const bytes = await readFile(resolve(cwd, argument)).catch(() => null);
+  // Read at most one byte beyond the limit.
+  const bytes = await buffer(createReadStream(resolve(cwd, argument), { end: ROSTER_BYTES_MAX })).catch(() => null);
   if (!bytes) throw new UsageError(`${argument} can't be read. Pass the class roster as a CSV file.`);
   return withContext(`${argument} is not a valid roster.`, () => parseRosterTable(bytes));
 }
