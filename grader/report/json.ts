@@ -1,5 +1,5 @@
 import type { Results, RunResult } from '../results/model.ts';
-import { exitCodeOf } from '../results/exit-code.ts';
+import { exitCodeOf, exitCodes } from '../results/exit-code.ts';
 import { pathIn } from '../support/path-in.ts';
 import { totalPoints, type Points } from '../results/total-points.ts';
 import { version as workbookVersion } from '../../package.json';
@@ -15,8 +15,11 @@ interface JsonDocument extends Results, Partial<Pick<RunResult, 'firstSeed' | 's
   readonly workbookVersion?: string;
   /** The exit code for these results. That of `grade report` itself may differ. */
   readonly exitCode: number;
-  /** The points earned in all listed tasks, out of `maxPoints`. In a class's feedback, this is the student's mark. */
-  readonly points: number;
+  /**
+   * The points earned in all listed tasks, out of `maxPoints`. Null after a grader error or an interruption. In a class's
+   * feedback, this is the student's mark.
+   */
+  readonly points: number | null;
   readonly maxPoints: number;
 }
 
@@ -26,7 +29,13 @@ interface JsonDocument extends Results, Partial<Pick<RunResult, 'firstSeed' | 's
  */
 export function jsonReport(result: Results, root: string, { points, maxPoints }: Points = totalPoints(result)): string {
   const head = { format: JSON_FORMAT, version: JSON_VERSION, workbookVersion, exitCode: exitCodeOf(result) } as const;
-  return jsonWithRelativePaths(root, { ...head, points, maxPoints, ...result } satisfies JsonDocument);
+  const isComplete = head.exitCode !== exitCodes.graderError && head.exitCode !== exitCodes.interrupted;
+  return jsonWithRelativePaths(root, {
+    ...head,
+    points: isComplete ? points : null,
+    maxPoints,
+    ...result,
+  } satisfies JsonDocument);
 }
 
 /**

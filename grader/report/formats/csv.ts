@@ -13,7 +13,7 @@ export function csv({ tests, tasks }: ReportCard): string {
       titles.get(task) ?? '',
       name,
       source,
-      points,
+      outcome === 'unjudged' ? '' : points,
       maxPoints,
       outcome,
       headline,

@@ -217,6 +217,7 @@ test.each(Object.entries(gradingFailures))('withholds the grade when %s', async 
     max_score: 0,
     tests: [{ status: 'error', score: 0, message: noGradeMessage }],
   });
+  expect(JSON.parse(await textOf('json', result))).toMatchObject({ points: null });
   // Gradescope treats any results file as a grade.
   expect(await textOf('gradescope', result)).toBe('null');
   expect(await gradeOf('prairielearn', result)).toMatchObject({ gradable: false, message: noGradeMessage });
@@ -396,6 +397,11 @@ test('neutralizes workflow commands in documents printed to a job log', async ()
     }),
     { seed: 1, numRuns: 10 },
   );
+});
+
+test('CSV has no points for a test that could not be judged', async () => {
+  const result = { tasks: [taskOf('task-03-commitment', [testResult('a', 'fail'), testResult('b', 'grader-error')])] };
+  expect(await textOf('csv', result)).toMatch(/,0,2,"failed"[^]*,"",2,"unjudged"/);
 });
 
 test('adds a byte order mark to CSV only when writing a file', async () => {
