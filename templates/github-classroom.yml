@@ -1,5 +1,6 @@
 # Passes a grading to the reporter of GitHub Classroom, which GitHub has closed. If you still use that reporter, keep
 # the names of this workflow and its job, and use only one job. The reporter reads a step's `result` output.
+# It gives all tests the same weight, so it gets a line for each point.
 name: Autograding Tests
 on: push
 jobs:

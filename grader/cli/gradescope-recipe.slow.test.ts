@@ -49,6 +49,16 @@ test('the recipe grades a download, and shows nothing of the withheld tests', ()
   expect(existsSync(join(book.root, '.grade/progress.json'))).toBe(false);
 });
 
+test.each([
+  [[], 'after_published'],
+  [['--public-feedback'], 'after_published'],
+  [['--no-public-feedback'], undefined],
+])('with %j, the visibility of a withheld test is %s', async (args, visibility) => {
+  const options = ['--submission', 'submission', '--isolated', '--unsafe', '--seeds', '1', '--format', 'gradescope'];
+  const { tests } = JSON.parse((await grade('3', ...options, ...args)).out) as GradescopeResults;
+  expect(tests.map((one) => one.visibility)).toEqual([undefined, visibility]);
+});
+
 test("diagnoses the submitted file, not the workbook's starter", async () => {
   // Without the passing rows of the earlier steps, a change in quorumMatch would look like a repair.
   copyTask(
@@ -64,12 +74,11 @@ test("diagnoses the submitted file, not the workbook's starter", async () => {
 test('the recipe reports different versions instead of choosing one', () => {
   book.write(`submission/other/${FILE}`, reference);
   renameSync(join(book.root, 'submission/tasks'), join(book.root, 'submission/old'));
-  expect(runAutograder()).toMatchObject({
-    score: 0,
-    output: expect.stringContaining(
-      `different versions of commitment.ts: ${FILE.replace('tasks', 'old')}, other/${FILE}.`,
-    ) as string,
-  });
+  const { score, output } = runAutograder();
+  expect(score).toBe(0);
+  expect(output.replaceAll(/\s+/g, ' ')).toContain(
+    `different versions of commitment.ts: ${FILE.replace('tasks', 'old')}, other/${FILE}.`,
+  );
 });
 
 test.each([

@@ -8,7 +8,6 @@ import { screenLines } from '../../report/terminal/screen-lines.ts';
 import { taskViewLines } from '../../report/terminal/task-lines.ts';
 import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { publicSuitesOf } from '../../workbook/manifest.ts';
 import { withCache, type Grade } from '../cache/with-cache.ts';
 import { confirmFailures } from './check-tests.ts';
 import { reportFooter } from './report-footer.ts';
@@ -80,9 +79,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
       ]);
     }
     const isDiskFull = hashes !== undefined && !(await saveResult(session, result, hashes));
-    const visibleSuites =
-      args.publicFeedback && new Map(tasks.map(({ id, manifest }) => [id, publicSuitesOf(manifest)]));
-    const graded = { result, seconds, isStandalone: !isOwnWork, ...(visibleSuites && { visibleSuites }) };
+    const graded = { result, seconds, isStandalone: !isOwnWork, showsAllTests: args.publicFeedback === false };
     const areWritten = await writeDocuments(session, documents, graded);
     const code = isDiskFull ? exitCodes.graderError : exitCodeOf(result);
     // A failing reference is not a grade to record, so it fails the command in every format.

@@ -10,6 +10,7 @@ import { withoutOutdatedLines } from '../../results/other-version.ts';
 import { escapeText } from '../../support/escape.ts';
 import { messageOf } from '../../support/message-of.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { publicSuitesOf } from '../../workbook/manifest.ts';
 import { classroomSubmission } from './classroom-submission.ts';
 import type { OutputDocument } from './documents.ts';
 import type { Session } from '../session.ts';
@@ -17,7 +18,10 @@ import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { withoutPlaceInLesson } from './place-in-lesson.ts';
 
-type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites' | 'discovery' | 'isStandalone'>;
+interface Grading extends Pick<FormatInput, 'result' | 'seconds' | 'discovery' | 'isStandalone'> {
+  /** Gradescope shows the tests that aren't public even before grades are published. */
+  readonly showsAllTests?: boolean;
+}
 
 /**
  * Writes the requested reports and prints their paths, continuing after a failure. Returns whether all were written.
@@ -62,12 +66,27 @@ async function prepareDestination(
   return { file, discovery, playPages, lessonPages };
 }
 
+/** Returns the public suites by task id, or null if the result has nothing else to hide. */
+async function findVisibleSuites(
+  session: Session,
+  { result, showsAllTests }: Grading,
+): Promise<ReadonlyMap<string, readonly string[]> | null> {
+  if (showsAllTests || result.tasks.length === 0 || gradesReferences(result)) return null;
+  const { tasks } = await session.loadTasks();
+  const suites = new Map(tasks.map(({ id, manifest }) => [id, publicSuitesOf(manifest)]));
+  const isPublic = result.tasks.every(({ task, tests }) =>
+    tests.every(({ suite }) => suites.get(task)?.includes(suite)),
+  );
+  return isPublic ? null : suites;
+}
+
 function createRenderer(session: Session, document: OutputDocument, graded: Grading): () => Promise<string | null> {
   const { format } = document;
   return async () => {
     const date = new Date();
     const submission = classroomSubmission(process.env, date);
     const destination = await prepareDestination(session, document, graded);
+    const visibleSuites = format.name === 'gradescope' ? await findVisibleSuites(session, graded) : null;
     const isForLearner = format.name === 'html' || format.name === 'markdown';
     const result = isForLearner
       ? { ...graded.result, tasks: graded.result.tasks.map(withoutOutdatedLines) }
@@ -78,6 +97,7 @@ function createRenderer(session: Session, document: OutputDocument, graded: Grad
       root: session.root,
       date,
       ...destination,
+      ...(visibleSuites && { visibleSuites }),
       ...(submission && { submission }),
     });
   };

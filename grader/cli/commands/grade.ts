@@ -33,7 +33,8 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
         .options(formatOptions)
         .option('public-feedback', {
           type: 'boolean',
-          describe: 'With --format gradescope: show only the public tests until grades are published',
+          describe:
+            'On Gradescope, show only the public tests until grades are published (default); --no-public-feedback shows all',
         })
         .options(pageOptions)
         .example([
