@@ -61,3 +61,9 @@ test('a mark of 0 is positive for the importer, and 0 in the five decimals that 
   expect(Number(mark).toFixed(5)).toBe('0.00000');
   expect(scores).toMatchObject([{ 'gradebook mark': '0' }]);
 });
+
+test('spaces around headings and identifiers are not uploaded', async () => {
+  const people = 'Full name, Identifier , Grade, Maximum grade, Last modified (grade)\nAda, Participant 4, , 20, -';
+  const { gradebook } = await runClass({ 'Ada_4_assignsubmission_file/one.ts': 15 }, { people });
+  expect(gradebook?.csv).toBe('Full name,Identifier,Grade,Last modified (grade)\r\nAda,Participant 4,15,-\r\n');
+});

@@ -83,19 +83,22 @@ function toCsv(
   uploads: readonly { readonly row: ClassRow; readonly entry: GradebookEntry }[],
 ): string {
   const { table, column, system } = target;
-  const timeColumns = system === 'moodle' ? findColumns(table.header, 'gradedAt') : [];
+  const [timeColumn] = system === 'moodle' ? findColumns(table.header, 'gradedAt') : [];
   const marks = new Map(
     uploads.flatMap(({ row, entry }) => row.member?.rows.map((i) => [i, entry.mark] as const) ?? []),
   );
   const rows = table.rows.flatMap((row, i) => {
     const mark = marks.get(i);
     if (mark === undefined) return isPointsPossible(row) ? [row] : [];
-    const cellAt = (j: number): string => (timeColumns.includes(j) ? formatMoodleTime(row[j] ?? '') : (row[j] ?? ''));
-    return [table.header.map((_, j) => (j === column ? formatMark(mark, target) : cellAt(j)))];
+    // The importers match headings and identifiers exactly, without the spaces that an editor may have added.
+    const cells = table.header.map((_, j) => row[j]?.trim() ?? '');
+    return [
+      cells.map((cell, j) => (j === timeColumn ? formatMoodleTime(cell) : cell)).with(column, formatMark(mark, target)),
+    ];
   });
   const columns = system === 'canvas' ? canvasColumns(target) : moodleColumns(target);
   const lines = [
-    columns.map(({ heading }) => heading),
+    columns.map(({ heading }) => heading.trim()),
     ...rows.map((row) => columns.map(({ index }) => row[index] ?? '')),
   ];
   return csvTable(lines, 'where needed');
