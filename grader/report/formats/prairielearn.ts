@@ -1,19 +1,17 @@
-import { truncateText } from './truncate.ts';
+import { shrinkToFit, truncateText } from './truncate.ts';
 import type { ReportCard } from './report-card.ts';
 
 /** PrairieLearn rejects results larger than 1 MB. */
 const BYTES_MAX = 1_000_000;
-/** Text length limits, tried in order until the document fits. */
-const LENGTHS = [Infinity, 20_000, 2_000, 200, 0];
 
 /**
  * Builds PrairieLearn's `results.json`. An unloadable file or a grader error is marked ungradable, which doesn't use up
  * an attempt.
  */
 export function prairielearn(card: ReportCard) {
-  const documents = LENGTHS.map((maxLength) => () => resultOf(card, maxLength));
-  const fits = documents.find((write) => Buffer.byteLength(JSON.stringify(write(), null, 2)) < BYTES_MAX);
-  return (fits ?? (() => resultOf({ ...card, tests: [] }, 0)))();
+  const fits = (document: object): boolean => Buffer.byteLength(JSON.stringify(document, null, 2)) < BYTES_MAX;
+  const document = shrinkToFit((maxLength) => resultOf(card, maxLength), fits);
+  return fits(document) ? document : resultOf({ ...card, tests: [] }, 0);
 }
 
 function resultOf(

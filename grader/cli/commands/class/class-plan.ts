@@ -27,6 +27,7 @@ import type { ClassArguments } from './class-options.ts';
 import { resolveOutputFolder, requireSettings } from './class-output.ts';
 import { requireOverridesKept } from './class-overrides.ts';
 import {
+  requireKnownZone,
   requireRosterUnchanged,
   resolveDeadline,
   resolveIndividualDeadline,
@@ -101,6 +102,7 @@ export async function makePlan(
           entrants: planClass(download, rules).entrants.filter(({ id }) => only?.includes(id)),
         });
   const { entrants, ...plan } = planClass(download, { ...rules, choices });
+  requireKnownZone(args, storedDeadline, entrants);
   const isCopy = args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
   const resolvedMarks = resolveManualMarks(args, stored?.manualMarks ?? [], {
     ...plan,

@@ -2,7 +2,7 @@ import { createReadStream, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { isDeepStrictEqual } from 'node:util';
-import { parseTime } from '../../../class/deadlines/dates.ts';
+import { parseTime, tryParseTime } from '../../../class/deadlines/dates.ts';
 import type { Deadline } from '../../../class/deadlines/deadline.ts';
 import { carryExtensions } from '../../../class/deadlines/earlier-extensions.ts';
 import { toIso, toUniqueInstant } from '../../../class/deadlines/instants.ts';
@@ -16,6 +16,7 @@ import {
 } from '../../../class/roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
 import { parseShard, type Shard } from '../../../class/grading/shard.ts';
+import type { Entrant } from '../../../class/uploads/download.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError, withContext } from '../../../support/usage-error.ts';
 import type { ClassArguments } from './class-options.ts';
@@ -111,6 +112,26 @@ function parseDue(argument: string, defaultZone = machineZone()): Pick<Deadline,
     const time = parseTime(argument);
     return { due: toIso(toUniqueInstant(time, defaultZone)), zone: time.zone ?? defaultZone };
   });
+}
+
+/**
+ * Containers and servers run in UTC wherever the class is. Throws a UsageError if a new deadline would get that zone,
+ * and be compared with a time that has its own.
+ */
+export function requireKnownZone(
+  { due, zone }: DeadlineArguments,
+  stored: Deadline | undefined,
+  entrants: readonly Entrant[],
+): void {
+  if (stored || zone !== undefined || due === undefined || due === NONE || parseTime(due).zone !== null) return;
+  if (!/^(?:Etc\/)?(?:UTC|GMT)$/.test(machineZone())) return;
+  const attempts = entrants.flatMap((one) => [...one.attempts, ...(one.lateWork?.leftOut ?? [])]);
+  if (attempts.some(({ time }) => tryParseTime(time ?? '', 'UTC')?.zone))
+    throw new UsageError(
+      escapeText(
+        `--due has no time zone, and this machine's is UTC. Name your class's zone, as in --due "${due} Europe/Berlin" or --due "${due} UTC".`,
+      ),
+    );
 }
 
 function parsePenalty(argument: string): number | null {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import Papa from 'papaparse';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { readOutputFiles, readScores } from '../../../class/testing/fake-class.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
@@ -110,6 +110,16 @@ test('an extension survives a new roster and shards, but reaches no other assign
   expect((await gradeClass(folder, out, ...fresh)).err).toMatch(/kept\sfrom\san\searlier\sroster: ada/);
   expect(pointsIn(out)).toEqual(['ada=20']);
   expect((await gradeClass(folder, scratchFolder(), '--settings', out, '--tasks', '22', ...fresh)).code).toBe(2);
+});
+
+test("a container's zone doesn't decide whether a time with a zone is late", async () => {
+  vi.stubEnv('TZ', 'UTC');
+  const [out, folder] = [scratchFolder(), folderWith({ 'ada/one.ts': solution })];
+  const people = ['--people', rosterWith('Login,Submission Time\nada,2026-12-20 22:00 -08:00')];
+  const run = (due: string) =>
+    spawnGrade('class', folder, '--out', out, '--unsafe', '--tasks', '21', '--seeds', '1', ...people, '--due', due);
+  expect(await run('2026-12-20')).toMatchObject({ code: 2, err: expect.stringContaining('no time zone') as string });
+  expect([(await run('2026-12-20 America/Los_Angeles')).code, pointsIn(out)]).toEqual([0, ['ada=20']]);
 });
 
 test('an edited roster is not silently ignored', async () => {
