@@ -26,11 +26,10 @@ jobs:
         with:
           node-version: 26
       - run: npm ci
-      # Anyone who can open the site can download its tests and solutions, so a private repository withholds them.
-      # Remove an option to publish more. Keep --public-source: it fails the build if a public repository gives away
-      # what its site withholds.
+      # A private repository publishes only the public tests, and no readable solutions. Change the first line to
+      # publish more. A public repository publishes everything, and --public-source fails any build that withholds.
       - run: |
-          options=(--public-only --no-solutions)
+          options=(--public-only)
           if [ "$IS_PUBLIC" = true ]; then options=(--public-source); fi
           node grader/bin/grade.js site _site "${options[@]}"
         env:

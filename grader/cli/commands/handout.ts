@@ -29,8 +29,7 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         .option('solutions', {
           type: 'boolean',
           default: false,
-          describe:
-            'Let learners see the solutions of a task when they have solved it; unlike a site, a hand-out has none by default',
+          describe: 'Let learners see the solutions of a task when they have solved it',
         })
         .option('walkthroughs', walkthroughsOption)
         .option('package', {

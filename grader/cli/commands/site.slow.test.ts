@@ -146,6 +146,19 @@ test('builds and previews the site of a hand-out, from inside it, until Ctrl-C',
   expect(await once(child, 'exit')).toEqual([0, null]);
 });
 
+test('a site has solutions only on request, even if its hand-out has them', async () => {
+  const full = join(scratchFolder(), 'full');
+  await writeHandout(repository, tasks, full, { publicOnly: false, solutions: true });
+  for (const [args, solutions] of [
+    [[], false],
+    [['--from', full, '--solutions'], true],
+    [['--from', full], false],
+  ] as const) {
+    expect(site('chosen', ...args)).toMatchObject({ code: 0 });
+    expect(contentsOf('chosen'), args.join(' ')).toMatchObject({ otherTests: true, solutions });
+  }
+});
+
 test('the workflow refuses to withhold what a public repository shows', () => {
   const refused = runWorkflow(true, 'unwritten --public-only --no-solutions');
   expect(refused).toEqual(outcome(2, 'tests and the solutions, but anyone can read them'));
@@ -159,7 +172,8 @@ test('refuses bad input and writes nothing', () => {
     [['thesis'], 'Nothing was written'],
     [['thesis/index.html'], 'Nothing was written'],
     [['unwritten', '--from', 'thesis'], 'is not a hand-out'],
-    [['unwritten', '--from', handout, '--no-solutions'], 'the hand-out decides'],
+    [['unwritten', '--from', handout, '--public-only'], 'the hand-out decides'],
+    [['unwritten', '--from', handout, '--solutions'], 'has no solutions'],
     [['unwritten', '--from', handout, '--tasks', '2'], 'task-02 is not in this edition'],
     [['unwritten', '--port', '8000'], 'Add --serve'],
     [['unwritten', '--serve', '--port', 'http'], 'whole number'],

@@ -26,6 +26,7 @@ interface SourceOptions {
   readonly publicOnly: boolean | undefined;
   readonly solutions: boolean | undefined;
   readonly walkthroughs: boolean | undefined;
+  readonly publicSource: boolean | undefined;
 }
 
 export const addSite: AddCommand = (yargs, session, finish) =>
@@ -43,18 +44,17 @@ export const addSite: AddCommand = (yargs, session, finish) =>
         .option('public-only', { type: 'boolean', describe: 'Include only the public tests' })
         .option('solutions', {
           type: 'boolean',
-          describe:
-            'Show the solutions of a solved task (the default, unlike in a hand-out); --no-solutions leaves them out',
+          describe: 'Include readable solutions, as for self-study; by default, the site has none',
         })
         .option('walkthroughs', walkthroughsOption)
         .option('from', {
           type: 'string',
           requiresArg: true,
-          describe: 'Use the tasks, tests and choice of solutions and walkthroughs of this hand-out',
+          describe: 'Use the tasks, tests and walkthroughs of this hand-out',
         })
         .option('public-source', {
           type: 'boolean',
-          describe: 'This workbook is public, so refuse to build a site that withholds anything of it',
+          describe: 'This workbook is public: include its solutions, and refuse to withhold anything',
         })
         .option('serve', { type: 'boolean', describe: 'Then preview the site on this machine, until Ctrl-C' })
         .option('port', {
@@ -63,12 +63,12 @@ export const addSite: AddCommand = (yargs, session, finish) =>
           describe: `The preview's port (default: ${DEFAULT_PORT}); 0 picks a free one`,
         })
         .example([
-          ['$0 site ../site --serve', 'Build the site and preview it'],
-          ['$0 site ../site --public-only --no-solutions', 'Withhold the other tests and the solutions'],
+          ['$0 site ../site --solutions --serve', 'Build a site for self-study, and preview it'],
+          ['$0 site ../site --public-only', 'Include only the public tests'],
           ['$0 site ../site --tasks 1,2,3', 'Include only three tasks'],
           ['$0 site ../site --from ../for-students', 'Build the site of a hand-out'],
         ]),
-    async ({ folder, serve, port, publicSource, ...options }) => {
+    async ({ folder, serve, port, ...options }) => {
       if (folder === '') throw new UsageError('Name a folder for the site, such as `npx grade site ../site`.');
       if (port !== undefined && !serve) throw new UsageError('--port is the port of the preview. Add --serve.');
       if (port !== undefined && !(Number.isInteger(port) && port >= 0 && port <= MAX_PORT))
@@ -76,7 +76,7 @@ export const addSite: AddCommand = (yargs, session, finish) =>
       const { cwd, terminal } = session;
       const say = (text: string): void => terminal.print(wrap(text, terminal.width));
       const source = await chooseSource(session, options);
-      if (publicSource) await requireNothingWithheld(session, source);
+      if (options.publicSource) await requireNothingWithheld(session, source);
       if (options.from === undefined) {
         await warnOfLeftovers(session, source.tasks);
         await warnOfUnlistedSuites(
@@ -108,25 +108,34 @@ export const addSite: AddCommand = (yargs, session, finish) =>
 
 async function chooseSource(
   session: Session,
-  { tasks: list, from, publicOnly, solutions, walkthroughs }: SourceOptions,
+  { tasks: list, from, publicOnly, solutions, walkthroughs, publicSource = false }: SourceOptions,
 ): Promise<SiteSource> {
   const { sourceOfHandout, sourceOfWorkbook } = await import('../../web/build/site/choose-source.ts');
+  const wantsSolutions = solutions ?? publicSource;
   if (from === undefined) {
     const tasks = await resolveTaskList(session, list);
     return sourceOfWorkbook(session.root, tasks, {
       publicOnly: publicOnly ?? false,
-      solutions: solutions ?? true,
+      solutions: wantsSolutions,
       walkthroughs: walkthroughs ?? true,
     });
   }
   if (typeof from !== 'string') throw new UsageError('Give --from only once.');
-  if (publicOnly !== undefined || solutions !== undefined || walkthroughs !== undefined)
+  if (publicOnly !== undefined || walkthroughs !== undefined)
     throw new UsageError(
-      'With --from, the hand-out decides which tests, solutions and walkthroughs the site has. Leave out --public-only, --no-solutions and --no-walkthroughs.',
+      'With --from, the hand-out decides which tests and walkthroughs the site has. Leave out --public-only and --no-walkthroughs.',
     );
   const source = await sourceOfHandout(session.root, resolve(session.cwd, from));
+  if (solutions && !source.hasSolutions)
+    throw new UsageError(
+      `The hand-out in ${from} has no solutions. Build it with --solutions too, or leave that option out here.`,
+    );
   const chosen = await resolveTaskList(createSession({ ...session, root: source.workbook }), list);
-  return { ...source, tasks: source.tasks.filter(({ id }) => chosen.some((task) => task.id === id)) };
+  return {
+    ...source,
+    tasks: source.tasks.filter(({ id }) => chosen.some((task) => task.id === id)),
+    hasSolutions: wantsSolutions && source.hasSolutions,
+  };
 }
 
 async function requireNothingWithheld(session: Session, source: SiteSource): Promise<void> {
