@@ -12,7 +12,16 @@ import { loadPuzzles } from './puzzles.ts';
 import { loadStarter } from './starter-of.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { checkpointSources } from './checkpoints/checkpoint-sources.ts';
+import { distinctiveNames, withoutNamesInCode } from './withheld-names.ts';
 import { NODE_TARGET } from '../support/node-version.js';
+
+interface ArchiveOptions {
+  readonly solutions: boolean;
+  readonly walkthroughs?: boolean;
+  readonly publicOnly: boolean;
+  /** The names of tests that the archive must not contain. */
+  readonly withheldNames?: ReadonlySet<string>;
+}
 
 /**
  * Builds the archive that ships in the learners' edition. It holds the files that the grader needs but learners
@@ -23,11 +32,7 @@ import { NODE_TARGET } from '../support/node-version.js';
 export async function buildArchive(
   root: string,
   tasks: readonly Task[],
-  {
-    solutions,
-    walkthroughs = true,
-    publicOnly,
-  }: { readonly solutions: boolean; readonly walkthroughs?: boolean; readonly publicOnly: boolean },
+  { solutions, walkthroughs = true, publicOnly, withheldNames = new Set() }: ArchiveOptions,
 ): Promise<Omit<WorkbookArchive, 'open'>> {
   const suites = tasks.flatMap(({ id, manifest }) =>
     manifest.tests.map(({ suite }) => `${taskFolder(id)}/hidden/${suite}.test.ts`),
@@ -53,7 +58,14 @@ export async function buildArchive(
   return {
     ...(solutions && walkthroughs && { checkpoints: Object.fromEntries(await Promise.all(tasks.map(checkpointsOf))) }),
     designs: Object.fromEntries(designs.map((file) => [archiveKey(root, file), designText(root, file) ?? ''])),
-    code: await minifyFiles(root, [...new Set([...references, ...suites, ...targets, ...mistakes])]),
+    code: {
+      ...(await minifyFiles(
+        root,
+        [...new Set([...references, ...suites, ...targets])],
+        distinctiveNames(withheldNames),
+      )),
+      ...(await minifyFiles(root, mistakes, withheldNames)),
+    },
     starters: Object.fromEntries(await Promise.all(starters)),
     mutantOutcomes: Object.fromEntries(ids.map((id) => [id, loadMutantOutcomes(root, id)])),
     puzzles: solutions ? puzzles : puzzles.map(withoutDiff),
@@ -62,7 +74,11 @@ export async function buildArchive(
 }
 
 /** Bundles each file as a separate module, stripping comments and mangling unexported names. */
-async function minifyFiles(root: string, files: readonly string[]): Promise<Readonly<Record<string, string>>> {
+async function minifyFiles(
+  root: string,
+  files: readonly string[],
+  withheldNames: ReadonlySet<string>,
+): Promise<Readonly<Record<string, string>>> {
   const { outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: [...files],
@@ -80,5 +96,10 @@ async function minifyFiles(root: string, files: readonly string[]): Promise<Read
     logLevel: 'silent',
     external: ['#harness', '#harness/suite', '#harness/unstable'],
   });
-  return Object.fromEntries(outputFiles.map(({ path, text }) => [relative(root, path).replaceAll('\\', '/'), text]));
+  return Object.fromEntries(
+    outputFiles.map(({ path, text }) => [
+      relative(root, path).replaceAll('\\', '/'),
+      withoutNamesInCode(text, withheldNames),
+    ]),
+  );
 }

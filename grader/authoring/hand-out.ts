@@ -29,6 +29,8 @@ import { pruneLockFile } from './lock-for-learners.ts';
 import { manifestForLearners } from './manifest-for-learners.ts';
 import { packSource } from './pack-source.ts';
 import { buildArchive } from './build-archive.ts';
+import { createCitationFilter, withheldNamesOf } from './withheld-names.ts';
+import { discover } from '../workbook/discover.ts';
 import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
 import { PAGES_FOLDER } from '../workbook/pages-folder.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
@@ -137,9 +139,11 @@ export async function writeHandout(
       problem: `${folder} has something else in it, and nothing was written: name a folder that is new, empty, or an earlier hand-out.`,
     };
   const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
-  const archive = await buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly });
+  // A shared mistake may name a test of a task that is left out.
+  const withheldNames = withheldNamesOf((await discover(root)).tasks, publishedTasks);
+  const archive = await buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly, withheldNames });
   const edition = await readEditionContents(root, publishedTasks, featuresOfArchive(archive));
-  const files = await collectPlainFiles(root, tasks, edition, walkthroughs);
+  const files = await collectPlainFiles(root, tasks, edition, walkthroughs, withheldNames);
   // Remove obsolete files. An archive's `open` field lists the plain files that were shipped with it.
   for (const file of (previousArchive && unpackArchive(previousArchive)?.open) ?? [])
     if (!files.has(file)) await rm(join(folder, file), { force: true });
@@ -208,6 +212,7 @@ async function collectPlainFiles(
   tasks: readonly Task[],
   edition: EditionContents,
   walkthroughs: boolean,
+  withheldNames: ReadonlySet<string>,
 ): Promise<ReadonlyMap<string, string | Buffer>> {
   const publishedTasks = edition.tasks;
   // A package has no development files, lock file or .gitignore.
@@ -257,6 +262,7 @@ async function collectPlainFiles(
       }),
     );
   }
+  const withoutCitations = createCitationFilter(withheldNames);
   for (const [path, contents] of files) {
     if (!path.endsWith('.md')) continue;
     const text = walkthroughs ? contents.toString() : withoutWalkthroughs(contents.toString());
@@ -264,7 +270,7 @@ async function collectPlainFiles(
     const adapt: CommandAdapter = path.startsWith('tasks/')
       ? (command) => (canRun(command, edition) ? command : null)
       : (command) => adaptExample(command, edition);
-    files.set(path, withoutDeadLinks(adaptCommands(text, adapt), path, isPublished));
+    files.set(path, withoutDeadLinks(withoutCitations(adaptCommands(text, adapt)), path, isPublished));
   }
   const pageTexts = [...files].flatMap(([path, contents]) => (path.endsWith('.md') ? [contents.toString()] : []));
   return new Map([...files].filter(([path]) => !isUnusedFigureFile(path, pageTexts)));

@@ -75,7 +75,7 @@ export const addSite: AddCommand = (yargs, session, finish) =>
         throw new UsageError(`--port must be a whole number from 0 to ${MAX_PORT}.`);
       const { cwd, terminal } = session;
       const say = (text: string): void => terminal.print(wrap(text, terminal.width));
-      const source = await chooseSource(session, options);
+      const source = await addWithheldNames(session, await chooseSource(session, options));
       if (options.publicSource) await requireNothingWithheld(session, source);
       if (options.from === undefined) {
         await warnOfLeftovers(session, source.tasks);
@@ -136,6 +136,12 @@ async function chooseSource(
     tasks: source.tasks.filter(({ id }) => chosen.some((task) => task.id === id)),
     hasSolutions: wantsSolutions && source.hasSolutions,
   };
+}
+
+/** Takes the names from the full workbook, because a hand-out doesn't list them, and an older one contains them. */
+async function addWithheldNames(session: Session, source: SiteSource): Promise<SiteSource> {
+  const { withheldNamesOf } = await import('../../authoring/withheld-names.ts');
+  return { ...source, withheldNames: withheldNamesOf((await session.loadTasks()).tasks, source.tasks) };
 }
 
 async function requireNothingWithheld(session: Session, source: SiteSource): Promise<void> {

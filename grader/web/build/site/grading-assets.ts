@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
+import { distinctiveNames, withoutNamesInCode } from '../../../authoring/withheld-names.ts';
 import type { Task } from '../../../results/model.ts';
 import { suitesOf } from '../../../runner/compile/compile-suites.ts';
 import { exportedNames } from '../../../runner/compile/exported-names.ts';
@@ -53,8 +54,11 @@ async function compileModules(
   source: SiteSource,
   files: Readonly<Record<string, string>>,
 ): Promise<Readonly<Record<string, string>>> {
+  const withheldNames = distinctiveNames(source.withheldNames);
   const compiled = await bundleForSite(source, { entryPoints: { ...files }, plugins: [externalHarness] });
-  return Object.fromEntries(Object.keys(files).map((name) => [name, compiled[`${name}.js`] ?? '']));
+  return Object.fromEntries(
+    Object.keys(files).map((name) => [name, withoutNamesInCode(compiled[`${name}.js`] ?? '', withheldNames)]),
+  );
 }
 
 /** The suite worker resolves these imports. */

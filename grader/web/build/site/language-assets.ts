@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
+import { withoutNamesInCode } from '../../../authoring/withheld-names.ts';
 import { loadCatalogue, type Catalogue, type LoadedChecklistItem } from '../../../diagnosis/load-mistakes.ts';
 import type { ManifestTest } from '../../../results/model.ts';
 import { hasNameOrTitle } from '../../../results/test-title.ts';
@@ -80,5 +81,5 @@ async function bundleCatalogue(source: SiteSource, { mistakes, checklist }: Cata
     `export const checklist = ${JSON.stringify(checklist)};`,
   ].join('\n');
   const files = await bundleForSite(source, { stdin: { contents, resolveDir: source.workbook }, tsconfigRaw: {} });
-  return Object.values(files).join('');
+  return withoutNamesInCode(Object.values(files).join(''), source.withheldNames);
 }

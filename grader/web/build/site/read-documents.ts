@@ -3,6 +3,7 @@ import { basename, join, posix } from 'node:path';
 import glob from 'fast-glob';
 import { FIGURE_FILES, isUnusedFigureFile, runFileOf } from '../../../authoring/figure-files.ts';
 import { withoutWalkthroughs } from '../../../authoring/learners-pages.ts';
+import { createCitationFilter } from '../../../authoring/withheld-names.ts';
 import { loadPuzzles } from '../../../authoring/puzzles.ts';
 import { taskFolder } from '../../../workbook/task-folders.ts';
 import { createCommandFilter } from './command-filter.ts';
@@ -47,6 +48,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
     tasks.map(({ id }) => id),
   );
   const filterCommands = await createCommandFilter(source, puzzles);
+  const withoutCitations = createCitationFilter(source.withheldNames);
   const pages = new Map<string, RenderedMarkdown>();
   const sources: PageSource[] = [];
   const figureFiles = (await glob(FIGURE_FILES, { cwd: workbook })).sort();
@@ -58,7 +60,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
   for (const [file, path] of paths) {
     if (!file.endsWith('.md')) continue;
     const task = tasks.find(({ id }) => taskPage(id) === path);
-    const fullText = await readFile(join(workbook, file), 'utf8');
+    const fullText = withoutCitations(await readFile(join(workbook, file), 'utf8'));
     const text = filterCommands(omitsWalkthroughs ? withoutWalkthroughs(fullText) : fullText);
     pageTexts.push(text);
     const markdown = task ? editLesson(task.id, text) : text;

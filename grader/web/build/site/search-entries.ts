@@ -1,11 +1,11 @@
 import { readGlossaryNames } from '../../../study/glossary.ts';
-import { readAllQuestions } from '../../../study/questions.ts';
 import { cardEntry } from '../../../study/search/card-entry.ts';
 import { pageEntries } from '../../../study/search/page-entries.ts';
 import type { BookEntry } from '../../../study/search/search-entry.ts';
 import { GLOSSARY_NAMES_ASSET, SEARCH_ASSET, type SiteEntry } from '../../site/search/search-data.ts';
 import { SECTIONS } from './navigation.ts';
 import type { Documents } from './read-documents.ts';
+import { readSiteQuestions } from './site-questions.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 
 /** The anchor of a page's start. */
@@ -35,14 +35,11 @@ export async function searchAssets(source: SiteSource, documents: Documents): Pr
 }
 
 /** Returns the entries that the terminal searches, with their links, and the site's own pages. */
-export async function searchEntries(
-  { workbook, tasks }: SiteSource,
-  { sources }: Documents,
-): Promise<readonly SiteEntry[]> {
+export async function searchEntries(source: SiteSource, { sources }: Documents): Promise<readonly SiteEntry[]> {
   const sections = sources.flatMap(({ file, path, markdown }) =>
     pageEntries(file, markdown).map((entry) => withLink(entry, `${path}#${entry.anchor || CONTENT}`)),
   );
-  const cards = (await readAllQuestions(workbook, tasks)).map((card) =>
+  const cards = (await readSiteQuestions(source)).map((card) =>
     withLink(cardEntry(card), `interview/?search=${encodeURIComponent(card.slug)}`),
   );
   return [...sections, ...cards, ...appEntries(), WORK_PAGE];

@@ -13,6 +13,8 @@ export interface SiteSource {
   readonly allowsReveal?: boolean;
   readonly omitsWalkthroughs?: boolean;
   readonly omitsFuzzTargets?: boolean;
+  /** The names of tests that the site must not contain. */
+  readonly withheldNames?: ReadonlySet<string>;
   /** Adapts a task's lesson to the tests that the site includes. */
   readonly editLesson?: (taskId: string, text: string) => string;
 }

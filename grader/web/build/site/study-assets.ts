@@ -1,4 +1,4 @@
-import { readAllQuestions, type Question } from '../../../study/questions.ts';
+import type { Question } from '../../../study/questions.ts';
 import { createParser } from '../../../support/markdown.ts';
 import {
   checkpointsAsset,
@@ -10,14 +10,12 @@ import {
 import { designsIn, designText } from '../../../workbook/designs-in.ts';
 import { resolveLink, sitePathsByFile } from './read-documents.ts';
 import { renderMarkdown } from '../markdown/render-markdown.ts';
+import { readSiteQuestions } from './site-questions.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { checkpointSources } from '../../../authoring/checkpoints/checkpoint-sources.ts';
 
 export async function interviewAsset(source: SiteSource): Promise<SiteFiles> {
-  const [questions, paths] = await Promise.all([
-    readAllQuestions(source.workbook, source.tasks),
-    sitePathsByFile(source),
-  ]);
+  const [questions, paths] = await Promise.all([readSiteQuestions(source), sitePathsByFile(source)]);
   const parser = createParser();
   const render = ({ question, answer, ...fields }: Question): RenderedQuestion => {
     const file = `${fields.lesson.folder}/interview.md`;
