@@ -27,13 +27,13 @@ interface ArchiveOptions {
  * Builds the archive that ships in the learners' edition. It holds the files that the grader needs but learners
  * shouldn't browse: reference solutions, hidden tests, the catalogue of mistakes, starter files, puzzles and the quiz's
  * code changes. With `solutions`, it also holds the readable source of each correct solution (`designs`), shown after a
- * task is solved. The caller adds `open`, the list of files outside the archive.
+ * task is solved.
  */
 export async function buildArchive(
   root: string,
   tasks: readonly Task[],
   { solutions, walkthroughs = true, publicOnly, withheldNames = new Set() }: ArchiveOptions,
-): Promise<Omit<WorkbookArchive, 'open'>> {
+): Promise<WorkbookArchive> {
   const suites = tasks.flatMap(({ id, manifest }) =>
     manifest.tests.map(({ suite }) => `${taskFolder(id)}/hidden/${suite}.test.ts`),
   );

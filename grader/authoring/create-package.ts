@@ -1,11 +1,8 @@
-import { existsSync } from 'node:fs';
-import { copyFile, readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Task } from '../results/model.ts';
-import { retryWhileLocked } from '../support/platform.ts';
-import { writeHandout, type HandoutOptions, type HandoutSummary } from './hand-out.ts';
+import type { Edition } from './publish/edition.ts';
 
-const PACKAGE_ENTRIES = ['package.json', 'index.js', 'README.md', 'LICENSE', 'template', '.git'];
+const TEMPLATE = 'template';
 
 interface Manifest {
   readonly version: string;
@@ -14,36 +11,27 @@ interface Manifest {
   readonly engines: object;
 }
 
-/**
- * Writes the learner edition as the package behind `npm create the-consensus`. The folder must be new, empty or an
- * earlier package.
- */
-export async function writeHandoutPackage(
-  root: string,
-  tasks: readonly Task[],
-  folder: string,
-  options: HandoutOptions,
-): Promise<HandoutSummary | { readonly problem: string }> {
-  const names = existsSync(folder) ? await readdir(folder).catch(() => ['not a folder']) : [];
-  const unexpected = names.find((name) => !PACKAGE_ENTRIES.includes(name));
-  if (unexpected !== undefined)
-    return {
-      problem: `Nothing was written, because ${folder} contains ${unexpected}. Choose a new or empty folder, or an earlier package.`,
-    };
-  const template = join(folder, 'template');
-  const result = await writeHandout(root, tasks, template, options);
-  if ('problem' in result) return result;
+/** Wraps a hand-out in the package behind `npm create the-consensus`. */
+export async function asPackage(root: string, { archive, files }: Edition): Promise<Edition> {
+  const read = (path: string): Promise<string> => readFile(join(root, path), 'utf8');
   // npm leaves .gitignore out of packages; index.js restores the name.
-  const ignoreFile = join(template, '.gitignore');
-  await retryWhileLocked(ignoreFile, () => rename(ignoreFile, join(template, '_gitignore')));
-  for (const name of ['index.js', 'README.md'])
-    await copyFile(join(root, 'templates/hand-out/create', name), join(folder, name));
-  await copyFile(join(root, 'LICENSE'), join(folder, 'LICENSE'));
-  await writeFile(join(folder, 'package.json'), buildManifest(await readFile(join(root, 'package.json'), 'utf8')));
-  return result;
+  const template = [...files].map(
+    ([path, contents]) => [`${TEMPLATE}/${path === '.gitignore' ? '_gitignore' : path}`, contents] as const,
+  );
+  return {
+    workbook: TEMPLATE,
+    archive,
+    files: new Map([
+      ...template,
+      ['index.js', await read('templates/hand-out/create/index.js')],
+      ['README.md', await read('templates/hand-out/create/README.md')],
+      ['LICENSE', await read('LICENSE')],
+      ['package.json', buildManifest(await read('package.json'), Object.keys(archive.starters))],
+    ]),
+  };
 }
 
-function buildManifest(text: string): string {
+function buildManifest(text: string, learnerFiles: readonly string[]): string {
   const { version, description, license, engines } = JSON.parse(text) as Manifest;
   const manifest = {
     name: 'create-the-consensus',
@@ -53,7 +41,8 @@ function buildManifest(text: string): string {
     type: 'module',
     engines,
     bin: { 'create-the-consensus': 'index.js' },
-    files: ['template'],
+    // Whatever an instructor's trial leaves in the template stays out of the tarball.
+    files: [TEMPLATE, ...['.grade', '**/node_modules', ...learnerFiles].map((path) => `!${TEMPLATE}/${path}`)],
   };
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }

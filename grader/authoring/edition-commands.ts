@@ -32,7 +32,7 @@ export interface EditionContents extends EditionFeatures {
 /** An example with one of these options doesn't carry over to another task. */
 const TASK_SPECIFIC_OPTIONS = ['--test', '--design', '--byzantine', '--puzzle'];
 
-export function featuresOfArchive(archive: Omit<WorkbookArchive, 'open'>): EditionFeatures {
+export function featuresOfArchive(archive: WorkbookArchive): EditionFeatures {
   const { code, puzzles = [], codeChanges = [], designs = {}, checkpoints = {} } = archive;
   return {
     canFuzz: (taskId) => `${taskFolder(taskId)}/${FUZZ_FILE}` in code,

@@ -1,12 +1,23 @@
 import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:http';
 import { isBuiltin } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { inflateRawSync } from 'node:zlib';
 import glob from 'fast-glob';
 import { ts } from 'ts-morph';
 import { expect, onTestFinished, test } from 'vitest';
@@ -16,6 +27,7 @@ import { copyTask } from '../testing/copy-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { findFileLinks } from './contents.ts';
+import { ARCHIVE_PATH } from '../workbook/archive.ts';
 import { availableCommands } from '../workbook/command-words.ts';
 import type { Task } from '../results/model.ts';
 import { discover } from '../workbook/discover.ts';
@@ -55,6 +67,13 @@ function learner(root = out): ReturnType<typeof gradeIn> {
   if (!existsSync(join(root, 'node_modules')))
     symlinkSync(join(repository, 'node_modules'), join(root, 'node_modules'), 'junction');
   return gradeIn({ ...book, root, write: (path, text) => writeFileSync(join(root, path), text) });
+}
+
+/** Runs one command in a hand-out, and removes the launcher that `gradeIn` puts there. Returns the exit code. */
+async function tryOut(root: string, ...args: string[]): Promise<number | null> {
+  const { code } = await learner(root).grade(...args);
+  rmSync(join(root, 'grade.mjs'));
+  return code;
 }
 
 async function deadLinksIn(root: string): Promise<readonly string[]> {
@@ -279,8 +298,9 @@ test("keeps the learner's code and refreshes untouched starters on update", asyn
   );
   for (const task of readdirSync(join(book.root, 'tasks')))
     if (/^task-(?!03|04)/.test(task)) rmSync(join(book.root, 'tasks', task), { recursive: true });
-  expect((await instructor.grade('handout', out, '--public-only')).out).toMatch(/worth\s\d\d\sof\s40\spoints/);
-  expect(existsSync(join(out, 'tasks/task-05-election-restriction/task.json'))).toBe(false);
+  const update = scratchFolder();
+  expect((await instructor.grade('handout', update, '--public-only')).out).toMatch(/worth\s\d\d\sof\s40\spoints/);
+  cpSync(update, out, { recursive: true });
   // A process reads the archive only once, and this one has read the older version.
   const { spawnGrade: grade } = learner();
   const points = /gives (\d+) of \1 here/.exec(read('tasks/task-03-commitment/README.md'))?.[1];
@@ -300,8 +320,9 @@ test("keeps the learner's code and refreshes untouched starters on update", asyn
 test('builds a package that creates the workbook in a new folder and refuses an occupied one', async () => {
   const folder = join(scratchFolder(), 'package');
   expect(await instructor.grade('handout', folder, '--package', '--public-only')).toMatchObject({ code: 0, err: '' });
-  // A second run updates the package in place.
-  expect(await instructor.grade('handout', folder, '--package', '--public-only')).toMatchObject({ code: 0, err: '' });
+  // The instructor tries the template before packing it.
+  expect(await tryOut(join(folder, 'template'), 'next')).toBe(0);
+  expect(existsSync(join(folder, 'template', file))).toBe(true);
   const packed = JSON.parse(
     execFileSync('npm', ['pack', '--dry-run', '--json', '--offline'], {
       cwd: folder,
@@ -312,6 +333,8 @@ test('builds a package that creates the workbook in a new folder and refuses an 
   const inPackage = packed[0].files.flatMap(({ path }) =>
     path.startsWith('template/') ? [path.slice('template/'.length)] : [],
   );
+  // A second run updates the package in place.
+  expect(await instructor.grade('handout', folder, '--package', '--public-only')).toMatchObject({ code: 0, err: '' });
   const cwd = scratchFolder('learner ');
   const create = (...args: string[]) =>
     spawnSync(process.execPath, [join(folder, 'index.js'), ...args], {
@@ -332,7 +355,7 @@ test('builds a package that creates the workbook in a new folder and refuses an 
   });
   expect(await instructor.grade('handout', cwd, '--package')).toMatchObject({
     code: 2,
-    err: expect.stringContaining('contains my book') as string,
+    err: expect.stringContaining('has something else in it') as string,
   });
 });
 
@@ -359,6 +382,48 @@ test('lists exactly the packages that its sources import, and none that only gra
   const typed = Object.keys(manifest.devDependencies).map((name) => name.replace('@types/', ''));
   expect(typed.filter((name) => !imported.includes(name))).toEqual(['node', 'grader', 'typescript']);
   expect(read('package-lock.json').match(/jschardet/g)).toBeNull();
+});
+
+test('replaces a hand-out that was tried by a fresh one, unless a file in it was edited', async () => {
+  const [tried, fresh] = [scratchFolder(), scratchFolder()];
+  const contentsOf = (cwd: string): object =>
+    Object.fromEntries(
+      glob.sync('**', { cwd, dot: true }).map((path) => [path, readFileSync(join(cwd, path), 'latin1')]),
+    );
+  expect((await instructor.grade('handout', tried)).code).toBe(0);
+  expect(await tryOut(tried, '3', '--seeds', '1', '--html')).toBe(1);
+  writeFileSync(join(tried, file), 'mine\n');
+  const options = ['--tasks', '4', '--public-only'];
+  const refused = await instructor.grade('handout', tried, ...options);
+  expect(refused).toMatchObject({ code: 2, err: expect.stringContaining(`${file} was edited`) as string });
+  rmSync(join(tried, file));
+  for (const folder of [tried, fresh]) expect((await instructor.grade('handout', folder, ...options)).code).toBe(0);
+  expect(contentsOf(tried)).toEqual(contentsOf(fresh));
+});
+
+test("names none of a course's withheld tests in a hand-out or a site", async () => {
+  const name = "survives our course's secret partition";
+  const task = dirname(file);
+  const literal = `'survives our ' + "course's secret partition"`;
+  book.write(`${task}/hidden/ours.test.ts`, `import { test } from '#harness/suite';\ntest(${literal}, () => {});`);
+  book.write(`${task}/hidden/ours.json`, JSON.stringify([{ name, points: 2, source: 'Our course' }]));
+  book.write(`${task}/mistakes/ours.ts`, `export const checklist = [{ title: 'ours', tests: [${literal}] }];`);
+  for (const path of glob.sync(`${task}/{README,interview}.md`, { cwd: book.root }))
+    appendFileSync(join(book.root, path), `\nSee “${name}”.\n`);
+  const mistake = `${task}/mistakes/l3-old-term.ts`;
+  const source = readFileSync(join(book.root, mistake), 'utf8');
+  book.write(mistake, source.replace('seen: (evidence) =>', `$& evidence.failed(${literal}) ||`));
+  const filesWithName = async (...args: string[]): Promise<readonly string[]> => {
+    const cwd = scratchFolder();
+    expect((await instructor.grade(...args, cwd, '--tasks', '3')).code).toBe(0);
+    return glob.sync('**', { cwd, dot: true }).filter((path) => {
+      const bytes = readFileSync(join(cwd, path));
+      return (path === ARCHIVE_PATH ? inflateRawSync(bytes) : bytes).includes('secret partition');
+    });
+  };
+  expect(await filesWithName('handout')).toContain(ARCHIVE_PATH);
+  expect(await filesWithName('handout', '--public-only')).toEqual([]);
+  expect(await filesWithName('site', '--public-only')).toEqual([]);
 });
 
 test('refuses to write into a folder with unrelated files', async () => {

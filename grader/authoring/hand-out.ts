@@ -1,13 +1,11 @@
-import { existsSync } from 'node:fs';
-import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { dirname, join, posix } from 'node:path';
+import { readFile } from 'node:fs/promises';
+import { join, posix } from 'node:path';
 import { isInstalledPackage } from '../bin/locate.js';
 import { PACKED_SOURCES } from '../bin/packed-sources.js';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import { publicSuitesOf, withoutReleasedNames } from '../workbook/manifest.ts';
 import type { Task } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
-import { packArchive, ARCHIVE_PATH, unpackArchive } from '../workbook/archive.ts';
 import {
   createPageAdapter,
   createStatementAdapter,
@@ -28,11 +26,11 @@ import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
 import { pruneLockFile } from './lock-for-learners.ts';
 import { manifestForLearners } from './manifest-for-learners.ts';
 import { packSource } from './pack-source.ts';
+import type { Edition } from './publish/edition.ts';
 import { buildArchive } from './build-archive.ts';
 import { createCitationFilter, withheldNamesOf } from './withheld-names.ts';
 import { discover } from '../workbook/discover.ts';
 import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
-import { PAGES_FOLDER } from '../workbook/pages-folder.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { REWORDED_TESTS } from '../workbook/reworded-tests.ts';
 import { countedTasks, shortId } from '../workbook/task-id.ts';
@@ -119,57 +117,23 @@ export interface HandoutOptions {
   readonly walkthroughs?: boolean;
 }
 
-export interface HandoutSummary extends HandoutPoints {
-  readonly files: number;
-}
-
-/**
- * Writes the hand-out into a new or empty folder, or updates an earlier one while keeping the learner's own files.
- * Solutions and hidden tests are packed into an archive to prevent spoilers.
- */
-export async function writeHandout(
+/** Builds a hand-out in memory. Solutions and hidden tests are packed into an archive to prevent spoilers. */
+export async function buildHandout(
   root: string,
   tasks: readonly Task[],
-  folder: string,
   { publicOnly, solutions, walkthroughs = true }: HandoutOptions,
-): Promise<HandoutSummary | { readonly problem: string }> {
-  const previousArchive = await readFile(join(folder, ARCHIVE_PATH)).catch(() => null);
-  if (!previousArchive && (await isOccupied(folder)))
-    return {
-      problem: `${folder} has something else in it, and nothing was written: name a folder that is new, empty, or an earlier hand-out.`,
-    };
+): Promise<Edition & HandoutPoints> {
   const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
   // A shared mistake may name a test of a task that is left out.
   const withheldNames = withheldNamesOf((await discover(root)).tasks, publishedTasks);
   const archive = await buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly, withheldNames });
   const edition = await readEditionContents(root, publishedTasks, featuresOfArchive(archive));
-  const files = await collectPlainFiles(root, tasks, edition, walkthroughs, withheldNames);
-  // Remove obsolete files. An archive's `open` field lists the plain files that were shipped with it.
-  for (const file of (previousArchive && unpackArchive(previousArchive)?.open) ?? [])
-    if (!files.has(file)) await rm(join(folder, file), { force: true });
-  // A report in the earlier hand-out has rendered its lessons, with their walkthroughs.
-  if (!walkthroughs) await rm(join(folder, PAGES_FOLDER), { recursive: true, force: true });
-  // Write the archive first: after an interruption it marks the folder as a handout that may be overwritten.
-  const packed = packArchive({
-    ...archive,
-    ...(!walkthroughs && { omitsWalkthroughs: true }),
-    open: [...files.keys()],
-  });
-  const all = new Map([[ARCHIVE_PATH, packed], ...files]);
-  for (const [file, contents] of all) {
-    await mkdir(dirname(join(folder, file)), { recursive: true });
-    await writeFile(join(folder, file), contents);
-    // Otherwise npm would set the mode on install, and git would show that as a change by the learner.
-    if (contents.toString().startsWith('#!')) await chmod(join(folder, file), 0o755);
-  }
-  return { files: all.size, ...workbookPoints(tasks, publishedTasks) };
-}
-
-/** A folder that contains only `.git` counts as empty. */
-export async function isOccupied(folder: string): Promise<boolean> {
-  if (!existsSync(folder)) return false;
-  const names = await readdir(folder).catch(() => ['not a folder']);
-  return names.some((name) => name !== '.git');
+  return {
+    workbook: '.',
+    archive: { ...archive, ...(!walkthroughs && { omitsWalkthroughs: true }) },
+    files: await collectPlainFiles(root, tasks, edition, walkthroughs, withheldNames),
+    ...workbookPoints(tasks, publishedTasks),
+  };
 }
 
 function workbookPoints(tasks: readonly Task[], publishedTasks: readonly Task[]): HandoutPoints {

@@ -14,7 +14,7 @@ export interface HandoutPoints {
   readonly allPoints: number;
 }
 
-export interface Edition extends HandoutPoints {
+interface EditionSummary extends HandoutPoints {
   readonly walkthroughs: boolean;
   /** The short ids of the included tasks. */
   readonly tasks: readonly string[];
@@ -28,7 +28,7 @@ export interface Edition extends HandoutPoints {
  */
 export async function createPageAdapter(
   root: string,
-  { points, allPoints, walkthroughs, tasks, hasAllTasks }: Edition,
+  { points, allPoints, walkthroughs, tasks, hasAllTasks }: EditionSummary,
 ): Promise<(text: string) => string> {
   const { default: handlebars } = await import('handlebars');
   const template = await readFile(`${root}/templates/hand-out/edition.md.hbs`, 'utf8');

@@ -33,8 +33,10 @@ export interface WorkbookArchive {
   readonly mutantOutcomes?: Readonly<Record<string, MutantOutcomes>>;
   /** Set if the course has left the walkthroughs out of the lessons. */
   readonly omitsWalkthroughs?: true;
-  /** Paths of the unarchived files that were distributed alongside the archive. */
-  readonly open: readonly string[];
+  /** The digests of the files that were distributed alongside the archive, so that a new build can notice edits. */
+  readonly digests?: Readonly<Record<string, string>>;
+  /** The paths of those files, which archives from earlier versions have instead. */
+  readonly open?: readonly string[];
 }
 
 const cache = new Map<string, WorkbookArchive>();

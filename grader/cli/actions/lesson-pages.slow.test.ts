@@ -19,6 +19,8 @@ const { grade } = gradeIn(book);
 const reportIn = (root: string): string => join(root, '.grade/report.html');
 
 async function handout(root: string, ...flags: readonly string[]): Promise<typeof grade> {
+  // `gradeIn` has added its launcher to an earlier hand-out.
+  rmSync(join(root, 'grade.mjs'), { force: true });
   expect(await grade('handout', root, ...flags)).toMatchObject({ code: 0, err: '' });
   const modules = join(root, 'node_modules');
   if (!existsSync(modules)) symlinkSync(join(repository, 'node_modules'), modules, 'junction');

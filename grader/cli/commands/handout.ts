@@ -1,13 +1,15 @@
 import { resolve } from 'node:path';
+import type { Edition } from '../../authoring/publish/edition.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { describeLostWork } from '../actions/describe-lost-work.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
 import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
 import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
 import { plural } from '../../support/plural.ts';
-import type { AddCommand } from '../session.ts';
+import type { AddCommand, Session } from '../session.ts';
 
 export const addHandout: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -18,7 +20,7 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         .positional('folder', {
           type: 'string',
           demandOption: true,
-          describe: 'A new folder, or an earlier hand-out to update',
+          describe: 'A new .zip file or folder, or an earlier hand-out to replace',
         })
         .option('tasks', publishedTasksOption)
         .option('public-only', {
@@ -38,37 +40,60 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
           describe: 'Build an npm package that learners install with `npm create the-consensus`',
         })
         .example([
-          ['$0 handout ../for-students', 'Include all tests'],
+          ['$0 handout ../for-students.zip', 'Build a zip with all tests'],
+          ['$0 handout ../for-students', 'Build a folder, to commit to a repository'],
           ['$0 handout ../for-students --public-only', 'Include only the public tests (by default, the unit tests)'],
           ['$0 handout ../for-students --tasks 1,2,3', 'Include only three tasks'],
           ['$0 handout ../for-students --no-walkthroughs', 'Leave out how to write each step'],
         ]),
     async ({ folder, tasks: list, publicOnly, solutions, walkthroughs = true, package: isPackage }) => {
-      const { root, cwd, terminal } = session;
+      const { root, terminal } = session;
+      if (folder === '')
+        throw new UsageError('Name a zip or a folder, such as `npx grade handout ../for-students.zip`.');
       const tasks = await resolveTaskList(session, list);
       // Imported on demand because the starter generator takes half a second to load.
-      const write = isPackage
-        ? (await import('../../authoring/create-package.ts')).writeHandoutPackage
-        : (await import('../../authoring/hand-out.ts')).writeHandout;
-      const result = await write(root, tasks, resolve(cwd, folder), { publicOnly, solutions, walkthroughs });
-      if ('problem' in result) throw new UsageError(result.problem);
+      const { buildHandout } = await import('../../authoring/hand-out.ts');
+      const { asPackage } = await import('../../authoring/create-package.ts');
+      const handout = await buildHandout(root, tasks, { publicOnly, solutions, walkthroughs });
+      const { files, copies } = await write(session, isPackage ? await asPackage(root, handout) : handout, folder);
       await warnOfLeftovers(session, tasks);
       await warnOfUnlistedSuites(
         session,
         tasks.map(({ id }) => id),
       );
-      const { files, points, allPoints } = result;
+      const { points, allPoints } = handout;
       const tests =
         points === allPoints ? 'all tests in an archive' : `the public tests, worth ${points} of ${allPoints} points`;
       const next = isPackage
-        ? 'Publish it with `npm publish`, or give learners the tarball from `npm pack`.'
-        : 'Pack or commit it before you run the grader there, because that adds your own files.';
+        ? ' Publish it with `npm publish`, or give learners the tarball from `npm pack`.'
+        : /\.zip$/i.test(folder)
+          ? ''
+          : ' Commit it, or get a zip by naming one instead of a folder.';
       terminal.print(
         wrap(
-          `${folder} is ready to be handed out: ${files} files, with ${plural(tasks.length, 'task')} and ${tests}${walkthroughs ? '' : ', without walkthroughs'}. ${next}`,
+          `${folder} is ready to be handed out: ${files} files, with ${plural(tasks.length, 'task')} and ${tests}${walkthroughs ? '' : ', without walkthroughs'}.${next}`,
           terminal.width,
         ),
       );
+      if (copies !== null) terminal.print([`Replaced files that may have held work were copied to ${copies}`]);
       finish(exitCodes.passed);
     },
   );
+
+async function write(
+  { root, cwd }: Session,
+  edition: Edition,
+  name: string,
+): Promise<{ readonly files: number; readonly copies: string | null }> {
+  const { writeEdition } = await import('../../authoring/publish/write-edition.ts');
+  const outcome = await writeEdition(root, edition, resolve(cwd, name)).catch((error: unknown) => {
+    if (!(error instanceof Error && 'syscall' in error)) throw error;
+    throw new UsageError(`Could not write ${name} (${error.message}). Fix that, or choose a new folder.`);
+  });
+  if (outcome.kind === 'written') return outcome;
+  if (outcome.kind === 'has-work') throw new UsageError(describeLostWork(name, outcome));
+  const earlier = edition.workbook === '.' ? 'hand-out' : 'package';
+  throw new UsageError(
+    `${name} has something else in it, and nothing was written: name a folder that is new, empty, or an earlier ${earlier}.`,
+  );
+}

@@ -43,15 +43,18 @@ export const addInit: AddCommand = (yargs, session, finish) =>
 /** Writes the learners' edition with all tests, solutions and starters. */
 async function writeWorkbook(session: Session, target: string): Promise<void> {
   // Imported on demand, because it loads the compiler.
-  const { isOccupied, writeHandout } = await import('../../authoring/hand-out.ts');
+  const { buildHandout } = await import('../../authoring/hand-out.ts');
+  const { folderAt, isOccupied } = await import('../../authoring/publish/destination.ts');
+  const { packEdition } = await import('../../authoring/publish/edition.ts');
   if (await isOccupied(target))
     throw new UsageError(
       `${target} already exists and is not an empty folder. Nothing was written. Choose another name.`,
     );
   const tasks = await resolveTasksOrEverything(session);
   try {
-    const result = await writeHandout(session.root, tasks, target, { publicOnly: false, solutions: true });
-    const problem = 'problem' in result ? result.problem : await installStarters(target);
+    const edition = await buildHandout(session.root, tasks, { publicOnly: false, solutions: true });
+    await folderAt(target).replace(packEdition(edition));
+    const problem = await installStarters(target);
     if (problem !== null) throw new UsageError(problem);
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error;

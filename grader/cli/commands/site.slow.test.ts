@@ -5,7 +5,8 @@ import { dirname, join } from 'node:path';
 import glob from 'fast-glob';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { writeHandout } from '../../authoring/hand-out.ts';
+import { buildHandout } from '../../authoring/hand-out.ts';
+import { writeEdition } from '../../authoring/publish/write-edition.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { discover } from '../../workbook/discover.ts';
 
@@ -42,7 +43,7 @@ writeFileSync(join(installed, LEARNER_FILE), `export const note = '${OWN_EDIT}';
 
 const handout = join(scratchFolder(), 'for students');
 const tasks = (await discover(repository)).tasks.filter(({ id }) => id === TASK);
-await writeHandout(repository, tasks, handout, { publicOnly: true, solutions: false });
+await writeEdition(repository, await buildHandout(repository, tasks, { publicOnly: true, solutions: false }), handout);
 linkPackages(handout, handout, true);
 
 function node(cwd: string, ...args: string[]) {
@@ -148,7 +149,7 @@ test('builds and previews the site of a hand-out, from inside it, until Ctrl-C',
 
 test('a site has solutions only on request, even if its hand-out has them', async () => {
   const full = join(scratchFolder(), 'full');
-  await writeHandout(repository, tasks, full, { publicOnly: false, solutions: true });
+  await writeEdition(repository, await buildHandout(repository, tasks, { publicOnly: false, solutions: true }), full);
   for (const [args, solutions] of [
     [[], false],
     [['--from', full, '--solutions'], true],

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { isOccupied } from '../../../authoring/hand-out.ts';
+import { isOccupied } from '../../../authoring/publish/destination.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { buildSite } from './build-site.ts';
 import { NOT_FOUND_PAGE } from './site-paths.ts';
