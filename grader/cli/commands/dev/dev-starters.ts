@@ -1,6 +1,8 @@
+import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { loadStarter } from '../../../authoring/starter-of.ts';
+import { backUp } from '../../../progress/backup.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { devTasksArgument } from '../../options.ts';
@@ -11,7 +13,7 @@ import { solutionFolder } from '../../../workbook/task-folders.ts';
 export const addDevStarters: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'starters [tasks..]',
-    'Regenerate the starters from the contracts, overwriting the files that learners edit',
+    'Regenerate the starters from the contracts, and back up the files that they replace',
     (command) =>
       command
         .positional('tasks', devTasksArgument)
@@ -28,15 +30,19 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
         if (starter === null) throw new UsageError(`${solutionFolder(task.id)} has no reference. Write it first.`);
         const file = join(task.folder, task.manifest.file);
         if (starter === (await readFile(file, 'utf8').catch(() => ''))) continue;
-        differing.push(relative(session.root, file));
-        if (!args.check) await writeFile(file, starter);
+        differing.push(
+          `${relative(session.root, file)}: ${args.check ? 'out of date' : await write(session.root, task.id, file, starter)}`,
+        );
       }
-      const verb = args.check ? 'out of date' : 'written';
       const summary = `${tasks.length - differing.length} of ${tasks.length} starters are up to date.`;
-      session.terminal.print([
-        ...differing.map((file) => `${file}: ${verb}`),
-        ...(differing.length === 0 || args.check ? [summary] : []),
-      ]);
+      session.terminal.print([...differing, ...(differing.length === 0 || args.check ? [summary] : [])]);
       finish(args.check && differing.length > 0 ? 1 : 0);
     },
   );
+
+/** The file may hold somebody's solution, so it is backed up first. Returns what was done. */
+async function write(root: string, task: string, file: string, starter: string): Promise<string> {
+  const backup = existsSync(file) ? await backUp(root, task, file, await readFile(file)) : null;
+  await writeFile(file, starter);
+  return backup === null ? 'written' : `written; the old file is in ${relative(root, backup)}`;
+}
