@@ -1,6 +1,6 @@
 import { execSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import glob from 'fast-glob';
 import { expect, onTestFinished, test } from 'vitest';
@@ -118,6 +118,23 @@ test('the package builds a site, and updates it without touching other files', (
   expect(filesOf('fresh')).toContain('.nojekyll');
   // It has a hash of every other file.
   expect(read(project, 'site/service-worker.js')).toBe(read(project, 'fresh/service-worker.js'));
+});
+
+test("updates an earlier release's site, keeps a replaced 404.html, and refuses to lose an edit", () => {
+  const put = (file: string, text: string): void => writeFileSync(join(project, 'edited', file), text);
+  mkdirSync(join(project, 'edited'));
+  put('.site-files', 'index.html\nsolutions.json\n');
+  for (const file of ['index.html', 'solutions.json']) put(file, 'of an earlier release');
+  expect(site('edited', '--public-only')).toMatchObject({ code: 0 });
+  expect(filesOf('edited')).toEqual(filesOf('fresh'));
+  expect(read(project, 'edited/.site-files')).toBe(read(project, 'fresh/.site-files'));
+
+  for (const file of ['index.html', '404.html']) put(file, 'mine');
+  expect(site('edited')).toEqual(outcome(2, 'lose work: index.html was edited Move'));
+  expect(filesOf('edited')).toEqual(filesOf('fresh'));
+  rmSync(join(project, 'edited/index.html'));
+  expect(site('edited')).toMatchObject({ code: 0 });
+  expect(read(project, 'edited/404.html')).toBe('mine');
 });
 
 test("a hand-out compiles and plays without the site's sources and packages", () => {

@@ -5,6 +5,7 @@ import type { SiteSource } from '../../web/build/site/site-source.ts';
 import { formatList } from '../../harness/kernel/format-list.ts';
 import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { describeLostWork } from '../actions/describe-lost-work.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
 import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
 import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
@@ -92,10 +93,11 @@ export const addSite: AddCommand = (yargs, session, finish) =>
         : null;
       try {
         terminal.status('Building the site…');
-        const files = await (
+        const outcome = await (
           await import('../../web/build/site/write-site.ts')
         ).writeSite(source, resolve(cwd, folder));
-        say(`The site is in ${folder}: ${plural(files, 'file')}, with ${describeContents(source)}.`);
+        if (outcome.kind === 'has-work') throw new UsageError(describeLostWork(folder, outcome));
+        say(`The site is in ${folder}: ${plural(outcome.files, 'file')}, with ${describeContents(source)}.`);
         if (!source.hasSolutions) say(REFERENCES_WARNING);
         if (!server) say('Copy the folder to any static web host, or add --serve to preview it.');
         else await waitForShutdown(() => terminal.print([`Open ${server.url}`, 'Press Ctrl-C to stop.']));
