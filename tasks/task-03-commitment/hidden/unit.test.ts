@@ -72,7 +72,7 @@ test('counts the leader once, and only the entries on its disk', () =>
       majorityRow(
         [2, 5, 0],
         2,
-        'The leader counts only the entries on its disk, up to entry 2. Entries in memory would not survive a crash.',
+        'The leader counts only what is on its disk, up to entry 2. Entries in memory would not survive a crash.',
       ),
       majorityRow([0, 5, 5, 0, 0], 0, "Only two of five servers hold entry 5, and the leader's disk is still empty."),
       {
