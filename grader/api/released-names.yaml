@@ -16,6 +16,7 @@ commands:
   - debug
   - report
   - reset
+  - restore
   - solution
   - watch
   - import
@@ -62,6 +63,7 @@ flags:
   grade debug: [seed, fuzz, test, schedule, port]
   grade report: [format, out, html, markdown, open]
   grade reset: [yes]
+  grade restore: [list, backup]
   grade solution: [design, reveal, json, step, diff]
   grade watch: [seeds, seed, isolated, unsafe, poll]
   grade import: [yes]

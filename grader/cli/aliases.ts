@@ -33,6 +33,7 @@ const COMMANDS_WITH_TASK: readonly CommandWord[] = [
   'debug',
   'report',
   'reset',
+  'restore',
   'solution',
   'node',
   'cluster',

@@ -2,14 +2,14 @@ import { resolve } from 'node:path';
 import yargs, { type Argv } from 'yargs';
 import type { ExitCode } from '../results/exit-code.ts';
 import { exitCodes } from '../results/exit-code.ts';
-import { availableCommands, isCommand, type CommandWord } from '../workbook/command-words.ts';
+import { availableCommands, COMPLETE_FLAG, isCommand, type CommandWord } from '../workbook/command-words.ts';
 import { formats } from '../report/formats/formats.ts';
 import { hasArchive } from '../workbook/archive.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { addClass } from './commands/class/class.ts';
 import { addCluster } from './commands/cluster.ts';
 import { addCompare } from './commands/compare.ts';
-import { addCompletion, COMPLETE_FLAG, completionsOf } from './commands/completion.ts';
+import { addCompletion, completionsOf } from './commands/completion.ts';
 import { addConcepts } from './commands/concepts.ts';
 import { addDebug } from './commands/debug.ts';
 import { addDev } from './commands/dev/dev.ts';
@@ -27,6 +27,7 @@ import { addQuiz } from './commands/quiz.ts';
 import { addReplay } from './commands/replay.ts';
 import { addReport } from './commands/report.ts';
 import { addReset } from './commands/reset.ts';
+import { addRestore } from './commands/restore.ts';
 import { withGroupedCommands } from './help/grouped-commands.ts';
 import { collectHelpFooter } from './help/help-footer.ts';
 import { suggestName } from './suggest-name.ts';
@@ -50,6 +51,7 @@ const commands: Readonly<Record<CommandWord, AddCommand>> = {
   debug: addDebug,
   report: addReport,
   reset: addReset,
+  restore: addRestore,
   solution: addSolution,
   watch: addWatch,
   import: addImport,

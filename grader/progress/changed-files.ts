@@ -1,14 +1,25 @@
-import { createHash } from 'node:crypto';
-import { readFile, stat } from 'node:fs/promises';
+import { hash } from 'node:crypto';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Progress, Task } from '../results/model.ts';
+import { readContents } from './file-contents.ts';
 import type { ByTask } from './task-records.ts';
 
-/** Hashes the learner's files. Call it before grading, so that a save during the run counts as a change. */
-export async function hashSubmissions(tasks: readonly Task[]): Promise<ByTask<string>> {
-  return Object.fromEntries(
-    await Promise.all(tasks.map(async (task) => [task.id, await hashSubmission(task)] as const)),
+/** The learner's files at one moment. */
+export interface Submissions {
+  readonly contents: ByTask<Buffer>;
+  readonly hashes: ByTask<string>;
+}
+
+/** Call it before grading, so that a save during the run counts as a change. */
+export async function readSubmissions(tasks: readonly Task[]): Promise<Submissions> {
+  const files = await Promise.all(
+    tasks.map(async ({ id, submission }) => [id, await readContents(submission)] as const),
   );
+  return {
+    contents: Object.fromEntries(files),
+    hashes: Object.fromEntries(files.map(([id, bytes]) => [id, hash('sha256', bytes)])),
+  };
 }
 
 /** Returns the ids of the tasks whose file has changed since it was last graded. */
@@ -39,10 +50,6 @@ export function lastRunFile(root: string, task: string): string {
   return join(root, '.grade', 'last', `${task}.json`);
 }
 
-/** An unreadable file counts as empty. So does a pipe or device, since reading it might never end. */
 export async function hashSubmission({ submission }: Task): Promise<string> {
-  const contents = await stat(submission)
-    .then(async (stats) => (stats.isFile() ? readFile(submission) : ''))
-    .catch(() => '');
-  return createHash('sha256').update(contents).digest('hex');
+  return hash('sha256', await readContents(submission));
 }

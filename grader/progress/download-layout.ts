@@ -6,9 +6,6 @@ import { hashString } from '../harness/kernel/random.ts';
 export const DOWNLOAD_INDEX = '.grade/site.json';
 export const DOWNLOAD_FORMAT = 1;
 
-/** Limits the unpacked size of the files that an import reads. */
-export const IMPORT_BYTES_MAX = 64 * 1024 * 1024;
-
 /** Whether the text of `DOWNLOAD_INDEX` declares a format that this version can't read. */
 export function isNewerDownload(index: string): boolean {
   try {

@@ -1,29 +1,28 @@
-import { lstat, readdir, readFile, rm } from 'node:fs/promises';
-import { basename, join } from 'node:path';
-import { backUp } from './backup.ts';
+import { hash } from 'node:crypto';
+import { lstat, readFile, rm } from 'node:fs/promises';
+import { backUp, listBackups } from './backup.ts';
 import { hashSubmission, lastRunFile } from './changed-files.ts';
+import { comparableText, haveSameContents, readContents } from './file-contents.ts';
+import { findLostWork, isWork, keepWork, type WorkFile } from './kept-work.ts';
 import type { CurrentFile } from './merge-progress.ts';
 import { readProgress } from './progress.ts';
 import type { ByTask } from './task-records.ts';
 import type { Progress, Task } from '../results/model.ts';
-import { resetFile, compareWithStarter } from './reset-file.ts';
-import { isReleasedStarter, normalizeText } from '../workbook/released-starters.ts';
+import { replaceWork } from './replace-work.ts';
 
 /** The outcome of importing a learner's file from an older workbook. */
 export type ImportOutcome =
   /** Imported. `backup` is the path of the replaced work, or null if there was none. */
   | { readonly kind: 'taken'; readonly backup: string | null }
-  /** The old file is missing, an unedited stub (starter), or identical to the current file. */
+  /** The old file is missing, blank, an unedited stub (starter), or identical to the current file. */
   | { readonly kind: 'nothing-new' }
   /** Skipped, because the current file has been edited and `force` is off. */
   | { readonly kind: 'kept' }
   | { readonly kind: 'problem'; readonly why: string };
 
 export interface ImportRequest {
-  readonly root: string;
-  readonly task: Task;
-  /** The text of this workbook's starter for the task; null if unknown. */
-  readonly starter: string | null;
+  /** The file to replace. */
+  readonly file: WorkFile;
   /** Path of the learner's file in the older workbook. */
   readonly from: string;
   /** Whether a text is the older workbook's starter for the task. */
@@ -32,31 +31,17 @@ export interface ImportRequest {
   readonly force: boolean;
 }
 
-/** Copies a learner's file from an older workbook, after saving the current file in `.grade/backup`. */
-export async function importSolution({
-  root,
-  task,
-  starter,
-  from,
-  isOldStarter,
-  force,
-}: ImportRequest): Promise<ImportOutcome> {
+/** Copies the bytes of a learner's file from an older workbook, after backing up the current file's work. */
+export async function importSolution({ file, from, isOldStarter, force }: ImportRequest): Promise<ImportOutcome> {
   const found = await lstat(from).catch(() => null);
   if (!found) return { kind: 'nothing-new' };
   if (!found.isFile()) return { kind: 'problem', why: 'it is not a regular file' };
-  const text = await readFile(from, 'utf8');
-  if (isReleasedStarter(text) || (await isOldStarter(normalizeText(text)))) return { kind: 'nothing-new' };
-  if (await hasContents(task.submission, text)) return { kind: 'nothing-new' };
-  const { kind } = await compareWithStarter(task.submission, starter ?? '');
-  const isUntouched = kind === 'same' || kind === 'outdated' || kind === 'missing';
-  if (!isUntouched && !force) return { kind: 'kept' };
-  const result = await resetFile(root, task.id, task.submission, text);
-  if ('problem' in result) return { kind: 'problem', why: result.problem };
-  return { kind: 'taken', backup: isUntouched ? null : result.backup };
-}
-
-async function hasContents(file: string, text: string): Promise<boolean> {
-  return (await compareWithStarter(file, normalizeText(text))).kind === 'same';
+  const [bytes, current] = await Promise.all([readFile(from), readContents(file.task.submission)]);
+  if (haveSameContents(bytes, current) || !(await isWork(file, bytes)) || (await isOldStarter(comparableText(bytes))))
+    return { kind: 'nothing-new' };
+  if (!force && (await isWork(file, current))) return { kind: 'kept' };
+  const result = await replaceWork(file, bytes);
+  return 'problem' in result ? { kind: 'problem', why: result.problem } : { kind: 'taken', backup: result.backup };
 }
 
 export async function fileAfterImport(task: Task, { kind }: ImportOutcome): Promise<CurrentFile> {
@@ -73,23 +58,15 @@ export async function removeReplacedResults(root: string, before: Progress, file
   }
 }
 
-/** Imports the backups from an older workbook's `.grade/`. */
-export async function importBackups(root: string, oldRoot: string, tasks: readonly Task[]): Promise<void> {
-  for (const { id } of tasks) {
-    const existing = await filesIn(join(root, '.grade', 'backup', id));
-    for (const { name, bytes } of await filesIn(join(oldRoot, '.grade', 'backup', id))) {
-      if (existing.some((one) => one.bytes.equals(bytes))) continue;
-      await backUp(root, id, name.replace(/^\d+-/, ''), bytes);
-    }
+/** Imports a task's backups from an older workbook. The file's current work, or its lost work, stays the newest. */
+export async function importBackups(file: WorkFile, oldRoot: string): Promise<void> {
+  const { root, task } = file;
+  const latest = (await findLostWork(file))?.bytes ?? (await readContents(task.submission));
+  const existing = await Promise.all((await listBackups(root, task.id)).map(({ path }) => readContents(path)));
+  for (const { path, file: name, reason } of (await listBackups(oldRoot, task.id)).toReversed()) {
+    const bytes = await readFile(path);
+    if (!existing.some((one) => one.equals(bytes))) await backUp(root, task.id, name, bytes, reason);
   }
-}
-
-async function filesIn(folder: string): Promise<readonly { readonly name: string; readonly bytes: Buffer }[]> {
-  const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
-  const files = entries
-    .filter((entry) => entry.isFile())
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  return Promise.all(
-    files.map(async ({ name }) => ({ name: basename(name), bytes: await readFile(join(folder, name)) })),
-  );
+  const [grade, sourceHash] = [(await readProgress(root))[task.id], hash('sha256', latest)];
+  await keepWork(file, latest, grade?.sourceHash === sourceHash ? grade.last : undefined);
 }

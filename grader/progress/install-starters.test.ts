@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeFileWithParents } from '../support/replace-file.ts';
 import { firstStarterOf } from '../testing/released-starters.ts';
@@ -27,4 +27,13 @@ test.each([
   if (previous !== null) await writeFileWithParents(join(root, '.grade/laid-out'), archiveWith(previous));
   expect(await installStarters(root)).toBeNull();
   expect(readFileSync(join(root, FILE), 'utf8')).toBe(expected);
+});
+
+test('lays out a deleted file again', async () => {
+  const root = scratchFolder();
+  for (const path of [ARCHIVE_PATH, '.grade/laid-out'])
+    await writeFileWithParents(join(root, path), archiveWith('new\n'));
+  mkdirSync(dirname(join(root, FILE)), { recursive: true });
+  expect(await installStarters(root)).toBeNull();
+  expect(readFileSync(join(root, FILE), 'utf8')).toBe('new\n');
 });

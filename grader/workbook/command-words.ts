@@ -13,6 +13,7 @@ const learnerCommands = [
   'debug',
   'report',
   'reset',
+  'restore',
   'solution',
   'watch',
   'import',
@@ -25,6 +26,9 @@ const learnerCommands = [
 const sourceCommands = ['init', 'class', 'handout', 'site', 'dev'] as const;
 
 export const commandWords = [...learnerCommands, ...sourceCommands] as const;
+
+/** The hidden flag that the shell scripts pass on each Tab press, followed by the words typed so far. */
+export const COMPLETE_FLAG = '--complete-line';
 
 export type CommandWord = (typeof commandWords)[number];
 

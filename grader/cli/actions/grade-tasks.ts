@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
-import { hashSubmissions } from '../../progress/changed-files.ts';
+import { readSubmissions } from '../../progress/changed-files.ts';
 import { selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { runLines } from '../../report/terminal/run-lines.ts';
@@ -10,6 +10,8 @@ import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { withCache, type Grade } from '../cache/with-cache.ts';
 import { confirmFailures } from './check-tests.ts';
+import { keepGradedFiles } from './keep-graded-files.ts';
+import { offerLostWork } from './lost-work.ts';
 import { reportFooter } from './report-footer.ts';
 import { resolveTasksToGrade } from './resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from './documents.ts';
@@ -55,7 +57,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
       await selectTaskIfNoneInProgress(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
-    const hashes = isOwnWork ? await hashSubmissions(tasks) : undefined;
+    const { contents, hashes } = isOwnWork ? await readSubmissions(tasks) : {};
     const startedAt = performance.now();
     const grade: Grade = (selected, listener) =>
       runAndDiagnose(session, { tasks: selected, options, ...listener, ...(host && { host }) }, hashes);
@@ -77,6 +79,11 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
         ),
         ...(isOwnWork ? await reportFooter(session, result) : []),
       ]);
+    }
+    // Isolated code may be somebody else's.
+    if (contents && !host) {
+      await keepGradedFiles(session, tasks, contents, result.tasks);
+      await offerLostWork(session);
     }
     const isDiskFull = hashes !== undefined && !(await saveResult(session, result, hashes));
     const graded = { result, seconds, isStandalone: !isOwnWork, showsAllTests: args.publicFeedback === false };

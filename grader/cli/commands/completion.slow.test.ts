@@ -3,10 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { commandWords } from '../../workbook/command-words.ts';
+import { commandWords, COMPLETE_FLAG } from '../../workbook/command-words.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { COMPLETE_FLAG } from './completion.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 import { flagsInHelp } from '../../quality/release/current-names.ts';
 

@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path';
 import type { Argv } from 'yargs';
 import { playableTasks } from '../../protocols/index.ts';
-import { availableCommands } from '../../workbook/command-words.ts';
+import { availableCommands, COMPLETE_FLAG } from '../../workbook/command-words.ts';
 import { formats } from '../../report/formats/formats.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { hasArchive } from '../../workbook/archive.ts';
@@ -10,9 +10,6 @@ import { UsageError } from '../../support/usage-error.ts';
 import { taskNumber } from '../../workbook/task-id.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shellQuote } from '../../support/shell-quote.ts';
-
-/** The hidden flag that the shell scripts pass on each Tab press, followed by the words typed so far. */
-export const COMPLETE_FLAG = '--complete-line';
 
 /** Commands whose positional arguments are not tasks. */
 const commandsWithoutTasks = new Set(['class', 'compare', 'concepts', 'import', 'init', 'site']);

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { zipSync } from 'fflate';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { starterFromReference } from '../../legacy/starter-from-reference.ts';
 import { zipOf } from '../../class/testing/zip.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
@@ -91,8 +92,8 @@ test('overwrites local edits only with --yes, after backing them up', async () =
   expect(read(lastRun)).toBe('{}');
   const { code, out } = await grade('import', old.root, '--yes');
   expect(code).toBe(0);
-  expect(out.replaceAll('\n', ' ')).toContain('The previous file is saved as .grade/backup/task-41-one/1-one.ts');
-  expect([read(one), read('.grade/backup/task-41-one/1-one.ts')]).toEqual(['old\n', 'new\n']);
+  expect(out.replaceAll('\n', ' ')).toContain('The previous file is saved as .grade/backup/task-41-one/2-one.ts');
+  expect([read(one), read('.grade/backup/task-41-one/2-one.ts')]).toEqual(['old\n', 'new\n']);
   expect(JSON.parse(read('.grade/progress.json'))).toEqual(JSON.parse(progressJson(3, 2)));
   expect(existsSync(join(book.root, lastRun))).toBe(false);
 });
@@ -154,7 +155,54 @@ test.each([
   expect(out).toContain('tasks/task-99-gone was skipped');
   expect([read(one), read(two)]).toEqual(['from the site\n', read(two, pristine)]);
   expect(JSON.parse(read('.grade/progress.json'))).toMatchObject({ tasks: { 'task-41-one': { best: 7, last: 5 } } });
-  expect(read('.grade/backup/task-41-one/2-one.ts')).toBe('earlier\n');
+  expect(read('.grade/backup/task-41-one/1-one.ts')).toBe('earlier\n');
+});
+
+const GRADED = '.grade/backup/task-41-one/1.graded-7-one.ts';
+const encoded = {
+  [one]: Buffer.from('\uFEFF// Größe\r\n', 'utf16le'),
+  [two]: Buffer.from('// Größe\r\n', 'latin1'),
+  [GRADED]: Buffer.from('// Früher\n', 'latin1'),
+};
+
+function writeOldCopy(files: Record<string, Buffer>): string {
+  for (const [path, bytes] of Object.entries(files)) {
+    mkdirSync(dirname(join(old.root, path)), { recursive: true });
+    writeFileSync(join(old.root, path), bytes);
+  }
+  return old.root;
+}
+
+function writeDownload(files: Record<string, Buffer>): string {
+  const path = join(scratchFolder(), 'work.zip');
+  writeFileSync(path, zipSync({ ...files, '.grade/site.json': Buffer.from('{"version":1}') }));
+  return path;
+}
+
+describe.each([
+  ['a workbook', writeOldCopy],
+  ['a zip', writeDownload],
+])('from %s', (_, write) => {
+  test('copies the bytes of files and of graded versions', async () => {
+    expect((await grade('import', write(encoded))).code).toBe(0);
+    for (const [path, bytes] of Object.entries(encoded)) expect(readFileSync(join(book.root, path))).toEqual(bytes);
+    book.write(one, starter);
+    await grade('restore');
+    expect(readFileSync(join(book.root, one))).toEqual(encoded[one]);
+  });
+
+  test('tells apart files that differ only in bytes that are not UTF-8', async () => {
+    writeFileSync(join(book.root, two), Buffer.from('// Grüße\r\n', 'latin1'));
+    await grade('import', write(encoded), '--yes');
+    expect(readFileSync(join(book.root, two))).toEqual(encoded[two]);
+  });
+
+  test.each([two, GRADED, '.grade/progress.json'])('imports nothing if %s is too large', async (path) => {
+    const { code, err } = await grade('import', write({ ...encoded, [path]: Buffer.alloc(1024 ** 2 + 1, 'x') }));
+    expect(code).toBe(2);
+    expect(err).toContain(`was not imported. ${path} is larger than 1 MiB`);
+    expect([read(one), existsSync(join(book.root, '.grade'))]).toEqual([starter, false]);
+  });
 });
 
 test.each([

@@ -1,8 +1,8 @@
 import { mkdtempDisposable, realpath, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, relative, resolve } from 'node:path';
-import { isStarterOf, loadStarter } from '../../authoring/starter-of.ts';
-import { discover } from '../../workbook/discover.ts';
+import { join, resolve } from 'node:path';
+import { isStarterOf } from '../../authoring/starter-of.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { escapeText } from '../../support/escape.ts';
 import { progressBar } from '../../report/terminal/progress-bar.ts';
@@ -17,6 +17,8 @@ import type { CurrentFile } from '../../progress/merge-progress.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Discovery } from '../../results/model.ts';
+import { offerLostWork } from '../actions/lost-work.ts';
+import { workFileOf } from '../actions/work-file.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
@@ -40,7 +42,8 @@ export const addImport: AddCommand = (yargs, session, finish) =>
         })
         .epilogue(
           "Your best scores, latest reviews and both practice histories are kept. A task's current points are " +
-            "those of the file that you end up with. A download's versions become backups.",
+            "those of the file that you end up with. A download's versions become backups. An import is limited " +
+            'to 1 MiB per file, and to 20,000 files or 64 MiB in all.',
         )
         .example([
           ['$0 import ../the-consensus-old', 'Import your work into a newly unpacked version'],
@@ -56,36 +59,25 @@ async function importFrom(session: Session, folder: string, overwrite: boolean):
   if ((await realpath(oldRoot).catch(() => oldRoot)) === (await realpath(root)))
     throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
   const isFile = (await stat(oldRoot).catch(() => null))?.isFile() ?? false;
-  const previous: Discovery = isFile ? { tasks: [], broken: [] } : await discover(oldRoot);
-  if (previous.tasks.length + previous.broken.length > 0) return importWorkbook(session, oldRoot, previous, overwrite);
-  const code = await importDownload(session, oldRoot, folder, overwrite);
-  if (code !== null) return code;
-  throw new UsageError(
-    isFile
-      ? `${folder} is a file. Unpack it first, and pass the extracted folder.`
-      : `${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`,
-  );
-}
-
-/** Copies a download first, so that a bad one changes nothing. Returns null if `path` is not a download of the site. */
-async function importDownload(
-  session: Session,
-  path: string,
-  name: string,
-  overwrite: boolean,
-): Promise<ExitCode | null> {
   const { tasks } = await session.loadTasks();
-  // Imported on demand because it loads the zip library.
-  const { copyDownload } = await import('../actions/copy-download.ts');
   await using copy = await mkdtempDisposable(join(tmpdir(), 'grade-import-'));
-  const skipped = await copyDownload(path, name, tasks, copy.path);
-  if (skipped === null) return null;
-  for (const message of skipped) printMessage(session, message);
-  const copied = tasks.map(({ id, manifest, folder }) => {
-    const copiedFolder = join(copy.path, relative(session.root, folder));
-    return { id, manifest, folder: copiedFolder, submission: join(copiedFolder, manifest.file) };
+  // Imported on demand because it loads the zip library.
+  const { openImport } = await import('../actions/open-import.ts');
+  const source = await openImport({ path: oldRoot, isFile, tasks, scratch: copy.path }).catch((error: unknown) => {
+    throw error instanceof UsageError
+      ? new UsageError(`${folder} was not imported. ${escapeText(error.message)}`)
+      : error;
   });
-  return await importWorkbook(session, copy.path, { tasks: copied, broken: [] }, overwrite);
+  if (!source)
+    throw new UsageError(
+      isFile
+        ? `${folder} is a file. Unpack it first, and pass the extracted folder.`
+        : `${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`,
+    );
+  for (const id of source.unknownTasks)
+    printMessage(session, `${taskFolder(id)} was skipped: this workbook has no ${id}.`);
+  for (const path of source.damaged) printMessage(session, `${path} was skipped: it is damaged.`);
+  return await importWorkbook(session, source.root, source.discovery, overwrite);
 }
 
 async function importWorkbook(
@@ -107,9 +99,8 @@ async function importWorkbook(
       printMessage(session, `${from.replaceAll('\\', '/')} was skipped: this workbook has no ${oldTask.id}.`);
       continue;
     }
-    const starter = await loadStarter(root, task);
     const isOldStarter = (text: string): Promise<boolean> => isStarterOf(oldRoot, oldTask, text);
-    const outcome = await importSolution({ root, task, starter, from, isOldStarter, force: overwrite });
+    const outcome = await importSolution({ file: workFileOf(root, task), from, isOldStarter, force: overwrite });
     files[task.id] = await fileAfterImport(task, outcome);
     if (outcome.kind === 'problem' || outcome.kind === 'kept') code = exitCodes.failed;
     const message = describeOutcome(session, task.submission, outcome);
@@ -122,13 +113,14 @@ async function importWorkbook(
   const progressBefore = await readProgress(root);
   for (const warning of await importRecords(root, oldRoot, files)) printMessage(session, warning);
   await removeReplacedResults(root, progressBefore, files);
-  await importBackups(root, oldRoot, current.tasks);
+  for (const task of current.tasks) await importBackups(workFileOf(root, task), oldRoot);
   printMessage(
     session,
     Object.values(files).every(({ origin }) => origin !== 'imported')
       ? 'Your points were imported, but no files.'
       : 'Your points were imported too. Grade again, because there may be new tests: npx grade all',
   );
+  await offerLostWork(session);
   return code;
 }
 

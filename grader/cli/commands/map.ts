@@ -5,6 +5,7 @@ import { taskMap, type TaskMap } from '../../report/terminal/map-lines.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { introductionLines } from '../actions/introduction-lines.ts';
+import { restoreOffer } from '../actions/lost-work.ts';
 import { readStandings } from '../actions/read-standings.ts';
 import { routeLines } from '../actions/route-lines.ts';
 
@@ -21,11 +22,13 @@ interface WorkbookMap extends TaskMap {
   readonly hasBrokenTask: boolean;
 }
 
-export async function readMap({ root, terminal, loadTasks }: Session): Promise<WorkbookMap> {
+export async function readMap(session: Session): Promise<WorkbookMap> {
+  const { root, terminal, loadTasks } = session;
   const [discovery, progress, damaged] = await Promise.all([loadTasks(), readProgress(root), checkProgressFile(root)]);
-  const [changed, standings] = await Promise.all([
+  const [changed, standings, offer] = await Promise.all([
     findChangedTasks(root, discovery.tasks, progress),
     readStandings(root, discovery.tasks, progress),
+    restoreOffer(session),
   ]);
   const options = reportOptions(root, terminal);
   const { lines, list, rows } = taskMap(discovery, progress, options, changed, standings);
@@ -33,7 +36,7 @@ export async function readMap({ root, terminal, loadTasks }: Session): Promise<W
     lines: [...lines, ...introductionLines(progress, options), ...routeLines(options)],
     list,
     rows,
-    notes: damaged === null ? [] : [damaged],
+    notes: [...(damaged === null ? [] : [damaged]), ...offer],
     hasBrokenTask: discovery.broken.length > 0,
   };
 }

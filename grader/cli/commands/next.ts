@@ -11,6 +11,7 @@ import { nextLines } from '../../report/terminal/next-lines.ts';
 import { completionText } from '../../report/views/progress-text.ts';
 import { electiveStatuses, unmetPrerequisites, nextTask, taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { offerLostWork } from '../actions/lost-work.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -36,6 +37,7 @@ export const addNext: AddCommand = (yargs, session, finish) =>
       const saveFailure = chosen && (await setCurrentTask(session.root, chosen));
       if (saveFailure !== null) session.terminal.note(saveFailure.sentence);
       finish(await showNext(session, json, chosen?.id));
+      await offerLostWork(session);
     },
   );
 

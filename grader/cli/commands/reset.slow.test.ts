@@ -29,7 +29,8 @@ test('changes nothing without a terminal or --yes', async () => {
 test("--yes restores every starter and prints the backup's path", async () => {
   const { code, out, err } = await grade('reset', 'all', '--yes');
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  expect(out).toContain('cp .grade/backup/task-41-one/1-one.ts tasks/task-41-one/one.ts');
+  expect(out).toContain('.grade/backup/task-41-one/1-one.ts');
+  expect(out).toContain('npx grade restore task-41\n');
   expect(out).toContain('tasks/task-42-two/two.ts was missing');
   expect(read('.grade/backup/task-41-one/1-one.ts')).toBe('mine\n');
   expect(read(file)).toBe(starter);
@@ -41,7 +42,7 @@ test("--yes restores every starter and prints the backup's path", async () => {
 test('prints paths relative to the working directory', async () => {
   book.write(file, 'mine again\n');
   const { out } = await finish(start(['reset', '.', '--yes'], join(book.root, 'tasks/task-41-one')));
-  expect(out).toContain('cp ../../.grade/backup/task-41-one/2-one.ts one.ts');
+  expect(out).toContain('../../.grade/backup/task-41-one/2-one.ts');
 });
 
 test('skips a symlink and still resets the other tasks', async () => {

@@ -1,6 +1,7 @@
 import { loadStarter } from '../../authoring/starter-of.ts';
 import type { Task } from '../../results/model.ts';
-import { resetFile, compareWithStarter, type StarterComparison } from '../../progress/reset-file.ts';
+import { dismissLostWork, listKeptWork } from '../../progress/kept-work.ts';
+import { compareWithStarter, replaceWork, type StarterComparison } from '../../progress/replace-work.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { plural } from '../../support/plural.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
@@ -12,7 +13,8 @@ import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { suchAs } from '../actions/edition-examples.ts';
-import { shellQuote } from '../../support/shell-quote.ts';
+import { workFileOf } from '../actions/work-file.ts';
+import { shortId } from '../../workbook/task-id.ts';
 
 const EXAMPLE = 'npx grade reset task-03';
 
@@ -103,22 +105,24 @@ async function reset(session: Session, { task, starter, status }: Candidate): Pr
   const file = shownPath(session, task.submission);
   const printWrapped = (...messages: string[]): void =>
     terminal.print(messages.flatMap((one) => wrap(one, terminal.width)));
+  const workFile = workFileOf(root, task);
   if (status.kind === 'same') {
     printWrapped(`${file} already matches the starter: nothing to reset.`);
-    return true;
+  } else {
+    const outcome = status.kind === 'refused' ? { problem: status.why } : await replaceWork(workFile, starter);
+    if ('problem' in outcome) {
+      printWrapped(`${file} was not reset. ${outcome.problem}`);
+      return false;
+    }
+    const backup = outcome.backup === null ? '' : ` Your file is saved as ${shownPath(session, outcome.backup)}.`;
+    printWrapped(
+      status.kind === 'missing'
+        ? `${file} was missing; the starter was restored.`
+        : `${file} was reset to the starter.${backup}`,
+    );
   }
-  const outcome =
-    status.kind === 'refused' ? { problem: status.why } : await resetFile(root, task.id, task.submission, starter);
-  if ('problem' in outcome) {
-    printWrapped(`${file} was not reset. ${outcome.problem}`);
-    return false;
-  }
-  if (outcome.backup === null) {
-    printWrapped(`${file} was missing; the starter was restored.`);
-    return true;
-  }
-  const backup = shownPath(session, outcome.backup);
-  printWrapped(`${file} was reset to the starter. Your file is saved as ${backup}. To restore it:`);
-  terminal.print([`  cp ${shellQuote(backup)} ${shellQuote(file)}`]);
+  await dismissLostWork(workFile);
+  if ((await listKeptWork(workFile)).length > 0)
+    terminal.print([`To get your code back: npx grade restore ${shortId(task.id)}`]);
   return true;
 }

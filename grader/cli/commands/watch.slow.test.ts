@@ -363,7 +363,7 @@ test('i starts the interview drill and s shows the solutions of a solved task', 
   rmSync(join(book.root, 'tasks/task-01-one/interview.md'));
 });
 
-test('x restores the starter after confirmation and backs up the file', async () => {
+test('x backs up and resets the file after confirmation, and work that is otherwise lost is offered back', async () => {
   const fullWorkbook = emptyWorkbook();
   expect((await gradeIn(fullWorkbook).grade('dev', 'new', 'one', '--number', '41')).code).toBe(0);
   const path = join(fullWorkbook.root, 'tasks/task-41-one/one.ts');
@@ -382,11 +382,16 @@ test('x restores the starter after confirmation and backs up the file', async ()
   // An untouched starter is not shown as failing.
   expect(screen()).toMatch(/Not written yet\. Next, write \w+:\n +tasks\/task-41-one\/one\.ts:\d+ +your file/);
   expect(screen()).not.toMatch(/✗|fail|broken/);
-  await waitForText('cp .grade/backup/task-41-one/1-one.ts tasks/task-41-one/one.ts');
+  await waitForText('To get your code back: npx grade restore task-41');
   expect(readFileSync(path, 'utf8')).toBe(starter);
-  expect(readFileSync(join(fullWorkbook.root, '.grade/backup/task-41-one/1-one.ts'), 'utf8')).toBe('mine\n');
+  expect(readFileSync(join(fullWorkbook.root, '.grade/backup/task-41-one/2-one.ts'), 'utf8')).toBe('mine\n');
   press('x');
   await waitForText('one.ts already matches the starter: nothing to reset.');
+  expect(screen()).not.toContain('was overwritten');
+  writeFileSync(path, 'mine again\n');
+  await waitForText('does not export');
+  writeFileSync(path, starter);
+  await waitForText('To get it back: npx grade restore task-41');
   press('q');
   expect(await ended).toBe(exitCodes.passed);
 });

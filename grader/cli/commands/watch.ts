@@ -7,6 +7,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
+import { offerLostWork } from '../actions/lost-work.ts';
 import { runOptions, suiteOptions, tasksArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
@@ -49,6 +50,7 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
       const host = await resolveIsolation(session, args);
       if (task) return finish(await watchTasks(session, task, { options, poll: args.poll, ...(host && { host }) }));
       await printCompletion(session);
+      await offerLostWork(session);
       finish(exitCodes.passed);
     },
   );

@@ -18,6 +18,7 @@ const groups = {
     fuzz: 'Search for bugs that the tests missed',
     solution: 'Compare your code with the reference',
     reset: "Back up your file, and restore the task's starter",
+    restore: 'Get back your code from a backup',
     cluster: 'Use or test your store as real processes',
   },
   'Interviews': {

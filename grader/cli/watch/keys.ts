@@ -1,4 +1,4 @@
-import { hashSubmissions } from '../../progress/changed-files.ts';
+import { readSubmissions } from '../../progress/changed-files.ts';
 import { describeDesign } from '../../workbook/designs-in.ts';
 import { run } from '../../runner/run-once.ts';
 import { readProgress, selectTaskIfNoneInProgress } from '../../progress/progress.ts';
@@ -13,6 +13,8 @@ import { withheldPointsOf } from '../../results/withheld-points.ts';
 import { nextTask, taskStatuses } from '../../progress/task-status.ts';
 import type { Confirmation } from '../terminal/ask.ts';
 import { addDiagnoses } from '../actions/add-diagnoses.ts';
+import { keepGradedFiles } from '../actions/keep-graded-files.ts';
+import { restoreOffer } from '../actions/lost-work.ts';
 import { nextHint } from '../commands/hint.ts';
 import { runDrill } from '../commands/interview.ts';
 import { saveResult } from '../actions/save-result.ts';
@@ -128,7 +130,7 @@ async function gradeAll(
   const { root, toolkit, terminal } = session;
   const tasks = countedTasks((await session.loadTasks()).tasks);
   const { options, limits, host } = watchOptions;
-  const hashes = await hashSubmissions(tasks);
+  const { contents, hashes } = await readSubmissions(tasks);
   terminal.status('all tasks  starting');
   const status = createRunStatus(terminal, tasks);
   const deferredKey = createDeferredKey(inbox);
@@ -148,11 +150,12 @@ async function gradeAll(
     () => deferredKey.collect(status),
   );
   terminal.status(null);
+  if (!host) await keepGradedFiles(session, tasks, contents, result.tasks);
   if (result.interrupted) return null;
   const withDiagnoses = await addDiagnoses(session, result);
   const body = overviewLines(withDiagnoses, reportOptions(root, terminal));
   const currentRow = body[result.tasks.findIndex((graded) => graded.task === task.id)];
-  await screen.showList({ title: [], body: [...body, BACK_HELP], currentRow });
+  await screen.showList({ title: host ? [] : await restoreOffer(session), body: [...body, BACK_HELP], currentRow });
   await saveResult(session, await withPlaceInLesson(session, withDiagnoses, hashes), hashes);
   deferredKey.release();
   return null;

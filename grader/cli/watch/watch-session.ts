@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import glob from 'fast-glob';
-import { hashSubmissions } from '../../progress/changed-files.ts';
+import { readSubmissions } from '../../progress/changed-files.ts';
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { differingLines } from '../../support/differing-lines.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
@@ -22,6 +22,8 @@ import {
 import { wrap } from '../../report/terminal/wrap.ts';
 import { runView } from '../../report/views/view.ts';
 import { openRunner } from '../../runner/node-runner.ts';
+import { keepGradedFiles } from '../actions/keep-graded-files.ts';
+import { restoreOffer } from '../actions/lost-work.ts';
 import { reportFooter } from '../actions/report-footer.ts';
 import { addDiagnoses, addTypeErrorsOfSolved } from '../actions/add-diagnoses.ts';
 import { hasArchive } from '../../workbook/archive.ts';
@@ -127,7 +129,7 @@ export async function openWatchSession(
       // This run covers all saves so far, so discard their events.
       await watcher.catchUp();
       inbox.drop((one) => one.kind === 'saved');
-      const [text, hashes] = await Promise.all([read(), hashSubmissions([task])]);
+      const [text, { contents, hashes }] = await Promise.all([read(), readSubmissions([task])]);
       const preloadTimer = setTimeout(() => void runner.preload().catch(() => undefined), LONG_RUN_MS);
       const prepareDiagnosis = diagnosisWorker?.listener([task]);
       const running = inbox.runUntil(
@@ -165,6 +167,7 @@ export async function openWatchSession(
       deferredKey.collect(live.status);
       const graded = await running;
       terminal.status(null);
+      if (!host) await keepGradedFiles(session, [task], contents, graded?.tasks ?? []);
       if (!graded) return;
       last = graded;
       const footer = { before: new Map(previousVerdicts), whyPolled: watcher.whyPolled() };
@@ -172,9 +175,10 @@ export async function openWatchSession(
       recordVerdicts(graded.tasks[0]);
       gradedText = text;
       isOutdated = false;
+      const lines = [...notes, ...(host ? [] : await restoreOffer(session))];
       await screen.showReport(
         () => pagedReport({ session, hasKeys }, header, graded, footer),
-        notes.length > 0 ? message(notes) : undefined,
+        lines.length > 0 ? message(lines) : undefined,
       );
       await saveResult(session, graded, hashes);
       deferredKey.release();

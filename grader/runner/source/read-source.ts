@@ -3,8 +3,10 @@ import { decodeText } from '../../support/decode-text.ts';
 import type { LoadProblem } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { taskIdOf } from '../../workbook/task-folders.ts';
+import { SOURCE_BYTES_MAX } from '../../workbook/source-limit.ts';
 
-export const SOURCE_BYTES_MAX = 1024 * 1024;
+export { SOURCE_BYTES_MAX };
+
 /** The file signatures of zip (including Word documents), PDF and RTF. */
 const DOCUMENT_SIGNATURE = /^(?:PK\x03\x04|%PDF-|\{\\rtf)/;
 

@@ -1,8 +1,9 @@
-import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { loadStarter } from '../../../authoring/starter-of.ts';
-import { backUp } from '../../../progress/backup.ts';
+import { replaceWork } from '../../../progress/replace-work.ts';
+import { workFileOf } from '../../actions/work-file.ts';
+import type { Task } from '../../../results/model.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { devTasksArgument } from '../../options.ts';
@@ -13,7 +14,7 @@ import { solutionFolder } from '../../../workbook/task-folders.ts';
 export const addDevStarters: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'starters [tasks..]',
-    'Regenerate the starters from the contracts, and back up the files that they replace',
+    'Regenerate the starters from the contracts, and back up any work in the files that they replace',
     (command) =>
       command
         .positional('tasks', devTasksArgument)
@@ -31,7 +32,7 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
         const file = join(task.folder, task.manifest.file);
         if (starter === (await readFile(file, 'utf8').catch(() => ''))) continue;
         differing.push(
-          `${relative(session.root, file)}: ${args.check ? 'out of date' : await write(session.root, task.id, file, starter)}`,
+          `${relative(session.root, file)}: ${args.check ? 'out of date' : await write(session.root, task, starter)}`,
         );
       }
       const summary = `${tasks.length - differing.length} of ${tasks.length} starters are up to date.`;
@@ -40,9 +41,10 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
     },
   );
 
-/** The file may hold somebody's solution, so it is backed up first. Returns what was done. */
-async function write(root: string, task: string, file: string, starter: string): Promise<string> {
-  const backup = existsSync(file) ? await backUp(root, task, file, await readFile(file)) : null;
-  await writeFile(file, starter);
-  return backup === null ? 'written' : `written; the old file is in ${relative(root, backup)}`;
+/** Returns what was done. */
+async function write(root: string, task: Task, starter: string): Promise<string> {
+  const outcome = await replaceWork(workFileOf(root, task), starter);
+  if ('problem' in outcome)
+    throw new UsageError(`${relative(root, task.submission)} was not written. ${outcome.problem}`);
+  return outcome.backup === null ? 'written' : `written; the old file is in ${relative(root, outcome.backup)}`;
 }

@@ -1,18 +1,21 @@
 import { isRecord } from '../../../../harness/kernel/plain.ts';
+import { parseBackupName } from '../../../../progress/backup-name.ts';
 import { DOWNLOAD_INDEX } from '../../../../progress/download-layout.ts';
 import { formatTaskRecords, parseTaskRecords } from '../../../../progress/task-records.ts';
 import { collectRecords, ENTRY_CHECKS, RECORD_NAMES } from '../../../../study/records.ts';
+import { SOURCE_BYTES_MAX } from '../../../../workbook/source-limit.ts';
 import { isVersion, parseChecked, type Version, type Work } from '../work.ts';
-import { FILE_BYTES_MAX, readText, type Entry, type Skipped } from './read-entries.ts';
+import { readText, type Entry, type Skipped } from './read-entries.ts';
 
-const BACKUP = /^\.grade\/backup\/([a-z\d][\w-]*)\/\d+-(\w[\w.-]*)$/;
+const BACKUP = /^\.grade\/backup\/([a-z\d][\w-]*)\/([\w.-]+)$/;
 const DOCUMENTS = [DOWNLOAD_INDEX, ...RECORD_NAMES.map((name) => `.grade/${name}.json`)];
 
 /** Selects the records and backups, but never stored results. An oversized one must not keep the code from being imported. */
 export function selectGradeEntries(entries: readonly Entry[], skipped: Skipped[]): readonly Entry[] {
-  const selected = entries.filter(({ path }) => DOCUMENTS.includes(path) || BACKUP.test(path));
-  for (const { path, size } of selected) if (size > FILE_BYTES_MAX) skipped.push({ path, reason: 'larger than 1 MiB' });
-  return selected.filter(({ size }) => size <= FILE_BYTES_MAX);
+  const selected = entries.filter(({ path }) => DOCUMENTS.includes(path) || backupAt(path));
+  for (const { path, size } of selected)
+    if (size > SOURCE_BYTES_MAX) skipped.push({ path, reason: 'larger than 1 MiB' });
+  return selected.filter(({ size }) => size <= SOURCE_BYTES_MAX);
 }
 
 /** Reads the selected entries, and adds invalid records to `skipped`. `index` is the text of `DOWNLOAD_INDEX`, if any. */
@@ -25,11 +28,11 @@ export async function readGradeFolder(
   const versions: Version[] = [];
   const documents = new Map<string, string>();
   for (const entry of entries) {
-    const [, task, file] = BACKUP.exec(entry.path) ?? [];
+    const found = backupAt(entry.path);
     const text = await readText(entry);
-    if (task === undefined || file === undefined) documents.set(entry.path, text);
+    if (!found) documents.set(entry.path, text);
     else {
-      const backup: Version = { task, file, text, reason: 'backup', savedAt: entry.modified.toISOString() };
+      const backup: Version = { ...found, text, reason: 'backup', savedAt: entry.modified.toISOString() };
       versions.push(withDetails(backup, isRecord(backups) ? backups[entry.path] : undefined));
     }
   }
@@ -44,6 +47,12 @@ export async function readGradeFolder(
     return storable ?? {};
   });
   return { versions, records };
+}
+
+function backupAt(path: string): Pick<Version, 'task' | 'file'> | null {
+  const [, task = '', name = ''] = BACKUP.exec(path) ?? [];
+  const file = parseBackupName(name)?.file ?? '';
+  return /^\w/.test(file) ? { task, file } : null;
 }
 
 function withDetails(backup: Version, details: unknown): Version {

@@ -196,3 +196,9 @@ test('merging records keeps the best scores and the latest reviews', () => {
   });
   expect(mergeRecords(merged, work.records)).toEqual(merged);
 });
+
+test("a workbook's graded and overwritten backups become versions", async () => {
+  const names = ['1-one.ts', '2.graded-7-one.ts', '3.overwritten-one.ts', '4.ungraded-one.ts'];
+  const imported = await importZip(names.map((name) => ({ name: `.grade/backup/${one.task}/${name}`, text: name })));
+  expect(imported.work.versions).toMatchObject(names.map((text) => ({ ...one, text })));
+});

@@ -1,11 +1,12 @@
 import { DOWNLOAD_INDEX, isForeignFolder, isNewerDownload } from '../../../../progress/download-layout.ts';
+import { checkSizes } from '../../../../progress/import-limits.ts';
 import { formatList } from '../../../../harness/kernel/format-list.ts';
 import { UsageError } from '../../../../support/usage-error.ts';
 import { taskFolder } from '../../../../workbook/task-folders.ts';
 import { isUneditedStarter, type BookTask, type Sources } from '../../book.ts';
 import { collectRecords } from '../../../../study/records.ts';
 import type { TaskFile, Work } from '../work.ts';
-import { checkSizes, listZipFiles, readText, type Entry, type Skipped } from './read-entries.ts';
+import { listZipFiles, readText, type Entry, type Skipped } from './read-entries.ts';
 import { readGradeFolder, selectGradeEntries } from './read-grade-folder.ts';
 
 export interface Import {

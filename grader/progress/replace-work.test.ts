@@ -1,7 +1,8 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { resetFile, compareWithStarter, type ResetResult } from './reset-file.ts';
+import type { WorkFile } from './kept-work.ts';
+import { compareWithStarter, replaceWork, type ReplaceResult } from './replace-work.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
 const starter = 'one\ntwo\nthree\n';
@@ -9,9 +10,13 @@ const starter = 'one\ntwo\nthree\n';
 interface Fixture {
   readonly root: string;
   readonly file: string;
-  readonly reset: () => Promise<ResetResult>;
+  readonly reset: () => Promise<ReplaceResult>;
   readonly content: () => string;
   readonly backups: () => readonly string[];
+}
+
+function workFile(root: string, submission: string): WorkFile {
+  return { root, task: { id: 'task-01-a', submission }, isStarter: (text) => Promise.resolve(text === starter) };
 }
 
 function createFixture(text?: string): Fixture {
@@ -21,7 +26,7 @@ function createFixture(text?: string): Fixture {
   return {
     root,
     file,
-    reset: () => resetFile(root, 'task-01-a', file, starter),
+    reset: () => replaceWork(workFile(root, file), starter),
     content: () => readFileSync(file, 'utf8'),
     backups: () => readdirSync(join(root, '.grade/backup/task-01-a')).sort(),
   };
@@ -52,11 +57,14 @@ test("backs up the learner's file byte for byte under a new number", async () =>
   expect(backups()).toEqual(['1-part.ts', '2-part.ts', '3-part.ts']);
 });
 
-test('concurrent resets keep every backup', async () => {
+test('concurrent resets lose no backup', async () => {
   const { reset, content, backups } = createFixture('mine\n');
   const done = await Promise.all(Array.from({ length: 8 }, reset));
   expect(content()).toBe(starter);
-  expect(backups()).toHaveLength(done.length);
+  const reported = done.flatMap((result) => ('backup' in result && result.backup ? basename(result.backup) : []));
+  expect(reported).not.toEqual([]);
+  expect(new Set(reported).size).toBe(reported.length);
+  expect(backups()).toEqual(expect.arrayContaining(reported));
 });
 
 test('creates a missing file, but reports a missing folder', async () => {
@@ -64,7 +72,7 @@ test('creates a missing file, but reports a missing folder', async () => {
   expect(await reset()).toEqual({ backup: null });
   expect(content()).toBe(starter);
   const folder = join(scratchFolder(), 'gone', 'part.ts');
-  expect(await resetFile(scratchFolder(), 'task-01-a', folder, starter)).toHaveProperty('problem');
+  expect(await replaceWork(workFile(scratchFolder(), folder), starter)).toHaveProperty('problem');
   expect(await compareWithStarter(file, starter)).toEqual({ kind: 'same' });
 });
 

@@ -1,10 +1,12 @@
 import { constants } from 'node:fs';
 import { lstat, open, writeFile } from 'node:fs/promises';
 import { backUp } from './backup.ts';
+import { comparableText } from './file-contents.ts';
+import { isWork, type WorkFile } from './kept-work.ts';
 import { differingLines } from '../support/differing-lines.ts';
 import { messageOf } from '../support/message-of.ts';
 import { replaceFile } from '../support/replace-file.ts';
-import { isReleasedStarter, normalizeText } from '../workbook/released-starters.ts';
+import { isReleasedStarter } from '../workbook/released-starters.ts';
 
 /** How a learner's file compares with its starter, the stub that the task began with. */
 export type StarterComparison =
@@ -16,8 +18,8 @@ export type StarterComparison =
   /** The path is unreadable or not a regular file, and must not be overwritten. */
   | { readonly kind: 'refused'; readonly why: string };
 
-export type ResetResult =
-  /** Success. `backup` is the path of the saved copy, or null if there was no file. */
+export type ReplaceResult =
+  /** Success. `backup` is the path of the saved copy, or null if the file had no work. */
   | { readonly backup: string | null }
   /** Failure. The file is unchanged, although a backup may have been written. */
   | { readonly problem: string };
@@ -26,34 +28,33 @@ export async function compareWithStarter(file: string, starter: string): Promise
   const found = await readRegular(file);
   if ('why' in found) return { kind: 'refused', why: found.why };
   if (found.bytes === null) return { kind: 'missing' };
-  const text = normalizeText(found.bytes.toString('utf8'));
+  const text = comparableText(found.bytes);
   if (text === starter) return { kind: 'same' };
   return isReleasedStarter(text) ? { kind: 'outdated' } : { kind: 'differs', lines: differingLines(text, starter) };
 }
 
-/** Replaces a learner's file with `starter`, after syncing a backup to disk. */
-export async function resetFile(root: string, task: string, file: string, starter: string): Promise<ResetResult> {
+/** Replaces a learner's file, after syncing a backup of any work in it to disk. */
+export async function replaceWork(workFile: WorkFile, contents: string | Uint8Array): Promise<ReplaceResult> {
+  const { root, task } = workFile;
+  const file = task.submission;
   const found = await readRegular(file);
   if ('why' in found) return { problem: found.why };
-  if (found.bytes === null) return attempt('The starter could not be written', () => writeNew(file, starter));
+  if (found.bytes === null) return attempt('The file could not be written', () => writeNew(file, contents));
   const { bytes } = found;
-  const saved = await attempt('Nothing was changed, because your file could not be backed up', () =>
-    backUp(root, task, file, bytes),
+  const saved = await attempt('Nothing was changed, because your file could not be backed up', async () =>
+    (await isWork(workFile, bytes)) ? backUp(root, task.id, file, bytes) : null,
   );
   if ('problem' in saved) return saved;
   const reread = await readRegular(file);
-  if ('why' in reread || !reread.bytes?.equals(bytes)) {
-    return {
-      problem: 'Your file changed during the reset, so it was not replaced. Run the command again.',
-    };
-  }
-  return attempt('Your file is unchanged, because the starter could not be written', async () => {
-    await replaceFile(file, starter);
+  if ('why' in reread || !reread.bytes?.equals(bytes))
+    return { problem: 'Your file changed in the meantime, so it was not replaced. Run the command again.' };
+  return attempt('Your file is unchanged, because it could not be written', async () => {
+    await replaceFile(file, contents);
     return saved.backup;
   });
 }
 
-async function attempt(errorPrefix: string, work: () => Promise<string | null>): Promise<ResetResult> {
+async function attempt(errorPrefix: string, work: () => Promise<string | null>): Promise<ReplaceResult> {
   try {
     return { backup: await work() };
   } catch (error) {
@@ -62,8 +63,8 @@ async function attempt(errorPrefix: string, work: () => Promise<string | null>):
 }
 
 /** Fails instead of overwriting a file that has appeared since the check. */
-async function writeNew(file: string, starter: string): Promise<null> {
-  await writeFile(file, starter, { flag: 'wx' });
+async function writeNew(file: string, contents: string | Uint8Array): Promise<null> {
+  await writeFile(file, contents, { flag: 'wx' });
   return null;
 }
 
