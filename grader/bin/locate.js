@@ -16,7 +16,9 @@ export function isCopiedGrader(root) {
 
 /** Returns the workbook that contains `folder`, or null. */
 export function findEnclosingWorkbook(folder) {
-  const hasWorkbookFiles = existsSync(join(folder, 'grader/bin/grade.js')) && existsSync(join(folder, 'tasks'));
+  const hasWorkbookFiles =
+    existsSync(join(folder, 'grader/bin/grade.js')) &&
+    ['tasks', 'solutions'].some((name) => existsSync(join(folder, name)));
   if (hasWorkbookFiles && !isInstalledPackage(folder)) return folder;
   return dirname(folder) === folder ? null : findEnclosingWorkbook(dirname(folder));
 }

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
-import { join } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findBundle } from './bundle.js';
+import { describeMissing } from './describe-missing.js';
 import {
   findEnclosingWorkbook,
   ignoresEnclosingWorkbook,
@@ -38,12 +39,28 @@ export async function start() {
   try {
     bundle = await findBundle(root);
   } catch (error) {
-    fail(`The grader could not start. ${String(error?.message ?? error)}`);
+    const missing = missingSources(root, error);
+    fail(
+      missing.length > 0
+        ? describeMissing(root, missing)
+        : `The grader could not start. ${String(error?.message ?? error)}`,
+    );
     return;
   }
   enableCompileCache(bundle);
   const { main } = await import(pathToFileURL(join(bundle, 'cli.js')).href);
   process.exitCode = await main({ root, bundle, argv });
+}
+
+/** Returns the files that a failed build could not find because their folder is missing. */
+function missingSources(root, error) {
+  return (error?.errors ?? []).flatMap(({ text, location }) => {
+    const [, path] = /^Could not resolve "(.+)"$/.exec(text) ?? [];
+    // An entry point has no location, and a package's name is no path.
+    if (path === undefined || (location && !path.startsWith('.'))) return [];
+    const file = resolve(dirname(location?.file ?? '.'), path);
+    return existsSync(dirname(file)) ? [] : [relative(root, file).replaceAll('\\', '/')];
+  });
 }
 
 async function startGraderOf(workbook) {

@@ -1,4 +1,6 @@
-import { isCommand } from '../workbook/command-words.ts';
+import { describeMissing } from '../bin/describe-missing.js';
+import { missingPathsOf, requireFolders } from '../workbook/missing-folders.ts';
+import { COMPLETE_FLAG, isCommand } from '../workbook/command-words.ts';
 import { installStarters } from '../progress/install-starters.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
 import { jsonError } from '../report/json.ts';
@@ -36,13 +38,14 @@ export async function runCommand(environment: Environment, argv: readonly string
     const session = createSession(environment);
     const expanded = await expandAliases(argv, session.loadTasks);
     requireMatchingWorkbook(environment, expanded);
+    if (needsWorkbook(expanded)) await requireFolders(root, session.loadTasks);
     const starterProblem = await installStarters(root);
     if (starterProblem !== null) terminal.note(starterProblem);
     return await dispatch(session, expanded);
   } catch (error) {
     const isUsage = error instanceof UsageError;
     const code = isUsage ? exitCodes.usage : exitCodes.graderError;
-    const message = isUsage ? error.message : `Internal grader error. ${formatInternalError(error)}`;
+    const message = isUsage ? error.message : describeFailure(root, error);
     terminal.note(message);
     if (/(^| )--(json|format[ =]json)( |$)/.test(argv.join(' '))) terminal.printRaw(jsonError(message, code));
     return code;
@@ -62,6 +65,17 @@ async function dispatch(session: Session, argv: readonly string[]): Promise<Exit
 
 function namesOnlyTasks(argv: readonly string[]): boolean {
   return argv.length > 0 && !isCommand(argv[0]) && argv.every((word) => !word.startsWith('-'));
+}
+
+/** Help and tab completion work in a damaged workbook too. */
+function needsWorkbook(argv: readonly string[]): boolean {
+  const [command] = argv;
+  return command !== 'completion' && !argv.some((word) => ['--help', '-h', '--version', COMPLETE_FLAG].includes(word));
+}
+
+function describeFailure(root: string, error: unknown): string {
+  const missing = missingPathsOf(root, error);
+  return missing.length > 0 ? describeMissing(root, missing) : `Internal grader error. ${formatInternalError(error)}`;
 }
 
 function formatInternalError(error: unknown): string {

@@ -24,6 +24,8 @@ const book = fixtureWorkbook([
 ]);
 // `class merge` fingerprints the grader's sources.
 symlinkSync(join(import.meta.dirname, '..'), join(book.root, 'grader'), 'junction');
+for (const folder of ['templates/report', 'solutions/task-01-good', 'solutions/task-02-slow'])
+  book.write(`${folder}/README.md`, '');
 const { start, finish } = gradeIn(book);
 
 const DISK_BYTES = 64 * 1024;

@@ -1,3 +1,6 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { IncompleteWorkbookError } from '../../workbook/missing-folders.ts';
 import { hasFuzzTargets, withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { hasArchive } from '../../workbook/archive.ts';
 import { referencesIn } from '../../workbook/reference-in.ts';
@@ -19,6 +22,7 @@ export async function resolveTasks(session: Session, selectors: readonly string[
   const ids = [...tasks, ...broken].map(({ id }) => id).sort();
   const { ids: chosen, unknown } = selectTasks(selectors, ids, { root, cwd });
   if (unknown.length > 0) {
+    requireTaskFolders(session, unknown);
     const absent = describeAbsentTasks(session, unknown, withdrawn);
     // This module and `look-up.ts` are imported lazily, so that gradings don't load the search.
     const { describeUnknownTasks } = await import('./describe-unknown-task.ts');
@@ -32,6 +36,14 @@ export async function resolveTasks(session: Session, selectors: readonly string[
   const unusable = broken.filter(({ id }) => chosen.includes(id));
   if (unusable.length > 0) throw new Error(unusable.map(({ message }) => message).join('\n'));
   return tasks.filter(({ id }) => chosen.includes(id));
+}
+
+/** Throws if an argument names a task of which the full workbook has only the solutions. */
+function requireTaskFolders({ root, cwd }: Session, unmatched: readonly string[]): void {
+  if (hasArchive(root)) return;
+  const { ids } = selectTasks(unmatched, [...referencesIn(root).keys()], { root, cwd });
+  const missing = ids.map(taskFolder).filter((folder) => !existsSync(join(root, folder)));
+  if (missing.length > 0) throw new IncompleteWorkbookError(missing);
 }
 
 /** Explains the arguments that name a task which this hand-out leaves out. Its archive has every task's reference. */

@@ -110,7 +110,7 @@ test.each([
   [['replay', '3', '--test', 'nothing of the kind'], 'No test of this task is named “nothing of the kind”.'],
   [['replay', '3', '--test', 'Figure 8'], 'Several tests match “Figure 8”:\n  '],
   [['replay', '3', '--seed', 'x'], '--seed needs a whole number'],
-  [['replay', '9'], 'There is no task `9`'],
+  [['replay', '99'], 'There is no task `99`'],
 ])('%j is a usage error', async (args, message) => {
   const { code, err } = await grade(...args);
   expect(code).toBe(2);

@@ -100,7 +100,7 @@ test.each([
   [['solution'], 'No task has been graded yet. Name one task, such as `npx grade solution task-03`.'],
   [['solution', '3', '--design', 'ascending-scn'], 'Did you mean “ascending-scan”?'],
   [['solution', '3', '--desgn', 'x'], 'Did you mean `--design`?'],
-  [['solution', '12'], 'There is no task `12`'],
+  [['solution', '99'], 'There is no task `99`'],
 ] as const)('%j is a usage error', async (args, message) => {
   const { code, out, err } = await grade(...args);
   expect({ code, out }).toEqual({ code: 2, out: '' });

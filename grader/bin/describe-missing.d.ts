@@ -1,0 +1,1 @@
+export function describeMissing(root: string, paths: readonly string[]): string;
