@@ -48,6 +48,10 @@ export async function useStore(session: Session, run: StoreRun, signal: AbortSig
   let hasRejectedLines = false;
   try {
     say([...introduction, ...warningLines(store, live)]);
+    if (store.copy !== null)
+      say([
+        `Your code may have changed since the last session, so the store was copied to ${shownPath(session, store.copy)}.`,
+      ]);
     await cluster.start();
     const running = settings.nodes.filter((id) => !cluster.group.down.includes(id));
     if (running.length > 0) {

@@ -10,6 +10,7 @@ import { chooseStoreTiming } from '../../maelstrom/interactive/store-timing.ts';
 import { realTime, type SlowClock } from '../../maelstrom/real-time.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { platform } from '../../support/platform.ts';
+import { hashSubmission } from '../../progress/changed-files.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { SEED_MAX, requireInteger, taskArgument } from '../options.ts';
@@ -172,7 +173,12 @@ async function runInteractively(
   const folder = data === undefined ? createRunFolder(session.root) : resolve(session.cwd, data);
   const isReference = node?.task.isReference === true;
   const task = node && `${shortId(node.task.id)}${isReference ? ' --reference' : ''}`;
-  const store = openStoreFolder(folder, task ?? '--bin', nodes);
+  const store = openStoreFolder(
+    folder,
+    task ?? '--bin',
+    nodes,
+    node && !isReference ? await hashSubmission(node.task) : undefined,
+  );
   const { slowdown, limits } = chooseStoreTiming(store.largestFileBytes);
   const settings = {
     ...defaultClusterLimits,

@@ -112,3 +112,21 @@ test('removes drafts, and remembers which files changed between sessions', () =>
     expect(store).toMatchObject({ session, changedFiles: ['n2/n2.json', 'n3/n3.json'] });
   }
 });
+
+test('copies the store before changed code can misread it', () => {
+  const folder = scratchFolder();
+  const file = 'n1/state.json';
+  const runSession = (sourceHash: string): string | null => {
+    const { copy, close } = openStoreFolder(folder, 'task-10', undefined, sourceHash);
+    mkdirSync(join(folder, 'n1'), { recursive: true });
+    writeFileSync(join(folder, file), `written by ${sourceHash}`);
+    close();
+    return copy;
+  };
+  const copy = join(folder, 'after-session-2');
+  expect(['a', 'a', 'b', 'b'].map(runSession)).toEqual([null, null, copy, null]);
+  expect(readFileSync(join(copy, file), 'utf8')).toBe('written by a');
+  const reopened = openStoreFolder(copy, 'task-10', undefined, 'a');
+  reopened.close();
+  expect(reopened).toMatchObject({ session: 3, changedFiles: [], copy: null });
+});

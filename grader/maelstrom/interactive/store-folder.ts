@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isProcessAlive } from '../../support/is-process-alive.ts';
 import { messageOf } from '../../support/message-of.ts';
@@ -19,6 +19,8 @@ interface SessionNote {
   /** Such as `task-10`, `task-10 --reference` or `--bin`. */
   readonly program: string;
   readonly nodes: number;
+  /** Identifies the learner's code. Absent for a `--bin` program, and in stores of earlier releases. */
+  readonly sourceHash?: string;
   /** The servers' files that were changed or removed since the session before. */
   readonly changedFiles?: readonly string[];
 }
@@ -32,12 +34,14 @@ export interface StoreFolder {
   /** The servers' files that were ever changed or removed between sessions. The harm can show much later. */
   readonly changedFiles: readonly string[];
   readonly largestFileBytes: number;
+  /** The folder with a copy of the store, if this session is the first with changed code. */
+  readonly copy: string | null;
   /** Call it after the servers have stopped. */
   readonly close: () => void;
 }
 
 /** Creates or reopens the folder of an interactive store, and locks it. Throws a UsageError if it can't be used. */
-export function openStoreFolder(folder: string, program: string, nodes?: number): StoreFolder {
+export function openStoreFolder(folder: string, program: string, nodes?: number, sourceHash?: string): StoreFolder {
   let unlock: (() => void) | undefined;
   try {
     mkdirSync(folder, { recursive: true });
@@ -51,7 +55,12 @@ export function openStoreFolder(folder: string, program: string, nodes?: number)
     const sessions = earlier.filter((event): event is HistoryEvent & SessionNote => 'program' in event);
     const [first] = sessions;
     if (!first && (text !== '' || existsSync(join(folder, 'n1')))) throw notAStore(folder);
-    const note: SessionNote = { version: VERSION, program, nodes: nodes ?? first?.nodes ?? DEFAULT_SERVER_COUNT };
+    const note: SessionNote = {
+      version: VERSION,
+      program,
+      nodes: nodes ?? first?.nodes ?? DEFAULT_SERVER_COUNT,
+      ...(sourceHash && { sourceHash }),
+    };
     for (const session of sessions) requireSameStore(folder, session, note);
     if (wholeLines !== text) truncateSync(file, Buffer.byteLength(wholeLines));
     // A --bin program has its own file layout, so its files are neither checked nor removed.
@@ -59,6 +68,9 @@ export function openStoreFolder(folder: string, program: string, nodes?: number)
     removeDrafts(folder, servers);
     const files = readServerFiles(folder, servers);
     const changedFiles = findChangedFiles(files, earlier);
+    // Changed code may misread the files, and save an empty store over them.
+    const copy =
+      first && sessions.at(-1)?.sourceHash !== sourceHash ? copyStore(folder, servers, sessions.length) : null;
     const history = new History(file, { earlier, isDurable: true });
     history.note('the servers start', { ...note, ...(changedFiles.length > 0 && { changedFiles }) });
     return {
@@ -67,6 +79,7 @@ export function openStoreFolder(folder: string, program: string, nodes?: number)
       history,
       changedFiles: [...new Set([...sessions.flatMap((session) => session.changedFiles ?? []), ...changedFiles])],
       largestFileBytes: Math.max(0, ...files.map(({ bytes }) => bytes)),
+      copy,
       close: () => {
         endSession(folder, servers, history);
         unlock?.();
@@ -77,6 +90,13 @@ export function openStoreFolder(folder: string, program: string, nodes?: number)
     if (error instanceof UsageError) throw error;
     throw new UsageError(`${folder} can't hold a store: ${messageOf(error)}. Choose another folder with --data.`);
   }
+}
+
+function copyStore(folder: string, servers: readonly string[], session: number): string {
+  const copy = join(folder, `after-session-${session}`);
+  for (const name of [...servers, HISTORY_FILE].filter((one) => existsSync(join(folder, one))))
+    cpSync(join(folder, name), join(copy, name), { recursive: true });
+  return copy;
 }
 
 function endSession(folder: string, servers: readonly string[], history: History): void {
