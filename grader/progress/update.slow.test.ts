@@ -48,7 +48,7 @@ const mergeable = oldStarter.replace('notWritten()', 'use(index)');
 const conflicting = mergeable.replace('{ index }', '{ index, term }');
 
 const page = readFileSync(new URL('../docs/UPDATING.md', import.meta.url), 'utf8');
-const [update = '', recovery = ''] = [...page.matchAll(/```\n(git [^`]+)```/g)].map(([, block = '']) => block);
+const [update = '', finish = ''] = [...page.matchAll(/```\n(git [^`]+)```/g)].map(([, block = '']) => block);
 
 function run({ git }: Checkout, block: string): void {
   for (const command of block.trim().split(/\n| && /)) {
@@ -58,7 +58,7 @@ function run({ git }: Checkout, block: string): void {
 }
 
 /** Returns a learner's clone with uncommitted edits. Its upstream has since changed every starter. */
-function cloneBeforeUpdate(edits: Readonly<Record<string, string>>, hasAttributes: boolean): Checkout {
+function cloneBeforeUpdate(edits: Readonly<Record<string, string>>): Checkout {
   const upstream = checkout(scratchFolder('upstream-'));
   const copy = (path: string): void =>
     upstream.write(path, readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'));
@@ -69,12 +69,11 @@ function cloneBeforeUpdate(edits: Readonly<Record<string, string>>, hasAttribute
   };
   upstream.git('init', '-q', '-b', 'main');
   copy('.gitignore');
-  if (hasAttributes) copy('tasks/.gitattributes');
+  copy('tasks/.gitattributes');
   release(oldStarter);
   const mine = checkout(join(scratchFolder('mine-'), 'workbook'));
   execFileSync('git', ['clone', '-q', upstream.root, mine.root]);
   for (const [path, text] of Object.entries(edits)) mine.write(path, text);
-  copy('tasks/.gitattributes');
   release(newStarter);
   return mine;
 }
@@ -86,35 +85,18 @@ function expectUpdated(mine: Checkout, edits: Readonly<Record<string, string>>):
 }
 
 describe.runIf(hasGit)('an update with git', () => {
-  const edits = { [file]: mergeable, [other]: conflicting, '.grade/progress.json': '{}' };
-
-  test.each([false, true])('keeps every edited file (with .gitattributes: %s)', (hasAttributes) => {
-    const mine = cloneBeforeUpdate(edits, hasAttributes);
+  test('needs one step if it changes no starter of an edited file', () => {
+    const edits = { 'tasks/task-05-election-restriction/restriction.ts': 'mine', '.grade/progress.json': '{}' };
+    const mine = cloneBeforeUpdate(edits);
     run(mine, update);
     expectUpdated(mine, edits);
   });
 
-  test('recovers from a plain pull that conflicts', () => {
-    const mine = cloneBeforeUpdate(edits, false);
-    mine.git('commit', '-qam', 'Mine');
-    expect(() => mine.git('pull', '--no-rebase')).toThrow();
-    run(mine, recovery);
+  test('never mixes a new starter into an edited file, even where the lines would merge', () => {
+    const edits = { [file]: mergeable, [other]: conflicting };
+    const mine = cloneBeforeUpdate(edits);
+    expect(() => run(mine, update)).toThrow('git pull');
+    run(mine, finish);
     expectUpdated(mine, edits);
-  });
-
-  test('recovers from a plain pull that breaks a file silently', () => {
-    const mine = cloneBeforeUpdate({ [file]: mergeable }, false);
-    mine.git('commit', '-qam', 'Mine');
-    mine.git('pull', '--no-rebase');
-    expect(mine.read(file)).not.toBe(mergeable);
-    run(mine, recovery);
-    expectUpdated(mine, { [file]: mergeable });
-  });
-
-  test('with .gitattributes, a plain pull stops and leaves the edited files as they are', () => {
-    const mine = cloneBeforeUpdate(edits, true);
-    mine.git('commit', '-qam', 'Mine');
-    expect(() => mine.git('pull', '--no-rebase')).toThrow();
-    expect([mine.read(file), mine.read(other)]).toEqual([mergeable, conflicting]);
   });
 });
