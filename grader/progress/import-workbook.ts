@@ -36,7 +36,8 @@ export async function importSolution({ file, from, isOldStarter, force }: Import
   const found = await lstat(from).catch(() => null);
   if (!found) return { kind: 'nothing-new' };
   if (!found.isFile()) return { kind: 'problem', why: 'it is not a regular file' };
-  const [bytes, current] = await Promise.all([readFile(from), readContents(file.task.submission)]);
+  const [bytes, current] = await Promise.all([readFile(from).catch(() => null), readContents(file.task.submission)]);
+  if (!bytes) return { kind: 'problem', why: "it can't be read. Check its permissions, and import again." };
   if (haveSameContents(bytes, current) || !(await isWork(file, bytes)) || (await isOldStarter(comparableText(bytes))))
     return { kind: 'nothing-new' };
   if (!force && (await isWork(file, current))) return { kind: 'kept' };

@@ -388,7 +388,7 @@ test('x backs up and resets the file after confirmation, and work that is otherw
   press('x');
   await waitForText('one.ts already matches the starter: nothing to reset.');
   expect(screen()).not.toContain('was overwritten');
-  writeFileSync(path, 'mine again\n');
+  writeFileSync(path, 'later\n');
   await waitForText('does not export');
   writeFileSync(path, starter);
   await waitForText('To get it back: npx grade restore task-41');
