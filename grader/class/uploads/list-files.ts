@@ -7,7 +7,7 @@ import {
   type DownloadStamp,
 } from '../../progress/download-layout.ts';
 import type { LoadProblem } from '../../results/model.ts';
-import { SOURCE_BYTES_MAX } from '../../runner/source/read-source.ts';
+import { SOURCE_BYTES_MAX } from '../../workbook/source-limit.ts';
 import { messageOf } from '../../support/message-of.ts';
 import type { Attempt } from './attempt.ts';
 import { folderTree } from './folder-tree.ts';

@@ -1,13 +1,9 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import { rejectedFileProblem, SAFE_OPEN_FLAGS } from '../../runner/source/read-untrusted-file.ts';
-import {
-  missingFileProblem,
-  SOURCE_BYTES_MAX,
-  decodeSource,
-  tooLargeProblem,
-} from '../../runner/source/read-source.ts';
+import { missingFileProblem, decodeSource, tooLargeProblem } from '../../runner/source/read-source.ts';
 import { messageOf } from '../../support/message-of.ts';
 import { readZip, ZIP_ENTRIES_MAX, type ZipEntry, type ZipSource } from '../../support/read-zip.ts';
+import { SOURCE_BYTES_MAX } from '../../workbook/source-limit.ts';
 import type { ReadProblem, SubmissionTree } from './tree.ts';
 
 /** Deeper names are not listed. */
@@ -20,12 +16,12 @@ const RESUBMIT = 'Ask the student to resubmit it';
  * A tree backed by a zip. Nothing is extracted to disk, and files are read on demand up to a size limit, which defeats
  * path traversal and zip bombs. Throws a user-facing error if the zip can't be read.
  */
-export async function zipTree(file: string, adviceIfTruncated = RESUBMIT): Promise<SubmissionTree> {
+export async function zipTree(file: string): Promise<SubmissionTree> {
   const handle = await open(file, SAFE_OPEN_FLAGS).catch(() => null);
   if (!handle) throw new Error("The zip can't be read: it is a link, or you lack read permission.");
   try {
     return treeOf(
-      await entriesOf(await fileSource(handle), ZIP_ENTRIES_MAX, adviceIfTruncated),
+      await entriesOf(await fileSource(handle), ZIP_ENTRIES_MAX),
       ZIP_ENTRIES_MAX,
       () => void handle.close(),
     );
@@ -55,7 +51,7 @@ async function innerZipTree([entry, another]: readonly ZipEntry[], entriesMax: n
       size: bytes.length,
       read: (offset, length) => Promise.resolve(bytes.slice(offset, offset + length)),
     };
-    return treeOf(await entriesOf(source, entriesMax, RESUBMIT), entriesMax, () => undefined);
+    return treeOf(await entriesOf(source, entriesMax), entriesMax, () => undefined);
   } catch (error) {
     throw unreadableZipError(error);
   }
@@ -66,13 +62,9 @@ function unreadableZipError(cause: unknown): Error {
 }
 
 /** Groups the entries by path. Throws if the whole zip must be refused. */
-async function entriesOf(
-  source: ZipSource,
-  entriesMax: number,
-  adviceIfTruncated: string,
-): Promise<ReadonlyMap<string, readonly ZipEntry[]>> {
+async function entriesOf(source: ZipSource, entriesMax: number): Promise<ReadonlyMap<string, readonly ZipEntry[]>> {
   const listed = await readZip(source, entriesMax);
-  if (listed === 'damaged') throw new Error(`it is truncated or not a zip. ${adviceIfTruncated}`);
+  if (listed === 'damaged') throw new Error(`it is truncated or not a zip. ${RESUBMIT}`);
   if (listed === 'too-many-entries')
     throw new Error(`it has more than ${ZIP_ENTRIES_MAX} entries, or their list exceeds 32 MiB`);
   const entries = new Map<string, ZipEntry[]>();

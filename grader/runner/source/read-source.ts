@@ -5,8 +5,6 @@ import { shortId } from '../../workbook/task-id.ts';
 import { taskIdOf } from '../../workbook/task-folders.ts';
 import { SOURCE_BYTES_MAX } from '../../workbook/source-limit.ts';
 
-export { SOURCE_BYTES_MAX };
-
 /** The file signatures of zip (including Word documents), PDF and RTF. */
 const DOCUMENT_SIGNATURE = /^(?:PK\x03\x04|%PDF-|\{\\rtf)/;
 

@@ -2,7 +2,8 @@ import { constants } from 'node:fs';
 import { lstat, open, readdir } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import type { LoadProblem } from '../../results/model.ts';
-import { missingFileProblem, SOURCE_BYTES_MAX, decodeSource, tooLargeProblem } from './read-source.ts';
+import { SOURCE_BYTES_MAX } from '../../workbook/source-limit.ts';
+import { missingFileProblem, decodeSource, tooLargeProblem } from './read-source.ts';
 
 /** Windows defines neither O_NOFOLLOW nor O_NONBLOCK. */
 const {
