@@ -12,10 +12,12 @@ import { DISPOSABLE_FILES, type EarlierFiles } from './find-losses.ts';
 export interface Destination {
   /** Returns null if it has something other than an edition with this archive. */
   readonly read: (archivePath: string) => Promise<EarlierFiles | null>;
-  /** Replaces everything in it, except a folder's `.git`. The first file is the archive. */
+  /** Replaces everything in it, except a folder's `.git` and `.github`. The first file is the archive. */
   readonly replace: (files: ReadonlyMap<string, Buffer>) => Promise<void>;
 }
 
+/** These belong to the repository that publishes a folder, and not to the edition. */
+const REPOSITORY_FOLDERS = ['.git', '.github'];
 /** In local time, as zips store it. A fixed time makes equal editions equal files. */
 const ZIP_TIME = '2000-01-01T00:00';
 const ZIP_ORIGIN_UNIX = 3;
@@ -30,11 +32,11 @@ export function folderAt(path: string): Destination {
   return { read: (archivePath) => readFolder(path, archivePath), replace: (files) => replaceFolder(path, files) };
 }
 
-/** A folder that contains only `.git` counts as empty. */
+/** A folder that contains only a repository's own folders counts as empty. */
 export async function isOccupied(folder: string): Promise<boolean> {
   if (!tryStat(folder)) return false;
   const names = await readdir(folder).catch(() => ['not a folder']);
-  return names.some((name) => name !== '.git');
+  return names.some((name) => !REPOSITORY_FOLDERS.includes(name));
 }
 
 async function readFolder(folder: string, archivePath: string): Promise<EarlierFiles | null> {
@@ -46,7 +48,7 @@ async function readFolder(folder: string, archivePath: string): Promise<EarlierF
     onlyFiles: false,
     objectMode: true,
     followSymbolicLinks: false,
-    ignore: ['.git', '.git/**', ...DISPOSABLE_FILES],
+    ignore: [...REPOSITORY_FOLDERS.flatMap((name) => [name, `${name}/**`]), ...DISPOSABLE_FILES],
   });
   const files = new Map<string, Buffer | null>();
   for (const { path, dirent } of entries)
@@ -58,7 +60,7 @@ async function readFolder(folder: string, archivePath: string): Promise<EarlierF
 async function replaceFolder(folder: string, files: ReadonlyMap<string, Buffer>): Promise<void> {
   const [archivePath = ''] = files.keys();
   await mkdir(folder, { recursive: true });
-  await removeAllBut(folder, ['.git', archivePath]);
+  await removeAllBut(folder, [...REPOSITORY_FOLDERS, archivePath]);
   for (const [path, bytes] of files) {
     const file = join(folder, path);
     if (path === archivePath) await writeFileWithParents(file, bytes);

@@ -46,9 +46,9 @@ describe.each(['.', 'template'])('an edition with its workbook in %s', (workbook
     return { root, folder, inner: join(folder, workbook), fresh: contentsOf(fresh) };
   };
 
-  test('equals a fresh one after a trial, and keeps .git and what the packages link to', async () => {
+  test('equals a fresh one after a trial, and keeps .git, .github and what the packages link to', async () => {
     const { root, folder, inner, fresh } = await setUp();
-    put(folder, { '.git/HEAD': 'main', 'README.md': 'About one\r\n', '.DS_Store': '' });
+    put(folder, { '.git/HEAD': 'main', '.github/ci.yml': 'ours', 'README.md': 'About one\r\n', '.DS_Store': '' });
     put(inner, {
       [LEARNER_FILE]: 'starter\n',
       '.grade/laid-out': readFileSync(join(inner, ARCHIVE_PATH)),
@@ -58,21 +58,27 @@ describe.each(['.', 'template'])('an edition with its workbook in %s', (workbook
     put(root, { 'packages/index.js': '' });
     symlinkSync(join(root, 'packages'), join(inner, 'node_modules'), 'junction');
     expect(await writeEdition(root, second, folder)).toEqual({ kind: 'written', files: 4, copies: null });
-    expect(contentsOf(folder)).toEqual({ ...fresh, '.git/': '', '.git/HEAD': 'main' });
+    expect(contentsOf(folder)).toEqual({
+      ...fresh,
+      '.git/': '',
+      '.git/HEAD': 'main',
+      '.github/': '',
+      '.github/ci.yml': 'ours',
+    });
     expect(existsSync(join(root, 'packages/index.js'))).toBe(true);
     expect(statSync(join(inner, 'grade.js')).mode & 0o111).not.toBe(0);
   });
 
   test('stays as it is if it has edited or added files', async () => {
     const { root, folder, inner } = await setUp();
-    put(folder, { 'README.md': 'Our course', '.github/ci.yml': 'ours' });
+    put(folder, { 'README.md': 'Our course', 'notes/week-1.md': 'ours' });
     put(inner, { [LEARNER_FILE]: 'my work', 'tasks/two/README.md': 'my notes' });
     const before = contentsOf(folder);
     const outcome = await writeEdition(root, second, folder);
     expect(outcome).toMatchObject({ kind: 'has-work' });
     const { edited, added } = outcome as Extract<typeof outcome, { kind: 'has-work' }>;
     expect(edited).toEqual(['README.md', join(workbook, LEARNER_FILE), join(workbook, 'tasks/two/README.md')]);
-    expect(added).toEqual(['.github/ci.yml']);
+    expect(added).toEqual(['notes/week-1.md']);
     expect(contentsOf(folder)).toEqual(before);
   });
 
