@@ -100,6 +100,10 @@ const LEARNER_MANUALS = [
 const IGNORE_FILE = `node_modules/
 .grade/
 
+# A class's download and roster are personal data.
+/submissions/
+/class.csv
+
 # Written by pnpm, Yarn and Bun
 /pnpm-lock.yaml
 /pnpm-workspace.yaml
