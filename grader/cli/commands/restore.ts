@@ -75,7 +75,9 @@ async function restoreTask(session: Session, task: Task, wantsList: boolean, num
     if (!wantsList)
       printMessage(session, `${shownPath(session, task.submission)} has your code, so it was not changed.`);
     session.terminal.print([
-      ...backups.map((backup) => backupLine(session, backup, current)),
+      ...backups
+        .filter((backup, i) => i === backups.findIndex(({ bytes }) => bytes.equals(backup.bytes)))
+        .map((backup) => backupLine(session, backup, current)),
       `To restore one: npx grade restore ${id} --backup <number>`,
     ]);
     return wantsList ? exitCodes.passed : exitCodes.failed;
