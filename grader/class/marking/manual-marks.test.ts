@@ -60,6 +60,14 @@ test("the tests' mark doesn't replace one that was set, if the student's id chan
   expect(manualMarks).toMatchObject([{ owner: { person: '11' } }]);
 });
 
+test("the class's page shows a mark and its reason only when they are unfolded", async () => {
+  const people = canvas(10).replace('ada,A,red,', 'ada,A,red,3');
+  const { out } = await runClass(files, { people, manualMarks: set('ada', '9.5') });
+  const header = /<header>[^]*<\/header>/.exec(readOutputFiles(out)['index.html'] ?? '')?.[0] ?? '';
+  expect(header).toMatch(/An oral exam[^]*3 → 9\.5/);
+  expect(header.replaceAll(/<details>[^]*?<\/details>/g, '')).not.toMatch(/Ada|oral/);
+});
+
 test('a mark settles a hold, and is in points without a gradebook', async () => {
   const manualMarks = resolveManualMarks({ only: 'ada', mark: '12', reason: 'Read.' }, [], {
     selected: ['ada'],

@@ -13,7 +13,7 @@ import {
   type MistakeGroup,
 } from '../marking/class-results.ts';
 import { uploadedEntry } from '../marking/decision.ts';
-import { appealOptions, describeSettings } from './describe-settings.ts';
+import { appealOptions, describeSettings, withoutOthersOverrides } from './describe-settings.ts';
 import { latenessNotes } from './feedback.ts';
 import { fillGradebook } from './gradebook.ts';
 import { groupBy } from '../../support/group-by.ts';
@@ -30,6 +30,8 @@ interface ClassView {
   readonly notices: readonly string[];
   /** How the deadline and the roster were understood. */
   readonly settings: readonly string[];
+  /** What was set for single students. It is folded, because the page's top may be shown to the class. */
+  readonly exceptions: readonly string[];
   /** Each reason for holding marks, with the students that it concerns. */
   readonly held: readonly { readonly names: string; readonly why: string; readonly remedy: string }[];
   /** What the gradebook upload contains. */
@@ -115,6 +117,7 @@ const EXPLAINED_MAX = 5;
 
 export function classView(results: ClassResults, mistakes: readonly Mistake[]): ClassView {
   const { settings, submissions, tasks, pendingIds } = results;
+  const classRules = describeSettings(withoutOthersOverrides(settings, []));
   const mistakeViews = groupByMistake(results, mistakes).map((one) => mistakeView(one, results));
   const shardNotice = settings.shard && `This is part ${settings.shard.index} of ${settings.shard.of} of the class.`;
   return {
@@ -126,9 +129,12 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
         : []),
     ],
     settings: [
-      ...describeSettings(settings),
+      ...classRules,
       ...new Set(submissions.map(({ gradedBy }) => `Graded by ${describeGrader(gradedBy)}.`)),
     ].map(escapeText),
+    exceptions: describeSettings(settings)
+      .filter((line) => !classRules.includes(line))
+      .map(escapeText),
     held: groupHolds(results.rows).map(({ names, hold }) => ({
       names: escapeText(names.join(', ')),
       why: escapeText(hold.why),
