@@ -1,6 +1,6 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { copyTask } from '../../testing/copy-task.ts';
 import { firstStarterOf } from '../../testing/released-starters.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
@@ -76,4 +76,13 @@ test('replaces new work only with a chosen backup, and keeps that work', async (
 test.each([['--reference'], ['--isolated --unsafe']])('a grading with %s keeps nothing', async (options) => {
   expect((await grade('3', ...options.split(' '))).code).toBe(0);
   expect(existsSync(join(book.root, '.grade/backup'))).toBe(false);
+});
+
+test("names a task's deleted folder instead of finding no lost code", async () => {
+  await grade('3');
+  const [folder, moved] = [join(book.root, 'tasks/task-03-commitment'), join(book.root, 'moved')];
+  renameSync(folder, moved);
+  onTestFinished(() => renameSync(moved, folder));
+  const { code, err } = await grade('restore');
+  expect([code, err]).toEqual([3, expect.stringContaining('tasks/task-03-commitment is missing')]);
 });

@@ -1,3 +1,6 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { listBackups } from '../../progress/backup.ts';
 import type { BackupReason } from '../../progress/backup-name.ts';
 import { readContents } from '../../progress/file-contents.ts';
 import { isWork, keepWork, listKeptWork, type KeptWork } from '../../progress/kept-work.ts';
@@ -7,6 +10,10 @@ import type { Task } from '../../results/model.ts';
 import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { escapeText } from '../../support/escape.ts';
+import { hasArchive } from '../../workbook/archive.ts';
+import { IncompleteWorkbookError } from '../../workbook/missing-folders.ts';
+import { referencesIn } from '../../workbook/reference-in.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { suchAs } from '../actions/edition-examples.ts';
 import { findTasksWithLostWork } from '../actions/lost-work.ts';
@@ -38,6 +45,7 @@ export const addRestore: AddCommand = (yargs, session, finish) =>
         ]),
     async ({ tasks: words, list, backup }) => {
       const named = words.length === 0 ? null : await resolveTasks(session, words.map(String));
+      if (!named) await requireBackedUpFolders(session.root);
       const [task, ...more] = named ?? [];
       if (task && more.length === 0) return finish(await restoreTask(session, task, list === true, backup));
       if (list || backup !== undefined)
@@ -45,6 +53,16 @@ export const addRestore: AddCommand = (yargs, session, finish) =>
       finish(await restoreTasks(session, named ?? (await findTasksWithLostWork(session))));
     },
   );
+
+/** Throws if a task of the full workbook has backups, but no folder to restore them to. */
+async function requireBackedUpFolders(root: string): Promise<void> {
+  if (hasArchive(root)) return;
+  const missing: string[] = [];
+  for (const id of referencesIn(root).keys())
+    if (!existsSync(join(root, taskFolder(id))) && (await listBackups(root, id)).length > 0)
+      missing.push(taskFolder(id));
+  if (missing.length > 0) throw new IncompleteWorkbookError(missing);
+}
 
 /** Restores the latest work of those tasks whose file has none. */
 async function restoreTasks(session: Session, tasks: readonly Task[]): Promise<ExitCode> {
