@@ -4,6 +4,7 @@ import { addDays, countStartedDays, describeTime, inZone, toInstant, toIso, toUn
 import type { Attempt } from '../uploads/attempt.ts';
 import { isFromCanvas, type Entrant } from '../uploads/download.ts';
 import { holds, type Hold, type RosterCell } from '../marking/holds.ts';
+import { isExtensionColumn } from '../roster/people.ts';
 import type { LatePolicy } from '../uploads/late-policy.ts';
 import { looksLikeDate } from './unread-dates.ts';
 
@@ -73,7 +74,9 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
   const isLate = timed.some(({ timing }) => timing?.secondsLate);
   const doubts = [
     ...(entrant.holds ?? []),
-    ...(isLate ? unreadCells.map(holds.possibleExtension) : []),
+    ...(isLate
+      ? unreadCells.map((cell) => (isExtensionColumn(cell) ? holds.unreadableExtension : holds.possibleExtension)(cell))
+      : []),
     ...(isLate ? context.unclearExtensions.filter(mayMatter).map(holds.unclearExtension) : []),
     ...(isLate && isTimeRelevant ? context.earlyExtensions.map(holds.earlyExtension) : []),
     ...(isLate ? context.droppedExtensions.filter(mayMatter).map(holds.droppedExtension) : []),

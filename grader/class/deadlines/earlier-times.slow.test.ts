@@ -132,7 +132,7 @@ test('a punctual task that runs late code is held', async () => {
 test('two files that have both changed since an earlier run are held', async () => {
   const grade = createRerun();
   await grade(20, [12, 13]);
-  expect((await grade(23, [20, 20])).held).toContain('one time for several files');
+  expect((await grade(23, [20, 20])).held).toContain('only the time of the last change');
 });
 
 test('a time that the instructor enters for the same files is a correction', async () => {

@@ -44,6 +44,8 @@ export interface ClassRequest {
   readonly keptFingerprints?: ((earlier: StoredSubmission) => Promise<ReadonlyMap<string, string>>) | undefined;
   /** Whether an author's mark was set by hand. The submission is then stored even if its tests can't be run. */
   readonly hasManualMark?: (id: string) => boolean;
+  /** The instructor confirms that the current code has the current time, whatever earlier runs saw at that time. */
+  readonly acceptsTime?: boolean;
   /** How many batches are graded at once. Defaults to what the cores and the memory allow. */
   readonly concurrency?: number;
 }
@@ -210,7 +212,16 @@ export async function openClass(request: ClassRequest): Promise<OpenClass> {
 
 /** Reads a submission, and the results that earlier runs have stored for it. */
 async function openSubmission(
-  { out, chosen, suiteFingerprints, options, readEarlier, readHistory, keptFingerprints }: ClassRequest,
+  {
+    out,
+    chosen,
+    suiteFingerprints,
+    options,
+    readEarlier,
+    readHistory,
+    keptFingerprints,
+    acceptsTime = false,
+  }: ClassRequest,
   scope: SearchScope,
   entrant: Entrant,
   { jobs, results }: GradingState,
@@ -220,7 +231,7 @@ async function openSubmission(
   for (const { print, result } of earlier.flatMap(({ tasks }) => tasks)) results.set(print, result);
   const compared = earlier.flatMap((stored) => stored.compared ?? []);
   const history = (await readHistory?.(id)) ?? earlier;
-  const submission = await readWithHistory(entrant, { scope, assigned: chosen, options, history });
+  const submission = await readWithHistory(entrant, { scope, assigned: chosen, options, history, acceptsTime });
   const attempted = submission.tasks.map(({ task }) => task.id).filter((task) => chosen.includes(task));
 
   const settleWith = (

@@ -2,7 +2,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { assignSubmissions, type Warning } from '../roster/assign.ts';
 import { compareTimes, tryParseTime } from '../deadlines/dates.ts';
 import { applyDeadline, type Deadline } from '../deadlines/deadline.ts';
-import { withEarlierExtensions } from '../deadlines/earlier-extensions.ts';
+import { withEarlierCells } from '../deadlines/earlier-cells.ts';
 import type { Attempt } from '../uploads/attempt.ts';
 import { mayContainWork, type Download, type Entrant, type RefusedEntry } from '../uploads/download.ts';
 import { extendsName } from '../file-name-key.ts';
@@ -23,10 +23,12 @@ export interface ClassPlan extends Pick<
 > {
   /** The students or teams that submitted work, each with the attempts that count. */
   readonly entrants: readonly Entrant[];
+  /** Moodle may give each member a copy of the team's files. By submission, this lists all those of its team. */
+  readonly teams?: ReadonlyMap<string, readonly string[]>;
 }
 
 /** A download whose submissions have been matched to the roster, if there is one. */
-interface MatchedClass extends Download, Pick<ClassSettings, 'members' | 'warnings'> {
+interface MatchedClass extends Download, Pick<ClassPlan, 'members' | 'warnings' | 'teams'> {
   /** The dates of each submission's authors, by its id. */
   readonly dates?: ReadonlyMap<string, readonly PersonalDates[]>;
 }
@@ -100,13 +102,13 @@ function withRefusedNamesakes(entrant: Entrant, refused: readonly RefusedEntry[]
 
 function matchRoster(
   download: Download,
-  { table, teams, earlierExtensions }: Roster,
+  { table, teams, earlierCells }: Roster,
   deadline: Deadline | undefined,
 ): MatchedClass {
   if (teams && findColumns(table.header, 'group').length !== 1)
     throw new UsageError('--teams needs a roster with exactly one column called Group, Team or Pair.');
   const { people: listed, warnings: rowWarnings } = readPeople(table);
-  const extended = withEarlierExtensions(listed, earlierExtensions);
+  const extended = withEarlierCells(listed, earlierCells);
   const people = deadline ? withDateReadings(extended, deadline) : extended;
   const assignment = assignSubmissions(download, people, { system: exportingSystem(table), teams });
   const { datesOf, warnings: dateWarnings } = readExtensions(people, deadline);
@@ -125,7 +127,11 @@ function matchRoster(
     rows: person.rows,
     ...outcome,
   }));
+  const submissionOf = new Map(assignment.outcomes.map(({ person, submission }) => [person, submission]));
+  const submissionsOf = (team: readonly Person[]): readonly string[] =>
+    team.flatMap((one) => submissionOf.get(one) ?? []);
   return {
+    teams: new Map([...assignment.teammates].map(([id, team]) => [id, [...new Set([id, ...submissionsOf(team)])]])),
     entrants: download.entrants.map((entrant) => withAuthors(entrant, authorsOf(entrant.id), deadline?.zone)),
     dates: new Map(
       download.entrants.map(({ id }) => [id, [...authorsOf(id), ...(assignment.teammates.get(id) ?? [])].map(datesOf)]),

@@ -1,7 +1,7 @@
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { recallEarlierTimes, type Recalled } from '../deadlines/earlier-times.ts';
 import { timedCodeOf, type IsGradedText } from '../deadlines/released-timed-code.ts';
-import { listTimedCode, withCorrections, withEarlierCode } from '../deadlines/timed-code.ts';
+import { isSameEntry, listTimedCode, withCorrections, withEarlierCode } from '../deadlines/timed-code.ts';
 import { sum } from '../../support/sum.ts';
 import { fingerprintResult, fingerprintTaskFiles } from '../storage/fingerprint.ts';
 import { hasSameAuthors, type StoredSubmission, type TimedCode } from '../storage/stored.ts';
@@ -29,11 +29,13 @@ interface Context {
   readonly options: SuiteOptions;
   /** Earlier results, by precedence. Those of other authors are ignored. */
   readonly history: readonly StoredSubmission[];
+  /** Forgets which code the download's times came with before. */
+  readonly acceptsTime: boolean;
 }
 
 export async function readWithHistory(
   entrant: Entrant,
-  { scope, assigned, options, history }: Context,
+  { scope, assigned, options, history, acceptsTime }: Context,
 ): Promise<TimedSubmission> {
   const { lateWork } = entrant;
   const found = new Map<Attempt, Findings>();
@@ -49,7 +51,9 @@ export async function readWithHistory(
     .filter((stored) => hasSameAuthors(stored, entrant))
     .flatMap((stored) => timedCodeOf(stored, handedIn, isGradedText));
   const wanted = [...scope.wanted.keys()].map(({ id }) => id);
-  const timedCode = withEarlierCode(listTimedCode(handedIn, wanted), withCorrections(earlier, handedIn));
+  const current = listTimedCode(handedIn, wanted);
+  const remembered = earlier.filter((code) => !acceptsTime || !current.some((one) => isSameEntry(one, code)));
+  const timedCode = withEarlierCode(current, withCorrections(remembered, handedIn));
 
   const relevantCode = timedCode.filter(({ task }) => wanted.includes(task));
   const recalled = lateWork && recallEarlierTimes(handedIn, relevantCode, lateWork.deadline);

@@ -120,12 +120,13 @@ export const holds = {
       'Enter the time like 2026-12-20 18:00 in a roster column "Submission Time". To leave all penalties to Canvas, repeat the command with --late-penalty 0.',
   }),
   sharedTime: (): Hold => ({
-    why: 'The work is late, but the roster has one time for several files, and some may have come earlier.',
+    why: 'The work is late, but the roster has only the time of the last change, and some files may have come earlier.',
     remedy: `To give all files that time, repeat the command with --all-late. If some came earlier, ${SET_MARK}`,
   }),
-  changedAtSameTime: (isPunctual: boolean): Hold => ({
-    why: `The code has changed since an earlier run, but its submission time has not, so it may be ${isPunctual ? 'late' : 'later than it seems'}.`,
-    remedy: `Download the roster again, and pass --people. If you changed the code yourself, ${isPunctual ? 'add --only <student> --late-penalty 0.' : SET_MARK}`,
+  changedAtSameTime: (): Hold => ({
+    why: 'The code has changed since an earlier run, but its submission time has not, so it may be later than it seems.',
+    remedy:
+      'Update the time in the roster, and pass --people. If the time is right, as when you edited the code yourself, add --only <student> --accept-time.',
   }),
   runsLaterCode: (task: string): Hold => ({
     why: `${task} was handed in earlier, but runs code that came late.`,
@@ -157,6 +158,10 @@ export const holds = {
     why: `The work is late, but \`${text}\` in the column "${heading}" may be an extension.`,
     remedy:
       'Clear that cell. If it is an extension, enter it in a column "Extension", like 2026-12-22 18:00 or 2 days.',
+  }),
+  unreadableExtension: ({ text }: RosterCell): Hold => ({
+    why: `The work is late, and \`${text}\` may be an extension, but can't be read.`,
+    remedy: 'Write it like 2026-12-22 18:00 or 2 days, or write none.',
   }),
   earlyExtension: ({ text }: RosterCell): Hold => ({
     why: `The work is late, and its extension \`${text}\` ends before the class's deadline.`,

@@ -32,7 +32,7 @@ test("a team's feedback is the same whether or not one member's mark was set", a
   const { 'gradescope.json': score, ...pages } = plain.reports;
   expect(JSON.parse(score ?? '')).toMatchObject({ score: 8 });
   expect(reports).toEqual(pages);
-  expect(reports['markdown.md']).toContain("Your team's mark is 40 of 100");
+  expect(reports['markdown.md']).toContain("Your team's work earns 40 of 100");
   expect(warnings).toContain('leaves out the mark and reason of Ada King');
 });
 
@@ -44,7 +44,7 @@ test("a team's feedback has a mark that was set only if all members have it", as
 });
 
 test("without a roster, one author's name doesn't set a team's mark", () => {
-  const team = { selected: ['submission_7'], teams: ['submission_7'], total: 20, isAppeal: false };
+  const team = { selected: ['submission_7'], sharedSubmissions: ['submission_7'], total: 20, isAppeal: false };
   expect(() => resolveManualMarks({ only: 'Ada King', mark: '3', reason: 'Ill.' }, [], team)).toThrow(
     'several authors',
   );

@@ -7,13 +7,10 @@ import { timingOf } from './marks.ts';
 
 /** Returns the holds for a submission whose time is known, but may not be that of the graded files. */
 export function findTimeDoubts(submission: StoredSubmission, deadline: Deadline | undefined): readonly Hold[] {
-  if (!deadline) return [];
-  const latePenalty = latePenaltyOf(submission.id, deadline);
-  if (latePenalty === 0) return [];
-  const isPunctual = !timingOf(submission)?.secondsLate;
+  if (!deadline || latePenaltyOf(submission.id, deadline) === 0) return [];
   return [
     ...(submission.hasSharedTime && !deadline.isAllLate ? [holds.sharedTime()] : []),
-    ...(hasChangedAtSameTime(submission) ? [holds.changedAtSameTime(isPunctual)] : []),
+    ...(hasChangedAtSameTime(submission) ? [holds.changedAtSameTime()] : []),
     ...(submission.isTimeUnchecked && mayHaveUndatedFile(submission) ? [holds.uncheckedTime()] : []),
   ];
 }

@@ -19,7 +19,7 @@ export function describeSettings({
   return [
     ...(deadline ? describeDeadline(deadline) : []),
     ...(roster ? [describeRoster(roster, members.length)] : []),
-    ...describeKeptExtensions(roster),
+    ...describeKeptCells(roster),
     ...(takesBest ? ['Of versions in no known order, the best counts.'] : []),
     ...choices.map(({ task, path }) => `Chosen for ${shortId(task)}: ${path}.`),
     ...manualMarks.map((one) => `Set by hand for ${one.name}: ${formatManualMark(one)}. Reason: ${one.reason}`),
@@ -37,18 +37,18 @@ export function withoutOthersOverrides(settings: ClassSettings, ids: readonly st
       extensions: deadline.extensions.filter(isOwn),
       penalties: deadline.penalties?.filter(isOwn) ?? [],
     },
-    roster: roster && { ...roster, earlierExtensions: [] },
+    roster: roster && { ...roster, earlierCells: [] },
     choices: choices?.filter(isOwn),
     manualMarks: [...new Set(ids.flatMap((id) => manualMarksOf(settings, id)))].filter((mark) => mark !== undefined),
   };
 }
 
-function describeKeptExtensions(roster: Roster | undefined): readonly string[] {
-  const kept = (roster?.earlierExtensions ?? []).filter(({ isCleared }) => !isCleared);
-  const list = sortAndTruncate(kept.map(({ name, ids, text }) => `${name || ids[0]} (${text})`)).join(', ');
-  return list
-    ? [`Extensions kept from an earlier roster: ${list}. To withdraw one, write none in a column "Extension".`]
-    : [];
+function describeKeptCells(roster: Roster | undefined): readonly string[] {
+  const kept = (roster?.earlierCells ?? []).filter(({ isCleared }) => !isCleared);
+  return [...Map.groupBy(kept, ({ heading }) => heading)].map(([heading, cells]) => {
+    const list = sortAndTruncate(cells.map(({ name, ids, text }) => `${name || ids[0]} (${text})`)).join(', ');
+    return `"${heading}" is kept from an earlier roster for ${list}. To withdraw one, add that column and write none.`;
+  });
 }
 
 function describeRoster({ table: { header }, teams }: Roster, size: number): string {

@@ -137,17 +137,19 @@ function describeOutcome(submission: StoredSubmission, authors: readonly ClassRo
   if (isExempt) return [NOT_ENTERED, ...remarks];
   // Every team's report has these words, so that they don't show which teams have an exception.
   return [
-    isShared ? `${describeMark("Your team's mark", decision)} ${OWN_MARKS}` : describeMark('Your mark', decision),
+    isShared
+      ? `${describeMark("Your team's work earns", decision)} ${OWN_MARKS}`
+      : describeMark('Your mark is', decision),
     ...remarks,
   ];
 }
 
-function describeMark(subject: string, { points, rawPoints, entry }: MarkedDecision): string {
+function describeMark(opening: string, { points, rawPoints, entry }: MarkedDecision): string {
   const penalty = points === rawPoints ? '' : `, and the late penalty leaves ${points}`;
-  if (!entry) return `${subject} is ${plural(points, 'point')}.${penalty && ` The tests gave ${rawPoints}${penalty}.`}`;
+  if (!entry) return `${opening} ${plural(points, 'point')}.${penalty && ` The tests gave ${rawPoints}${penalty}.`}`;
   const mark = `${entry.mark} of ${entry.maximum}`;
   const steps = penalty + (entry.total === entry.maximum ? '' : `, which is ${mark} in the gradebook`);
-  return `${subject} is ${mark}.${steps && ` The tests gave ${rawPoints} of ${entry.total} points${steps}.`}`;
+  return `${opening} ${mark}.${steps && ` The tests gave ${rawPoints} of ${entry.total} points${steps}.`}`;
 }
 
 /** A sentence for each task that was graded although it was late. */

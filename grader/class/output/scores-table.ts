@@ -103,7 +103,7 @@ function remarks({ decision, submission, isPending }: ClassRow, tasks: readonly 
   if (decision.kind === 'nothing submitted') return [`Not graded: ${decision.why}`];
   if (decision.kind === 'held')
     return decision.holds.map((hold) => `${isPending ? '' : 'Held: '}${describeHold(hold)}`);
-  if (decision.manual) return [`Set by hand: ${decision.manual.reason}`];
+  if (decision.manual) return [`Set by hand: ${decision.manual.reason.replace(/(?<![.!?])$/, '.')}`];
   if (!submission) return [];
   return [
     ...missingTaskNotes(submission, tasks),

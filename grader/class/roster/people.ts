@@ -36,6 +36,10 @@ export interface Person {
   readonly unreadCells: readonly RosterCell[];
   /** The course system's submission times, unparsed; at most one for each row. */
   readonly submitted: readonly RosterCell[];
+  /** The cell of the course system's own column for that time. */
+  readonly systemTime: string;
+  /** The instructor's column has a time, or says `none`. */
+  readonly hasEnteredTime: boolean;
   readonly isDraft: boolean;
   /** The course system says that this person has submitted nothing. */
   readonly isListedAsAbsent: boolean;
@@ -130,6 +134,7 @@ function mergeRows(first: Person, same: readonly Person[]): Person {
     extensions: same.flatMap(({ extensions }) => extensions),
     hasNoExtension: same.some(({ hasNoExtension }) => hasNoExtension),
     unreadCells: same.flatMap(({ unreadCells }) => unreadCells),
+    hasEnteredTime: same.some(({ hasEnteredTime }) => hasEnteredTime),
     isListedAsAbsent: same.every(({ isListedAsAbsent }) => isListedAsAbsent),
     submitted: [...new Map(same.flatMap(({ submitted }) => submitted).map((cell) => [cell.text, cell])).values()],
   };
@@ -147,6 +152,7 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
     const cells = (kind: ColumnKind): readonly string[] => filled(columnsOf(kind)).map(({ text }) => text);
     const cell = (kind: ColumnKind): string => cells(kind)[0] ?? '';
     const statuses = filled(columnsOf('status'));
+    const times = filled(columnsOf('submitted'));
     return {
       rows: [index],
       name: fullName(cell('name'), cell('firstName'), cell('lastName')),
@@ -165,9 +171,12 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
         ...statuses.filter(({ text }) => !GRANTED_UNTIL.test(text) && looksLikeDate(text)),
       ],
       // A column that the instructor has added overrides the course system's.
-      submitted: filled(columnsOf('submitted'))
+      submitted: times
+        .filter(({ text }) => !/^none$/i.test(text))
         .toSorted((a, b) => Number(isInstructorTimeColumn(b)) - Number(isInstructorTimeColumn(a)))
         .slice(0, 1),
+      systemTime: times.find((time) => !isInstructorTimeColumn(time))?.text ?? '',
+      hasEnteredTime: times.some(isInstructorTimeColumn),
       isDraft: DRAFT.test(cell('status')),
       isListedAsAbsent: NO_SUBMISSION.test(cell('status')),
     };

@@ -11,7 +11,7 @@ const DEADLINE_SHIFT_MS_MIN = 2 * 24 * 60 * 60 * 1000;
 
 /**
  * Lists what shows that `next` is another assignment, and not a correction of `earlier`: it has none of the earlier
- * tasks, or it changes two of these: task list, deadline, gradebook column, most submissions. Empty for a correction.
+ * tasks, or it changes two of these: task list, deadline, gradebook column, many submissions. Empty for a correction.
  */
 export function signsOfOtherAssignment(
   earlier: Assignment,
@@ -20,7 +20,7 @@ export function signsOfOtherAssignment(
 ): readonly string[] {
   const differences = [
     ...compareAssignments(earlier, next),
-    ...(isDownloadReplaced ? ['replaces most submissions'] : []),
+    ...(isDownloadReplaced ? ['replaces many submissions'] : []),
   ];
   const sharesTask = next.tasks.some((id) => earlier.tasks.includes(id));
   return !sharesTask || differences.length > 1 ? differences : [];
@@ -55,12 +55,7 @@ export function commonTasks(attempted: readonly (readonly string[])[]): readonly
 
 /** Whether some setting would give wrong marks if it were applied to another assignment. */
 export function hasAssignmentOnlySettings({ roster, deadline, choices, manualMarks }: ClassSettings): boolean {
-  return [
-    roster?.column,
-    roster?.earlierExtensions,
-    deadline?.extensions,
-    deadline?.penalties,
-    choices,
-    manualMarks,
-  ].some((setting) => setting?.length);
+  return [roster?.column, roster?.earlierCells, deadline?.extensions, deadline?.penalties, choices, manualMarks].some(
+    (setting) => setting?.length,
+  );
 }

@@ -64,11 +64,11 @@ export interface Roster {
   readonly teams: boolean;
   /** The Canvas gradebook column to fill in, from `--column`. */
   readonly column: string | null;
-  readonly earlierExtensions?: readonly EarlierExtension[];
+  readonly earlierCells?: readonly EarlierCell[];
 }
 
-/** An extension's cell in an earlier roster, which the current one lacks. */
-export interface EarlierExtension {
+/** An extension or entered time in an earlier roster, which the current one lacks. */
+export interface EarlierCell {
   /** The owner's name, and their ids, logins and emails. */
   readonly name: string;
   readonly ids: readonly string[];
@@ -76,6 +76,8 @@ export interface EarlierExtension {
   readonly text: string;
   /** The next roster had the same column, and this cell was empty there. */
   readonly isCleared?: true;
+  /** For a time: the course system's time that it overrides, or empty. */
+  readonly systemTime?: string;
 }
 
 /** A person's id, login, email or name. A submission that belongs to nobody on the roster is named by its id. */

@@ -7,7 +7,7 @@ import { resolveDeadline } from '../../cli/commands/class/class-settings.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { readDownload } from '../uploads/download.ts';
-import { carryExtensions } from '../deadlines/earlier-extensions.ts';
+import { carryCells } from '../deadlines/earlier-cells.ts';
 import { gradeClass } from '../grading/grade-class.ts';
 import { groupHolds } from '../marking/notices.ts';
 import { planClass, createRosterMatchScorer } from '../grading/plan-class.ts';
@@ -59,7 +59,7 @@ export async function runClass(files: Files, options: Options = {}) {
       table,
       teams,
       column,
-      ...(earlier?.roster && { earlierExtensions: carryExtensions(earlier.roster, earlier.deadline, table) }),
+      ...(earlier?.roster && { earlierCells: carryCells(earlier.roster, earlier.deadline, table) }),
     },
     deadline: resolveDeadline(options, undefined),
   };

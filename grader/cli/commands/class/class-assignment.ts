@@ -56,7 +56,9 @@ export async function requireSameAssignment(
     : { ...earlier, tasks: commonTasks(graded.map(attemptedIn)) };
   const changes = await compareDownloads(graded, submissions, before.tasks);
   const changed = changes.filter((change) => change !== 'unchanged');
-  const isReplaced = 2 * changed.length > changes.length;
+  const movedOn = changes.filter((change) => change === 'other tasks changed');
+  // Not everybody does the next assignment, and a repository that is fetched again has no other sign.
+  const isReplaced = 2 * changed.length > changes.length || 3 * movedOn.length >= changes.length;
   const dependsOnDownload = !hasTaskSelection(next, tasks) && hasAssignmentOnlySettings(earlier);
   if (!isReplaced && !dependsOnDownload && compareAssignments(earlier, next).length === 0) return;
   const after = hasTaskSelection(next, tasks) ? next : { ...next, tasks: commonTasks(await readAttempted()) };
@@ -68,11 +70,11 @@ export async function requireSameAssignment(
       ),
     );
   // One student's resubmission is no sign, even in a class of one.
-  if (isReplaced && !namesTasks && (changed.length > 1 || changed.includes('other tasks changed'))) {
+  if (isReplaced && !namesTasks && (changed.length > 1 || movedOn.length > 0)) {
     const list = before.tasks.map(shortId).sort().join(',');
     throw new UsageError(
       escapeText(
-        `${folderArgument} may have the results of another assignment: this run replaces most submissions. Nothing was changed. Choose a new folder with --out for each assignment. If these are resubmissions of ${list}, add --tasks ${list}.`,
+        `${folderArgument} may have the results of another assignment: this run replaces many submissions. Nothing was changed. Choose a new folder with --out for each assignment. If these are resubmissions of ${list}, add --tasks ${list}.`,
       ),
     );
   }

@@ -86,6 +86,7 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
     readEarlier,
     ...(readHistory && { readHistory }),
     hasManualMark,
+    acceptsTime: args.acceptTime === true,
     ...(lacksSandbox && { keptFingerprints: fingerprintsFor }),
     ...(args.mark !== undefined && { keptFingerprints: withStoredFingerprints(fingerprintsFor, tasks) }),
   };

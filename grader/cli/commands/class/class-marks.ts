@@ -13,7 +13,9 @@ interface MarkContext extends Pick<ClassSettings, 'roster' | 'members'> {
   /** The submissions that `--only` selects. */
   readonly selected: readonly string[];
   /** The submissions for which the course system names several authors. */
-  readonly teams?: readonly string[];
+  readonly sharedSubmissions?: readonly string[];
+  /** The selected submissions are the copies that Moodle has made for the members of one team. */
+  readonly isOneTeam?: boolean;
   /** The points of the assigned tasks. */
   readonly total: number;
   /** Whether the run repeats a grading in another folder. */
@@ -64,7 +66,7 @@ function findStudents(argument: string, context: MarkContext): readonly Student[
   const named = findMembersNamed(context.members ?? [], argument);
   if (named.length === 1) return named;
   const [team] = context.selected.filter(
-    (id) => context.teams?.includes(id) && fileNameKey(id) !== fileNameKey(argument),
+    (id) => context.sharedSubmissions?.includes(id) && fileNameKey(id) !== fileNameKey(argument),
   );
   if (named.length === 0 && team !== undefined)
     throw new UsageError(
@@ -72,7 +74,7 @@ function findStudents(argument: string, context: MarkContext): readonly Student[
         `${team} has several authors. To mark them all, use --only "${team}". To mark one, add a roster with --people.`,
       ),
     );
-  if (named.length === 0 && context.selected.length <= 1) return authorsOf(context);
+  if (named.length === 0 && (context.selected.length <= 1 || context.isOneTeam)) return authorsOf(context);
   throw new UsageError(
     escapeText(`--only \`${argument}\` fits several students or submissions. Use a login or an id.`),
   );

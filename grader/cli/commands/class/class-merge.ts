@@ -28,7 +28,7 @@ import {
   reportClassResults,
 } from './class-output.ts';
 import { withResultsLock } from './class-lock.ts';
-import { requireDecisionsMerged, requireExtensionsMerged } from './class-overrides.ts';
+import { requireDecisionsMerged, requireCellsMerged } from './class-overrides.ts';
 import type { Session } from '../../session.ts';
 
 /** `grade class merge`: combines the results folders of separately graded shards into one. */
@@ -93,7 +93,7 @@ async function mergeIntoFolder(
     const replaced = findDifferences(current, state);
     const target = { folder: outArgument, settings: earlier, state: current, replaced };
     for (const shard of shards) requireDecisionsMerged(target, shard.settings, await readMergeBase(shard.out));
-    requireExtensionsMerged(target, merged.settings);
+    requireCellsMerged(target, merged.settings);
     const names = sortAndTruncate(replaced.filter((name) => name in current)).join(', ');
     if (names) printNotices(session, [`Check: The parts replace ${names} in ${outArgument}.`]);
   }

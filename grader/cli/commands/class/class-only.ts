@@ -21,6 +21,8 @@ interface Selection {
   readonly only: readonly string[] | null;
   /** The submissions to grade. */
   readonly selectedIds: readonly string[];
+  /** `only` has the submissions of all members of one Moodle team. */
+  readonly isTeam: boolean;
 }
 
 /** Applies `--shard` and `--only`. Throws a UsageError if `--only` leaves nothing to do. */
@@ -30,16 +32,32 @@ export function selectSubmissions(
   { tasks, roster, shard }: Pick<ClassSettings, 'tasks' | 'roster' | 'shard'>,
 ): Selection {
   const inShard = selectShard(shard, download.entrants).map(({ id }) => id);
-  if (args.only === undefined) return { only: null, selectedIds: inShard };
+  if (args.only === undefined && args.acceptTime)
+    throw new UsageError('--accept-time needs one submission. Name it with --only.');
+  if (args.only === undefined) return { only: null, selectedIds: inShard, isTeam: false };
   if (Array.isArray(args.only))
     throw new UsageError('--only can be given only once. Run the command for each student.');
   const plan = planClass(download, { tasks, roster });
-  const only = findSubmissions(download, plan, args.only);
+  const named = findSubmissions(download, plan, args.only);
+  // A team shares its deadline, but a member may have a mark or an appeal of their own.
+  const setsDeadline = (args.due ?? args.latePenalty) !== undefined && args.settings === undefined;
+  const team =
+    named.length === 0
+      ? findTeamNamed(plan, args.only)
+      : setsDeadline && named.length === 1 && plan.teams?.get(named[0] ?? '');
+  const only = team || named;
   const selectedIds = inShard.filter((id) => only.includes(id));
   // A student without a submission can still get a mark.
-  if (selectedIds.length > 0 || args.mark !== undefined) return { only, selectedIds };
+  if (selectedIds.length > 0 || args.mark !== undefined) return { only, selectedIds, isTeam: Boolean(team) };
   const advice = only.length > 0 ? ' It is in another shard.' : suggestNames(args.only, plan);
   throw new UsageError(escapeText(`${args.folder} has no submission \`${args.only}\`.${advice}`));
+}
+
+function findTeamNamed({ members = [], teams }: ClassPlan, name: string): readonly string[] | undefined {
+  const member = members.find(
+    ({ group, submission }) => fileNameKey(group) === fileNameKey(name) && teams?.has(submission ?? ''),
+  );
+  return teams?.get(member?.submission ?? '');
 }
 
 /** Returns the ids of the submissions that `--only` names: by their own id, or else by a file or an author. */

@@ -75,6 +75,11 @@ export const classOptions = {
     requiresArg: true,
     describe: 'With --only: grade this file among the versions of its task',
   },
+  'accept-time': {
+    type: 'boolean',
+    describe:
+      'With --only: confirm that the submission time is right, although the code has changed since the last run',
+  },
   mark: {
     type: 'string',
     requiresArg: true,
@@ -117,6 +122,7 @@ export interface ClassArguments extends Pick<RunArguments, 'seed' | 'seeds' | 'u
   readonly only?: string | undefined;
   readonly takeBest?: boolean | undefined;
   readonly choose?: string | undefined;
+  readonly acceptTime?: boolean | undefined;
   readonly mark?: string | undefined;
   readonly reason?: string | undefined;
   readonly shard?: string | undefined;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { carryExtensions } from '../../../class/deadlines/earlier-extensions.ts';
+import { carryCells, describeEarlierCell, listExtensions } from '../../../class/deadlines/earlier-cells.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { listOverrides, type ClassState, type MergeBase, type Override } from '../../../class/storage/merge-base.ts';
 import type { ClassSettings } from '../../../class/storage/settings.ts';
@@ -17,6 +17,22 @@ export function requireOverridesKept(
 ): void {
   const lost = without(listOverrides(earlier), [...base.overrides, ...listOverrides(next)]);
   refuseToUndo('--settings', folder, lost.map(describeOverride), 'Leave out --settings');
+}
+
+/** Throws a UsageError if `--due none` or `--people none` would remove extensions or penalties along with it. */
+export function requireExceptionsKept(
+  folder: string,
+  earlier: ClassSettings,
+  { deadline, roster }: ClassSettings,
+): void {
+  if (!deadline) {
+    const lost = listOverrides(earlier).filter(({ kind }) => kind === 'extension' || kind === 'penalty');
+    const advice = 'To ignore lateness, give --late-penalty 0 instead. Otherwise withdraw each with --only first';
+    refuseToUndo('--due none', folder, lost.map(describeOverride), advice);
+  } else if (earlier.roster && !roster) {
+    const lost = listExtensions(earlier.roster, deadline).map(describeEarlierCell);
+    refuseToUndo('--people none', folder, lost, 'First withdraw each by writing none in the roster');
+  }
 }
 
 interface MergeTarget {
@@ -41,16 +57,13 @@ export function requireDecisionsMerged(
   if (base.states.length > 0) refuseToMerge(folder, corrected);
 }
 
-/** Throws a UsageError if the shards were graded with a roster that lacks extensions of the folder's. */
-export function requireExtensionsMerged({ folder, settings }: MergeTarget, { roster }: ClassSettings): void {
+/** Throws a UsageError if the shards were graded with a roster that lacks the folder's extensions or entered times. */
+export function requireCellsMerged({ folder, settings }: MergeTarget, { roster }: ClassSettings): void {
   if (!settings.roster || !roster) return;
-  const lost = carryExtensions(settings.roster, settings.deadline, roster.table).filter(
-    (extension) => !roster.earlierExtensions?.some((kept) => isDeepStrictEqual(kept, extension)),
+  const lost = carryCells(settings.roster, settings.deadline, roster.table).filter(
+    (cell) => !roster.earlierCells?.some((kept) => isDeepStrictEqual(kept, cell)),
   );
-  refuseToMerge(
-    folder,
-    lost.map(({ name, ids }) => `the extension of ${name || ids[0]}`),
-  );
+  refuseToMerge(folder, lost.map(describeEarlierCell));
 }
 
 function describeOverride({ kind, name }: Override): string {

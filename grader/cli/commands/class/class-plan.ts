@@ -25,7 +25,7 @@ import { withTotals } from './class-mark-totals.ts';
 import { resolveManualMarks } from './class-marks.ts';
 import type { ClassArguments } from './class-options.ts';
 import { resolveOutputFolder, requireSettings } from './class-output.ts';
-import { requireOverridesKept } from './class-overrides.ts';
+import { requireExceptionsKept, requireOverridesKept } from './class-overrides.ts';
 import {
   requireKnownZone,
   requireRosterUnchanged,
@@ -80,14 +80,14 @@ export async function makePlan(
   const roster = await resolveRoster(session.cwd, args, stored);
   const download = await requireSubmissions(folder, args.folder, tasks, roster);
 
-  const { only, selectedIds } = selectSubmissions(args, download, { tasks: chosen, roster, shard });
+  const { only, selectedIds, isTeam } = selectSubmissions(args, download, { tasks: chosen, roster, shard });
   const source = args.settings === undefined ? out : resolve(session.cwd, args.settings);
   const storedDeadline =
     stored?.deadline &&
     (await followAuthors(stored.deadline, source, planClass(download, { tasks: chosen, roster }).entrants));
   const deadline =
     only && storedDeadline
-      ? resolveIndividualDeadline(args, storedDeadline, only)
+      ? resolveIndividualDeadline(args, storedDeadline, only, isTeam)
       : resolveDeadline(args, storedDeadline);
 
   const selected = new Set(selectedIds);
@@ -101,14 +101,15 @@ export async function makePlan(
           assigned: chosen,
           entrants: planClass(download, rules).entrants.filter(({ id }) => only?.includes(id)),
         });
-  const { entrants, ...plan } = planClass(download, { ...rules, choices });
+  const { entrants, teams: _, ...plan } = planClass(download, { ...rules, choices });
   requireKnownZone(args, storedDeadline, entrants);
   const isCopy = args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
   const resolvedMarks = resolveManualMarks(args, stored?.manualMarks ?? [], {
     ...plan,
     roster,
     selected: selectedIds,
-    teams: entrants.flatMap(({ id, senders }) => (senders.length > 1 ? id : [])),
+    isOneTeam: isTeam,
+    sharedSubmissions: entrants.flatMap(({ id, senders }) => (senders.length > 1 ? id : [])),
     total: assignedPoints(rules, tasks),
     isAppeal: isCopy,
     appealed: await listStoredIds(out),
@@ -147,6 +148,7 @@ export async function makePlan(
   // An appeal repeats the stored grading, and a mark set by hand doesn't depend on the roster's dates.
   if (args.people === undefined && !isAppeal && args.mark === undefined)
     await requireRosterUnchanged(session.cwd, settings);
+  if (!isCopy && earlier) requireExceptionsKept(args.out, earlier, settings);
   if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings, await readMergeBase(out));
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
   if (isConfined) await requireSamePoints(out, earlier, tasks);

@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { isDeepStrictEqual } from 'node:util';
 import { parseTime, tryParseTime } from '../../../class/deadlines/dates.ts';
 import type { Deadline } from '../../../class/deadlines/deadline.ts';
-import { carryExtensions } from '../../../class/deadlines/earlier-extensions.ts';
+import { carryCells } from '../../../class/deadlines/earlier-cells.ts';
 import { toIso, toUniqueInstant } from '../../../class/deadlines/instants.ts';
 import { machineZone, parseZone } from '../../../class/deadlines/zones.ts';
 import { findMarkColumn } from '../../../class/roster/gradebook-column.ts';
@@ -54,12 +54,18 @@ export function resolveDeadline(args: DeadlineArguments, stored: Deadline | unde
   };
 }
 
-/** With `--only`, `--due` and `--late-penalty` apply to those submissions, and the class keeps its own. */
+/** With `--only`, `--due` and `--late-penalty` apply to one submission, or to those of one team. The class keeps its own. */
 export function resolveIndividualDeadline(
   { due, latePenalty, ...args }: DeadlineArguments,
   stored: Deadline,
   submissions: readonly string[],
+  isTeam = false,
 ): Deadline {
+  if (isTeam)
+    return submissions.reduce(
+      (deadline, id) => resolveIndividualDeadline({ ...args, due, latePenalty }, deadline, [id]),
+      stored,
+    );
   let deadline = resolveDeadline(args, stored) ?? stored;
   if (deadline.graceMinutes !== stored.graceMinutes)
     throw new UsageError(
@@ -163,12 +169,12 @@ export async function resolveRoster(
     throw new UsageError('--teams and --column need a roster. Add --people.');
   }
   const storedColumn = exportingSystem(table) === 'canvas' ? stored?.column : null;
-  const earlierExtensions = stored ? carryExtensions(stored, settings.deadline, table) : [];
+  const earlierCells = stored ? carryCells(stored, settings.deadline, table) : [];
   const roster = {
     table,
     teams: teams ?? stored?.teams ?? false,
     column: column ?? storedColumn ?? null,
-    ...(earlierExtensions.length > 0 && { earlierExtensions }),
+    ...(earlierCells.length > 0 && { earlierCells }),
   };
   // Reject a wrong --column before grading.
   findMarkColumn(roster);

@@ -29,7 +29,7 @@ export const addClass: AddCommand = (yargs, session, finish) =>
           .group(['out', 'tasks', 'format', 'take-best'], 'The assignment:')
           .group(['people', 'teams', 'column'], 'The roster:')
           .group(['due', 'zone', 'late-penalty', 'grace', 'all-late'], 'The deadline:')
-          .group(['only', 'choose', 'mark', 'reason', 'settings'], 'One submission, and appeals:')
+          .group(['only', 'choose', 'accept-time', 'mark', 'reason', 'settings'], 'One submission, and appeals:')
           .group(['shard', 'seeds', 'seed', 'unsafe'], 'Running the tests:')
           .example([
             ['$0 class submissions --out results', 'Grade all submissions; run it again to resume'],

@@ -61,7 +61,11 @@ const layouts: Readonly<Record<string, (week: number) => Readonly<Record<string,
     [`W${week}_ada_attempt_2026-12-0${week}-12-00-00_one.ts`]: solution,
     [`W${week}_ben_attempt_2026-12-0${week}-13-00-00_one.ts`]: solution,
   }),
-  "another task's file": (week) => ({ 'ada/one.ts': solution, 'ada/two.ts': `// Week ${week}.` }),
+  "another task's file": (week) => ({
+    'ada/one.ts': solution,
+    'ada/two.ts': `// Week ${week}.`,
+    'ben/one.ts': solution,
+  }),
 };
 
 test.each(Object.entries(layouts))("next week's download is recognized by %s", async (_, layout) => {
@@ -107,8 +111,9 @@ test('an extension survives a new roster and shards, but reaches no other assign
   expect((await grade('class', 'merge', unaware, '--out', out)).err).toMatch(/the\sextension\sof\sada/);
   await gradeClass(folder, aware, '--settings', out, ...fresh, '--shard', '1/1');
   expect([(await grade('class', 'merge', aware, '--out', out)).code, pointsIn(out)]).toEqual([0, ['ada=20']]);
-  expect((await gradeClass(folder, out, ...fresh)).err).toMatch(/kept\sfrom\san\searlier\sroster: ada/);
+  expect((await gradeClass(folder, out, ...fresh)).err).toMatch(/kept\sfrom\san\searlier\sroster\sfor\sada/);
   expect(pointsIn(out)).toEqual(['ada=20']);
+  expect((await gradeClass(folder, out, '--people', 'none')).err).toMatch(/the\sextension\sof\sada/);
   expect((await gradeClass(folder, scratchFolder(), '--settings', out, '--tasks', '22', ...fresh)).code).toBe(2);
 });
 
@@ -120,6 +125,34 @@ test("a container's zone doesn't decide whether a time with a zone is late", asy
     spawnGrade('class', folder, '--out', out, '--unsafe', '--tasks', '21', '--seeds', '1', ...people, '--due', due);
   expect(await run('2026-12-20')).toMatchObject({ code: 2, err: expect.stringContaining('no time zone') as string });
   expect([(await run('2026-12-20 America/Los_Angeles')).code, pointsIn(out)]).toEqual([0, ['ada=20']]);
+});
+
+test('--accept-time accepts one edit, and no later one', async () => {
+  const out = scratchFolder();
+  const people = ['--people', rosterWith('Login,Submission Time\nada,2026-12-22 12:00')];
+  const pointsAfter = async (ending: string, ...args: string[]) => {
+    await gradeClass(folderWith({ 'ada/one.ts': solution + ending }), out, ...args);
+    return pointsIn(out).join();
+  };
+  expect(await pointsAfter('', ...timed, ...people)).toBe('ada=16');
+  expect(await pointsAfter('// Edited.')).toBe('ada=');
+  expect(await pointsAfter('// Edited.', '--only', 'ada', '--accept-time')).toBe('ada=16');
+  expect(await pointsAfter('// Edited.')).toBe('ada=16');
+  expect(await pointsAfter('// Handed in again.')).toBe('ada=');
+});
+
+test('a Moodle team shares an extension from --only, and can be named for a mark', async () => {
+  const members = ['Red-Ada_1', 'Red-Ben_2', 'Blue-Cem_3'];
+  const folder = folderWith(Object.fromEntries(members.map((id) => [`${id}_assignsubmission_file/one.ts`, solution])));
+  const rows = members.map((id) => id.replace(/(\w+)-(\w+)_(\d)/, 'Participant $3,$2,$1,,20,2026-12-22 12:00'));
+  const [out, header] = [scratchFolder(), 'Identifier,Full name,Group,Grade,Maximum grade,Last modified (submission)'];
+  await gradeClass(folder, out, ...timed, '--people', rosterWith([header, ...rows].join('\n')));
+  await gradeClass(folder, out, '--only', 'Ada', '--due', '2026-12-23');
+  expect(pointsIn(out)).toEqual(['Blue-Cem_3=16', 'Red-Ada_1=20', 'Red-Ben_2=20']);
+  expect((await gradeClass(folder, out, '--due', 'none')).err).toMatch(/the\sextension\sof\sRed-Ada_1/);
+  await gradeClass(folder, out, '--only', 'red', '--mark', '9', '--reason', 'Agreed.');
+  await gradeClass(folder, out, '--only', 'Ben', '--mark', '7', '--reason', 'Agreed.');
+  expect(pointsIn(out)).toEqual(['Blue-Cem_3=16', 'Red-Ada_1=9', 'Red-Ben_2=7']);
 });
 
 test('an edited roster is not silently ignored', async () => {

@@ -62,6 +62,18 @@ test.each<[string, readonly string[], string]>([
   expect(await markAfter(rosters)).toBe(mark);
 });
 
+const entered = worksheet({ 'Submission Time': '2026-12-23 12:00' });
+
+test.each<[string, readonly string[], string]>([
+  ['survives new worksheets', [entered, fresh, fresh], '14'],
+  ["survives another student's", [entered, fresh, worksheet({ 'Submission Time': '' })], '14'],
+  ['is withdrawn by clearing it', [entered, worksheet({ 'Submission Time': '' }), fresh], '16'],
+  ['is withdrawn by none', [entered, fresh, worksheet({ 'Submission Time': 'none' }), fresh], '16'],
+  ['ends with a resubmission', [entered, worksheet({ 'Last modified (submission)': '2026-12-25 12:00' })], '10'],
+])('an entered time %s', async (_, rosters, mark) => {
+  expect(await markAfter(rosters)).toBe(mark);
+});
+
 test('an extension from before the deadline was given survives', async () => {
   expect(await markAfter([extended, worksheet({ 'Due date': '2026-12-20 18:00' })], {})).toBe('20');
 });
