@@ -36,6 +36,14 @@ test.each(['solutions', 'tasks', 'templates', 'solutions/task-01-log-replication
 
 test('a task without its folder is missing, not unknown', () => expectRefusal(createWorkbook(), TASK, ['3', 'hint 3']));
 
+test("a course's own task without a reference stops no other command", async () => {
+  const book = createWorkbook();
+  const { grade } = gradeIn(book);
+  await grade('dev', 'new', 'one', '--number', '41');
+  rmSync(join(book.root, 'solutions/task-41-one'), { recursive: true });
+  expect(await grade('next')).toMatchObject({ code: 0, err: '' });
+});
+
 test.each([ARCHIVE_PATH, TASK])('a hand-out needs %s', (path) => {
   const book = createWorkbook();
   unlinkSync(join(book.root, 'grader'));
