@@ -24,7 +24,8 @@ async function handout(root: string, ...flags: readonly string[]): Promise<typeo
   expect(await grade('handout', root, ...flags)).toMatchObject({ code: 0, err: '' });
   const modules = join(root, 'node_modules');
   if (!existsSync(modules)) symlinkSync(join(repository, 'node_modules'), modules, 'junction');
-  return gradeIn({ ...book, root, write: (path, text) => writeFileSync(join(root, path), text) }).grade;
+  // A process keeps the archive that it has loaded, so each command needs a new one.
+  return gradeIn({ ...book, root, write: (path, text) => writeFileSync(join(root, path), text) }).spawnGrade;
 }
 
 test('every link of the report and its pages leads to a rendered page, an anchor or a file', async () => {
