@@ -161,3 +161,8 @@ test('a punctual Canvas file that counts gets no remark about its time', async (
   expect([scores, warnings]).toMatchObject([[{ points: '19', lateness: '' }], '']);
   expect(readOutputFiles(out)['students/ada_1/report.html']).not.toContain('time is unknown');
 });
+
+test("Canvas's row of maxima is found with a no-break space", async () => {
+  const people = canvas.replace('Points Possible', 'Points\u00A0Possible');
+  expect((await runClass({ 'cem/one.ts': 20 }, { people, column: '77' })).gradebook?.csv).toContain('cem,A,50');
+});

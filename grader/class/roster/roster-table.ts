@@ -101,7 +101,7 @@ export function exportingSystem({ header, rows }: RosterTable): 'canvas' | 'mood
 
 /** Whether this is the row in which Canvas gives each assignment's maximum. */
 export function isPointsPossible(row: readonly string[]): boolean {
-  return row.some((cell) => /^\s*points possible\s*$/i.test(cell));
+  return row.some((cell) => /^\s*points\spossible\s*$/i.test(cell));
 }
 
 /** Parses CSV in any usual encoding, delimiter and mix of line ends. Throws a UsageError if a row could be misread. */
