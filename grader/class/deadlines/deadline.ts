@@ -72,14 +72,17 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
   });
   const attempts = countedAttempts(timed, own.latePenalty);
   const isLate = timed.some(({ timing }) => timing?.secondsLate);
+  const extensionHolds = [
+    ...unreadCells.map((cell) =>
+      isExtensionColumn(cell) ? holds.unreadableExtension(cell) : holds.possibleExtension(cell),
+    ),
+    ...context.unclearExtensions.filter(mayMatter).map(holds.unclearExtension),
+    ...(isTimeRelevant ? context.earlyExtensions.map(holds.earlyExtension) : []),
+    ...context.droppedExtensions.filter(mayMatter).map(holds.droppedExtension),
+  ];
   const doubts = [
     ...(entrant.holds ?? []),
-    ...(isLate
-      ? unreadCells.map((cell) => (isExtensionColumn(cell) ? holds.unreadableExtension : holds.possibleExtension)(cell))
-      : []),
-    ...(isLate ? context.unclearExtensions.filter(mayMatter).map(holds.unclearExtension) : []),
-    ...(isLate && isTimeRelevant ? context.earlyExtensions.map(holds.earlyExtension) : []),
-    ...(isLate ? context.droppedExtensions.filter(mayMatter).map(holds.droppedExtension) : []),
+    ...(isLate ? extensionHolds : []),
     // These attempts are not graded, so it is unknown whether they matter.
     ...timed.flatMap((attempt) => (attempts.includes(attempt) ? [] : (attempt.hold ?? []))),
   ];
@@ -159,10 +162,10 @@ function untimedHold(
   if (unclearTime) return holds.unclearTime(unclearTime);
   if (time !== null) return holds.unreadableTime(time);
   if (!isLate && isFromCanvas(entrant)) return undefined;
-  if (expectsTime) return isLate ? holds.lateWithoutTime() : holds.missingTime();
-  const date = unreadCells.find(({ text }) => looksLikeDate(text));
+  const date = !expectsTime && unreadCells.find(({ text }) => looksLikeDate(text));
   if (date) return holds.possibleTime(date);
-  return isLate ? holds.lateWithoutTime() : holds.noTimes();
+  if (isLate) return holds.lateWithoutTime();
+  return expectsTime ? holds.missingTime() : holds.noTimes();
 }
 
 function describeOwnDeadline(own: Deadline, deadline: Deadline): readonly string[] {

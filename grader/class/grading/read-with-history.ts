@@ -5,7 +5,7 @@ import { isSameEntry, listTimedCode, withCorrections, withEarlierCode } from '..
 import { sum } from '../../support/sum.ts';
 import { fingerprintResult, fingerprintTaskFiles } from '../storage/fingerprint.ts';
 import { hasSameAuthors, type StoredSubmission, type TimedCode } from '../storage/stored.ts';
-import type { Attempt } from '../uploads/attempt.ts';
+import { allAttemptsOf, type Attempt } from '../uploads/attempt.ts';
 import { isFromCanvas, type Entrant } from '../uploads/download.ts';
 import { findCopies, isWritten, type Findings, type SearchScope } from '../uploads/find-copies.ts';
 import { assembleSubmission, type Submission } from '../uploads/read-submission.ts';
@@ -39,8 +39,7 @@ export async function readWithHistory(
 ): Promise<TimedSubmission> {
   const { lateWork } = entrant;
   const found = new Map<Attempt, Findings>();
-  for (const attempt of [...entrant.attempts, ...(lateWork?.leftOut ?? [])])
-    found.set(attempt, await findCopies(attempt, scope));
+  for (const attempt of allAttemptsOf(entrant)) found.set(attempt, await findCopies(attempt, scope));
   const copies = [...found.values()].flatMap((findings) => findings.copies);
   const handedIn = { attempts: [...found.keys()], copies, isFromCanvas: isFromCanvas(entrant) };
 

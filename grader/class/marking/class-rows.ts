@@ -35,10 +35,9 @@ export function classRows(
 ): readonly ClassRow[] {
   const displaced = findDisplacedMarks(manualMarks, members, ids);
   const rowOf = (label: string, facts: Pick<StudentFacts, 'member' | 'submission' | 'holds'>): ClassRow => {
-    const { member } = facts;
+    const { member, submission } = facts;
     const manual = findManualMark(manualMarks, members, member, member ? member.submission : label);
     const totalChange = manual && totalChangeOf(manual);
-    const { submission } = facts;
     const names = [
       label,
       ...(member ? identifiersOf(member) : []),
@@ -48,7 +47,7 @@ export function classRows(
     return {
       label,
       member,
-      isPending: facts.submission === 'pending' && !manual,
+      isPending: submission === 'pending' && !manual,
       decision: decide({
         ...facts,
         holds: [...(facts.holds ?? []), ...doubts],
@@ -78,6 +77,11 @@ export function classRows(
     ...rows.filter(({ decision }) => decision.kind !== 'marked').sort((a, b) => compareTexts(a.label, b.label)),
     ...pendingIds.flatMap((id) => authorsOf(id).map((member) => rowOf(id, { member, submission: 'pending' }))),
   ];
+}
+
+/** Returns the rows of each graded submission's authors, by the submission's id. */
+export function rowsBySubmission(rows: readonly ClassRow[]): ReadonlyMap<string, readonly ClassRow[]> {
+  return groupBy(rows, ({ submission }) => [submission?.id ?? '']);
 }
 
 /** Of the authors of one submission, returns those with a mark set by hand, unless all have the same mark and reason. */

@@ -1,6 +1,6 @@
 import { shortId } from '../../workbook/task-id.ts';
 import type { Warning } from '../roster/assign.ts';
-import { describeRow, findPersonalMarks, type ClassRow } from './class-rows.ts';
+import { describeRow, findPersonalMarks, rowsBySubmission, type ClassRow } from './class-rows.ts';
 import { describeGrader } from '../storage/grader-version.ts';
 import { groupBy } from '../../support/group-by.ts';
 import type { Hold } from './holds.ts';
@@ -115,7 +115,7 @@ function checkManualMarks(
 
 /** Names the marks that no report shows. */
 function checkSharedReports(rows: readonly ClassRow[]): readonly Warning[] {
-  return [...groupBy(rows, ({ submission }) => (submission ? [submission.id] : []))].flatMap(([submission, authors]) =>
+  return [...rowsBySubmission(rows)].flatMap(([submission, authors]) =>
     findPersonalMarks(authors).map((row) => ({
       submission,
       text: `The team shares one report, so it leaves out the mark and reason of ${describeRow(row)}. Send the reason yourself.`,

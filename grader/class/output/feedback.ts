@@ -9,10 +9,9 @@ import { renderFeedback, type Addressee, type PageFormat } from '../../report/ht
 import type { Task } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { ClassResults } from '../marking/class-results.ts';
-import { findPersonalMarks, type ClassRow } from '../marking/class-rows.ts';
+import { findPersonalMarks, rowsBySubmission, type ClassRow } from '../marking/class-rows.ts';
 import { formatLateness } from '../deadlines/deadline.ts';
 import type { MarkedDecision } from '../marking/decision.ts';
-import { groupBy } from '../../support/group-by.ts';
 import { formatManualMark } from '../marking/manual-marks.ts';
 import { roundPoints } from '../marking/marks.ts';
 import { putFile } from '../storage/put-file.ts';
@@ -39,7 +38,7 @@ export async function writeFeedback(
   requestedFormats: readonly Format[],
 ): Promise<void> {
   const { submissions, countedTasks } = results;
-  const rows = rowsBySubmission(results);
+  const rows = rowsBySubmission(results.rows);
   const uploads = feedbackUploads(results);
   const chunks: Uint8Array[] = [];
   const zip = new Zip((error, chunk) => {
@@ -78,13 +77,9 @@ async function listReportNames(out: string): Promise<ReadonlySet<string>> {
   return new Set((await glob('students/*/*', { cwd: out })).map((path) => basename(path)));
 }
 
-function rowsBySubmission({ rows }: ClassResults): ReadonlyMap<string, readonly ClassRow[]> {
-  return groupBy(rows, ({ submission }) => [submission?.id ?? '']);
-}
-
 /** Returns the names of the reports to upload, by submission. A held or unidentified submission gets none. */
 export function feedbackUploads(results: ClassResults): ReadonlyMap<string, string> {
-  const rows = rowsBySubmission(results);
+  const rows = rowsBySubmission(results.rows);
   const isDecided = ({ member, decision }: ClassRow): boolean =>
     decision.kind !== 'held' && (member !== undefined || !results.settings.roster);
   return new Map(

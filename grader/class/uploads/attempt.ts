@@ -59,3 +59,8 @@ export interface Uploads {
   /** The files that the instructor has chosen to grade. */
   readonly choices?: readonly FileChoice[];
 }
+
+/** Returns the attempts that count, followed by those that are left out for being late. */
+export function allAttemptsOf({ attempts, lateWork }: Uploads): readonly Attempt[] {
+  return [...attempts, ...(lateWork?.leftOut ?? [])];
+}

@@ -1,3 +1,4 @@
+import { sum } from '../../support/sum.ts';
 import { escapeWorkflowCommands } from './github.ts';
 import type { CardTest, ReportCard } from './report-card.ts';
 import { shrinkToFit, truncateText } from './truncate.ts';
@@ -42,11 +43,10 @@ export function githubClassroom(card: ReportCard): string {
 
 /** Whether the total is that of the tests, which it isn't after a penalty. */
 function addsUp({ tests, points, maxPoints }: ReportCard): boolean {
-  const sum = (field: 'points' | 'maxPoints'): number => tests.reduce((total, test) => total + test[field], 0);
   return (
     maxPoints > 0 &&
-    sum('points') === points &&
-    sum('maxPoints') === maxPoints &&
+    sum(tests.map((test) => test.points)) === points &&
+    sum(tests.map((test) => test.maxPoints)) === maxPoints &&
     tests.every((test) => Number.isInteger(test.maxPoints) && [0, test.maxPoints].includes(test.points))
   );
 }

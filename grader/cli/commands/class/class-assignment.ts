@@ -12,6 +12,7 @@ import { createSearchScope, readSubmission } from '../../../class/uploads/read-s
 import { readSettings, type ClassSettings } from '../../../class/storage/settings.ts';
 import { fingerprintTaskFiles } from '../../../class/storage/fingerprint.ts';
 import { compareDownloads, type NextSubmission } from '../../../class/storage/replaced-download.ts';
+import { allAttemptsOf } from '../../../class/uploads/attempt.ts';
 import { findCopies } from '../../../class/uploads/find-copies.ts';
 import type { Task } from '../../../results/model.ts';
 import { readAllStored, readStored } from '../../../class/storage/stored.ts';
@@ -86,7 +87,7 @@ export function toNextSubmissions(tasks: readonly Task[], entrants: readonly Ent
   return entrants.map((entrant) => ({
     ...entrant,
     readHandIn: async () => {
-      const attempts = [...entrant.attempts, ...(entrant.lateWork?.leftOut ?? [])];
+      const attempts = allAttemptsOf(entrant);
       return {
         // A time that the instructor has entered may be a correction.
         times: attempts.flatMap(({ timing, isTimeEntered }) => (timing && !isTimeEntered ? timing.submitted : [])),

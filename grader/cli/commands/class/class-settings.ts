@@ -16,6 +16,7 @@ import {
 } from '../../../class/roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
 import { parseShard, type Shard } from '../../../class/grading/shard.ts';
+import { allAttemptsOf } from '../../../class/uploads/attempt.ts';
 import type { Entrant } from '../../../class/uploads/download.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError, withContext } from '../../../support/usage-error.ts';
@@ -131,8 +132,7 @@ export function requireKnownZone(
 ): void {
   if (stored || zone !== undefined || due === undefined || due === NONE || parseTime(due).zone !== null) return;
   if (!/^(?:Etc\/)?(?:UTC|GMT)$/.test(machineZone())) return;
-  const attempts = entrants.flatMap((one) => [...one.attempts, ...(one.lateWork?.leftOut ?? [])]);
-  if (attempts.some(({ time }) => tryParseTime(time ?? '', 'UTC')?.zone))
+  if (entrants.flatMap(allAttemptsOf).some(({ time }) => tryParseTime(time ?? '', 'UTC')?.zone))
     throw new UsageError(
       escapeText(
         `--due has no time zone, and this machine's is UTC. Name your class's zone, as in --due "${due} Europe/Berlin" or --due "${due} UTC".`,
