@@ -1,7 +1,7 @@
 import { isSameTime, PUNCTUAL } from '../deadlines/timed-code.ts';
 import { timingOf } from '../marking/marks.ts';
 import { parseSystemNames } from '../roster/system-names.ts';
-import { hasSameAuthors, type StoredSubmission } from './stored.ts';
+import { hasSameAuthors, readAllStored, type StoredSubmission } from './stored.ts';
 
 /*
  * A download of the same assignment has most submissions unchanged. In that of another one, most were handed in again,
@@ -57,22 +57,23 @@ export interface NextSubmission extends Pick<StoredSubmission, 'id' | 'name'> {
 /** Reading a whole workbook takes time, so only this many submissions are compared. */
 const SAMPLE_MAX = 21;
 
-/** Says what became of each of a sample of the `earlier` submissions. A missing one counts as handed in again. */
+/** Says what became of a sample of the submissions graded in `folder`. A missing one counts as handed in again. */
 export async function compareDownloads(
-  earlier: readonly StoredSubmission[],
+  folder: string,
+  gradedIds: readonly string[],
   next: readonly NextSubmission[],
   assigned: readonly string[],
 ): Promise<readonly HandInChange[]> {
   const changes: HandInChange[] = [];
   let newcomers: readonly HandIn[] | undefined;
-  for (const stored of earlier.slice(0, SAMPLE_MAX)) {
+  for (const stored of await readAllStored(folder, gradedIds.slice(0, SAMPLE_MAX))) {
     const before = handInOf(stored);
     const same = next.find(({ id }) => id === stored.id) ?? next.find((one) => hasSameAuthors(one, stored));
     if (same) {
       changes.push(compareHandIns(before, await same.readHandIn(), assigned));
       continue;
     }
-    newcomers ??= await readNewcomers(earlier, next);
+    newcomers ??= await readNewcomers(gradedIds, next);
     const isRenamed = newcomers.some((one) => compareHandIns(before, one, assigned) === 'unchanged');
     changes.push(isRenamed ? 'unchanged' : 'handed in again');
   }
@@ -80,10 +81,10 @@ export async function compareDownloads(
 }
 
 async function readNewcomers(
-  earlier: readonly StoredSubmission[],
+  gradedIds: readonly string[],
   next: readonly NextSubmission[],
 ): Promise<readonly HandIn[]> {
-  const ids = new Set(earlier.map(({ id }) => id));
+  const ids = new Set(gradedIds);
   const newcomers = next.filter(({ id }) => !ids.has(id)).slice(0, SAMPLE_MAX);
   return Array.fromAsync(newcomers, ({ readHandIn }) => readHandIn());
 }

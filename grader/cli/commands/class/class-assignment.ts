@@ -15,7 +15,7 @@ import { compareDownloads, type NextSubmission } from '../../../class/storage/re
 import { allAttemptsOf } from '../../../class/uploads/attempt.ts';
 import { findCopies } from '../../../class/uploads/find-copies.ts';
 import type { Task } from '../../../results/model.ts';
-import { readAllStored, readStored } from '../../../class/storage/stored.ts';
+import { readStored } from '../../../class/storage/stored.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { shortId } from '../../../workbook/task-id.ts';
@@ -48,14 +48,13 @@ export async function requireSameAssignment(
   const folder = resolve(session.cwd, folderArgument);
   const earlier = await readSettings(folder);
   if (!earlier) return;
-  const graded = (await readAllStored(folder, earlier.submissions)).filter((one) => attemptedIn(one).length > 0);
+  const graded = await readGradedTasks(folder, earlier);
+  const gradedIds = earlier.submissions.filter((_, i) => graded[i]?.length);
   // If the earlier run graded nothing, such as after a mistyped --tasks, it has no marks to protect.
-  if (graded.length === 0) return;
+  if (gradedIds.length === 0) return;
   const { tasks } = await session.loadTasks();
-  const before = hasTaskSelection(earlier, tasks)
-    ? earlier
-    : { ...earlier, tasks: commonTasks(graded.map(attemptedIn)) };
-  const changes = await compareDownloads(graded, submissions, before.tasks);
+  const before = hasTaskSelection(earlier, tasks) ? earlier : { ...earlier, tasks: commonTasks(graded) };
+  const changes = await compareDownloads(folder, gradedIds, submissions, before.tasks);
   const changed = changes.filter((change) => change !== 'unchanged');
   const movedOn = changes.filter((change) => change === 'other tasks changed');
   // Not everybody does the next assignment, and a repository that is fetched again has no other sign.

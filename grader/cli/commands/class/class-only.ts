@@ -7,7 +7,7 @@ import {
   findOthersDisplaced,
   withEarlierFingerprints,
 } from '../../../class/grading/partial-regrade.ts';
-import { planClass, type ClassPlan } from '../../../class/grading/plan-class.ts';
+import type { ClassPlan } from '../../../class/grading/plan-class.ts';
 import { selectShard } from '../../../class/grading/shard.ts';
 import { suggestNames } from '../../../class/grading/suggest-names.ts';
 import type { ClassSettings } from '../../../class/storage/settings.ts';
@@ -29,7 +29,8 @@ interface Selection {
 export function selectSubmissions(
   args: ClassArguments,
   download: Download,
-  { tasks, roster, shard }: Pick<ClassSettings, 'tasks' | 'roster' | 'shard'>,
+  shard: ClassSettings['shard'],
+  matchToRoster: () => ClassPlan,
 ): Selection {
   const inShard = selectShard(shard, download.entrants).map(({ id }) => id);
   if (args.only === undefined && args.acceptTime)
@@ -37,7 +38,7 @@ export function selectSubmissions(
   if (args.only === undefined) return { only: null, selectedIds: inShard, isTeam: false };
   if (Array.isArray(args.only))
     throw new UsageError('--only can be given only once. Run the command for each student.');
-  const plan = planClass(download, { tasks, roster });
+  const plan = matchToRoster();
   const named = findSubmissions(download, plan, args.only);
   // A team shares its deadline, but a member may have a mark or an appeal of their own.
   const setsDeadline = (args.due ?? args.latePenalty) !== undefined && args.settings === undefined;

@@ -7,7 +7,7 @@ import { readDownload, type Download, type Entrant } from '../../../class/upload
 import { readMergeBase } from '../../../class/storage/merge-base.ts';
 import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignment.ts';
 import { findRescaledTask, hasOtherResults } from '../../../class/grading/partial-regrade.ts';
-import { planClass, createRosterMatchScorer } from '../../../class/grading/plan-class.ts';
+import { planClass, createRosterMatchScorer, type ClassPlan } from '../../../class/grading/plan-class.ts';
 import { readSettings, formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
 import { listStoredIds, readAllStored } from '../../../class/storage/stored.ts';
 import type { Task } from '../../../results/model.ts';
@@ -80,11 +80,11 @@ export async function makePlan(
   const roster = await resolveRoster(session.cwd, args, stored);
   const download = await requireSubmissions(folder, args.folder, tasks, roster);
 
-  const { only, selectedIds, isTeam } = selectSubmissions(args, download, { tasks: chosen, roster, shard });
+  let matched: ClassPlan | undefined;
+  const matchToRoster = (): ClassPlan => (matched ??= planClass(download, { tasks: chosen, roster }));
+  const { only, selectedIds, isTeam } = selectSubmissions(args, download, shard, matchToRoster);
   const source = args.settings === undefined ? out : resolve(session.cwd, args.settings);
-  const storedDeadline =
-    stored?.deadline &&
-    (await followAuthors(stored.deadline, source, planClass(download, { tasks: chosen, roster }).entrants));
+  const storedDeadline = stored?.deadline && (await followAuthors(stored.deadline, source, matchToRoster));
   const deadline =
     only && storedDeadline
       ? resolveIndividualDeadline(args, storedDeadline, only, isTeam)
@@ -161,10 +161,11 @@ export async function makePlan(
 }
 
 /** Keeps a submission's extension and penalty if it gets another id, as each resubmission does in Gradescope. */
-async function followAuthors(deadline: Deadline, folder: string, entrants: readonly Entrant[]): Promise<Deadline> {
+async function followAuthors(deadline: Deadline, folder: string, matchToRoster: () => ClassPlan): Promise<Deadline> {
   const ids = [...deadline.extensions, ...(deadline.penalties ?? [])].map(({ submission }) => submission);
+  if (ids.length === 0) return deadline;
   const results = await readAllStored(folder, ids);
-  return followRenames(deadline, entrants, new Map(results.map(({ id, name }) => [id, name])));
+  return followRenames(deadline, matchToRoster().entrants, new Map(results.map(({ id, name }) => [id, name])));
 }
 
 /** Without `--tasks`, the stored tasks apply. If those were all tasks, a rerun of the whole class includes new ones. */
