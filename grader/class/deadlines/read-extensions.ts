@@ -44,7 +44,7 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
   const datesOf = ({ extensions, droppedExtensions, unreadCells }: Person): PersonalDates => ({
     extensions: extensions.flatMap((cell) => dueOf(cell) ?? []),
     unclearExtensions: extensions.filter(isUnclear),
-    // A column of due dates has earlier ones whenever --due gives the class more time than the course system does.
+    // Early dates in a column of due dates are normal if --due is later than the course system's deadline.
     earlyExtensions: extensions.filter((cell) => isEarly(cell) && isExtensionColumn(cell)),
     droppedExtensions,
     unreadCells: [...extensions.filter(isUnreadable), ...unreadCells],

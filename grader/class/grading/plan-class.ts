@@ -24,11 +24,11 @@ export interface ClassPlan extends Pick<
   /** The students or teams that submitted work, each with the attempts that count. */
   readonly entrants: readonly Entrant[];
   /** Moodle may give each member a copy of the team's files. By submission, this lists all those of its team. */
-  readonly teams?: ReadonlyMap<string, readonly string[]>;
+  readonly teamSubmissions?: ReadonlyMap<string, readonly string[]>;
 }
 
 /** A download whose submissions have been matched to the roster, if there is one. */
-interface MatchedClass extends Download, Pick<ClassPlan, 'members' | 'warnings' | 'teams'> {
+interface MatchedClass extends Download, Pick<ClassPlan, 'members' | 'warnings' | 'teamSubmissions'> {
   /** The dates of each submission's authors, by its id. */
   readonly dates?: ReadonlyMap<string, readonly PersonalDates[]>;
 }
@@ -131,7 +131,9 @@ function matchRoster(
   const submissionsOf = (team: readonly Person[]): readonly string[] =>
     team.flatMap((one) => submissionOf.get(one) ?? []);
   return {
-    teams: new Map([...assignment.teammates].map(([id, team]) => [id, [...new Set([id, ...submissionsOf(team)])]])),
+    teamSubmissions: new Map(
+      [...assignment.teammates].map(([id, team]) => [id, [...new Set([id, ...submissionsOf(team)])]]),
+    ),
     entrants: download.entrants.map((entrant) => withAuthors(entrant, authorsOf(entrant.id), deadline?.zone)),
     dates: new Map(
       download.entrants.map(({ id }) => [id, [...authorsOf(id), ...(assignment.teammates.get(id) ?? [])].map(datesOf)]),

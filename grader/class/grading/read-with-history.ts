@@ -29,7 +29,7 @@ interface Context {
   readonly options: SuiteOptions;
   /** Earlier results, by precedence. Those of other authors are ignored. */
   readonly history: readonly StoredSubmission[];
-  /** Forgets which code the download's times came with before. */
+  /** From `--accept-time`: ignores the code that earlier runs recorded for the current submission times. */
   readonly acceptsTime: boolean;
 }
 

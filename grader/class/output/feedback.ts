@@ -72,7 +72,7 @@ export async function writeFeedback(
   await removeOtherReports(out, new Set(submissions.map(({ id }) => id)));
 }
 
-/** A format that any student got before is written for all, including those whose mark was held then. */
+/** Returns the file names in all students' folders. A held student has no file that shows an earlier `--format`. */
 async function listReportNames(out: string): Promise<ReadonlySet<string>> {
   return new Set((await glob('students/*/*', { cwd: out })).map((path) => basename(path)));
 }

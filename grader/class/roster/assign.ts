@@ -79,9 +79,9 @@ export function assignSubmissions(
     const sections = groupBy(claimed, ([{ section }]) => [section]);
     if (kind === 'conflict' || sender.team !== undefined || sections.size < 2) continue;
     // Sections that number their teams separately have a whole team of that name each.
-    const withTeam = [...sections].flatMap(([section, members]) => (members.length > 1 ? section : []));
-    if (withTeam.length > 1)
-      for (const [person] of claimed) teamDoubts.set(person, holds.teamAcrossSections(submission, withTeam));
+    const sectionsWithTeam = [...sections].flatMap(([section, members]) => (members.length > 1 ? section : []));
+    if (sectionsWithTeam.length > 1)
+      for (const [person] of claimed) teamDoubts.set(person, holds.teamAcrossSections(submission, sectionsWithTeam));
     else
       warnings.push({
         submission,

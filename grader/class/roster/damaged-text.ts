@@ -7,9 +7,9 @@ import { UsageError } from '../../support/usage-error.ts';
 /** No name has a control character, or the character that stands for an invalid byte. */
 const INVALID = /\uFFFD|[^\P{Cc}\t\n\v]/u;
 /** The characters that follow the first one when a letter's UTF-8 is taken for Windows-1252. */
-const TAIL = '[\x80-\xBF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]';
+const CONTINUATION = '[\x80-\xBF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]';
 /** Such as `Ã¼` for `ü`. Leaves out the pairs that real names have, as in `MATÚŠ`. */
-const GARBLED = new RegExp(`[Â-ÈÌÎ-Ñ×-Ù]${TAIL}|[à-ï]${TAIL}{2}|ð${TAIL}{3}`, 'g');
+const GARBLED = new RegExp(`[Â-ÈÌÎ-Ñ×-Ù]${CONTINUATION}|[à-ï]${CONTINUATION}{2}|ð${CONTINUATION}{3}`, 'g');
 const SHOWN_MAX = 60;
 
 interface Cell {
@@ -17,18 +17,18 @@ interface Cell {
   readonly text: string;
 }
 
-/** Throws a UsageError that names the damaged row, where `rows[0]` is row 1. Damage in `freeColumns` alone is harmless. */
-export function refuseDamagedText(rows: readonly (readonly string[])[], freeColumns: ReadonlySet<number>): void {
+/** Throws a UsageError that names the damaged row, where `rows[0]` is row 1. Damage in `ignoredColumns` alone is harmless. */
+export function refuseDamagedText(rows: readonly (readonly string[])[], ignoredColumns: ReadonlySet<number>): void {
   const findCell = (fits: (text: string, column: number) => boolean): Cell | undefined => {
     const at = rows.findIndex((row) => row.some(fits));
     const text = rows[at]?.find(fits);
     return text === undefined ? undefined : { row: at + 1, text };
   };
-  const garbled = findCell((text, column) => !freeColumns.has(column) && text.search(GARBLED) >= 0);
+  const garbled = findCell((text, column) => !ignoredColumns.has(column) && text.search(GARBLED) >= 0);
   // One stray byte makes a whole UTF-8 file look like Windows-1252, so the garbled cells are not the ones to correct.
   const damaged = garbled
     ? (findCell((text) => /\P{ASCII}/u.test(text.replaceAll(GARBLED, ''))) ?? garbled)
-    : findCell((text, column) => !freeColumns.has(column) && INVALID.test(text));
+    : findCell((text, column) => !ignoredColumns.has(column) && INVALID.test(text));
   if (!damaged) return;
   const shown = escapeText(truncateText(damaged.text, SHOWN_MAX));
   const fault =

@@ -57,7 +57,7 @@ export const PARTICIPANT = /^(?:Participante?|Teilnehmer\S*?) ?(?<number>\d+)$/i
 export const CANVAS_ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
 const DELIMITERS = [',', ';', '\t', '|'];
 const TITLE_ROWS_MAX = 20;
-const HEADER_END_MAX = 500_000;
+const HEADER_SEARCH_LENGTH = 500_000;
 export const ROSTER_BYTES_MAX = 32 * 1024 ** 2;
 const ROWS_MAX = 20_000;
 const COLUMNS_MAX = 2_000;
@@ -146,7 +146,7 @@ function tooLarge(limit: string): UsageError {
 /** Finds the first row with a known heading, and its delimiter. Skips title lines such as `Name:,Week 3`. */
 function findHeader(text: string): { readonly delimiter: string; readonly at: number } {
   // With a wrong delimiter, one quoted cell can run to the end of the text.
-  const start = text.slice(0, HEADER_END_MAX);
+  const start = text.slice(0, HEADER_SEARCH_LENGTH);
   const [best] = DELIMITERS.flatMap((delimiter) =>
     parseRows(start, delimiter, TITLE_ROWS_MAX).data.map((row, at) => ({ delimiter, at, row })),
   )

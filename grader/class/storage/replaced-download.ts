@@ -25,7 +25,7 @@ export function handInOf(stored: StoredSubmission): HandIn {
   return { times: time === undefined ? [] : [time], uploads, ...(taskFiles && { taskFiles }) };
 }
 
-/** `assigned` are the ids of the tasks that `earlier` was graded for. A change to their code alone is no sign. */
+/** `assigned` are the ids of the tasks that `earlier` was graded for. Changes to their code are ignored. */
 function compareHandIns(earlier: HandIn, next: HandIn, assigned: readonly string[]): HandInChange {
   const { taskFiles: before } = earlier;
   const hasOtherWork = Object.entries(next.taskFiles ?? {}).some(
@@ -44,7 +44,7 @@ function systemNumbersOf({ uploads }: HandIn): readonly string[] {
   );
 }
 
-/** An empty list contradicts nothing. */
+/** Whether the lists share a value. An empty list means that the values are unknown, and counts as a match. */
 function overlaps(a: readonly string[], b: readonly string[], isSame: (a: string, b: string) => boolean): boolean {
   return a.length === 0 || b.length === 0 || a.some((one) => b.some((other) => isSame(one, other)));
 }

@@ -22,7 +22,7 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts' |
   readonly gradedBy?: GraderVersion;
   /** The course system has marked one of its attempts as late, and it is unknown by how much. */
   readonly isMarkedLate?: boolean;
-  /** It is late, and the roster's one time is all that dates several of its files. */
+  /** The submission is late and has several files, but the roster has only the time of the last change. */
   readonly hasSharedTime?: true;
   /** The result was first stored in version 1, which has no hold for a file without a time of its own. */
   readonly isTimeUnchecked?: true;

@@ -56,9 +56,9 @@ export async function requireSameAssignment(
   const before = hasTaskSelection(earlier, tasks) ? earlier : { ...earlier, tasks: commonTasks(graded) };
   const changes = await compareDownloads(folder, gradedIds, submissions, before.tasks);
   const changed = changes.filter((change) => change !== 'unchanged');
-  const movedOn = changes.filter((change) => change === 'other tasks changed');
-  // Not everybody does the next assignment, and a repository that is fetched again has no other sign.
-  const isReplaced = 2 * changed.length > changes.length || 3 * movedOn.length >= changes.length;
+  const withOtherWork = changes.filter((change) => change === 'other tasks changed');
+  // New work on other tasks needs only a third of the class, because not every student does the next assignment.
+  const isReplaced = 2 * changed.length > changes.length || 3 * withOtherWork.length >= changes.length;
   const dependsOnDownload = !hasTaskSelection(next, tasks) && hasAssignmentOnlySettings(earlier);
   if (!isReplaced && !dependsOnDownload && compareAssignments(earlier, next).length === 0) return;
   const after = hasTaskSelection(next, tasks) ? next : { ...next, tasks: commonTasks(await readAttempted()) };
@@ -69,8 +69,8 @@ export async function requireSameAssignment(
         `${folderArgument} has the results of another assignment: this run ${signs.join(', and ')}. Nothing was changed. Choose a new folder with --out for each assignment, and don't copy another's --settings. To correct the same assignment, keep one of its tasks, and change one thing per run.`,
       ),
     );
-  // One student's resubmission is no sign, even in a class of one.
-  if (isReplaced && !namesTasks && (changed.length > 1 || movedOn.length > 0)) {
+  // A single resubmission is accepted, even if it is most of a small class.
+  if (isReplaced && !namesTasks && (changed.length > 1 || withOtherWork.length > 0)) {
     const list = before.tasks.map(shortId).sort().join(',');
     throw new UsageError(
       escapeText(

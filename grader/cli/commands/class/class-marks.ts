@@ -15,7 +15,7 @@ interface MarkContext extends Pick<ClassSettings, 'roster' | 'members'> {
   /** The submissions for which the course system names several authors. */
   readonly sharedSubmissions?: readonly string[];
   /** The selected submissions are the copies that Moodle has made for the members of one team. */
-  readonly isOneTeam?: boolean;
+  readonly isTeam?: boolean;
   /** The points of the assigned tasks. */
   readonly total: number;
   /** Whether the run repeats a grading in another folder. */
@@ -46,11 +46,12 @@ export function resolveManualMarks(
     throw new UsageError(
       "A mark must be stored with the class's results. Give their folder as --out, without --settings.",
     );
-  const displaced = findDisplacedMarks(stored, context.members ?? [], context.submissions ?? context.selected);
-  const named = displaced.filter(({ name }) => name === only);
-  if (mark === NONE && named.length > 0) return stored.filter((one) => !named.includes(one));
+  const displaced = findDisplacedMarks(stored, context.members ?? [], context.submissions ?? context.selected).filter(
+    ({ name }) => name === only,
+  );
+  if (mark === NONE && displaced.length > 0) return stored.filter((one) => !displaced.includes(one));
   const students = findStudents(only, context);
-  const replaced = [...marksOf(students, stored), ...named];
+  const replaced = [...marksOf(students, stored), ...displaced];
   const others = stored.filter((one) => !replaced.includes(one));
   if (mark === NONE && replaced.length > 0) return others;
   if (students.length === 0)
@@ -74,7 +75,7 @@ function findStudents(argument: string, context: MarkContext): readonly Student[
         `${team} has several authors. To mark them all, use --only "${team}". To mark one, add a roster with --people.`,
       ),
     );
-  if (named.length === 0 && (context.selected.length <= 1 || context.isOneTeam)) return authorsOf(context);
+  if (named.length === 0 && (context.selected.length <= 1 || context.isTeam)) return authorsOf(context);
   throw new UsageError(
     escapeText(`--only \`${argument}\` fits several students or submissions. Use a login or an id.`),
   );

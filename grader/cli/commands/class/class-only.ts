@@ -45,7 +45,7 @@ export function selectSubmissions(
   const team =
     named.length === 0
       ? findTeamNamed(plan, args.only)
-      : setsDeadline && named.length === 1 && plan.teams?.get(named[0] ?? '');
+      : setsDeadline && named.length === 1 && plan.teamSubmissions?.get(named[0] ?? '');
   const only = team || named;
   const selectedIds = inShard.filter((id) => only.includes(id));
   // A student without a submission can still get a mark.
@@ -54,11 +54,11 @@ export function selectSubmissions(
   throw new UsageError(escapeText(`${args.folder} has no submission \`${args.only}\`.${advice}`));
 }
 
-function findTeamNamed({ members = [], teams }: ClassPlan, name: string): readonly string[] | undefined {
+function findTeamNamed({ members = [], teamSubmissions }: ClassPlan, name: string): readonly string[] | undefined {
   const member = members.find(
-    ({ group, submission }) => fileNameKey(group) === fileNameKey(name) && teams?.has(submission ?? ''),
+    ({ group, submission }) => fileNameKey(group) === fileNameKey(name) && teamSubmissions?.has(submission ?? ''),
   );
-  return teams?.get(member?.submission ?? '');
+  return teamSubmissions?.get(member?.submission ?? '');
 }
 
 /** Returns the ids of the submissions that `--only` names: by their own id, or else by a file or an author. */

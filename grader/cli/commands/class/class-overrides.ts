@@ -20,7 +20,7 @@ export function requireOverridesKept(
 }
 
 /** Throws a UsageError if `--due none` or `--people none` would remove extensions or penalties along with it. */
-export function requireExceptionsKept(
+export function requireExtensionsKept(
   folder: string,
   earlier: ClassSettings,
   { deadline, roster }: ClassSettings,

@@ -25,7 +25,7 @@ import { withTotals } from './class-mark-totals.ts';
 import { resolveManualMarks } from './class-marks.ts';
 import type { ClassArguments } from './class-options.ts';
 import { resolveOutputFolder, requireSettings } from './class-output.ts';
-import { requireExceptionsKept, requireOverridesKept } from './class-overrides.ts';
+import { requireExtensionsKept, requireOverridesKept } from './class-overrides.ts';
 import {
   requireKnownZone,
   requireRosterUnchanged,
@@ -101,14 +101,14 @@ export async function makePlan(
           assigned: chosen,
           entrants: planClass(download, rules).entrants.filter(({ id }) => only?.includes(id)),
         });
-  const { entrants, teams: _, ...plan } = planClass(download, { ...rules, choices });
+  const { entrants, teamSubmissions: _, ...plan } = planClass(download, { ...rules, choices });
   requireKnownZone(args, storedDeadline, entrants);
   const isCopy = args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
   const resolvedMarks = resolveManualMarks(args, stored?.manualMarks ?? [], {
     ...plan,
     roster,
     selected: selectedIds,
-    isOneTeam: isTeam,
+    isTeam,
     sharedSubmissions: entrants.flatMap(({ id, senders }) => (senders.length > 1 ? id : [])),
     total: assignedPoints(rules, tasks),
     isAppeal: isCopy,
@@ -131,6 +131,7 @@ export async function makePlan(
     ...(marks.length > 0 && { manualMarks: marks }),
     ...plan,
   };
+  const isAppeal = isCopy && only !== null;
   const requireSameAs = (results: string): Promise<void> =>
     requireSameAssignment(session, results, {
       settings,
@@ -140,7 +141,6 @@ export async function makePlan(
       namesTasks: args.tasks !== undefined || isAppeal,
     });
   // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
-  const isAppeal = isCopy && only !== null;
   if (!isAppeal && earlier) await requireSameDownload(session, args, earlier, download.entrants);
   if (!isAppeal) await requireSameAs(args.out);
   if (args.settings !== undefined && copied && [copied, settings].some(hasAssignmentOnlySettings))
@@ -148,7 +148,7 @@ export async function makePlan(
   // An appeal repeats the stored grading, and a mark set by hand doesn't depend on the roster's dates.
   if (args.people === undefined && !isAppeal && args.mark === undefined)
     await requireRosterUnchanged(session.cwd, settings);
-  if (!isCopy && earlier) requireExceptionsKept(args.out, earlier, settings);
+  if (!isCopy && earlier) requireExtensionsKept(args.out, earlier, settings);
   if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings, await readMergeBase(out));
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
   if (isConfined) await requireSamePoints(out, earlier, tasks);
