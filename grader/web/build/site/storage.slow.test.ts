@@ -382,6 +382,19 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     await expect.poll(() => editorText(editor)).toBe('// older');
   });
 
+  test('a file in Windows-1252 is imported, and its first unreadable line is named', async () => {
+    const page = await open('one/work/');
+    await importFile(page, 'commitment.ts', Buffer.from(`${CODE}\r\n// größer\r\n`, 'latin1'));
+    await page.getByText("commitment.ts has characters that can't be read as UTF-8, first in line 2.").waitFor();
+    expect((await download(page)).files[FILE]).toContain(CODE);
+
+    await importFile(page, 'commitment.ts', strToU8(`${CODE}\n// größer\n`));
+    await click(page, 'Replace 1 file');
+    await page.getByText('Imported 1 file.').waitFor();
+    expect(await page.getByText('UTF-8').count()).toBe(0);
+    expect((await download(page)).files[FILE]).toContain('größer');
+  });
+
   test('points, step marks and the result follow the code through imports and a restore', async () => {
     const editor = await open(`one/${PAGE}`);
     await write(editor, '// mine');

@@ -6,6 +6,7 @@ import type { Book } from '../../book.ts';
 import { readImport, type Import } from '../transfer/read-import.ts';
 import { findReplacements } from '../transfer/replacements.ts';
 import { RECORD_NAMES, type RecordName } from '../../../../study/records.ts';
+import type { TaskFile } from '../work.ts';
 import type { Workspace } from '../workspace-types.ts';
 import { confirmReplacements } from './import-confirmation.ts';
 import { messageOf } from '../../../../support/message-of.ts';
@@ -109,6 +110,16 @@ function describeImport({ work: { files, versions, records }, skipped }: Import,
   return [
     html('p', {}, html('strong', {}, parts.length > 0 ? `Imported ${formatList(parts)}.` : 'Nothing was imported.')),
     ...(imported.length > 0 ? [html('ul', {}, imported)] : []),
+    ...files.flatMap(describeUnreadableText),
     ...reasons,
   ];
+}
+
+/** Decoding replaces each byte that isn't UTF-8 with U+FFFD. */
+function describeUnreadableText({ file, text }: TaskFile): readonly Node[] {
+  const line = text.split('\n').findIndex((one) => one.includes('\uFFFD')) + 1;
+  if (line === 0) return [];
+  const problem = `${file} has characters that can't be read as UTF-8, first in line ${line}.`;
+  const remedy = ' They appear as \uFFFD. Retype them, or save your file as UTF-8 and import it again.';
+  return [html('p', {}, [html('strong', {}, problem), remedy])];
 }
