@@ -10,6 +10,7 @@ import { renderReport } from './html/page.ts';
 import { plain } from './terminal/paint.ts';
 import { screenLines } from './terminal/screen-lines.ts';
 import { taskLines } from './terminal/task-lines.ts';
+import { FAULT_LEAD } from './views/fault-wording.ts';
 import { nextView } from './views/next-view.ts';
 import { standingOfResult } from './views/standing.ts';
 import { taskView } from './views/view.ts';
@@ -57,7 +58,7 @@ describe.for<[string, Place | undefined, marked: number[], opened: number[]]>([
     for (const text of await reportsOf(result)) {
       expect(text).toContain('statement22;');
       expect([...new Set(markedIn(text))]).toEqual(marked);
-      expect(text.includes('It goes wrong in first')).toBe(place !== undefined && place.kind !== 'function');
+      expect(text.includes(`${FAULT_LEAD} in first`)).toBe(place !== undefined && place.kind !== 'function');
     }
   });
 
@@ -75,7 +76,7 @@ test.for<[string, Place]>([
 ])('a call that %s is only where the failure shows', async ([, place]) => {
   for (const text of await reportsOf(resultWith({ path: { ...path, chain }, place }))) {
     expect(text).toContain('The failure shows in first');
-    expect(text).not.toContain('goes wrong');
+    expect(text).not.toContain(FAULT_LEAD);
     expect(markedIn(text)).toEqual([]);
   }
 });
@@ -108,7 +109,7 @@ describe('a trap that fails as the simple version does', () => {
 
   test('is called planned, and lists its call without the answer', () => {
     expect(screenOf(planned)).toMatch(/is planned[^]*Why\?[^]*In first[^]*statement22;/);
-    expect(screenOf(planned)).not.toMatch(/goes wrong|it forgets|> 22/);
+    for (const text of [FAULT_LEAD, 'it forgets', '> 22']) expect(screenOf(planned)).not.toContain(text);
     expect(standingOfResult(planned).state).toBe('planned');
   });
 
@@ -124,4 +125,11 @@ describe('a trap that fails as the simple version does', () => {
     const typeSlips = [{ line: 22, message: 'No such field.', hasRun: true }];
     expect(screenOf({ ...planned, typeSlips })).toMatch(/Why\?[^]*\n {2}! TypeScript says at .*:22: No such field\.\n/);
   });
+});
+
+test('the page tells a screen reader what the mark of the faulty event means', async () => {
+  const keyEvents = [1, 2].map((number) => ({ number, at: number, nodes: ['S1'], text: 'S1 votes.', more: [] }));
+  const tasks = [resultWith({ keyEvents, faultyEvent: 2 })];
+  const page = await renderReport('html', { tasks }, emptyWorkbook, root);
+  expect(page.match(/data-mark="[^"]*">#\d/g)).toEqual([`data-mark="${FAULT_LEAD} here: ">#2`]);
 });

@@ -19,6 +19,7 @@ import { fillGradebook } from './gradebook.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { groupHolds, groupWarnings } from '../marking/notices.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
+import { FAULT_LEAD } from '../../report/views/fault-wording.ts';
 import { titleOf } from '../../results/test-title.ts';
 import { percentOf } from '../../support/percent-of.ts';
 
@@ -102,6 +103,7 @@ interface TaskView {
     readonly percent: number;
   }[];
   /** The functions that caused failures, most common first. */
+  readonly causesHeading: string;
   readonly causes: readonly { readonly name: string; readonly count: string; readonly students: readonly Link[] }[];
 }
 
@@ -246,6 +248,7 @@ function taskView(task: Task, { submissions }: ClassResults): TaskView {
       .filter(({ count }) => count > 0)
       .sort((a, b) => b.count - a.count)
       .map((one) => ({ ...one, count: `${one.count} of ${attempted.length}` })),
+    causesHeading: `${FAULT_LEAD} in`,
     causes: [...groupBy(submissions, (one) => [resultOf(one, id)?.cause?.function ?? ''])]
       .sort(([, a], [, b]) => b.length - a.length)
       .map(([name, students]) => ({

@@ -4,6 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { searchForFailure } from '../../runner/fuzz.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
+import { FAULT_LEAD } from '../../report/views/fault-wording.ts';
 import { discover } from '../../workbook/discover.ts';
 import { withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { gradeIn } from '../testing/grade-in.ts';
@@ -55,7 +56,8 @@ test('finds, explains and replays a failure, and retries it until it is fixed', 
   writeWithLine3('if (index > 990) return 0;');
   const found = await grade('fuzz', '3', '--seed', '1', '--jobs', '2');
   expect(found).toMatchObject({ code: 1, err: '' });
-  expect(found.out).toMatch(/Example: index 991\n[^]*goes wrong in quorumMatch \(.*commitment\.ts:\d+\)/);
+  expect(found.out).toMatch(/Example: index 991\n[^]* in quorumMatch \(.*commitment\.ts:\d+\)/);
+  expect(found.out).toContain(`${FAULT_LEAD} in quorumMatch`);
   const [, replay = '', seed] = /npx grade (replay .* --seed (\d+))/.exec(found.out) ?? [];
   expect((await grade(...replay.split(' '))).out).toContain('index 991');
   book.write(`${folder}/mistakes/ours.ts`, `export const checklist = [{ title: 'a high index is lost' }];`);

@@ -7,10 +7,10 @@ const COLUMN_GAP = 2;
 const INDENT = 2;
 
 /** Formats the function at fault with its actual and expected behaviour. */
-export function causeLines({ place, facts }: CauseView, { width, paint }: Layout): readonly string[] {
+export function causeLines({ lead, place, facts }: CauseView, { width, paint }: Layout): readonly string[] {
   const column = Math.max(0, ...facts.map(({ label }) => label.length + 1)) + COLUMN_GAP;
   const factLines = facts.flatMap(({ label, text }) =>
     wrapAfter(' '.repeat(INDENT) + `${label}:`.padEnd(column), text, width - INDENT),
   );
-  return [...wrap(`Where it goes wrong: ${place}`, width - INDENT).map((line) => paint.strong(line)), ...factLines];
+  return [...wrap(`${lead}: ${place}`, width - INDENT).map((line) => paint.strong(line)), ...factLines];
 }

@@ -19,6 +19,7 @@ import { markerOf, runTranscriptLines } from './transcript-lines.ts';
 import { taskLines } from './task-lines.ts';
 import { wrap } from './wrap.ts';
 import { faultMarkOf } from '../views/fault-mark.ts';
+import { FAULT_LEAD } from '../views/fault-wording.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 const INDENT = '  ';
@@ -109,7 +110,7 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
     ...[...ending, ...fault].map((line) => INDENT + line),
     ...stuckLines(failed, options),
     ...(mark
-      ? indented(`It goes wrong at event ${mark.event}, marked ${markerOf(failed, mark, isFull)} above.`, options).map(
+      ? indented(`${FAULT_LEAD} at event ${mark.event}, marked ${markerOf(failed, mark, isFull)} above.`, options).map(
           paint.strong,
         )
       : []),

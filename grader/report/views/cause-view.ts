@@ -1,10 +1,13 @@
 import type { Cause } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import type { Fact } from './failure-view.ts';
+import { FAULT_LABEL } from './fault-wording.ts';
 import { withLine } from './with-line.ts';
 
 /** The function at fault, with its actual and expected behaviour. */
 export interface CauseView {
+  /** The words before `place`. */
+  readonly lead: string;
   /** Such as `onAppendEntries (line 42), at S2`. */
   readonly place: string;
   readonly facts: readonly Fact[];
@@ -27,6 +30,7 @@ export function causeView(cause: Cause, didLabel = 'Your code'): CauseView {
     ['In order', inOrder],
   ] as const;
   return {
+    lead: FAULT_LABEL,
     place: escapeText(place),
     facts: facts.flatMap(([label, text]) =>
       text === undefined ? [] : [{ label, text: escapeText(text), isCode: true }],

@@ -11,6 +11,7 @@ import { escapeDeep } from '../diagram/escape-deep.ts';
 import { describeDifference } from './difference.ts';
 import { coversCall, numberOf, withoutUnquotedCalls } from './example-steps.ts';
 import { describeCulprits } from './failure-view.ts';
+import { FAULT_LEAD } from './fault-wording.ts';
 import { codeView, type CodeView } from './code-view.ts';
 import type { PathView } from './path-view.ts';
 import { wrongRowSentence } from './wrong-row-sentence.ts';
@@ -37,6 +38,8 @@ export interface CounterexampleView extends CodeView {
   readonly needsSetting: boolean;
   /** A row's state and calls, or a run's key events. */
   readonly steps: readonly StepView[];
+  /** What a screen reader says for the mark of the faulty step. */
+  readonly faultMark: string;
   /** The violated rule, or empty. A planned failure has none, because it may answer the lesson's question. */
   readonly rule: string;
   /** The nodes at the end of a run, or else the operations of a history that is not linearizable. */
@@ -94,6 +97,7 @@ export function counterexampleView(
     setting: escapeText(readableText(settingOf(test))),
     needsSetting: test.suite === FUZZ_TEST.suite || rule === '',
     steps,
+    faultMark: `${FAULT_LEAD} here`,
     rule: escapeText(rule),
     picture: !failure.history && failure.picture ? escapeDeep(failure.picture) : null,
     history: failure.history ? historyView(failure.history) : null,

@@ -3,6 +3,7 @@ import { spansLine } from '../../harness/localize/recorder/statements.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../harness/kernel/format-list.ts';
 import { plural } from '../../support/plural.ts';
+import { FAULT_LEAD } from './fault-wording.ts';
 import { describeOrigin, textOfOrigin, type OriginView } from './origin-view.ts';
 
 /** The lines that ran for one call or event, or in one pass through a function. Also built in the browser. */
@@ -67,7 +68,7 @@ export interface PathContext {
 
 export const INDENT = '  ';
 const DEPTH_SHOWN_MAX = 3;
-const CLAIM_LEADS = { fault: 'It goes wrong', symptom: 'The failure shows', none: '' } as const;
+const CLAIM_LEADS = { fault: FAULT_LEAD, symptom: 'The failure shows', none: '' } as const;
 
 type TimeOf = (number: number | undefined) => string;
 

@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { sentenceOf } from '../../harness/diagram/sentence.ts';
+import { FAULT_LABEL } from '../../report/views/fault-wording.ts';
 import { Facts, type Fact } from './values.tsx';
 import { importanceOf } from './importance.ts';
 import { usePrinting } from './printing.ts';
@@ -80,7 +81,7 @@ export function Caption({
           {shownEnding && <p class="cluster-wrong">✗ {shownEnding.summary}</p>}
           {cause && (
             <p class="cluster-place">
-              <b>Where it goes wrong:</b> {cause.place}
+              <b>{FAULT_LABEL}:</b> {cause.place}
             </p>
           )}
           {shownEnding && afterEnding}

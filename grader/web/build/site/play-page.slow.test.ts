@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { choose, readTraceHash } from '../../../cli/testing/cluster-page.ts';
 import { failedRuns } from '../../../play/failed-runs.ts';
 import { accessibilityProblems, hasBrowser } from '../../../testing/browser.ts';
+import { FAULT_LABEL } from '../../../report/views/fault-wording.ts';
 import { addLearner, type SiteLearner } from '../../../testing/site-learner.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../../../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';
@@ -49,7 +50,7 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     await page.goto(`${site.url}play/?task=${task}#${run?.name}`);
     await page.locator('.cluster-notice', { hasText: 'This run failed in your last grading' }).waitFor();
     await page.keyboard.press('ArrowRight');
-    await page.locator('.cluster-ending', { hasText: 'Where it goes wrong: onRequestVote' }).waitFor();
+    await page.locator('.cluster-ending', { hasText: `${FAULT_LABEL}: onRequestVote` }).waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
 
     const hash = await readTraceHash(page);
@@ -71,7 +72,7 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     expect(await page.locator('.puzzle-solved', { hasText: 'Solved' }).textContent()).toContain(
       'Solved: par 11, you took 11.',
     );
-    await page.locator('.cluster-ending', { hasText: 'Where it goes wrong: onRequestVote' }).waitFor();
+    await page.locator('.cluster-ending', { hasText: `${FAULT_LABEL}: onRequestVote` }).waitFor();
     expect(await page.locator('.puzzle-fix pre').isVisible()).toBe(false);
     await page.getByText('This shows part of the reference solution').click();
     await page.locator('.puzzle-fix .of-second', { hasText: 'state.votedFor !== before.vote' }).waitFor();

@@ -6,6 +6,7 @@ import type { Task } from '../../../results/model.ts';
 import { accessibilityProblems, hasBrowser } from '../../../testing/browser.ts';
 import { root } from '../../../testing/grade-code.ts';
 import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../../../testing/site.ts';
+import { FAULT_LEAD } from '../../../report/views/fault-wording.ts';
 import { discover } from '../../../workbook/discover.ts';
 import type { SiteServer } from './serve-site.ts';
 import { grade, waitForResult, write } from './testing/workbench.ts';
@@ -62,7 +63,9 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
     await grade(page, faulty);
-    expect(await text(page, '.result')).toMatch(/^Most likely: .*does not persist[^]*^It goes wrong [^]*Rule:/m);
+    expect(await text(page, '.result')).toMatch(
+      new RegExp(`^Most likely: .*does not persist[^]*^${FAULT_LEAD} [^]*Rule:`, 'm'),
+    );
     const suspicion = (await page.locator('.suspicion').boundingBox()) ?? expect.fail();
     for (const part of await page.locator('#panel-summary .counterexample > :not(.suspicion):visible').all()) {
       const { y, height } = (await part.boundingBox()) ?? expect.fail();
