@@ -1,13 +1,11 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { loadMistakes } from '../diagnosis/load-mistakes.ts';
 import type { Puzzle, PuzzleSolution } from '../workbook/puzzle.ts';
 import { loadArchive } from '../workbook/archive.ts';
 import { codeDiff } from './code-diff.ts';
 import type { PuzzlePlan } from '../workbook/mutant-types.ts';
-import { mutateDesign } from './mutate-design.ts';
-import { readMutants } from './mutant-files.ts';
+import { mutateDesigns } from './mutate-design.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
 
 /** A puzzle without its solution. In a puzzle, a player chooses steps until buggy code violates an invariant. */
@@ -21,6 +19,11 @@ export interface PlannedPuzzle {
   readonly original: string;
 }
 
+interface PuzzleOptions {
+  /** Omits a puzzle whose mutant is stale, which a learner can't correct. By default, that is an error. */
+  readonly skipsStale: boolean;
+}
+
 /** Solutions by puzzle name. */
 export type PuzzleSolutions = Readonly<Record<string, PuzzleSolution>>;
 
@@ -28,13 +31,17 @@ export type PuzzleSolutions = Readonly<Record<string, PuzzleSolution>>;
  * Loads the tasks' puzzles in task order, from the packed archive in the learners' edition or else from the sources.
  * Puzzles with no stored solution are omitted.
  */
-export async function loadPuzzles(root: string, tasks: readonly string[]): Promise<readonly Puzzle[]> {
+export async function loadPuzzles(
+  root: string,
+  tasks: readonly string[],
+  options?: PuzzleOptions,
+): Promise<readonly Puzzle[]> {
   const archive = loadArchive(root);
   if (archive) return (archive.puzzles ?? []).filter(({ task }) => tasks.includes(task));
   const found = await Promise.all(
     tasks.map(async (task) => ({
       task,
-      planned: await readPlannedPuzzles(root, task),
+      planned: await readPlannedPuzzles(root, task, options),
       solutions: await readPuzzleSolutions(root, task),
     })),
   );
@@ -52,21 +59,15 @@ export async function loadPuzzles(root: string, tasks: readonly string[]): Promi
   return (await Promise.all(puzzles)).flat();
 }
 
-/** Returns the puzzles defined in a task's mutant files. Throws if a mutant's edits no longer apply. */
-export async function readPlannedPuzzles(root: string, task: string): Promise<readonly PlannedPuzzle[]> {
-  const mutants = await readMutants(root, task);
-  const designs = designsIn(root, task);
-  return Promise.all(
-    mutants.flatMap((mutant) => {
-      const { puzzle, mistake, design = REFERENCE } = mutant;
-      if (!puzzle) return [];
-      const buildPuzzle = async (): Promise<PlannedPuzzle> => {
-        const mutated = await mutateDesign(root, designs?.get(design) ?? '', mutant);
-        if ('problem' in mutated) throw new Error(`${solutionFolder(task)}/mutants.ts: ${mutated.problem}.`);
-        return { plan: puzzle, mistake, code: mutated.code, original: mutated.original };
-      };
-      return [buildPuzzle()];
-    }),
+/** Returns the puzzles defined in a task's mutant files. */
+export async function readPlannedPuzzles(
+  root: string,
+  task: string,
+  options?: PuzzleOptions,
+): Promise<readonly PlannedPuzzle[]> {
+  const mutated = await mutateDesigns(root, task, (mutant) => 'puzzle' in mutant, options);
+  return mutated.flatMap(({ mutant, code, original }) =>
+    'mistake' in mutant && mutant.puzzle ? [{ plan: mutant.puzzle, mistake: mutant.mistake, code, original }] : [],
   );
 }
 

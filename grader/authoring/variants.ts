@@ -3,7 +3,6 @@ import { basename, join } from 'node:path';
 import type { ManifestTest, Task } from '../results/model.ts';
 import { nameOfTest } from '../results/test-title.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
-import { pathIn } from '../support/path-in.ts';
 import { mutantName } from './mutant.ts';
 import type { Mutant, UnnamedMutant } from '../workbook/mutant-types.ts';
 import type { MutantFile } from './mutant-files.ts';
@@ -119,10 +118,8 @@ async function mutantVariants(
   mutant: Mutant | UnnamedMutant,
 ): Promise<readonly (DraftVariant | string)[]> {
   const { design = REFERENCE, firstSuite } = mutant;
-  const source = designs.get(design);
-  if (source === undefined) return [`${file}: ${mutantName(mutant)}: there is no design ${design}.`];
-  const mutated = await mutateDesign(root, source, mutant);
-  if ('problem' in mutated) return [`${file}, in its edit of ${pathIn(root, source)}: ${mutated.problem}.`];
+  const mutated = await mutateDesign(root, designs, file, mutant);
+  if ('problem' in mutated) return [mutated.problem];
   if ('about' in mutant && mutant.killedBy) {
     const [about, killedBy] = [mutant.about, mutant.killedBy.map((key) => nameOfTest(key, tests))];
     const unknown = killedBy.find((name) => !tests.some((test) => test.name === name));
@@ -154,7 +151,8 @@ async function mutantVariants(
   if (step === checkpoints.length - 1) return [{ ...finished, step, isInCheckpoint: true }];
   const unfinished = await mutateCheckpoint(checkpoint, mutant);
   if (!unfinished) return [{ ...finished, step }];
-  if ('problem' in unfinished) return [`${file}, in its edit of checkpoint ${step}: ${unfinished.problem}.`];
+  if ('problem' in unfinished)
+    return [`${file}, in its edit of checkpoint ${step}: ${unfinished.problem}. Adapt its \`checkpointEdits\`.`];
   return [
     { ...finished, step },
     { ...finished, ...unfinished, step, design: `checkpoint ${step}`, isInCheckpoint: true },

@@ -53,7 +53,7 @@ export async function completionsOf(
   if (line.at(-2) === '--format') return formats.map(({ name }) => name).filter((name) => name.startsWith(current));
   if (line.at(-2) === '--puzzle') {
     const { loadPuzzles } = await import('../../authoring/puzzles.ts');
-    return (await loadPuzzles(root, playableTasks()))
+    return (await loadPuzzles(root, playableTasks(), { skipsStale: true }))
       .map(({ name }) => name)
       .filter((name) => name.startsWith(current));
   }

@@ -1,7 +1,7 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { saveQuizOutcome } from '../../progress/practice-store.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
@@ -151,3 +151,18 @@ function readMaxPoints(): number {
   };
   return tests.reduce((sum, { points }) => sum + points, 0);
 }
+
+test('a stale mutant is reported to its author, and costs a learner only its puzzle', async () => {
+  const file = `solutions/${task}/ours.mutants.ts`;
+  const stale = { mistake: 'L5-OURS', puzzle: { name: 'ours' }, edits: [{ find: 'not there', replace: '' }] };
+  book.write(file, `export const mutants = [${JSON.stringify(stale)}];`);
+  onTestFinished(() => rmSync(join(book.root, file)));
+  expect(await grade('play', '--list')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('two-leaders') as unknown,
+  });
+  expect((await grade('--complete-line', 'grade', 'play', '--puzzle', 'two')).out.trim()).toBe('two-leaders');
+  const { code, err } = await grade('dev', 'puzzles', '5');
+  expect(code).toBe(2);
+  expect(err.replaceAll(/\s+/g, ' ')).toMatch(/ours\.mutants\.ts, in its edit of .*: not there\. Adapt the mutant/);
+});

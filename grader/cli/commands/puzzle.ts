@@ -70,5 +70,5 @@ async function orderedPuzzlesOf(
 async function puzzlesOf(root: string, task: Task | undefined): Promise<readonly Puzzle[]> {
   // Imported on demand because it loads the compiler.
   const { loadPuzzles } = await import('../../authoring/puzzles.ts');
-  return loadPuzzles(root, task ? [task.id] : playableTasks().toSorted(compareTaskIds));
+  return loadPuzzles(root, task ? [task.id] : playableTasks().toSorted(compareTaskIds), { skipsStale: true });
 }

@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
-import { fits } from '../../authoring/mutate-design.ts';
+import { fits, mutateDesigns } from '../../authoring/mutate-design.ts';
 import { applyMutant } from '../../authoring/mutant.ts';
 import type { Mutant } from '../../workbook/mutant-types.ts';
-import { readMutants } from '../../authoring/mutant-files.ts';
 import { loadMistakes } from '../../diagnosis/load-mistakes.ts';
 import { REFERENCE } from '../../workbook/designs-in.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
@@ -23,11 +22,12 @@ export async function sampleMistakes(context: TaskInWorkbook, count: number): Pr
   return buildPrograms(context, drawSample(singles, Infinity, `mistakes ${context.task.id}`), count);
 }
 
-/** Returns the mutants of the reference, each with its own step or else its mistake's. */
+/** Returns the mutants of the reference, each with its own step or else its mistake's. Throws if one is stale. */
 export async function referenceMutants({ root, task }: TaskInWorkbook): Promise<readonly Mutant[]> {
   const mistakes = (await loadMistakes(root, [task.id])).filter((mistake) => mistake.task === task.id);
-  return (await readMutants(root, task.id))
-    .filter(({ design = REFERENCE }) => design === REFERENCE)
+  const mutated = await mutateDesigns(root, task.id, ({ design = REFERENCE }) => design === REFERENCE);
+  return mutated
+    .flatMap(({ mutant }) => ('mistake' in mutant ? [mutant] : []))
     .map((mutant) => {
       const step = mutant.step ?? mistakes.find(({ id }) => id === mutant.mistake)?.step;
       return step === undefined ? mutant : { ...mutant, step };
