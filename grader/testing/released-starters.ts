@@ -1,35 +1,23 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadStarter } from '../authoring/starter-of.ts';
-import type { Task } from '../results/model.ts';
-import { readReleasedTexts, storedOrCurrentText, type ReleasedTexts } from '../workbook/released-texts.ts';
+import { parse } from 'yaml';
 
+/** `npm run release` extends it. */
 export const RELEASED_STARTERS_PATH = 'grader/testing/released-starters.yaml';
 
-let shipped: ReleasedTexts | undefined;
+/** The distinct starters of each task, newest first, each with the release that first had it. */
+export type ReleasedStarters = Readonly<Record<string, readonly { readonly release: string; readonly text: string }[]>>;
 
-/** Returns the distinct released starters of each task, oldest first, by task id. */
-export async function readReleasedStarters(
-  root: string,
-  tasks: readonly Task[],
-): Promise<Readonly<Record<string, readonly string[]>>> {
-  const starters: Record<string, readonly string[]> = {};
-  for (const [id, versions] of Object.entries(readReleasedTexts(root, RELEASED_STARTERS_PATH))) {
-    const current = await currentStarterOf(root, tasks, id);
-    starters[id] = versions.flatMap((version) => storedOrCurrentText(version, current) ?? []).reverse();
-  }
-  return starters;
+let shipped: ReleasedStarters | undefined;
+
+export function readReleasedStarters(root: string): ReleasedStarters {
+  return parse(readFileSync(join(root, RELEASED_STARTERS_PATH), 'utf8')) as ReleasedStarters;
 }
 
-/** Generates the starter, because the task's file may hold a learner's work. Returns null for a removed task. */
-export async function currentStarterOf(root: string, tasks: readonly Task[], id: string): Promise<string | null> {
-  const task = tasks.find((one) => one.id === id);
-  return task ? loadStarter(root, task) : null;
-}
-
-/** Returns a task's released starters from before the current one, oldest first. */
+/** Returns a task's starters in the releases so far, oldest first. */
 export function earlierStartersOf(id: string): readonly string[] {
-  shipped ??= readReleasedTexts(join(import.meta.dirname, '../..'), RELEASED_STARTERS_PATH);
-  return (shipped[id] ?? []).flatMap(({ text }) => text ?? []).reverse();
+  shipped ??= readReleasedStarters(join(import.meta.dirname, '../..'));
+  return (shipped[id] ?? []).map(({ text }) => text).reverse();
 }
 
 /** Returns the starter of a task's first release. */

@@ -1,6 +1,67 @@
 lock-service:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 1f7b5270549f19b7759cf78666a38c62f56b2efd
+    text: |
+      // Elective: A lock service
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Context,
+        type Expire,
+        type LockEntry,
+        type LockResult,
+        type LockState,
+        type StorageRead,
+        type StorageReply,
+        type StorageState,
+        type StorageWrite,
+      } from '#harness';
+
+      /**
+       * Steps 1 and 2. Called on every replica for each committed command, in log
+       * order. Returns the command's result, which must be the same on every replica.
+       */
+      export function applyEntry(
+        state: LockState,
+        entry: LockEntry,
+        ctx: Context,
+      ): LockResult {
+        return notWritten('applyEntry'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called on the leader every 50 ms. Returns an `expire` command for
+       * each lease that has run out, and the node appends these commands to the log.
+       * Must not change `state.machine`.
+       */
+      export function findExpired(state: LockState, ctx: Context): readonly Expire[] {
+        return notWritten('findExpired'); // Replace this line.
+      }
+
+      /**
+       * Steps 4 and 5. Called on the storage server for each read. Returns the reply.
+       */
+      export function onRead(
+        state: StorageState,
+        request: StorageRead,
+        ctx: Context,
+      ): StorageReply {
+        return notWritten('onRead'); // Replace this line.
+      }
+
+      /**
+       * Steps 4 and 5. Called on the storage server for each write. Returns the
+       * reply.
+       */
+      export function onWrite(
+        state: StorageState,
+        request: StorageWrite,
+        ctx: Context,
+      ): StorageReply {
+        return notWritten('onWrite'); // Replace this line.
+      }
   - release: 0.1.0+ea5a8d83
     text: |
       // Elective: A lock service. The statement is in README.md beside this file; `npx grade lock-service` grades it.
@@ -39,7 +100,128 @@ lock-service:
       }
 membership:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 1384362088eca6f4d0892431f5580011a88cbc1e
+    text: |
+      // Elective: Membership change
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type ChangeReply,
+        type ChangeRequest,
+        type Configuration,
+        type MembershipContext,
+        type MembershipState,
+        type NodeId,
+        type RequestVote,
+      } from '#harness';
+
+      /**
+       * Step 1. Called at startup, and whenever entries were added or deleted.
+       * Returns the configuration that this server must use now. The node stores it
+       * in `state.configuration`.
+       */
+      export function currentConfiguration(
+        state: MembershipState,
+        ctx: MembershipContext,
+      ): Configuration {
+        return notWritten('currentConfiguration'); // Replace this line.
+      }
+
+      /**
+       * Step 1. Called just before a snapshot replaces the entries up to
+       * `state.lastApplied`. Returns the configuration to save with it. The node
+       * stores it in `state.baseConfiguration`.
+       */
+      export function snapshotConfiguration(
+        state: MembershipState,
+        ctx: MembershipContext,
+      ): Configuration {
+        return notWritten('snapshotConfiguration'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called with the servers that have voted for this candidate, or that
+       * have stored an entry. Returns whether they are a quorum. `servers` may
+       * contain non-members.
+       */
+      export function isQuorum(
+        state: MembershipState,
+        servers: readonly NodeId[],
+        ctx: MembershipContext,
+      ): boolean {
+        return notWritten('isQuorum'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called when the election timer fires. Returns whether this server may
+       * start an election.
+       */
+      export function mayCampaign(
+        state: MembershipState,
+        ctx: MembershipContext,
+      ): boolean {
+        return notWritten('mayCampaign'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called when a RequestVote arrives. Returns whether the node should
+       * handle it. If not, the node denies the vote and keeps its own term.
+       */
+      export function admitsVote(
+        state: MembershipState,
+        request: RequestVote,
+        ctx: MembershipContext,
+      ): boolean {
+        return notWritten('admitsVote'); // Replace this line.
+      }
+
+      /**
+       * Steps 3, 5 and 6. Called on the leader when an administrator asks to add or
+       * remove a server. Returns an error to reject the request. Otherwise starts the
+       * change and returns `undefined`; you reply later with `ctx.reply`.
+       */
+      export function onChangeRequest(
+        state: MembershipState,
+        request: ChangeRequest,
+        ctx: MembershipContext,
+      ): ChangeReply | undefined {
+        return notWritten('onChangeRequest'); // Replace this line.
+      }
+
+      /**
+       * Steps 3, 4 and 5. Called on the leader after every event. Continues the
+       * change in progress, and replies when it ends.
+       */
+      export function advanceChange(
+        state: MembershipState,
+        ctx: MembershipContext,
+      ): void {
+        return notWritten('advanceChange'); // Replace this line.
+      }
+
+      /**
+       * Steps 3 and 5. Called whenever the leader sends entries or heartbeats.
+       * Returns the recipients. The node skips the leader's own name.
+       */
+      export function replicationTargets(
+        state: MembershipState,
+        ctx: MembershipContext,
+      ): readonly NodeId[] {
+        return notWritten('replicationTargets'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called when this server stops being the leader, perhaps in the middle
+       * of a change.
+       */
+      export function onSteppedDown(
+        state: MembershipState,
+        ctx: MembershipContext,
+      ): void {
+        return notWritten('onSteppedDown'); // Replace this line.
+      }
   - release: 0.1.0+ea5a8d83
     text: |
       // Elective: Membership change. The statement is in README.md beside this file; `npx grade membership` grades it.
@@ -105,7 +287,68 @@ membership:
       }
 task-01-log-replication:
   - release: 0.1.0+8bdb4d0c
-    textDigest: dfa56b271e4d9588d1bf4bdfc3766ab7257d36c3
+    text: |
+      // Task 1: Log replication
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Answer,
+        type AppendEntries,
+        type AppendEntriesReply,
+        type ClientCommand,
+        type NodeId,
+        type RaftContext,
+        type RaftState,
+      } from '#harness';
+
+      /**
+       * Step 1. Called once after each election that this server wins. `state.role`
+       * is already `'leader'`. Sets `nextIndex` and `matchIndex` for each peer.
+       */
+      export function becomeLeader(state: RaftState, ctx: RaftContext): void {
+        return notWritten('becomeLeader'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called for each follower after the election, and then every 50 ms.
+       * Returns the heartbeat for `peer`, which may be empty or carry missing
+       * entries. The node sends it.
+       */
+      export function makeAppendEntries(
+        state: RaftState,
+        peer: NodeId,
+        ctx: RaftContext,
+      ): AppendEntries {
+        return notWritten('makeAppendEntries'); // Replace this line.
+      }
+
+      /**
+       * Steps 3 and 5. Called when a client's command reaches the leader. Adds the
+       * command to the log. You may send the entry at once, or leave that to the next
+       * heartbeat.
+       */
+      export function onClientCommand(
+        state: RaftState,
+        message: ClientCommand,
+        ctx: RaftContext,
+      ): void {
+        return notWritten('onClientCommand'); // Replace this line.
+      }
+
+      /**
+       * Steps 4, 5 and 6. Called with each reply to an AppendEntries. Updates what
+       * the leader knows about the follower.
+       */
+      export function onAppendEntriesReply(
+        state: RaftState,
+        answer: Answer<AppendEntries, AppendEntriesReply>,
+        ctx: RaftContext,
+      ): void {
+        return notWritten('onAppendEntriesReply'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 1: Log replication. The statement is in README.md beside this file; `npx grade task-01` grades it.
@@ -210,7 +453,32 @@ task-01-log-replication:
       }
 task-02-log-matching:
   - release: 0.1.0+8bdb4d0c
-    textDigest: e9e84a241379c933374d831c50a1d9914de10da9
+    text: |
+      // Task 2: Log matching
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type AppendEntries,
+        type AppendEntriesReply,
+        type RaftContext,
+        type RaftState,
+      } from '#harness';
+
+      /**
+       * Steps 1, 2, 3, 4 and 5. Called for each AppendEntries that arrives, in any
+       * role. Checks the message and updates the state. Returns the reply, or
+       * `undefined` if you send the reply with `ctx.reply`.
+       */
+      export function onAppendEntries(
+        state: RaftState,
+        message: AppendEntries,
+        ctx: RaftContext,
+      ): AppendEntriesReply | undefined {
+        return notWritten('onAppendEntries'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 2: Log matching. The statement is in README.md beside this file; `npx grade task-02` grades it.
@@ -241,7 +509,34 @@ task-02-log-matching:
       }
 task-03-commitment:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 3c3f6b1f6c0c81a22c8eb6fafa0a3054e39c5a61
+    text: |
+      // Task 3: Commitment
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type CommitView,
+        type Index,
+        type QuorumView,
+      } from '#harness';
+
+      /**
+       * Step 1. Returns the highest index that a majority of the servers have on
+       * disk, or 0 if there is none. You call it in step 2. A pure function.
+       */
+      export function quorumMatch(view: QuorumView): Index {
+        return notWritten('quorumMatch'); // Replace this line.
+      }
+
+      /**
+       * Steps 2 and 3. Called on the leader after each reply and each finished disk
+       * write. Returns the new `commitIndex`. A pure function.
+       */
+      export function nextCommitIndex(view: CommitView): Index {
+        return notWritten('nextCommitIndex'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 3: Commitment. The statement is in README.md beside this file; `npx grade task-03` grades it.
@@ -290,7 +585,62 @@ task-03-commitment:
       }
 task-04-state-machine:
   - release: 1.1.0
-    textDigest: c536f1977b6d8e1733d09d4423a70c7df910a2b1
+    text: |
+      // Task 4: State machine
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type ApplyResult,
+        type Command,
+        type Index,
+        type Machine,
+        type Plain,
+        type RaftContext,
+        type RaftState,
+      } from '#harness';
+
+      type Store = { values: Map<string, Plain> };
+
+      /**
+       * Steps 1 and 5. Called each time the server starts. Returns an empty store,
+       * such as `{ values: new Map() }`, which becomes `state.machine`. Its type is
+       * {@link Store}.
+       */
+      export function newMachine(): Machine {
+        return notWritten('newMachine'); // Replace this line.
+      }
+
+      /**
+       * Steps 1 and 5. Runs one command on `machine` and returns the result, also for
+       * a command that fails. You call it in step 2.
+       */
+      export function applyCommand(
+        machine: Machine,
+        entry: { readonly index: Index; readonly command: Command },
+      ): ApplyResult {
+        return notWritten('applyCommand'); // Replace this line.
+      }
+
+      /**
+       * Steps 2 and 4. Called on every server whenever there may be something new to
+       * apply. Applies entries to `state.machine`, raises `lastApplied`, and reports
+       * each result with `ctx.apply`.
+       */
+      export function applyCommitted(state: RaftState, ctx: RaftContext): void {
+        return notWritten('applyCommitted'); // Replace this line.
+      }
+
+      /**
+       * Step 3. The grader calls it to compare servers. Returns a string that
+       * describes the store. Two stores must have the same digest if and only if they
+       * have the same keys and values.
+       */
+      export function digest(machine: Machine): string {
+        return notWritten('digest'); // Replace this line.
+      }
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 4: State machine
@@ -440,7 +790,61 @@ task-04-state-machine:
       }
 task-05-election-restriction:
   - release: 1.1.0
-    textDigest: bf7b85bb1ca7214b42a831f15074a289737cd04d
+    text: |
+      // Task 5: Election restriction
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Answer,
+        type LogEnd,
+        type RaftContext,
+        type RaftState,
+        type RequestVote,
+        type RequestVoteReply,
+      } from '#harness';
+
+      /**
+       * Steps 1 and 5. Returns whether the candidate's log is at least as up-to-date
+       * as the voter's. You call it in `onRequestVote`.
+       */
+      export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
+        return notWritten('isUpToDate'); // Replace this line.
+      }
+
+      /**
+       * Steps 1, 2 and 6. Called when a candidate asks for this server's vote.
+       * Returns the reply, or `undefined` if you send the reply with `ctx.reply`.
+       */
+      export function onRequestVote(
+        state: RaftState,
+        message: RequestVote,
+        ctx: RaftContext,
+      ): RequestVoteReply | undefined {
+        return notWritten('onRequestVote'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called when the election timer fires. Makes this server a candidate
+       * in a new term, and asks each peer for its vote.
+       */
+      export function startElection(state: RaftState, ctx: RaftContext): void {
+        return notWritten('startElection'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called with each reply to a RequestVote, which may arrive late or
+       * twice. Sets `state.role` to `'leader'` when this server has won the election.
+       */
+      export function onVoteReply(
+        state: RaftState,
+        answer: Answer<RequestVote, RequestVoteReply>,
+        ctx: RaftContext,
+      ): void {
+        return notWritten('onVoteReply'); // Replace this line.
+      }
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 5: Election restriction
@@ -599,7 +1003,89 @@ task-05-election-restriction:
       }
 task-06-live-commitment:
   - release: 0.1.0+8bdb4d0c
-    textDigest: d8c9410959e4d99ed1f5738b35c2d9d3f616e52f
+    text: |
+      // Task 6: Live commitment
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Applied,
+        type ClientCommand,
+        type RaftContext,
+        type RaftState,
+        type ReplicationAnswer,
+        type WholeParts,
+      } from '#harness';
+
+      /**
+       * Steps 1 and 5. Called each time this server applies an entry, in any role.
+       * Replies to the clients that wait for it.
+       */
+      export function onApplied(
+        state: RaftState,
+        applied: Applied,
+        ctx: RaftContext,
+      ): void {
+        return notWritten('onApplied'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called when this server becomes the leader, and then every 50 ms.
+       * Sends each peer its next message.
+       */
+      export function replicate(
+        state: RaftState,
+        ctx: RaftContext,
+        parts: WholeParts,
+      ): void {
+        return notWritten('replicate'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called when a client's command reaches the leader. Gets the command
+       * into the log, and lets the client wait for it. Returns nothing, because the
+       * client gets its reply later.
+       */
+      export async function propose(
+        state: RaftState,
+        message: ClientCommand,
+        ctx: RaftContext,
+        parts: WholeParts,
+      ): Promise<void> {
+        return notWritten('propose'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called when a follower replies to a message that you sent with
+       * `ctx.send`. The reply may arrive late or twice.
+       */
+      export async function onReplicated(
+        state: RaftState,
+        answer: ReplicationAnswer,
+        ctx: RaftContext,
+        parts: WholeParts,
+      ): Promise<void> {
+        return notWritten('onReplicated'); // Replace this line.
+      }
+
+      /** Step 3. Called when this server finishes a disk write, in any role. */
+      export function onDurable(
+        state: RaftState,
+        ctx: RaftContext,
+        parts: WholeParts,
+      ): void {
+        return notWritten('onDurable'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called right after this server stops being the leader. Replies to the
+       * clients that are still waiting.
+       */
+      export function onSteppedDown(state: RaftState, ctx: RaftContext): void {
+        return notWritten('onSteppedDown'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 6: Live commitment. The statement is in README.md beside this file; `npx grade task-06` grades it.
@@ -724,7 +1210,45 @@ task-06-live-commitment:
       }
 task-07-apply-channel:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 556c36072097393d0bc745da214405a03fa87b0e
+    text: |
+      // Task 7: Apply channel
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type RaftContext,
+        type RaftState,
+        type WholeParts,
+      } from '#harness';
+
+      /**
+       * Steps 1, 2 and 3. Called on every server whenever `commitIndex` may have
+       * changed. Gets the committed entries applied, and their clients answered. If
+       * you return a promise, a follower's reply to the leader waits for it.
+       */
+      export function onCommitAdvanced(
+        state: RaftState,
+        ctx: RaftContext,
+        parts: WholeParts,
+      ): void {
+        return notWritten('onCommitAdvanced'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called right after this server stops being the leader. Replies to the
+       * clients that are still waiting.
+       */
+      export function onSteppedDown(
+        state: RaftState,
+        ctx: RaftContext,
+        parts: WholeParts,
+      ): void {
+        return notWritten('onSteppedDown'); // Replace this line.
+      }
+
+      // You may also export `onRequest` and `onTimer`: see contract.ts.
   - release: 0.1.0+8649c812
     text: |
       // Task 7: Apply channel. The statement is in README.md beside this file; `npx grade task-07` grades it.
@@ -773,7 +1297,29 @@ task-07-apply-channel:
       }
 task-08-no-op:
   - release: 1.1.0
-    textDigest: 73b58bae9cfb66774fd7834afde901ae1bc7a226
+    text: |
+      // Task 8: No-op on election
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import { notWritten, type RaftContext, type RaftState } from '#harness';
+
+      /**
+       * Steps 1 and 2. Called when this server wins an election, and again for each
+       * vote that arrives while it leads that term. Stores this term's no-op.
+       */
+      export function onElected(state: RaftState, ctx: RaftContext): void {
+        return notWritten('onElected'); // Replace this line.
+      }
+
+      /**
+       * Steps 3 and 4. Called when a client asks for a read. Returns whether this
+       * server may serve it now.
+       */
+      export function canServeRead(state: RaftState, ctx: RaftContext): boolean {
+        return notWritten('canServeRead'); // Replace this line.
+      }
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 8: No-op on election
@@ -844,7 +1390,147 @@ task-08-no-op:
       }
 task-09-snapshots:
   - release: 0.1.0+8bdb4d0c
-    textDigest: d00c28459cbee11f5156b57454c7c9e617e5676e
+    text: |
+      // Task 9: Snapshots
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Answer,
+        type AppendEntries,
+        type Index,
+        type InstallSnapshot,
+        type InstallSnapshotReply,
+        type LogEntry,
+        type NodeId,
+        type RaftContext,
+        type RaftState,
+        type Snapshot,
+        type Term,
+      } from '#harness';
+
+      /**
+       * Step 1. This object becomes `ctx.log` for the whole server. Indices start at
+       * 1, and an entry keeps its index after compaction.
+       */
+      export const log = {
+        /**
+         * Returns the index of the last entry, counting discarded entries too.
+         * Returns 0 if there has been no entry.
+         */
+        lastIndex(state: RaftState): Index {
+          return notWritten('log.lastIndex'); // Replace this line.
+        },
+
+        /**
+         * Returns the term of the entry at `index`, even if it is the snapshot's last
+         * entry. Returns 0 at index 0 before the first compaction. Returns
+         * `undefined` for any other discarded or missing entry.
+         */
+        termAt(state: RaftState, index: Index): Term | undefined {
+          return notWritten('log.termAt'); // Replace this line.
+        },
+
+        /**
+         * Returns a new array of the entries from `index` on. It is empty if `index`
+         * is discarded or past the end.
+         */
+        entriesFrom(state: RaftState, index: Index): LogEntry[] {
+          return notWritten('log.entriesFrom'); // Replace this line.
+        },
+
+        /** Adds the entries at the end of the log. */
+        append(state: RaftState, ...entries: readonly LogEntry[]): void {
+          return notWritten('log.append'); // Replace this line.
+        },
+
+        /**
+         * Deletes the entry at `index` and all later entries. Never called for a
+         * discarded entry.
+         */
+        truncateFrom(state: RaftState, index: Index): void {
+          return notWritten('log.truncateFrom'); // Replace this line.
+        },
+      };
+
+      /**
+       * Step 2. You call it in step 3. Returns a snapshot from which a server can
+       * continue as this one would. Later commands must not change the snapshot.
+       */
+      export function takeSnapshot(state: RaftState, ctx: RaftContext): Snapshot {
+        return notWritten('takeSnapshot'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called at a restart if there is a snapshot on disk, and you call it
+       * in step 6. Makes this server continue from `state.snapshot`.
+       */
+      export function restore(state: RaftState, ctx: RaftContext): void {
+        return notWritten('restore'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called on every server after each event. Replaces applied entries
+       * with a snapshot. You decide when to compact and which entries to keep. But
+       * `state.log` may hold at most 4 × `snapshotThreshold` applied entries, except
+       * while a snapshot is being written.
+       */
+      export function compact(state: RaftState, ctx: RaftContext): void {
+        return notWritten('compact'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called with each AppendEntries before task 2's handler gets it.
+       * Returns a message that the handler can check, although this server has
+       * discarded some entries.
+       */
+      export function trim(
+        state: RaftState,
+        message: AppendEntries,
+        ctx: RaftContext,
+      ): AppendEntries {
+        return notWritten('trim'); // Replace this line.
+      }
+
+      /**
+       * Step 5. Called each time the leader builds a message for `peer`. Returns an
+       * InstallSnapshot if `peer` needs discarded entries. Otherwise returns
+       * `undefined`, and the leader sends an AppendEntries.
+       */
+      export function makeInstallSnapshot(
+        state: RaftState,
+        peer: NodeId,
+        ctx: RaftContext,
+      ): InstallSnapshot | undefined {
+        return notWritten('makeInstallSnapshot'); // Replace this line.
+      }
+
+      /**
+       * Step 5. Called with each reply to an InstallSnapshot. Updates the follower's
+       * `matchIndex` and `nextIndex`, or steps down. A reply may arrive late, twice,
+       * or from an earlier term.
+       */
+      export function onInstallSnapshotReply(
+        state: RaftState,
+        answer: Answer<InstallSnapshot, InstallSnapshotReply>,
+        ctx: RaftContext,
+      ): void {
+        return notWritten('onInstallSnapshotReply'); // Replace this line.
+      }
+
+      /**
+       * Steps 6 and 7. Called when an InstallSnapshot arrives. Installs the leader's
+       * snapshot, and always returns a reply with this server's term.
+       */
+      export function onInstallSnapshot(
+        state: RaftState,
+        message: InstallSnapshot,
+        ctx: RaftContext,
+      ): InstallSnapshotReply {
+        return notWritten('onInstallSnapshot'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 9: Snapshots. The statement is in README.md beside this file; `npx grade task-09` grades it.
@@ -1066,7 +1752,76 @@ task-09-snapshots:
       }
 task-10-linearizable-kv:
   - release: 1.1.0
-    textDigest: c8f6b1e66d52009b24c2fba66e9c0979b4ba15df
+    text: |
+      // Task 10: Linearizable KV under partitions
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type ClientState,
+        type Context,
+        type KvOperation,
+        type KvOutcome,
+        type KvReply,
+        type KvRequest,
+        type Plain,
+        type ProposalOutcome,
+        type RaftState,
+        type StoreContext,
+        type WholeParts,
+      } from '#harness';
+
+      /**
+       * Step 1. A pure model of one key, which only a unit test calls. `value` is the
+       * key's current value, or `undefined` if the key is missing. Returns the key's
+       * value after the operation, and the client's reply.
+       */
+      export function specify(
+        value: Plain,
+        operation: KvOperation,
+      ): { readonly value: Plain; readonly result: KvReply } {
+        return notWritten('specify'); // Replace this line.
+      }
+
+      /**
+       * Steps 2 and 6. Called when a request arrives at a server, in any role.
+       * Returns the reply, or `undefined` if you have passed the request to
+       * `ctx.propose`; the node then replies later.
+       */
+      export async function onRequest(
+        state: RaftState,
+        request: KvRequest,
+        ctx: StoreContext,
+        parts: WholeParts,
+      ): Promise<KvReply | undefined> {
+        return notWritten('onRequest'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called on a server when a proposed command has an outcome. Returns
+       * the client's reply. Return a definite error only if this attempt can never
+       * take effect.
+       */
+      export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
+        return notWritten('toReply'); // Replace this line.
+      }
+
+      /**
+       * Steps 4 and 5. Called on a client for each operation, one at a time. Asks the
+       * servers, `ctx.peers`, to execute it. Returns the outcome, or `undefined` if
+       * you report it later with `ctx.reply(outcome, request)`.
+       */
+      export async function perform(
+        state: ClientState,
+        operation: KvOperation,
+        ctx: Context,
+      ): Promise<KvOutcome | undefined> {
+        return notWritten('perform'); // Replace this line.
+      }
+
+      // You may also export `onReply`, `onTimer` and `admitsVote`: see contract.ts.
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 10: Linearizable KV under partitions
@@ -1254,7 +2009,92 @@ task-10-linearizable-kv:
       }
 task-11-paxos-prepare:
   - release: 0.1.0+8bdb4d0c
-    textDigest: dd40c3640f2d0523cd62109ed70801dbe58636c0
+    text: |
+      // Task 11: Paxos: prepare and promise
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Accept,
+        type AcceptorState,
+        type Ballot,
+        type From,
+        type Nack,
+        type NodeId,
+        type PaxosContext,
+        type Prepare,
+        type Promised,
+        type PromiseReply,
+        type ProposerState,
+      } from '#harness';
+
+      /**
+       * Step 1. You call it to compare ballots, and phase 2 calls it as
+       * `ctx.compare`. Returns a negative number if `a` is lower than `b`, a positive
+       * number if it is higher, and 0 if they are equal. A pure function.
+       */
+      export function compareBallots(a: Ballot, b: Ballot): number {
+        return notWritten('compareBallots'); // Replace this line.
+      }
+
+      /**
+       * Step 1. You call it in step 2. Returns a ballot above `highest` that only the
+       * proposer `id` can create. `highest` is `null` if the proposer hasn't used or
+       * seen a ballot yet. A pure function.
+       */
+      export function nextBallot(highest: Ballot | null, id: NodeId): Ballot {
+        return notWritten('nextBallot'); // Replace this line.
+      }
+
+      /**
+       * Steps 2, 5 and 7. Called when a proposer gets a value to propose, and when
+       * its `retry` timer fires. Asks the acceptors to promise a new ballot. Returns
+       * nothing, unless you collect the promises with `ctx.rpc`; then you may return
+       * them, as `onPromise` does.
+       */
+      export function startPrepare(state: ProposerState, ctx: PaxosContext): void {
+        return notWritten('startPrepare'); // Replace this line.
+      }
+
+      /**
+       * Steps 3 and 6. Called when a prepare reaches an acceptor. Returns a
+       * `PromiseReply` or a nack. `undefined` sends no reply.
+       */
+      export function onPrepare(
+        state: AcceptorState,
+        message: Prepare,
+        ctx: PaxosContext,
+      ): PromiseReply | Nack | undefined {
+        return notWritten('onPrepare'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called on the proposer with each promise, which may arrive late or
+       * twice. Returns a majority's promises to start phase 2, and otherwise
+       * `undefined`.
+       */
+      export function onPromise(
+        state: ProposerState,
+        answer: From<Prepare, PromiseReply>,
+        ctx: PaxosContext,
+      ): readonly Promised[] | undefined {
+        return notWritten('onPromise'); // Replace this line.
+      }
+
+      /**
+       * Step 5. Called on the proposer when an acceptor rejects a prepare or an
+       * accept request. The nack may arrive late. The next attempt must use a ballot
+       * above the acceptor's promise.
+       */
+      export function onNack(
+        state: ProposerState,
+        answer: From<Prepare | Accept, Nack>,
+        ctx: PaxosContext,
+      ): void {
+        return notWritten('onNack'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 11: Paxos: prepare and promise. The statement is in README.md beside this file; `npx grade task-11` grades it.
@@ -1390,7 +2230,74 @@ task-11-paxos-prepare:
       }
 task-12-paxos-accept:
   - release: 0.1.0+8bdb4d0c
-    textDigest: a4aa2811efb4d273eee46538ac7a013404c27697
+    text: |
+      // Task 12: Paxos: accept and accepted
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Accept,
+        type Accepted,
+        type AcceptorState,
+        type Ballot,
+        type Nack,
+        type NodeId,
+        type PaxosContext,
+        type Plain,
+        type Promised,
+        type ProposerState,
+      } from '#harness';
+
+      /**
+       * Step 1. Returns the value that is safe to propose, given the promises of a
+       * majority. You call it in step 2.
+       */
+      export function chooseValue(
+        state: ProposerState,
+        promises: readonly Promised[],
+        ctx: PaxosContext,
+      ): Plain {
+        return notWritten('chooseValue'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called on the proposer once per ballot, when a majority has promised
+       * `state.ballot`. Sends the acceptors an accept request.
+       */
+      export function startAccept(
+        state: ProposerState,
+        promises: readonly Promised[],
+        ctx: PaxosContext,
+      ): void {
+        return notWritten('startAccept'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called when an accept request reaches an acceptor. Returns `Accepted`
+       * or a nack. `undefined` sends no reply.
+       */
+      export function onAccept(
+        state: AcceptorState,
+        message: Accept,
+        ctx: PaxosContext,
+      ): Accepted | Nack | undefined {
+        return notWritten('onAccept'); // Replace this line.
+      }
+
+      /**
+       * Steps 4 and 5. Called on the proposer with each acceptor's vote, which may
+       * arrive late or twice. When a value is chosen, sets `state.chosen` and calls
+       * `ctx.decide`, only once.
+       */
+      export function onAccepted(
+        state: ProposerState,
+        vote: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },
+        ctx: PaxosContext,
+      ): void {
+        return notWritten('onAccepted'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 12: Paxos: accept and accepted. The statement is in README.md beside this file; `npx grade task-12` grades it.
@@ -1499,7 +2406,48 @@ task-12-paxos-accept:
       }
 task-13-paxos-safety:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 71ad41cea995889fec0fd4817e8f3d4af4cdd0d1
+    text: |
+      // Task 13: Paxos safety
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Explanation,
+        type PaxosModel,
+        type PaxosTrace,
+        type Scope,
+        type SearchResult,
+        type TraceVerdict,
+      } from '#harness';
+
+      /**
+       * Steps 1, 2 and 3. The grader calls it with the history of one run. Returns
+       * `{ ok: true }`, or a violation of a rule together with its witness. A pure
+       * function.
+       */
+      export function checkTrace(trace: PaxosTrace): TraceVerdict {
+        return notWritten('checkTrace'); // Replace this line.
+      }
+
+      /**
+       * Step 4. The grader calls it with the history of one run. Returns an
+       * explanation for the first proposal of each ballot, in the order of the
+       * history. A pure function.
+       */
+      export function explain(trace: PaxosTrace): readonly Explanation[] {
+        return notWritten('explain'); // Replace this line.
+      }
+
+      /**
+       * Step 5. The grader calls it with correct and broken models of Paxos. Searches
+       * every run of the model within `scope`. Returns the counts of visited states,
+       * and a counterexample if a run breaks a rule. A pure function.
+       */
+      export function explore(model: PaxosModel, scope: Scope): SearchResult {
+        return notWritten('explore'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 13: Paxos safety. The statement is in README.md beside this file; `npx grade task-13` grades it.
@@ -1574,7 +2522,148 @@ task-13-paxos-safety:
       }
 task-14-multi-paxos:
   - release: 0.1.0+8bdb4d0c
-    textDigest: e0037ef2ef2af6e073695f21cc78fc35f58f3592
+    text: |
+      // Task 14: Multi-Paxos
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type AcceptedSlot,
+        type AcceptSlot,
+        type Ballot,
+        type Command,
+        type Decide,
+        type From,
+        type MultiPaxosContext,
+        type Nack,
+        type PrepareSlots,
+        type PromiseSlots,
+        type ReplicaState,
+        type Slot,
+      } from '#harness';
+
+      /**
+       * Step 1. Called with each chosen value that this server had missed, and you
+       * call it in step 5. Records the value, and executes the chosen slots that are
+       * next in order. Slots arrive in any order, and may arrive twice. A request
+       * that is chosen in two slots must take effect only once.
+       */
+      export function learn(
+        state: ReplicaState,
+        value: { readonly slot: Slot; readonly v: Command },
+        ctx: MultiPaxosContext,
+      ): void {
+        return notWritten('learn'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called with the ballot of each nack, heartbeat and catch-up message.
+       * A server must not use or accept a ballot below one that it has seen.
+       */
+      export function onBallot(
+        state: ReplicaState,
+        n: Ballot,
+        ctx: MultiPaxosContext,
+      ): void {
+        return notWritten('onBallot'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called when a prepare arrives. Returns `PromiseSlots`, with this
+       * server's votes in the slots that the prepare covers, or a nack. `undefined`
+       * sends no reply.
+       */
+      export function onPrepare(
+        state: ReplicaState,
+        message: PrepareSlots,
+        ctx: MultiPaxosContext,
+      ): PromiseSlots | Nack | undefined {
+        return notWritten('onPrepare'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called when an accept request arrives. Returns `AcceptedSlot` or a
+       * nack. `undefined` sends no reply.
+       */
+      export function onAccept(
+        state: ReplicaState,
+        message: AcceptSlot,
+        ctx: MultiPaxosContext,
+      ): AcceptedSlot | Nack | undefined {
+        return notWritten('onAccept'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called when this server hasn't heard from a leader for a while. Makes
+       * this server a candidate, and starts phase 1 with a new ballot for all open
+       * slots.
+       */
+      export function startPrepare(
+        state: ReplicaState,
+        ctx: MultiPaxosContext,
+      ): void {
+        return notWritten('startPrepare'); // Replace this line.
+      }
+
+      /**
+       * Steps 4 and 7. Called with each promise, which may arrive late or twice. With
+       * promises from a majority, this server becomes the leader, and continues the
+       * work of earlier leaders.
+       */
+      export function onPromise(
+        state: ReplicaState,
+        answer: From<PrepareSlots, PromiseSlots>,
+        ctx: MultiPaxosContext,
+      ): void {
+        return notWritten('onPromise'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called when a client's command reaches the leader. Proposes the
+       * command in the next free slot.
+       */
+      export function propose(
+        state: ReplicaState,
+        command: Command,
+        ctx: MultiPaxosContext,
+      ): void {
+        return notWritten('propose'); // Replace this line.
+      }
+
+      /**
+       * Step 5. Called when a peer has accepted your request. The reply may arrive
+       * late or twice. Once a slot's value is chosen, learns the value and announces
+       * it to the peers.
+       */
+      export function onAccepted(
+        state: ReplicaState,
+        answer: From<AcceptSlot, AcceptedSlot>,
+        ctx: MultiPaxosContext,
+      ): void {
+        return notWritten('onAccepted'); // Replace this line.
+      }
+
+      /**
+       * Step 5. Called when a leader's `decide` message arrives. Learns the chosen
+       * value. You need to handle only the form of `Decide` that your leader sends.
+       */
+      export function onDecide(
+        state: ReplicaState,
+        message: Decide,
+        ctx: MultiPaxosContext,
+      ): void {
+        return notWritten('onDecide'); // Replace this line.
+      }
+
+      /**
+       * Step 6. Called on the leader every 50 ms. Makes sure that lost messages don't
+       * block a slot for ever.
+       */
+      export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
+        return notWritten('onHeartbeat'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 14: Multi-Paxos. The statement is in README.md beside this file; `npx grade task-14` grades it.
@@ -1750,7 +2839,99 @@ task-14-multi-paxos:
       }
 task-15-raft-vs-multi-paxos:
   - release: 1.1.0
-    textDigest: 4d977c924df5456c6d39705b1fdd1c677a310b19
+    text: |
+      // Task 15: Raft versus Multi-Paxos
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Carried,
+        type ComparisonOptions,
+        type Lab,
+        type Measures,
+        type MessageKind,
+        type Plain,
+        type Report,
+        type RunTrace,
+        type Sent,
+      } from '#harness';
+
+      /**
+       * Translates Raft's messages into a form that both stacks share. `readMessage`
+       * does the parsing.
+       */
+      export const raft = {
+        /**
+         * Step 1. Returns the message's purpose: 'election', 'replication' or
+         * 'heartbeat'.
+         */
+        kindOf(sent: Sent): MessageKind {
+          return notWritten('raft.kindOf'); // Replace this line.
+        },
+
+        /** Step 2. Returns the log entries in the message itself. */
+        entriesIn(sent: Sent): readonly Carried[] {
+          return notWritten('raft.entriesIn'); // Replace this line.
+        },
+
+        /**
+         * Step 2. Returns the term of a RequestVote. Returns `undefined` for a
+         * pre-vote and for all other messages.
+         */
+        attemptIn(sent: Sent): Plain | undefined {
+          return notWritten('raft.attemptIn'); // Replace this line.
+        },
+      };
+
+      /**
+       * Translates the messages of Multi-Paxos into the same form. `readMessage` does
+       * the parsing.
+       */
+      export const multiPaxos = {
+        /**
+         * Step 1. Returns the message's purpose: 'election', 'replication' or
+         * 'heartbeat'.
+         */
+        kindOf(sent: Sent): MessageKind {
+          return notWritten('multiPaxos.kindOf'); // Replace this line.
+        },
+
+        /** Step 2. Returns the log entries in the message itself. */
+        entriesIn(sent: Sent): readonly Carried[] {
+          return notWritten('multiPaxos.entriesIn'); // Replace this line.
+        },
+
+        /**
+         * Step 2. Returns the ballot of a `prepare`. Returns `undefined` for all
+         * other messages.
+         */
+        attemptIn(sent: Sent): Plain | undefined {
+          return notWritten('multiPaxos.attemptIn'); // Replace this line.
+        },
+      };
+
+      /**
+       * Steps 3 and 4. The grader calls it with the trace of one run, and so does
+       * your `runComparison`. Returns the metrics of the run's steady phase and of
+       * its leader change. `phasesOf` splits the trace.
+       */
+      export function measure(trace: RunTrace): Measures {
+        return notWritten('measure'); // Replace this line.
+      }
+
+      /**
+       * Steps 5 and 6. The grader calls it with the conditions and the seeds. Returns
+       * a report with both stacks' metrics and your claims. `benchmarkStack` runs a
+       * stack, and `buildReport` assembles the report.
+       */
+      export async function runComparison(
+        options: ComparisonOptions,
+        lab: Lab,
+      ): Promise<Report> {
+        return notWritten('runComparison'); // Replace this line.
+      }
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 15: Raft versus Multi-Paxos
@@ -1985,7 +3166,109 @@ task-15-raft-vs-multi-paxos:
       }
 task-16-byzantine-faults:
   - release: 1.1.0
-    textDigest: 522a982224cf7416ad60aa7dad385660c4c074d3
+    text: |
+      // Task 16: Byzantine faults
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Addressed,
+        type Adversaries,
+        type Behaviour,
+        type Classified,
+        type Goal,
+        type Heard,
+        type LoneAttack,
+        type Message,
+        type NodeId,
+        type Observation,
+        type System,
+        type Transport,
+        type View,
+      } from '#harness';
+
+      /**
+       * Step 1. The grader calls it with observations about one node, oldest first.
+       * Returns the weakest fault class that explains them, and a witness: the
+       * positions of the observations that prove this class. The witness alone must
+       * give the same class, and must contain no irrelevant observation.
+       */
+      export function classifyFault(
+        observations: readonly Observation[],
+      ): Classified {
+        return notWritten('classifyFault'); // Replace this line.
+      }
+
+      /**
+       * Steps 2 to 4. The grader calls it for each goal, and plays the result on
+       * three servers. Returns a script in which at most one faulty server makes the
+       * correct nodes violate the property `goal`.
+       */
+      export function attack(goal: Goal): LoneAttack {
+        return notWritten('attack'); // Replace this line.
+      }
+
+      /**
+       * Step 5. A wrapper that changes the messages of a correct program. `behaviour`
+       * selects the fault. You write `equivocate`, and pass the others on to
+       * `suppliedFaults`.
+       */
+      export const byzantine = {
+        /**
+         * Step 5. Called for each message that the program sends. Returns the
+         * messages to send instead.
+         */
+        sends(behaviour: Behaviour, out: Addressed, view: View): readonly Message[] {
+          return notWritten('byzantine.sends'); // Replace this line.
+        },
+
+        /**
+         * Step 5. Called for each reply that the program sends. Returns the replies
+         * to send instead.
+         */
+        replies(
+          behaviour: Behaviour,
+          out: { readonly to: NodeId; readonly reply: unknown },
+          view: View,
+        ): readonly unknown[] {
+          return notWritten('byzantine.replies'); // Replace this line.
+        },
+
+        /**
+         * Step 5. Called when a message arrives. Returns the extra messages to send,
+         * and optionally a forged reply.
+         */
+        hears(
+          behaviour: Behaviour,
+          heard: { readonly from: NodeId; readonly message: Message },
+          view: View,
+        ): Heard {
+          return notWritten('byzantine.hears'); // Replace this line.
+        },
+      };
+
+      /**
+       * Step 6. The grader calls it to protect a link that corrupts messages. Returns
+       * a transport that delivers only intact messages. `digest` computes the hash of
+       * a value.
+       */
+      export function withChecksum(
+        transport: Transport,
+        digest: (value: unknown) => string,
+      ): Transport {
+        return notWritten('withChecksum'); // Replace this line.
+      }
+
+      /**
+       * Step 7. The grader calls it with a cluster and its faulty servers. Returns
+       * whether the cluster's protocol stays safe under these faults, with enough
+       * correct servers for a quorum.
+       */
+      export function withstands(system: System, faulty: Adversaries): boolean {
+        return notWritten('withstands'); // Replace this line.
+      }
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 16: Byzantine faults
@@ -2226,7 +3509,92 @@ task-16-byzantine-faults:
       }
 task-17-pbft:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 923af6ac3740b254e4ba4ac3a68867430acbecd6
+    text: |
+      // Task 17: PBFT
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+      //
+      // Incoming messages have the right shape, but any field may be false. Ignore a
+      // message that fails a check.
+
+      import {
+        notWritten,
+        type PbftClientState,
+        type PbftCommit,
+        type PbftContext,
+        type PbftPrepare,
+        type PbftReply,
+        type PbftRequest,
+        type PbftState,
+        type Plain,
+        type PrePrepare,
+        type Signed,
+      } from '#harness';
+
+      /**
+       * Step 1. Called on any replica when a client's request arrives, directly or
+       * through another replica. The primary gives the request a sequence number, and
+       * multicasts a pre-prepare.
+       */
+      export function onRequest(
+        state: PbftState,
+        message: Signed<PbftRequest>,
+        ctx: PbftContext,
+      ): void {
+        return notWritten('onRequest'); // Replace this line.
+      }
+
+      /**
+       * Steps 2 and 3. Called on a backup when a pre-prepare arrives. If the backup
+       * accepts it, it multicasts a prepare. Votes for this slot may have arrived
+       * already.
+       */
+      export function onPrePrepare(
+        state: PbftState,
+        message: Signed<PrePrepare>,
+        ctx: PbftContext,
+      ): void {
+        return notWritten('onPrePrepare'); // Replace this line.
+      }
+
+      /**
+       * Steps 3 and 6. Called with each prepare, which may arrive early or twice.
+       * When the request becomes prepared, multicasts a commit.
+       */
+      export function onPrepare(
+        state: PbftState,
+        message: Signed<PbftPrepare>,
+        ctx: PbftContext,
+      ): void {
+        return notWritten('onPrepare'); // Replace this line.
+      }
+
+      /**
+       * Steps 4 and 6. Called with each commit, which may arrive early or twice.
+       * Executes committed requests in order, each only once, and replies to their
+       * clients.
+       */
+      export function onCommit(
+        state: PbftState,
+        message: Signed<PbftCommit>,
+        ctx: PbftContext,
+      ): void {
+        return notWritten('onCommit'); // Replace this line.
+      }
+
+      /**
+       * Step 5. Called on a client for each reply that arrives while `state.request`
+       * is pending. Returns `{ result }` once enough replicas agree on the result,
+       * and `undefined` until then.
+       */
+      export function onReply(
+        state: PbftClientState,
+        message: Signed<PbftReply>,
+        ctx: PbftContext,
+      ): { readonly result: Plain } | undefined {
+        return notWritten('onReply'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 17: PBFT. The statement is in README.md beside this file; `npx grade task-17` grades it.
@@ -2338,7 +3706,103 @@ task-17-pbft:
       }
 task-18-equivocation:
   - release: 1.1.0
-    textDigest: bf4e4cbf8bec598b65091c4743d73732b4d0f408
+    text: |
+      // Task 18: Equivocation detection
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+      //
+      // A vote (`PbftBallot`) is a signed pre-prepare, prepare or commit. Incoming
+      // messages have the right shape, but any field may be false.
+
+      import {
+        notWritten,
+        type Candidate,
+        type Evidence,
+        type EvidenceContext,
+        type EvidenceNotice,
+        type EvidenceState,
+        type Gossip,
+        type Outgoing,
+        type PbftBallot,
+        type PbftMessage,
+        type Signed,
+      } from '#harness';
+
+      /**
+       * Step 1. Returns evidence if the vote conflicts with an earlier vote, and
+       * `null` otherwise. You call it in `onMessage`, for each vote that this replica
+       * receives.
+       */
+      export function observe(
+        state: EvidenceState,
+        ballot: Signed<PbftBallot>,
+        ctx: EvidenceContext,
+      ): Evidence | null {
+        return notWritten('observe'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called for each incoming message, before PBFT handles it. Collects
+       * evidence, and sends new evidence to the other replicas.
+       */
+      export function onMessage(
+        state: EvidenceState,
+        message: Signed<PbftMessage> | Gossip | EvidenceNotice,
+        ctx: EvidenceContext,
+      ): void {
+        return notWritten('onMessage'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Called after every event. Returns all evidence that this replica has,
+       * or `[]` if there is none.
+       */
+      export function report(
+        state: EvidenceState,
+        ctx: EvidenceContext,
+      ): readonly Evidence[] {
+        return notWritten('report'); // Replace this line.
+      }
+
+      /**
+       * Steps 2 and 5. Returns whether to believe that the signer of these two votes
+       * equivocated. You call it for the evidence in a notice. It gets no state,
+       * because even an outsider must be able to call it.
+       */
+      export function verifyEvidence(
+        evidence: Evidence,
+        ctx: EvidenceContext,
+      ): boolean {
+        return notWritten('verifyEvidence'); // Replace this line.
+      }
+
+      /**
+       * Step 3. PBFT calls it to ask whether a digest is prepared or committed.
+       * Returns whether `candidate.digest` has enough votes. The votes are already
+       * verified.
+       */
+      export function isCertified(
+        state: EvidenceState,
+        candidate: Candidate,
+        ctx: EvidenceContext,
+      ): boolean {
+        return notWritten('isCertified'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called just before this replica signs a prepare or a commit. Returns
+       * the votes to embed in that message, or `[]` for none.
+       */
+      export function toEmbed(
+        state: EvidenceState,
+        outgoing: Outgoing,
+        ctx: EvidenceContext,
+      ): readonly Signed<PbftBallot>[] {
+        return notWritten('toEmbed'); // Replace this line.
+      }
+
+      // You may also export `onTimer`: see contract.ts.
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 18: Equivocation detection
@@ -2545,7 +4009,68 @@ task-18-equivocation:
       }
 task-19-fault-threshold:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 0bbe25a095f5bb0e2017f86ff84fca9cdc88f7f7
+    text: |
+      // Task 19: The 3f+1 threshold
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+      //
+      // All five functions are pure, and the grader calls them directly. There are
+      // `n` replicas, up to `f` of them are Byzantine, and a quorum has `quorum`
+      // replicas. These are integers, with 1 ≤ quorum ≤ n and 0 ≤ f < n.
+
+      import {
+        notWritten,
+        type Attack,
+        type QuorumRange,
+        type QuorumVerdict,
+        type SystemModel,
+      } from '#harness';
+
+      /**
+       * Step 1. Returns the largest number of Byzantine replicas that a cluster of
+       * `n` replicas can tolerate.
+       */
+      export function maxFaults(n: number): number {
+        return notWritten('maxFaults'); // Replace this line.
+      }
+
+      /**
+       * Step 1. Returns the range of quorum sizes that are both safe and live, or
+       * `null` if there is no such size.
+       */
+      export function quorumRange(n: number, f: number): QuorumRange | null {
+        return notWritten('quorumRange'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Returns whether this quorum size is safe, and whether it is live.
+       * Includes a counterexample for each property that fails.
+       */
+      export function verify(n: number, f: number, quorum: number): QuorumVerdict {
+        return notWritten('verify'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Returns an attack that breaks PBFT with this quorum size, or `null`
+       * if the size is safe and live. You can assume that f ≥ 1, and that at least
+       * two replicas are correct.
+       */
+      export function findAttack(
+        n: number,
+        f: number,
+        quorum: number,
+      ): Attack | null {
+        return notWritten('findAttack'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Returns whether the bound n ≥ 3f + 1 applies under the assumptions of
+       * `model`.
+       */
+      export function needsThirds(model: SystemModel): boolean {
+        return notWritten('needsThirds'); // Replace this line.
+      }
   - release: 0.1.0+8649c812
     text: |
       // Task 19: The 3f+1 threshold. The statement is in README.md beside this file; `npx grade task-19` grades it.
@@ -2617,7 +4142,83 @@ task-19-fault-threshold:
       }
 task-20-tendermint:
   - release: 1.1.0
-    textDigest: ec29df1dc6ff7478b6d60d2cd6f19e8a3756fa90
+    text: |
+      // Task 20: Tendermint
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+      //
+      // The node checks each message's signature, and passes you only messages of
+      // your current height. They arrive in any order, and their contents may be
+      // false. Any event may make an earlier message usable.
+
+      import {
+        notWritten,
+        type Precommit,
+        type Prevote,
+        type Proposal,
+        type Signed,
+        type TendermintContext,
+        type Timeout,
+        type ValidatorState,
+      } from '#harness';
+
+      /**
+       * Steps 1, 3 and 7. Called when the validator starts, and when it restarts
+       * after a crash. Starts or resumes the current round.
+       */
+      export function onStart(state: ValidatorState, ctx: TendermintContext): void {
+        return notWritten('onStart'); // Replace this line.
+      }
+
+      /**
+       * Steps 1, 4, 5 and 6. Called when a proposal arrives, for any round. It may
+       * lead to a prevote, now or later.
+       */
+      export function onProposal(
+        state: ValidatorState,
+        message: Signed<Proposal>,
+        ctx: TendermintContext,
+      ): void {
+        return notWritten('onProposal'); // Replace this line.
+      }
+
+      /**
+       * Steps 2, 3, 5 and 6. Called when a prevote arrives, for any round. It may
+       * lead to a precommit, now or later.
+       */
+      export function onPrevote(
+        state: ValidatorState,
+        message: Signed<Prevote>,
+        ctx: TendermintContext,
+      ): void {
+        return notWritten('onPrevote'); // Replace this line.
+      }
+
+      /**
+       * Steps 2 and 3. Called when a precommit arrives, for any round. It may lead to
+       * a decision, now or later.
+       */
+      export function onPrecommit(
+        state: ValidatorState,
+        message: Signed<Precommit>,
+        ctx: TendermintContext,
+      ): void {
+        return notWritten('onPrecommit'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called when a timeout that you started with `ctx.schedule` fires.
+       * Votes nil or starts the next round, depending on `timeout.step`. The timeout
+       * may be stale, because you can't cancel it.
+       */
+      export function onTimeout(
+        state: ValidatorState,
+        timeout: Timeout,
+        ctx: TendermintContext,
+      ): void {
+        return notWritten('onTimeout'); // Replace this line.
+      }
   - release: 1.0.0
     text: |
       // Task 20: Tendermint
@@ -2856,7 +4457,106 @@ task-20-tendermint:
       }
 view-change:
   - release: 1.1.0
-    textDigest: bed8e51dbe6e6f81a000401540af08a3d3fb3bd6
+    text: |
+      // Elective: PBFT's view change
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+
+      import {
+        notWritten,
+        type Assignment,
+        type NewView,
+        type Signed,
+        type ViewChange,
+        type ViewChangeContext,
+        type ViewChangeState,
+      } from '#harness';
+
+      /**
+       * Step 1. Returns this replica's signed VIEW-CHANGE for `view`, and doesn't
+       * send it. You call it in step 4.
+       */
+      export function makeViewChange(
+        state: ViewChangeState,
+        view: number,
+        ctx: ViewChangeContext,
+      ): Signed<ViewChange> {
+        return notWritten('makeViewChange'); // Replace this line.
+      }
+
+      /**
+       * Step 2. Returns whether a correct replica could have sent this VIEW-CHANGE.
+       * The result must not depend on this replica's own view or checkpoint. You call
+       * it in steps 4 and 6.
+       */
+      export function isValidViewChange(
+        state: ViewChangeState,
+        message: Signed<ViewChange>,
+        ctx: ViewChangeContext,
+      ): boolean {
+        return notWritten('isValidViewChange'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Returns the requests that the new primary must propose, in ascending
+       * order of their sequence numbers. You call it in step 6, with valid
+       * VIEW-CHANGEs.
+       */
+      export function planNewView(
+        viewChanges: readonly Signed<ViewChange>[],
+      ): readonly Assignment[] {
+        return notWritten('planNewView'); // Replace this line.
+      }
+
+      /**
+       * Steps 4 and 5. Called when the timer expires, in either status. Moves to the
+       * next view.
+       */
+      export function onTimeout(
+        state: ViewChangeState,
+        ctx: ViewChangeContext,
+      ): void {
+        return notWritten('onTimeout'); // Replace this line.
+      }
+
+      /**
+       * Steps 4, 5 and 6. Called with each VIEW-CHANGE, which may be false, late,
+       * duplicated or forwarded. With enough messages, joins the view change, starts
+       * the timer, or starts the view as its primary.
+       */
+      export function onViewChange(
+        state: ViewChangeState,
+        message: Signed<ViewChange>,
+        ctx: ViewChangeContext,
+      ): void {
+        return notWritten('onViewChange'); // Replace this line.
+      }
+
+      /**
+       * Steps 6 and 7. Returns whether a backup may accept this NEW-VIEW. The result
+       * must not depend on this replica's own view or checkpoint. You call it in
+       * `onNewView`.
+       */
+      export function isValidNewView(
+        state: ViewChangeState,
+        message: Signed<NewView>,
+        ctx: ViewChangeContext,
+      ): boolean {
+        return notWritten('isValidNewView'); // Replace this line.
+      }
+
+      /**
+       * Step 6. Called with each NEW-VIEW, which may be false, late or duplicated.
+       * Enters the view with `ctx.enterView`, or ignores the message.
+       */
+      export function onNewView(
+        state: ViewChangeState,
+        message: Signed<NewView>,
+        ctx: ViewChangeContext,
+      ): void {
+        return notWritten('onNewView'); // Replace this line.
+      }
   - release: 0.1.0+8bdb4d0c
     text: |
       // Elective: PBFT's view change
@@ -3012,7 +4712,116 @@ view-change:
       }
 viewstamped:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 3fbf0647459f2b2e28f71cc4aea7daa0b9e8d62e
+    text: |
+      // Elective: Viewstamped Replication
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+      //
+      // Messages may be lost, late or duplicated.
+
+      import {
+        notWritten,
+        type DoViewChange,
+        type NodeId,
+        type Received,
+        type Recovery,
+        type RecoveryResponse,
+        type StartView,
+        type StartViewChange,
+        type VrContext,
+        type VrState,
+      } from '#harness';
+
+      /**
+       * Steps 1 and 4. Called after every 200 ms without a message from the primary.
+       * During a recovery, it is called right after the restart and then every 200
+       * ms.
+       */
+      export function onTimeout(state: VrState, ctx: VrContext): void {
+        return notWritten('onTimeout'); // Replace this line.
+      }
+
+      /** Steps 1 and 6. Called when another replica announces a view change. */
+      export function onStartViewChange(
+        state: VrState,
+        message: Received<StartViewChange>,
+        ctx: VrContext,
+      ): void {
+        return notWritten('onStartViewChange'); // Replace this line.
+      }
+
+      /**
+       * Steps 2 and 6. Called when another replica's log arrives, only on the primary
+       * of the message's view.
+       */
+      export function onDoViewChange(
+        state: VrState,
+        message: Received<DoViewChange>,
+        ctx: VrContext,
+      ): void {
+        return notWritten('onDoViewChange'); // Replace this line.
+      }
+
+      /**
+       * Steps 3 and 6. Called when a primary's StartView arrives, with the log of its
+       * view.
+       */
+      export function onStartView(
+        state: VrState,
+        message: Received<StartView>,
+        ctx: VrContext,
+      ): void {
+        return notWritten('onStartView'); // Replace this line.
+      }
+
+      /**
+       * Step 3. Called when operations arrive from a view that this replica hasn't
+       * entered.
+       */
+      export function onMissedView(
+        state: VrState,
+        view: number,
+        ctx: VrContext,
+      ): void {
+        return notWritten('onMissedView'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called when a restarted replica's Recovery arrives. To respond, use
+       * `ctx.send`.
+       */
+      export function onRecovery(
+        state: VrState,
+        message: Received<Recovery>,
+        ctx: VrContext,
+      ): void {
+        return notWritten('onRecovery'); // Replace this line.
+      }
+
+      /**
+       * Step 4. Called when a RecoveryResponse arrives, which may belong to an
+       * earlier recovery.
+       */
+      export function onRecoveryResponse(
+        state: VrState,
+        message: Received<RecoveryResponse>,
+        ctx: VrContext,
+      ): void {
+        return notWritten('onRecoveryResponse'); // Replace this line.
+      }
+
+      /**
+       * Step 5. Called in any status when a message reveals that `replica` has
+       * restarted, before you get that message.
+       */
+      export function onPeerRestarted(
+        state: VrState,
+        replica: NodeId,
+        ctx: VrContext,
+      ): void {
+        return notWritten('onPeerRestarted'); // Replace this line.
+      }
   - release: 0.1.0+ea5a8d83
     text: |
       // Elective: Viewstamped Replication. The statement is in README.md beside this file; `npx grade viewstamped` grades it.
@@ -3071,7 +4880,55 @@ viewstamped:
       }
 whole-raft:
   - release: 0.1.0+8bdb4d0c
-    textDigest: 64943688f1b50edf595cf3c3b598b8eb83a619e0
+    text: |
+      // Elective: The whole of Raft
+      //
+      // Follow the lesson's steps, and grade after each one. contract.ts lists the
+      // types that you can import, and says which functions may be async.
+      //
+      // `state` is the object that your `fresh` returns. Its fields and your messages
+      // are yours to design.
+
+      import { notWritten, type Context, type NodeId } from '#harness';
+      import type { ServerEvent, Status } from '#tasks/electives/whole-raft';
+
+      /** A server's state. It must be plain data. */
+      interface State {
+        // Add your fields.
+      }
+
+      /**
+       * Step 1. Returns the state of a server that has never run. After a restart,
+       * the disk's fields replace these.
+       */
+      export function fresh(id: NodeId, peers: readonly NodeId[]): State {
+        return notWritten('fresh'); // Replace this line.
+      }
+
+      /**
+       * Steps 1, 2, 3, 4 and 5. Called for every event. Changes `state`, and acts
+       * through `ctx`. For a `message` or `client` event, a returned value other than
+       * `undefined` is the reply.
+       */
+      export function step(state: State, event: ServerEvent, ctx: Context): unknown {
+        return notWritten('step'); // Replace this line.
+      }
+
+      /**
+       * Steps 1 and 2. Called after every event. Returns the server's `Status`, and
+       * must not change `state`.
+       */
+      export function status(state: State): Status {
+        return notWritten('status'); // Replace this line.
+      }
+
+      /**
+       * Steps 3 and 5. Returns the names of the top-level fields that `ctx.persist()`
+       * writes. Only they survive a crash.
+       */
+      export function durableFields(): readonly string[] {
+        return notWritten('durableFields'); // Replace this line.
+      }
   - release: 0.1.0+de4fee02
     text: |
       // Elective: The whole of Raft. The statement is in README.md beside this file; `npx grade whole-raft` grades it.

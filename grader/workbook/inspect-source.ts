@@ -58,7 +58,10 @@ function liveNodes(node: ts.Node, nodes: ts.Node[] = []): readonly ts.Node[] {
   return nodes;
 }
 
-/** The tree as text, which leaves out comments, spacing, quotes and optional punctuation. */
+/**
+ * The tree as text, which leaves out comments, spacing, quotes and optional punctuation. It must stay the same, because
+ * class results and the table of released solutions store its hash.
+ */
 function serialize(node: ts.Node): string {
   if (ts.isImportDeclaration(node) || ts.isEmptyStatement(node)) return '';
   if (ts.isParenthesizedExpression(node)) return serialize(node.expression);

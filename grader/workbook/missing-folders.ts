@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import type { Discovery } from '../results/model.ts';
 import { ARCHIVE_PATH, archiveKey, hasArchive, loadArchive } from './archive.ts';
-import { releasedDesignsPath } from './released-designs.ts';
+import { isShippedTask } from './released-starters.ts';
 import { solutionFolder, taskFolder } from './task-folders.ts';
 
 /** The workbook lacks some of its own files. The paths are relative to it, with forward slashes. */
@@ -29,7 +29,7 @@ export async function requireFolders(root: string, loadTasks: () => Promise<Disc
   if (isHandout) return requireAll(Object.keys(loadArchive(root)?.starters ?? {}).map((file) => posix.dirname(file)));
   const { tasks } = await loadTasks();
   // A course's own task may have no reference, or be unfinished. `grade dev check` reports that.
-  const shipped = tasks.filter(({ id }) => existsSync(join(root, releasedDesignsPath(id))));
+  const shipped = tasks.filter(({ id }) => isShippedTask(id));
   requireAll(shipped.flatMap(({ id }) => [`${taskFolder(id)}/hidden`, solutionFolder(id)]));
 }
 

@@ -21,13 +21,16 @@ function workbookWith(text?: string): FixtureWorkbook {
 const read = ({ root }: FixtureWorkbook): string => readFileSync(join(root, FILE), 'utf8');
 const current = read(workbookWith());
 
-test.each([...earlierStartersOf(TASK), current])('grades a file that was begun from starter %#', async (text) => {
-  const body = `const stored = [view.lastDurableSelf, ...Object.values(view.matchIndex)].sort((a, b) => b - a);
+test.each([...new Set([...earlierStartersOf(TASK), current])])(
+  'grades a file that was begun from starter %#',
+  async (text) => {
+    const body = `const stored = [view.lastDurableSelf, ...Object.values(view.matchIndex)].sort((a, b) => b - a);
   return stored[Math.floor(stored.length / 2)];`;
-  const book = workbookWith(text.replace("return notWritten('quorumMatch');", body));
-  const { tasks } = JSON.parse((await gradeIn(book).grade(TASK, '--json')).out) as RunResult;
-  expect(tasks[0]?.tests.map(({ verdict }) => verdict)).toEqual(['pass']);
-});
+    const book = workbookWith(text.replace("return notWritten('quorumMatch');", body));
+    const { tasks } = JSON.parse((await gradeIn(book).grade(TASK, '--json')).out) as RunResult;
+    expect(tasks[0]?.tests.map(({ verdict }) => verdict)).toEqual(['pass']);
+  },
+);
 
 test('reset replaces a released starter without asking', async () => {
   const book = workbookWith(released);

@@ -1,15 +1,15 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readReleasedStarters } from '../testing/released-starters.ts';
-import { discover } from './discover.ts';
 import { inspectSource } from './inspect-source.ts';
-import { isReleasedStarter } from './released-starters.ts';
+import { isReleasedStarter, isShippedTask } from './released-starters.ts';
 
 const root = join(import.meta.dirname, '../..');
-const released = await readReleasedStarters(root, (await discover(root)).tasks);
+const released = readReleasedStarters(root);
 
-test.each(Object.entries(released))('recognizes the released starters of %s', (_, starters) => {
-  for (const starter of starters) {
+test.each(Object.entries(released))('recognizes the released starters of %s', (id, starters) => {
+  expect(isShippedTask(id)).toBe(true);
+  for (const { text: starter } of starters) {
     expect(isReleasedStarter(starter)).toBe(true);
     expect(isReleasedStarter(`\uFEFF${starter.replaceAll('\n', '\r\n')}`)).toBe(true);
     expect(isReleasedStarter(`${starter}// My notes.\n`)).toBe(false);

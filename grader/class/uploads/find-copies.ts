@@ -68,7 +68,7 @@ export interface Findings {
 type Candidate = ListedFile & { readonly task: Task; readonly facts: CodeFacts | undefined };
 
 const SCRIPT = /\.[cm]?[jt]sx?(?:\.\w+)?$/i;
-/** A clone stores the solutions and starters of earlier releases as text. */
+/** A clone has the texts of released starters. One of versions 1.0.0 to 1.4.0 has those of released solutions too. */
 const RELEASED_TEXTS = /\/(?:solutions\/released\/[^/]+|grader\/testing\/released-starters)\.yaml$/;
 /** These two limits bound the time spent on parsing one upload. */
 const PARSED_FILES_MAX = 1000;

@@ -30,5 +30,6 @@ test.each(sample(tasks))('recognizes the minified reference of $id, and no other
   const names = await solutionNamesByHash(solutions);
   const nameOf = (source: string) => names.get(inspectCode(source)?.shapeHash ?? '');
   for (const source of [inHandout, ...onSite]) expect(nameOf(source)).toBe('reference, minified');
-  for (const { source } of solutions.filter(({ name }) => name !== 'reference')) expect(nameOf(source)).toBeUndefined();
+  for (const { name, source } of solutions)
+    if (name !== 'reference' && source !== undefined) expect(nameOf(source)).toBeUndefined();
 });

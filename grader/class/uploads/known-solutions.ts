@@ -4,9 +4,9 @@ import { archiveKey } from '../../workbook/archive.ts';
 import { designsIn, designText, realBugDesignsIn, REFERENCE } from '../../workbook/designs-in.ts';
 import { minifyModule } from './minify-module.ts';
 import { inspectSource } from '../../workbook/inspect-source.ts';
-import { releasedDesignsOf } from '../../workbook/released-designs.ts';
-import { solutionFolder } from '../../workbook/task-folders.ts';
+import { solutionFolder, taskIdOf } from '../../workbook/task-folders.ts';
 import { inspectCode } from './inspect-code.ts';
+import { readReleasedSolutions } from './released-solutions.ts';
 import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
 
 /** A solution of this workbook or of any release, or one of this workbook's checkpoints. */
@@ -14,23 +14,29 @@ export interface KnownSolution {
   readonly name: string;
   /** Relative to the workbook. */
   readonly path: string;
-  readonly source: string;
+  /** Absent for a released solution, of which only the hash is kept. */
+  readonly source?: string;
   readonly codeHash: string;
 }
 
 export async function loadKnownSolutions(root: string, task: Task): Promise<readonly KnownSolution[]> {
   const { id, manifest } = task;
-  const current = [...(designsIn(root, id)?.values() ?? []), ...realBugDesignsIn(root, id)].map(
-    (file) => [archiveKey(root, file), [designText(root, file) ?? '']] as const,
-  );
-  const designs = [...current, ...(await releasedDesignsOf(root, id))].flatMap(([path, sources]) => {
-    const name = path === `${solutionFolder(id)}/${manifest.file}` ? REFERENCE : basename(path, '.ts');
-    return sources.map((source) => ({ name, path, source }));
+  const nameOf = (path: string): string =>
+    path === `${solutionFolder(id)}/${manifest.file}` ? REFERENCE : basename(path, '.ts');
+  const withSource = (name: string, path: string, source: string): KnownSolution => {
+    return { name, path, source, codeHash: inspectSource(source).codeHash };
+  };
+  const current = [...(designsIn(root, id)?.values() ?? []), ...realBugDesignsIn(root, id)].map((file) => {
+    const path = archiveKey(root, file);
+    return withSource(nameOf(path), path, designText(root, file) ?? '');
   });
+  const released = Object.entries(readReleasedSolutions(root))
+    .filter(([path]) => taskIdOf(path) === id)
+    .flatMap(([path, hashes]) => hashes.map((codeHash) => ({ name: nameOf(path), path, codeHash })));
   const checkpoints = (await checkpointSources(root, task))
-    .map((source, step) => ({ name: `${REFERENCE}, up to step ${step}`, path: `${solutionFolder(id)}/steps`, source }))
+    .map((source, step) => withSource(`${REFERENCE}, up to step ${step}`, `${solutionFolder(id)}/steps`, source))
     .slice(1, -1);
-  return [...designs, ...checkpoints].map((known) => ({ codeHash: inspectSource(known.source).codeHash, ...known }));
+  return [...current, ...released, ...checkpoints];
 }
 
 /**

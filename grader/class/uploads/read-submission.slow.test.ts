@@ -8,10 +8,10 @@ import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { sample } from '../../testing/sample.ts';
 import { discover } from '../../workbook/discover.ts';
-import { releasedVersionsOf } from '../../workbook/released-designs.ts';
 import type { Attempt } from './attempt.ts';
 import { createSearchScope, readSubmission, type Submission } from './read-submission.ts';
 import { codeFor } from '../testing/fake-class.ts';
+import { FIRST_COMMITMENT_REFERENCE } from '../testing/first-commitment-reference.ts';
 import { zipOf, type ZipEntry } from '../testing/zip.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -129,11 +129,14 @@ test('a released solution is a version only away from its path in a clone', asyn
   const { tasks: all } = await discover(root);
   const commitment = all.filter(({ id }) => id === 'task-03-commitment');
   const path = 'solutions/task-03-commitment/commitment.ts';
-  const released = await releasedVersionsOf(root, join(root, path));
-  const oldest = released.at(-1) ?? '';
+  const oldest = FIRST_COMMITMENT_REFERENCE;
   const inClone = async (files: Record<string, string>) =>
     (await readFiles({ 'solutions/task-03-commitment/mutants.ts': 'x', ...files }, commitment, [...all])).copies;
-  expect(released.length).toBeGreaterThan(1);
+  const stored = `${path}:\n  - release: 0.1.0\n    text: |\n${oldest.replaceAll(/^/gm, '      ')}`;
+  for (const folder of ['solutions/released', 'grader/any/solutions/released']) {
+    const files = { [`${folder}/task-03-commitment.yaml`]: stored, 'tasks/task-03-commitment/commitment.ts': oldest };
+    expect(await readFiles(files, commitment)).toMatchObject({ copies: [{ isInOwnPlace: true }], warnings: [] });
+  }
   expect(await inClone({ [path]: oldest.replaceAll('\n', '\r\n') })).toEqual([]);
   expect(await inClone({ 'solutions/commitment.ts': oldest })).toMatchObject([{ isAmongSolutions: false }]);
   expect(await inClone({ [path]: `${oldest}\nconst mine = 1;` })).toMatchObject([{ isAmongSolutions: true }]);

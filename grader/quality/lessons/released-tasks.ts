@@ -1,11 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parse } from 'yaml';
 import type { Task } from '../../results/model.ts';
 import { discover } from '../../workbook/discover.ts';
+import { isShippedTask } from '../../workbook/released-starters.ts';
 
-const root = join(import.meta.dirname, '../../..');
-const released = parse(readFileSync(join(root, 'grader/api/released-names.yaml'), 'utf8')) as { tasks: object };
+const { tasks } = await discover(join(import.meta.dirname, '../../..'));
 
 /** The tasks that the house rules for lessons apply to. A course's own tasks need only pass `grade dev check`. */
-export const releasedTasks: readonly Task[] = (await discover(root)).tasks.filter(({ id }) => id in released.tasks);
+export const releasedTasks: readonly Task[] = tasks.filter(({ id }) => isShippedTask(id));

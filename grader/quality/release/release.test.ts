@@ -1,9 +1,15 @@
-import { cpSync, mkdirSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { loadKnownSolutions } from '../../class/uploads/known-solutions.ts';
+import { readReleasedSolutions, RELEASED_SOLUTIONS_PATH } from '../../class/uploads/released-solutions.ts';
+import { readReleasedStarters, RELEASED_STARTERS_PATH } from '../../testing/released-starters.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { addNames } from './add-names.ts';
-import { commandFlags } from './current-names.ts';
+import { discover } from '../../workbook/discover.ts';
+import { inspectSource } from '../../workbook/inspect-source.ts';
+import { starterDigest } from '../../workbook/released-starters.ts';
+import { recordSolutions } from './record-solutions.ts';
+import { recordStarters, RELEASED_DIGESTS_PATH } from './record-starters.ts';
 import { requireLaterVersion, setVersion } from './set-version.ts';
 
 const repository = join(import.meta.dirname, '../../..');
@@ -38,26 +44,42 @@ test('accepts only a later version', () => {
     expect(() => requireLaterVersion(root, version)).toThrow('later than 1.9.0');
 });
 
-test('adds new names, and keeps the comments and the names that the code has lost', () => {
-  const before = '# Why.\ncommands: [gone, kept]\ntasks:\n  one:\n    file: old.ts\n';
-  const current = {
-    commands: ['kept', 'new', 'new'],
-    tasks: { one: { file: 'renamed.ts' }, two: { file: 'two.ts', tests: ['a, b'] } },
-  };
-  const after = addNames(before, current);
-  expect(after).toBe(`${before.replace('kept', 'kept, new')}  two:\n    file: two.ts\n    tests: ["a, b"]\n`);
-  expect(addNames(after, current)).toBe(after);
+const TASK = 'task-03-commitment';
+
+/** Returns a workbook with one task and the records of the releases so far. */
+async function releasedWorkbook() {
+  const root = scratchFolder();
+  const records = [RELEASED_SOLUTIONS_PATH, RELEASED_STARTERS_PATH, RELEASED_DIGESTS_PATH];
+  for (const path of [`tasks/${TASK}`, `solutions/${TASK}`, ...records])
+    cpSync(join(repository, path), join(root, path), { recursive: true });
+  const { tasks } = await discover(root);
+  return { root, tasks, task: tasks[0] ?? expect.fail(`${TASK} can't be loaded.`) };
+}
+
+test('a recorded solution stays known after it is edited, and is recorded only once', async () => {
+  const { root, tasks, task } = await releasedWorkbook();
+  const path = `solutions/${TASK}/accepted/ours.ts`;
+  const earlier = readReleasedSolutions(root);
+  recordSolutions(root, tasks);
+  writeFileSync(join(root, path), 'export const first = 1;');
+  expect([recordSolutions(root, tasks), recordSolutions(root, tasks)]).toEqual([1, 0]);
+  writeFileSync(join(root, path), 'export const second = 2;');
+  const { codeHash } = inspectSource('export const first = 1; // Copied.');
+  expect(await loadKnownSolutions(root, task)).toContainEqual({ name: 'ours', path, codeHash });
+  for (const [known, hashes] of Object.entries(earlier))
+    expect(readReleasedSolutions(root)[known]).toEqual(expect.arrayContaining([...hashes]));
 });
 
-test('finds the options of commands and subcommands, but not those that a description or an example mentions', () => {
-  const help: Record<string, string> = {
-    '': 'Options:\n  -h, --help  Show help\n',
-    'dev':
-      'Commands:\n  npx grade dev check [tasks..]  Check\n\nOptions:\n  -h, --help\n\nExamples:\n  npx grade dev example\n  --wrapped\n',
-    'dev check': 'Options:\n      --host, --holder  Like\n                --other\n',
-  };
-  expect(commandFlags(['dev'], (args) => help[args.join(' ')] ?? '  --wrong')).toEqual({
-    'grade': ['help'],
-    'grade dev check': ['host', 'holder'],
+test('a changed starter is recorded with its digest, and only once', async () => {
+  const { root, tasks, task } = await releasedWorkbook();
+  const earlier = readReleasedStarters(root);
+  const digests = () => readFileSync(join(root, RELEASED_DIGESTS_PATH), 'utf8');
+  const earlierDigests = digests();
+  writeFileSync(task.submission, '// New.\r\n');
+  expect([recordStarters(root, '77.0.0', tasks), recordStarters(root, '78.0.0', tasks)]).toEqual([1, 0]);
+  expect(readReleasedStarters(root)).toEqual({
+    ...earlier,
+    [TASK]: [{ release: '77.0.0', text: '// New.\n' }, ...(earlier[TASK] ?? [])],
   });
+  expect(digests()).toBe(earlierDigests.replace(`'${TASK}': [`, `$&'${starterDigest('// New.\n')}', `));
 });

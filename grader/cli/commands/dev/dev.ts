@@ -3,18 +3,10 @@ import { addDevNew } from './dev-new.ts';
 import { addDevOutcomes } from './dev-outcomes.ts';
 import { addDevPuzzles } from './dev-puzzles.ts';
 import { addDevStarters } from './dev-starters.ts';
-import { addDevStoreSolutions } from './dev-store-solutions.ts';
 import type { AddCommand } from '../../session.ts';
 
 /** The subcommands of `grade dev`, for workbook authors. */
-const commands: readonly AddCommand[] = [
-  addDevCheck,
-  addDevStarters,
-  addDevOutcomes,
-  addDevPuzzles,
-  addDevNew,
-  addDevStoreSolutions,
-];
+const commands: readonly AddCommand[] = [addDevCheck, addDevStarters, addDevOutcomes, addDevPuzzles, addDevNew];
 
 export const addDev: AddCommand = (yargs, session, finish) =>
   yargs.command('dev', 'Tools for workbook authors', (dev) => {

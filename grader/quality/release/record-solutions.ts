@@ -1,0 +1,23 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readReleasedSolutions, RELEASED_SOLUTIONS_PATH } from '../../class/uploads/released-solutions.ts';
+import type { Task } from '../../results/model.ts';
+import { archiveKey } from '../../workbook/archive.ts';
+import { designsIn, realBugDesignsIn } from '../../workbook/designs-in.ts';
+import { inspectSource } from '../../workbook/inspect-source.ts';
+
+/** Adds the hashes of the tasks' solutions to those of earlier releases. Returns how many are new. */
+export function recordSolutions(root: string, tasks: readonly Task[]): number {
+  const released = { ...readReleasedSolutions(root) };
+  const files = tasks.flatMap(({ id }) => [...(designsIn(root, id)?.values() ?? []), ...realBugDesignsIn(root, id)]);
+  let added = 0;
+  for (const file of files) {
+    const path = archiveKey(root, file);
+    const { codeHash } = inspectSource(readFileSync(file, 'utf8'));
+    if (released[path]?.includes(codeHash)) continue;
+    released[path] = [...(released[path] ?? []), codeHash];
+    added++;
+  }
+  writeFileSync(join(root, RELEASED_SOLUTIONS_PATH), `${JSON.stringify(released, Object.keys(released).sort(), 2)}\n`);
+  return added;
+}
