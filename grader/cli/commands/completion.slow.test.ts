@@ -1,13 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { commandWords, COMPLETE_FLAG } from '../../workbook/command-words.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
-import { flagsInHelp } from '../../quality/release/current-names.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
@@ -90,11 +87,19 @@ test.each([
   expect(err).toContain(`Did you mean ${suggestion}?`);
 });
 
-const { flags } = parse(readFileSync(join(import.meta.dirname, '../../api/released-names.yaml'), 'utf8')) as {
-  flags: Record<string, string[]>;
-};
-
-test.each(Object.entries(flags))('%s keeps its released options', async (command, released) => {
-  const { out } = await grade(...command.split(' ').slice(1), '--help');
-  expect(released.filter((name) => !flagsInHelp(out).includes(name))).toEqual([]);
+test('the commands and their options are those in the snapshot', async () => {
+  const lines: string[] = [];
+  // The loop also visits the subcommands that it adds.
+  const commands = new Set<string>(['', ...commandWords]);
+  for (const command of commands) {
+    const { out } = await grade(...command.split(' ').filter(Boolean), '--help');
+    const [help = ''] = out.split(/^Examples:/m);
+    const options = (help.match(/^ {2,6}-[\w-]+(?:, --[\w-]+)*/gm) ?? []).flatMap(
+      (one) => one.match(/--[\w-]+/g) ?? [],
+    );
+    lines.push(`${`grade ${command}`.trim()}: ${options.sort().join(' ')}\n`);
+    const section = (command && /^Commands:\n(?:.+\n)+/m.exec(help)?.[0]) ?? '';
+    for (const subcommand of section.match(/(?<=^ {2}npx grade )\w+ \w[\w-]*/gm) ?? []) commands.add(subcommand);
+  }
+  await expect(lines.sort().join('')).toMatchFileSnapshot('golden/options.txt');
 });
