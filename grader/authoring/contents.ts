@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import glob from 'fast-glob';
-import { unknownFields } from '../api/validation/schema.ts';
+import { unknownFields } from '../harness/kernel/unknown-fields.ts';
 import type { ManifestTest, Task } from '../results/model.ts';
 import { titleOf } from '../results/test-title.ts';
 import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';

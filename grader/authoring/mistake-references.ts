@@ -1,6 +1,6 @@
 import { ts } from 'ts-morph';
 import { OVERLAP_TAG } from '../harness/suite/row.ts';
-import { suggestion } from '../api/validation/schema.ts';
+import { suggestion } from '../harness/kernel/unknown-fields.ts';
 import type { TestResult } from '../results/model.ts';
 import { hasNameOrTitle, titleOf } from '../results/test-title.ts';
 

@@ -1,5 +1,5 @@
-import { nearest } from '../../harness/kernel/nearest.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
+import { suggestion, unknownFields } from '../../harness/kernel/unknown-fields.ts';
 
 export interface Context {
   /** Where the value is, such as `table.rows[2].calls[0]`. */
@@ -29,18 +29,6 @@ export const required: Schema = (value, { path }) =>
 
 export function optional(schema: Schema = anything): Optional {
   return { optional: schema };
-}
-
-/** Returns advice for a misspelled word: the closest known word, or all of them if none is close. */
-export function suggestion(word: string, known: readonly string[]): string {
-  const closest = nearest(word, known);
-  return closest === null ? `Use one of: ${known.join(', ')}.` : `Did you mean \`${closest}\`?`;
-}
-
-export function unknownFields(value: object, known: readonly string[], path: string): readonly string[] {
-  return Object.keys(value)
-    .filter((key) => !known.includes(key))
-    .map((key) => `${path} has an unknown field \`${key}\`. ${suggestion(key, known)}`);
 }
 
 function childContext(context: Context, step: string): Context {
