@@ -32,7 +32,7 @@ export interface TaskCheck {
   readonly checkpoints: readonly DesignCheck[];
   readonly doNothing: readonly DesignCheck[];
   /**
-   * A mutant's mistake must be its first diagnosis, even without code signals. All its failures count here, whereas a
+   * A mutant's mistake must be its first diagnosis, also without the source. All its failures count here, whereas a
    * learner's report must fit the counterexample. A full check warns of a mistake that no such report names.
    */
   readonly mutants: readonly MutantCheck[];

@@ -48,11 +48,10 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
   }
   const buildResult = async (analyzed?: string): Promise<TaskResult> => {
     const focused = analyzed === undefined ? result : await focusOnHiddenState(result, analyzed);
-    const code = analyzed === undefined ? undefined : await readCodeForSignals(mistakes, analyzed);
     const counterexample = counterexampleOf(focused) ?? simplest;
     const found = counterexample.failure.cause;
     const cause = found && source !== undefined ? withDeclarationLine(source, found) : found;
-    const suggested = nameMistakes(focused, counterexample, { mistakes, code, fromAllFailures });
+    const suggested = nameMistakes(focused, counterexample, { mistakes, fromAllFailures });
     return {
       ...result,
       tests: reattributeRules(result.tests),
@@ -91,11 +90,4 @@ async function focusOnHiddenState(result: TaskResult, source: string): Promise<T
 
 function isHiddenState({ failure }: TestResult): boolean {
   return failure?.finding === 'G-HIDDEN-STATE';
-}
-
-/** Returns undefined if no mistake has a code signal, or if the compiler can't parse the source. */
-async function readCodeForSignals(mistakes: readonly LoadedMistake[], source: string): Promise<NamingOptions['code']> {
-  if (!mistakes.some(({ signals = [] }) => signals.some(({ kind }) => kind === 'code'))) return undefined;
-  // oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
-  return import('../legacy/code-signals/read-code.ts').then(({ readCode }) => readCode(source)).catch(() => undefined);
 }

@@ -19,17 +19,7 @@ function makeMistake(id: string, task: string | null): LoadedMistake {
     fix: 'f',
     hints: ['q', 'r', 'x'],
     source: 'Raft §5.3',
-    signals: [
-      { kind: 'test', weight: 3, says: 'a test failed', seen: ({ failed }) => failed('a') },
-      {
-        kind: 'code',
-        weight: 1,
-        says: 'a sort',
-        // oxlint-disable-next-line typescript/no-deprecated
-        find: (code) => code.calls('sort')[0],
-        examples: { wrong: [], right: [] },
-      },
-    ],
+    signals: [{ kind: 'test', weight: 3, says: 'a test failed', seen: ({ failed }) => failed('a') }],
     task,
     file: 'f',
   };
@@ -47,10 +37,7 @@ const mistakes = [makeMistake('A', 'task-01-x'), makeMistake('B', 'task-02-y'), 
 test("considers only the task's own mistakes and the shared ones", async () => {
   const result = await diagnose(run(taskResult('part.ts')), { root, mistakes });
   expect(result.tasks[0]?.diagnoses?.map(({ mistake }) => mistake)).toEqual(['A', 'G']);
-  expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([
-    { kind: 'test', says: 'a test failed' },
-    { kind: 'code', says: 'a sort', line: 2 },
-  ]);
+  expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([{ kind: 'test', says: 'a test failed' }]);
 });
 
 test('excludes mistakes that cannot affect the function at fault', async () => {
@@ -72,11 +59,6 @@ test('excludes mistakes that cannot affect the function at fault', async () => {
     ['A', 'C'],
     ['A', 'B', 'C'],
   ]);
-});
-
-test('uses only evidence from the run when code analysis is off', async () => {
-  const result = await diagnose(run(taskResult('part.ts')), { root, mistakes, withCode: false });
-  expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([{ kind: 'test', says: 'a test failed' }]);
 });
 
 test.each(['gone.ts', 'deep.ts'])('uses only evidence from the run when %s cannot be read or parsed', async (file) => {

@@ -14,13 +14,10 @@ import { matchesText, parseRowText, type TextFilter } from './row-text.ts';
 
 /** The facts that protocols derive from failing tests, as the intersection of all protocols' types. */
 type Observations = ObservationConsumer<DeclaredProtocol> extends (traces: infer All) => void ? All : never;
-/**
- * Maps a protocol to a function that accepts its observations. `telling.read` is the deprecated name of
- * `presentation.observe`.
- */
-type ObservationConsumer<Protocol> = Protocol extends
-  | { readonly presentation: { readonly observe: (input: ObservationInput) => infer Observed } }
-  | { readonly telling: { readonly read: (input: ObservationInput) => infer Observed } }
+/** Maps a protocol to a function that accepts its observations. */
+type ObservationConsumer<Protocol> = Protocol extends {
+  readonly presentation: { readonly observe: (input: ObservationInput) => infer Observed };
+}
   ? (observed: Observed) => void
   : never;
 

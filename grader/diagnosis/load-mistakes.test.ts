@@ -17,7 +17,7 @@ const validFields = {
   signals: `[{ kind: 'test', weight: 3, says: 'seen', seen: () => true }]`,
 };
 
-function mistakeFile(fields: Partial<Record<keyof typeof validFields, string>> = {}): string {
+function mistakeFile(fields: Readonly<Record<string, string>> = {}): string {
   const body = Object.entries({ ...validFields, ...fields }).map(([name, value]) => `${name}: ${value}`);
   return `import type { Mistake } from '#mistake';\nexport const mistake: Mistake = { ${body.join(', ')} };\n`;
 }
@@ -56,16 +56,14 @@ test.each([
   ['fixes in a list', { fixes: `['the fix']` }, '`fixes` must map function names to non-empty strings'],
   ['an empty entry in fixes', { fixes: `{ compact: ' ' }` }, '`fixes` must map function names to non-empty strings'],
   ['a fix for an unaffected function', { fixes: `{ trim: 't' }` }, '`fixes` names trim, which is not in `affects`'],
-  ['no signals', { signals: '[]' }, 'at least one of kind test, rule or trace'],
-  [
-    'signals in the code alone',
-    { signals: `[{ kind: 'code', weight: 1, says: 's', find: () => undefined, examples: { wrong: [], right: [] } }]` },
-    'code signals alone are not enough for a diagnosis',
-  ],
+  ['no signals', { signals: '[]' }, '`signals` must list at least one signal'],
+  ['an unknown field', { affect: `['compact']` }, 'the mistake has an unknown field `affect`. Did you mean `affects`?'],
   ['a weight above 4', { signals: `[{ kind: 'test', weight: 5, says: 's', seen: () => true }]` }, '`signals`'],
   [
     'one signal among good ones',
-    { signals: `[{ kind: 'test', weight: 3, says: 's', seen: () => true }, { kind: 'code', weight: 1, says: 's' }]` },
+    {
+      signals: `[{ kind: 'test', weight: 3, says: 's', seen: () => true }, { kind: 'code', weight: 1, says: 's', seen: () => true }]`,
+    },
     'each of `signals` needs',
   ],
   [
@@ -122,11 +120,4 @@ test('reports the location of a syntax error or an unresolved import', async () 
   await expect(loadMistakes(workbook({ [MISTAKE_PATH]: importing }))).rejects.toThrow(
     /l9-never\.ts:1:19 does not compile[^]*may import only types from #mistake/,
   );
-});
-
-test('accepts the deprecated fields signs and spoils', async () => {
-  const source = mistakeFile().replace('signals:', 'signs:').replace('affects:', 'spoils:');
-  expect(await loadMistakes(workbook({ [MISTAKE_PATH]: source }))).toMatchObject([
-    { affects: ['compact'], signals: [{ says: 'seen' }] },
-  ]);
 });

@@ -1,11 +1,12 @@
 import { basename, dirname, join } from 'node:path';
 import type { BuildFailure } from 'esbuild';
+import { unknownFields } from '../harness/kernel/unknown-fields.ts';
 import type { MutantOutcome } from '../results/mutant-outcome.ts';
 import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
 import { globWorkbook, archivePlugin } from '../workbook/archive.ts';
 import { loadMutantOutcomes } from '../workbook/mutant-outcomes.ts';
 import { validateChecklist, type Checklist, type ChecklistItem } from './checklist.ts';
-import { renameDeprecatedFields, type Mistake } from './mistake.ts';
+import type { Mistake } from './mistake.ts';
 import { TASK_FOLDERS, taskIdOf, taskFolder } from '../workbook/task-folders.ts';
 
 interface Location {
@@ -87,7 +88,7 @@ async function importAll(root: string, files: readonly string[]): Promise<readon
     throw new Error(formatCompileError(error));
   });
   const { modules } = (await import(url)) as { modules: readonly Omit<CatalogueFile, 'file'>[] };
-  return files.map((file, i) => ({ file, ...modules[i], mistake: renameDeprecatedFields(modules[i]?.mistake) }));
+  return files.map((file, i) => ({ file, ...modules[i] }));
 }
 
 function formatCompileError(error: unknown): string {
@@ -101,14 +102,23 @@ function formatCompileError(error: unknown): string {
 }
 
 const textFields = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const satisfies readonly (keyof Mistake)[];
+const otherFields = {
+  hints: true,
+  fixes: true,
+  step: true,
+  affects: true,
+  fitsChain: true,
+  signals: true,
+} satisfies Record<Exclude<keyof Mistake, (typeof textFields)[number]>, true>;
 
 function validateMistake(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return ['export the mistake as `mistake`.'];
   const mistake = value as Partial<Record<keyof Mistake, unknown>>;
   const { hints, fixes, affects, fitsChain, signals, step = 1 } = mistake;
-  const problems = textFields
-    .filter((field) => !isText(mistake[field]))
-    .map((field) => `\`${field}\` must be a non-empty string.`);
+  const problems = [
+    ...unknownFields(mistake, [...textFields, ...Object.keys(otherFields)], 'the mistake'),
+    ...textFields.filter((field) => !isText(mistake[field])).map((field) => `\`${field}\` must be a non-empty string.`),
+  ];
   if (!Array.isArray(hints) || hints.length !== 3 || !hints.every(isText)) {
     problems.push('`hints` must be three strings: a guiding question, the rule and the fix.');
   }
@@ -118,18 +128,9 @@ function validateMistake(value: unknown): readonly string[] {
   }
   if (fixes !== undefined) problems.push(...validateFixes(fixes, affects));
   if (fitsChain !== undefined && typeof fitsChain !== 'function') problems.push('`fitsChain` must be a function.');
-  if (
-    !Array.isArray(signals) ||
-    !signals.some((signal) => isSignal(signal) && (signal as { kind: string }).kind !== 'code')
-  ) {
-    problems.push(
-      '`signals` must have at least one of kind test, rule or trace: code signals alone are not enough for a diagnosis.',
-    );
-  } else if (!signals.every(isSignal)) {
-    problems.push(
-      'each of `signals` needs a kind, a weight from -4 to 4, `says`, and `seen`; a code signal needs `find` and `examples` instead of `seen`.',
-    );
-  }
+  if (!Array.isArray(signals) || signals.length === 0) problems.push('`signals` must list at least one signal.');
+  else if (!signals.every(isSignal))
+    problems.push('each of `signals` needs a kind (test, rule or trace), a weight from -4 to 4, `says`, and `seen`.');
   return problems;
 }
 
@@ -144,9 +145,8 @@ function validateFixes(fixes: unknown, affects: unknown): readonly string[] {
 
 function isSignal(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  const { kind, weight, says, seen, find, examples } = value as Record<string, unknown>;
+  const { kind, weight, says, seen } = value as Record<string, unknown>;
   if (!isText(says) || !Number.isInteger(weight) || Math.abs(weight as number) > 4) return false;
-  if (kind === 'code') return typeof find === 'function' && typeof examples === 'object' && examples !== null;
   return ['test', 'rule', 'trace'].includes(kind as string) && typeof seen === 'function';
 }
 

@@ -1,5 +1,4 @@
 import type { ChainFacts } from '../harness/localize/recorder/call-path.ts';
-import type { Code, Place } from './syntax/code.ts';
 import type { Evidence } from './evidence.ts';
 
 export type { WrongRow } from '../harness/protocol/observations.ts';
@@ -8,7 +7,7 @@ export type { Checklist, ChecklistItem } from './checklist.ts';
 export type { Evidence, RowFilter } from './evidence.ts';
 
 /** A common mistake that the grader can diagnose. Each has its own file, which exports it as `mistake`. */
-export interface Mistake extends DeprecatedFields {
+export interface Mistake {
   /** Such as `L3-OLD-TERM`; the file is called `l3-old-term.ts`. */
   readonly id: string;
   /** One line on what the code does wrong, printed after "Most likely:". */
@@ -43,8 +42,8 @@ export interface Mistake extends DeprecatedFields {
    * chain for which this is false.
    */
   readonly fitsChain?: (chain: ChainFacts) => boolean;
-  /** Weighted predicates for or against this mistake. Required, unless given under the deprecated name `signs`. */
-  readonly signals?: readonly Signal[];
+  /** Weighted predicates for or against this mistake. */
+  readonly signals: readonly EvidenceSignal[];
 }
 
 /** A signal for or against a mistake, found in test results or traces. */
@@ -65,66 +64,8 @@ export interface EvidenceSignal {
  * - 3: rarely has another cause
  * - 4: has no other known cause
  *
- * Negative weights count equally strongly against it. A mistake is suggested if its matching signals sum to at least 3
- * and include a positive `EvidenceSignal`, and if the counterexample alone matches a signal that is not negative.
+ * Negative weights count equally strongly against it. A mistake is suggested if its matching signals sum to at least 3,
+ * and if the counterexample alone matches a signal that is not negative.
  * Unless it is the best match, the counterexample alone must also give it that sum.
  */
 export type Weight = -4 | -3 | -2 | -1 | 0 | 1 | 2 | 3 | 4;
-
-// Deprecated names, which instructors' files may use.
-
-export type {
-  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
-  Call,
-  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
-  Code,
-  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
-  Expression,
-  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
-  Place,
-  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
-  Write,
-} from './syntax/code.ts';
-
-/**
- * A signal found in the source code. It can support a diagnosis, but is never enough by itself.
- * One with a positive weight must match no correct design. `syntax/code.ts` describes the queries.
- *
- * @deprecated Use `EvidenceSignal`: tag a table row that the mistake fails, and look for it with `rows({ tag })`.
- */
-export interface CodeSignal {
-  readonly kind: 'code';
-  readonly weight: Weight;
-  readonly says: string;
-  /**
-   * Returns the location of the pattern, if it occurs.
-   *
-   * @deprecated Use an `EvidenceSignal` with `seen`.
-   */
-  readonly find: (code: Code) => Place | undefined;
-  /** Small source files that test `find`: it must match every `wrong` one and no `right` one. */
-  readonly examples: { readonly wrong: readonly string[]; readonly right: readonly string[] };
-}
-
-// oxlint-disable-next-line typescript/no-deprecated
-type Signal = EvidenceSignal | CodeSignal;
-
-interface DeprecatedFields {
-  /** @deprecated Use `affects`. */
-  readonly spoils?: readonly string[];
-  /** @deprecated Use `signals`. */
-  readonly signs?: readonly Signal[];
-}
-
-/** @deprecated Use `EvidenceSignal`. */
-export type EvidenceSign = EvidenceSignal;
-/** @deprecated Use `EvidenceSignal`. */
-// oxlint-disable-next-line typescript/no-deprecated
-export type CodeSign = CodeSignal;
-
-/** Renames the deprecated fields of a loaded, not yet validated mistake. */
-export function renameDeprecatedFields(mistake: unknown): unknown {
-  if (typeof mistake !== 'object' || mistake === null) return mistake;
-  const { signs, spoils, ...fields } = mistake as Record<string, unknown>;
-  return { signals: signs, ...(spoils !== undefined && { affects: spoils }), ...fields };
-}

@@ -3,7 +3,6 @@ import { localNameOf } from '../harness/localize/recorder/statements.ts';
 import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
-import type { Code } from './syntax/code.ts';
 import { readEvidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 import { rankMistakes, type EvidenceFor } from './rank-mistakes.ts';
@@ -13,7 +12,6 @@ const DIAGNOSES_MAX = 3;
 
 export interface NamingOptions {
   readonly mistakes: readonly Mistake[];
-  readonly code?: Code | undefined;
   /** For a file that has exactly one bug: also names a mistake that only other failures than the counterexample show. */
   readonly fromAllFailures?: true | undefined;
 }
@@ -30,7 +28,7 @@ export interface NamingOptions {
 export function nameMistakes(
   result: TaskResult,
   counterexample: FailedTestResult,
-  { mistakes, code, fromAllFailures }: NamingOptions,
+  { mistakes, fromAllFailures }: NamingOptions,
 ): readonly Diagnosis[] {
   const { cause } = counterexample.failure;
   // Locating the faulty function is more reliable than matching symptoms. Functions that share private data can't be
@@ -39,7 +37,7 @@ export function nameMistakes(
   const candidates = mistakes
     .filter(({ affects }) => !cause || !affects || suspects.some((suspect) => affects.includes(suspect.function)))
     .filter((one) => fromAllFailures ?? mayName(one, result, counterexample.failure));
-  const ranked = rankMistakes(candidates, evidenceOf({ ...result, ...(cause && { cause }) }), code);
+  const ranked = rankMistakes(candidates, evidenceOf({ ...result, ...(cause && { cause }) }));
   if (fromAllFailures) return ranked.slice(0, DIAGNOSES_MAX);
   const { rows } = counterexample.failure;
   const evidenceFrom = (some: Failure['rows']): EvidenceFor =>
@@ -47,7 +45,7 @@ export function nameMistakes(
   const shown = evidenceFrom(rows?.filter((row) => failsAlike(row, rows[0])));
   const fitting = idsFitting(candidates, shown);
   const fittingFirstRow = rows ? idsFitting(candidates, evidenceFrom(rows.slice(0, 1))) : [];
-  const namedByShownAlone = rankMistakes(candidates, shown, code).map(({ mistake }) => mistake);
+  const namedByShownAlone = rankMistakes(candidates, shown).map(({ mistake }) => mistake);
   return ranked
     .filter(({ mistake }, i) => (i === 0 ? fitting : namedByShownAlone).includes(mistake))
     .sort((a, b) => Number(fittingFirstRow.includes(b.mistake)) - Number(fittingFirstRow.includes(a.mistake)))
@@ -78,10 +76,7 @@ function isSupported({ affects, fitsChain }: Mistake, { cause, path }: Failure):
 function idsFitting(mistakes: readonly Mistake[], evidenceFor: EvidenceFor): readonly string[] {
   const fits = (mistake: Mistake): boolean => {
     const evidence = evidenceFor(mistake);
-    const { signals = [] } = mistake;
-    return signals.some(
-      (signal) => evidence && signal.kind !== 'code' && signal.weight >= 0 && attempt(() => signal.seen(evidence)),
-    );
+    return mistake.signals.some((signal) => evidence && signal.weight >= 0 && attempt(() => signal.seen(evidence)));
   };
   return mistakes.filter(fits).map(({ id }) => id);
 }

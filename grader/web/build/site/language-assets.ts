@@ -71,11 +71,9 @@ function checklistForTests(
 /** Returns a module that exports the catalogue's fields. */
 async function bundleCatalogue(source: SiteSource, { mistakes, checklist }: Catalogue): Promise<string> {
   const entries = mistakes.map(
-    ({ task, file, outcomes }, i) =>
-      `{ ...renameDeprecatedFields(m${i}), ...${JSON.stringify({ task, file, outcomes })} }`,
+    ({ task, file, outcomes }, i) => `{ ...m${i}, ...${JSON.stringify({ task, file, outcomes })} }`,
   );
   const contents = [
-    `import { renameDeprecatedFields } from ${JSON.stringify(join(source.root, 'grader/diagnosis/mistake.ts'))};`,
     ...mistakes.map(({ file }, i) => `import { mistake as m${i} } from ${JSON.stringify(`./${file}`)};`),
     `export const mistakes = [${entries.join(', ')}];`,
     `export const checklist = ${JSON.stringify(checklist)};`,
