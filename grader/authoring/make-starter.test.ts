@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
 import { makeStarter, type StarterSource } from './make-starter.ts';
-import { starterFromReference } from '../legacy/starter-from-reference.ts';
 
 const task = { id: 'task-21-example', title: 'Example' };
-const reference = "import type { Term } from '#harness';\n/** Old. */\nexport function next(_term: Term): void {}\n";
 
 function starterOf(contract: string, manifest: Partial<StarterSource['manifest']> = {}): string {
-  return makeStarter({ id: task.id, manifest: { title: task.title, exports: [], ...manifest }, contract, reference });
+  return makeStarter({ id: task.id, manifest: { title: task.title, exports: [], ...manifest }, contract });
 }
 
 function stepsOf(...steps: readonly string[][]): Partial<StarterSource['manifest']> {
@@ -155,12 +153,19 @@ test.each([
   ['is missing', ''],
   ['is an alias', 'export type Exports = NextPart;'],
   ['extends a type', 'export interface Exports extends NextPart { /** Next. */ next(): void; }'],
-  ['has no comments', 'export interface Exports { readonly next: (term: Term) => void; }'],
-  ['lacks an export', 'export interface Exports { /** Other. */ other(): void; }'],
   ['has a constant', 'export interface Exports { /** Next. */ next(): void; /** Size. */ size: number; }'],
   ['has overloads', 'export interface Exports { /** Next. */ next(): void; next(term: Term): void; }'],
-])('uses the reference if the contract %s', (_, contract) => {
-  expect(starterOf(contract, { exports: ['next'] })).toBe(starterFromReference(reference, task));
+])('asks for a plain interface if Exports %s', (_, contract) => {
+  expect(() => starterOf(contract, { exports: ['next'] })).toThrow(
+    'tasks/task-21-example/contract.ts. Declare `Exports` there as an interface',
+  );
+});
+
+test('names the exports that the contract lacks, or declares without a comment', () => {
+  const contract = 'export interface Exports { /** First. */ first(): void; readonly next: () => void; }';
+  expect(() => starterOf(contract, { exports: ['first', 'next', 'last'] })).toThrow(
+    'tasks/task-21-example/contract.ts. In `Exports`, declare `next` and `last` with a doc comment',
+  );
 });
 
 test('supplies a type that only a comment links to', () => {

@@ -1,6 +1,7 @@
 import type { TaskManifest } from '../results/model.ts';
 import { formatList } from '../harness/kernel/format-list.ts';
-import { taskSubpath } from '../workbook/task-folders.ts';
+import { UsageError } from '../support/usage-error.ts';
+import { taskFolder, taskSubpath } from '../workbook/task-folders.ts';
 import { isElective, taskNumber } from '../workbook/task-id.ts';
 import {
   parseContract,
@@ -9,8 +10,6 @@ import {
   type ContractObject,
   type ContractType,
 } from './parse-contract.ts';
-// oxlint-disable-next-line no-restricted-imports -- A course's contract may not document its exports.
-import { starterFromReference } from '../legacy/starter-from-reference.ts';
 import { docComment, importLines, lineComment, signatureLines } from './starter-layout.ts';
 
 // Stubs follow the order of the lesson's steps. A stub is async only if its result type starts with a promise, as in
@@ -23,11 +22,7 @@ import { docComment, importLines, lineComment, signatureLines } from './starter-
 const INSTRUCTIONS =
   "Follow the lesson's steps, and grade after each one. contract.ts lists the types that you can import, and says which functions may be async.";
 
-/**
- * Ends a stub's body, and makes that line differ from the one that `starterFromReference` writes. If a learner has
- * replaced that line and then pulls this starter, Git reports a conflict. Without the difference, it could silently
- * put the new signature, with other parameter names, above the learner's code.
- */
+/** Ends a stub's body. */
 const STUB_COMMENT = '// Replace this line.';
 
 /** A member's name as `task.json` has it: `onReply` for an export, or `log.termAt` for a method of an exported object. */
@@ -38,19 +33,26 @@ export interface StarterSource {
   readonly manifest: Pick<TaskManifest, 'title' | 'exports' | 'steps'>;
   /** The text of `contract.ts`. */
   readonly contract: string;
-  /** The text of the reference solution. It is used only if the contract doesn't document every export. */
-  readonly reference: string;
 }
 
 /**
  * Generates a task's starter, the file that learners fill in. It has a stub for each required function of the
- * contract's `Exports`, with that function's comment, in the order of the task's steps.
+ * contract's `Exports`, with that function's comment, in the order of the task's steps. Throws a `UsageError` if
+ * `Exports` is not a plain interface, or doesn't document every export.
  */
-export function makeStarter({ id, manifest, contract: source, reference }: StarterSource): string {
+export function makeStarter({ id, manifest, contract: source }: StarterSource): string {
   const contract = parseContract(source);
-  const documented = documentedPaths(contract?.members ?? []);
-  if (!contract || !manifest.exports.every((path) => documented.includes(path)))
-    return starterFromReference(reference, { id, title: manifest.title });
+  const problem = `The starter can't be generated from ${taskFolder(id)}/contract.ts`;
+  if (!contract)
+    throw new UsageError(
+      `${problem}. Declare \`Exports\` there as an interface of functions, or of objects of functions. Give each a return type, and use no overloads and no \`extends\`.`,
+    );
+  const documented = documentedPaths(contract.members);
+  const undocumented = manifest.exports.filter((path) => !documented.includes(path));
+  if (undocumented.length > 0)
+    throw new UsageError(
+      `${problem}. In \`Exports\`, declare ${formatList(undocumented.map((path) => `\`${path}\``))} with a doc comment, which the starter shows.`,
+    );
 
   const required = requiredInStepOrder(contract.members, manifest);
   const optional = contract.members.filter(({ name }) => !required.some((member) => member.name === name));

@@ -15,7 +15,7 @@ import {
   affectsProblems,
   type MutantLabel,
 } from './contents.ts';
-import { isStarterOf, loadStarter } from './starter-of.ts';
+import { loadStarter } from './starter-of.ts';
 import { buildMixes } from './mixes.ts';
 import { readMutantFiles, type MutantFile } from './mutant-files.ts';
 import { buildVariants } from './variants.ts';
@@ -140,7 +140,13 @@ async function prepareTask(
 
 async function starterProblems(root: string, task: Task): Promise<readonly string[]> {
   const text = await readFile(task.submission, 'utf8').catch(() => '');
-  if ((await isStarterOf(root, task, text)) || (await loadStarter(root, task)) === null) return [];
+  try {
+    const starter = await loadStarter(root, task);
+    if (starter === null || starter === text) return [];
+  } catch (error) {
+    if (error instanceof UsageError) return [error.message];
+    throw error;
+  }
   const file = relative(root, task.submission).replaceAll('\\', '/');
   return [
     `${file} is not the generated starter. If it has your own code, \`npx grade reset ${task.id}\` backs that up and restores the starter. If you have changed the contract, run \`npx grade dev starters ${task.id}\`.`,

@@ -168,7 +168,6 @@ async function render(folder: string, values: TemplateValues): Promise<ReadonlyM
     id,
     manifest: JSON.parse(files.get(`${taskFolder(id)}/task.json`) ?? '') as TaskManifest,
     contract: files.get(`${taskFolder(id)}/contract.ts`) ?? '',
-    reference: files.get(`${solutionFolder(id)}/${slug}.ts`) ?? '',
   });
   files.set(`${taskFolder(id)}/${slug}.ts`, starter);
   return files;

@@ -73,7 +73,7 @@ export async function buildVariants(
   const others =
     mistake === undefined
       ? [
-          ...(await write([{ kind: 'starter', design: 'starter', code: (await loadStarter(root, task)) ?? '' }])),
+          ...(await write(await starterVariants(root, task))),
           ...correct,
           ...(await write(checkpoints ? stepVariants(checkpoints, task.manifest.exports) : [])),
         ]
@@ -86,6 +86,12 @@ export async function buildVariants(
       ...mutants.filter((one) => typeof one === 'string'),
     ],
   };
+}
+
+/** Returns none if the contract gives no starter, which `prepareCheck` reports. */
+async function starterVariants(root: string, task: Task): Promise<readonly DraftVariant[]> {
+  const code = await loadStarter(root, task).catch(() => null);
+  return code === null ? [] : [{ kind: 'starter', design: 'starter', code }];
 }
 
 async function writeVariant(task: Task, { code, ...variant }: DraftVariant, submission: string): Promise<Variant> {

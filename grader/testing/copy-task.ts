@@ -4,7 +4,7 @@ import { makeStarter } from '../authoring/make-starter.ts';
 import type { Task } from '../results/model.ts';
 import { globWorkbook } from '../workbook/archive.ts';
 import type { FixtureWorkbook } from './workbook.ts';
-import { solutionFolder, taskFolder } from '../workbook/task-folders.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 import { titleOf } from '../results/test-title.ts';
 
 const repository = join(import.meta.dirname, '../..');
@@ -24,8 +24,7 @@ export function copyTask({ root, write }: FixtureWorkbook, id: string, only?: Re
   for (const path of ['README.md', 'ctx.md', 'glossary.md', 'figures'])
     cpSync(join(repository, 'tasks', path), join(root, 'tasks', path), { recursive: true });
   const manifest = JSON.parse(read(`${folder}/task.json`)) as Task['manifest'];
-  const [contract, reference] = [read(`${folder}/contract.ts`), read(`${solutionFolder(id)}/${manifest.file}`)];
-  write(`${folder}/${manifest.file}`, makeStarter({ id, manifest, contract, reference }));
+  write(`${folder}/${manifest.file}`, makeStarter({ id, manifest, contract: read(`${folder}/contract.ts`) }));
   if (!only) return;
 
   const tests = manifest.tests.filter((test) => only.test(titleOf(test)));

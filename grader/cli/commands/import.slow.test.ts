@@ -2,7 +2,6 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symli
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { starterFromReference } from '../../legacy/starter-from-reference.ts';
 import { zipOf } from '../../class/testing/zip.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
@@ -68,13 +67,13 @@ test('does not replace a new starter with an untouched old one', async () => {
   expect(read(one)).toBe(starter);
 });
 
-test('a starter that an earlier version made from the reference is no work, and passes dev check', async () => {
-  const earlier = starterFromReference(read('solutions/task-41-one/one.ts'), { id: 'task-41-one', title: 'One' });
-  old.write(one, earlier);
-  await grade('import', old.root);
-  expect(read(one)).toBe(starter);
-  book.write(one, earlier);
-  expect((await grade('dev', 'check', 'one', '--brief')).code).toBe(0);
+test('imports work from a workbook whose contract gives no starter', async () => {
+  const contract = 'tasks/task-41-one/contract.ts';
+  old.write(contract, 'export type Exports = object;\n');
+  old.write(one, `${starter}// My notes.\n`);
+  const { code } = await grade('import', old.root);
+  old.write(contract, read(contract));
+  expect([code, read(one)]).toEqual([0, `${starter}// My notes.\n`]);
 });
 
 test('overwrites local edits only with --yes, after backing them up', async () => {

@@ -1,7 +1,6 @@
 import { mkdtempDisposable, realpath, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { isStarterOf } from '../../authoring/starter-of.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -99,7 +98,7 @@ async function importWorkbook(
       printMessage(session, `${from.replaceAll('\\', '/')} was skipped: this workbook has no ${oldTask.id}.`);
       continue;
     }
-    const isOldStarter = (text: string): Promise<boolean> => isStarterOf(oldRoot, oldTask, text);
+    const isOldStarter = workFileOf(oldRoot, oldTask).isStarter;
     const outcome = await importSolution({ file: workFileOf(root, task), from, isOldStarter, force: overwrite });
     files[task.id] = await fileAfterImport(task, outcome);
     if (outcome.kind === 'problem' || outcome.kind === 'kept') code = exitCodes.failed;
