@@ -3,8 +3,11 @@ import { parseArguments, type MeasureArguments } from './arguments.ts';
 
 const parse = (...args: readonly string[]): MeasureArguments => parseArguments(args, ['task-01-a']);
 
-test('resolves deprecated names and short task ids', () => {
-  expect(parse('slips', 'task-01')).toMatchObject({ steps: ['semantic-mutations'], chosen: ['task-01-a'] });
+test('resolves short task ids', () => {
+  expect(parse('semantic-mutations', 'task-01')).toMatchObject({
+    steps: ['semantic-mutations'],
+    chosen: ['task-01-a'],
+  });
 });
 
 test('lists diagnoses only on request', () => {

@@ -24,10 +24,6 @@ const ON_REQUEST: readonly Step[] = ['scripts', 'search', 'diagnoses', 'late-fai
 const DEFAULT_STEPS = Object.keys(STEPS)
   .filter(isStep)
   .filter((step) => !ON_REQUEST.includes(step));
-const DEPRECATED_NAMES = new Map([
-  ['slips', 'semantic-mutations'],
-  ['commands', 'speed'],
-]);
 
 export const USAGE = `npm run measure -- [step...] [task...] [--seed 1] [--limit 100]
 
@@ -55,9 +51,7 @@ export function parseArguments(args: readonly string[], tasks: readonly string[]
   });
   for (const [name, value] of Object.entries(values))
     if (!/^[1-9]\d*$/.test(value)) throw new Error(`--${name} must be a positive integer.`);
-  const words = positionals.map(
-    (word) => DEPRECATED_NAMES.get(word) ?? tasks.find((id) => shortId(id) === word) ?? word,
-  );
+  const words = positionals.map((word) => tasks.find((id) => shortId(id) === word) ?? word);
   const steps = words.filter(isStep);
   const chosen = words.filter((word) => !isStep(word));
   const unknown = chosen.find((word) => !tasks.includes(word));

@@ -58,15 +58,3 @@ test('explains a known bug without exempting it', () => {
   expect(counts).toEqual({ killed: 0, exempt: 0, unexplained: 1 });
   expect(findings.join()).toContain('is a bug that the tests miss. No test has equal values.');
 });
-
-test('reads a file with the deprecated name, alone or beside the current one', () => {
-  const root = scratchFolder();
-  mkdirSync(join(root, 'solutions/task-01-t'), { recursive: true });
-  const results = { killed: [], survivors: [survivor, { ...survivor, in: 'first' }] };
-  const reasonsAfterAdding = (name: string, entry: object): readonly string[] => {
-    writeFileSync(join(root, 'solutions/task-01-t', name), JSON.stringify([entry]));
-    return classifyMutations(root, 'task-01-t', results).exempt.map(({ why }) => why);
-  };
-  expect(reasonsAfterAdding('survivors.json', { in: 'last', why: 'ours' })).toEqual(['ours']);
-  expect(reasonsAfterAdding('equivalent-mutations.json', { in: 'first', why: 'shipped' })).toEqual(['ours', 'shipped']);
-});

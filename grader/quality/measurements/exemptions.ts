@@ -5,8 +5,6 @@ import type { Tally } from './measurement.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 
 export const EXEMPTIONS_FILE = 'equivalent-mutations.json';
-/** A course may still have a file of this name, also beside the other one. */
-const DEPRECATED_FILE = 'survivors.json';
 
 /**
  * An entry of `solutions/<task>/equivalent-mutations.json`, explaining why some mutations leave the program correct. It
@@ -102,10 +100,7 @@ function covers({ design, in: name, at, change }: Exemption, candidate: DesignMu
 }
 
 function readExemptions(root: string, task: string): readonly Exemption[] {
-  return [EXEMPTIONS_FILE, DEPRECATED_FILE].flatMap((name) => readEntries(join(root, solutionFolder(task), name)));
-}
-
-function readEntries(file: string): readonly Exemption[] {
+  const file = join(root, solutionFolder(task), EXEMPTIONS_FILE);
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as readonly Exemption[];
   } catch (error) {
