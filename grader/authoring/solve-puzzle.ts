@@ -7,7 +7,7 @@ import { setUp } from '../harness/explore/set-up.ts';
 import { randomFor } from '../harness/kernel/random.ts';
 import { playRandomSteps, openManualRun } from '../harness/protocol/manual-run.ts';
 import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
-import { checkersNamed, nodeFactoryOf } from '../protocols/index.ts';
+import { checkersNamed, nodeFactoryOf, taskOf } from '../protocols/index.ts';
 import type { PuzzleSolution } from '../workbook/puzzle.ts';
 import { replayAsPlayer, toManualSchedule, shrinkSolution, type PuzzleCluster } from './manual-schedule.ts';
 
@@ -47,7 +47,12 @@ export async function solvePuzzle(cluster: PuzzleCluster): Promise<PuzzleSolutio
     for (const network of ['immediate', 'reordering'] as const) {
       const model = buildModel(cluster, playSetup, network, requestCount, crashes);
       // An infinite threshold disables the merging of equivalent states.
-      const { found } = await explore({ model, checkers: checkersNamed([breaks]), open, mergeThreshold: Infinity });
+      const { found } = await explore({
+        model,
+        checkers: checkersNamed([breaks], taskOf(part)),
+        open,
+        mergeThreshold: Infinity,
+      });
       if (found?.broken) candidates.push(await toManualSchedule(cluster, playSetup, found.schedule));
     }
     const solution = await pickShortest(cluster, opening, candidates);

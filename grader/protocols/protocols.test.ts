@@ -4,7 +4,8 @@ import { pbftTraceBuilder } from '../testing/harness/pbft-trace-builder.ts';
 import { multiPaxosTraceBuilder } from '../testing/harness/multi-paxos-trace-builder.ts';
 import { TraceBuilder } from '../testing/harness/trace-builder.ts';
 import { checkersNamed, nodeFactoryOf, presentationOfTrace, useProtocols } from '../harness/protocol/registry.ts';
-import { protocols } from './index.ts';
+import { releasedTasks } from '../quality/lessons/released-tasks.ts';
+import { protocols, shippedProtocols } from './index.ts';
 import { multiPaxos } from './multi-paxos/index.ts';
 import { paxos } from './paxos/index.ts';
 import { pbft } from './pbft/index.ts';
@@ -31,14 +32,19 @@ test('maps a part to the protocol that defines it, not to those that reuse it', 
 });
 
 test('a part of no protocol gets the Raft fixture, whatever the order of the protocols', ({ onTestFinished }) => {
-  onTestFinished(() => useProtocols(protocols));
+  onTestFinished(() => useProtocols(protocols, shippedProtocols));
   useProtocols(protocols.toReversed());
   expect(nodeFactoryOf('courseExercise')).toBe(raft.factories[0]);
 });
 
-test('checker names are unique across protocols', () => {
-  const names = protocols.flatMap(({ checkers }) => Object.keys(checkers));
+test('checker names are unique across the shipped protocols', () => {
+  const names = shippedProtocols.flatMap(({ checkers }) => Object.keys(checkers));
   expect(new Set(names).size).toBe(names.length);
   expect(checkersNamed(names)).toHaveLength(names.length);
-  expect(() => checkersNamed(['NO-SUCH'])).toThrow(`No protocol has a rule “NO-SUCH”. There are ${names.join(', ')}.`);
+  expect(() => checkersNamed(['NO-SUCH'])).toThrow(/^No protocol has a rule “NO-SUCH”. There are .*MAJORITY/);
+});
+
+test('the protocol of every shipped task counts as shipped', () => {
+  const tasks = shippedProtocols.flatMap(({ factories }) => factories.flatMap((one) => Object.values(one.tasks)));
+  expect(tasks.toSorted()).toEqual(releasedTasks.map(({ id }) => id).toSorted());
 });

@@ -73,7 +73,7 @@ export interface PuzzleView extends Omit<LearnerPuzzle, 'code' | 'breaks'> {
 export function toPuzzleView({ code: _code, breaks, ...puzzle }: LearnerPuzzle): PuzzleView {
   return {
     ...puzzle,
-    rule: checkersNamed([breaks])
+    rule: checkersNamed([breaks], puzzle.task)
       .map(({ name, source }) => `${name} (${source})`)
       .join(),
   };

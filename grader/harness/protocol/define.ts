@@ -11,7 +11,6 @@ import type { ProtocolTypes } from '../trace/typed-events.ts';
 import type { LoadedModule, NodeFactory } from './node-factory.ts';
 import type { StallExplainer } from './stall.ts';
 import type { ProtocolAdapter } from './adapter.ts';
-import type { TraceFormatter } from './trace-formatter.ts';
 
 /** `NodeParts` maps each part to its contract. `Module` is the contract of the module under a table test. */
 export function defineFactory<NodeParts, Module = LoadedModule>(factory: NodeFactory<NodeParts, Module>): NodeFactory {
@@ -20,11 +19,6 @@ export function defineFactory<NodeParts, Module = LoadedModule>(factory: NodeFac
 
 export function defineAdapter<Types extends ProtocolTypes>(adapter: ProtocolAdapter<Types>): ProtocolAdapter {
   return adapter;
-}
-
-/** @deprecated Use `defineAdapter`. */
-export function defineFormatter<Types extends ProtocolTypes>(formatter: TraceFormatter<Types>): TraceFormatter {
-  return formatter;
 }
 
 export function defineStallExplainer<Types extends ProtocolTypes>(explain: StallExplainer<Types>): StallExplainer {

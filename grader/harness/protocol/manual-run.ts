@@ -7,7 +7,7 @@ import type { Choice, Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
 import type { Random } from '../kernel/random.ts';
 import type { NodeId } from '../node/node.ts';
-import { checkersNamed, nodeFactoryOf } from './registry.ts';
+import { checkersNamed, nodeFactoryOf, taskOf } from './registry.ts';
 import type { RunSetup } from './stage.ts';
 
 /**
@@ -67,7 +67,7 @@ export function openManualRun(
     ...(onPost && { onPost }),
     contradict,
     open,
-    checkers: checkersNamed(checkers),
+    checkers: checkersNamed(checkers, taskOf(part)),
   });
 }
 

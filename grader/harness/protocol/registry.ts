@@ -3,19 +3,50 @@ import type { Checker } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { NodeFactory } from './node-factory.ts';
 import type { ProtocolPresentation } from './presentation.ts';
-import { normalizeProtocol, type ProtocolDefinition } from './protocol.ts';
+import type { Protocol } from './protocol.ts';
 
 /** The harness is protocol-agnostic. `grader/protocols` fills this registry by calling `useProtocols`. */
 let factories: readonly NodeFactory[] = [];
-let checkers: Readonly<Record<string, Checker>> = {};
 let presentations: readonly ProtocolPresentation[] = [];
+let shippedCheckers: Checkers = {};
+let courseCheckers: Checkers = {};
+let checkersByTask: ReadonlyMap<string, Checkers> = new Map();
 
-/** Registers the protocols. A derived protocol must be listed after those it builds on. */
-export function useProtocols(protocols: readonly ProtocolDefinition[]): void {
-  factories = protocols.flatMap((protocol) => protocol.factories);
-  checkers = Object.assign({}, ...protocols.map((protocol) => protocol.checkers)) as Readonly<Record<string, Checker>>;
+type Checkers = Protocol['checkers'];
+
+/**
+ * Registers the protocols. A derived protocol must be listed after those it builds on. The protocols that are not
+ * `shipped` are a course's, and can replace no factory or checker of a shipped task.
+ */
+export function useProtocols(protocols: readonly Protocol[], shipped: readonly Protocol[] = protocols): void {
+  const added = protocols.filter((protocol) => !shipped.includes(protocol));
+  factories = [...shipped, ...added].flatMap((protocol) => protocol.factories);
+  shippedCheckers = mergeCheckers([...added, ...shipped]);
+  courseCheckers = mergeCheckers([...shipped, ...added]);
+  // Of two entries for a task, the later one counts.
+  checkersByTask = new Map([
+    ...added.flatMap((protocol) => forItsTasks(protocol, { ...courseCheckers, ...protocol.checkers })),
+    ...shipped.flatMap((protocol) => forItsTasks(protocol, shippedCheckers)),
+  ]);
   // Try derived protocols first.
-  presentations = protocols.flatMap((protocol) => normalizeProtocol(protocol).presentation ?? []).reverse();
+  presentations = protocols.flatMap(({ presentation }) => presentation ?? []).reverse();
+}
+
+/** Of two checkers with the same name, that of the later protocol counts. */
+function mergeCheckers(protocols: readonly Protocol[]): Checkers {
+  return Object.fromEntries(protocols.flatMap(({ checkers }) => Object.entries(checkers)));
+}
+
+function forItsTasks(protocol: Protocol, checkers: Checkers): readonly (readonly [string, Checkers])[] {
+  return protocol.factories.flatMap(({ tasks }) => Object.values(tasks).map((task) => [task, checkers] as const));
+}
+
+/** Throws if a protocol lists `part` for `task`, although that name already belongs to another protocol's task. */
+export function requireOwnPart(task: string, part: string): void {
+  if (taskOf(part) !== task && factories.some(({ tasks }) => tasks[part] === task))
+    throw new Error(
+      `The part “${part}” of ${task} has the same name as that of ${taskOf(part)}. Rename it in task.json and in its protocol.`,
+    );
 }
 
 /** Returns the factory for `part` (the name of a task's module), or the default if no protocol defines it. */
@@ -43,12 +74,17 @@ export function taskOf(part: string): string {
   return nodeFactoryOf(part).tasks[part] ?? '';
 }
 
-export function knownCheckers(): Readonly<Record<string, Checker>> {
-  return checkers;
+/**
+ * Returns the checkers by name. If protocols share a name, a course's task gets the course's checker. A shipped task
+ * gets the shipped one, and so does a caller that names no task.
+ */
+export function knownCheckers(task?: string): Checkers {
+  return task === undefined ? shippedCheckers : (checkersByTask.get(task) ?? courseCheckers);
 }
 
-/** Looks up checkers by the names that suites use. Throws on an unknown name. */
-export function checkersNamed(names: readonly string[]): readonly Checker[] {
+/** Looks up checkers by the names that the suites of `task` use. Throws on an unknown name. */
+export function checkersNamed(names: readonly string[], task?: string): readonly Checker[] {
+  const checkers = knownCheckers(task);
   return names.map((name) => {
     const checker = checkers[name];
     if (!checker)

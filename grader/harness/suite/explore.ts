@@ -55,7 +55,7 @@ export function defineExplore(session: Session) {
     const { checkers: names, ...model } = explored;
     const host = await session.loader.loadSubmission([0, 1, 2]);
     host.during = model.name;
-    const checkers = checkersNamed(names);
+    const checkers = checkersNamed(names, session.binding.task);
     const open: OpenNode = (init) => host.openNode(0, init);
     let isCheckedEarly = false;
     const exploration = await exploreModel({
@@ -135,7 +135,7 @@ async function confirmCounterexample(
       adversaries,
       start,
       open,
-      checkers: checkersNamed(checkers),
+      checkers: checkersNamed(checkers, session.binding.task),
       atOnce: graph,
     });
   if (transition.isLivelocked) {

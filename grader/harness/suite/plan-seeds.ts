@@ -77,7 +77,7 @@ export function optionsOf({ scenario, checkers }: Simulated, { binding, hasFlood
   return {
     scenario,
     protocol: nodeFactoryOf(part).view,
-    checkers: checkersNamed(checkers),
+    checkers: checkersNamed(checkers, binding.task),
     firesCancelledTimers: options.seedVersion === 1,
     ceilings: { ...defaultRunLimits, messages, queue },
   };
