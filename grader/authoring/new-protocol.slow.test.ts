@@ -1,15 +1,14 @@
-import { appendFileSync, cpSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { gradeIn, type CommandLine } from '../cli/testing/grade-in.ts';
+import { gradeIn } from '../cli/testing/grade-in.ts';
 import type { RunResult } from '../results/model.ts';
-import { emptyWorkbook } from '../testing/workbook.ts';
+import { workbookWithProtocol } from '../testing/workbook-with-protocol.ts';
 
 /** Checks that a protocol fits in one folder, by adding a token ring and a task for it to a copy of the grader. */
-const book = emptyWorkbook();
+const book = await workbookWithProtocol("export { tokenRing } from './testing/token-ring/index.ts';");
 const task = 'task-77-token-ring';
-let grade: CommandLine['grade'];
+const { grade } = gradeIn(book);
 
 const reference = `
 import type { Context, RingState, Token } from '#tasks/${task}';
@@ -37,7 +36,9 @@ export type { Context } from '#harness';
 export interface RingState { holds: boolean; turn: number }
 export interface Token extends Message { readonly type: 'token'; readonly turn: number }
 export interface Exports {
+  /** Handles a token, which may be a duplicate. */
   onToken(state: RingState, token: Token, ctx: Context): void;
+  /** Passes the token to the next server. */
   passOn(state: RingState, ctx: Context): void;
 }
 `;
@@ -89,18 +90,6 @@ const manifest = {
 };
 
 beforeAll(async () => {
-  // The only change outside the protocol's folder is one line in the protocol list.
-  const grader = join(book.root, 'grader');
-  const real = realpathSync(grader);
-  rmSync(grader);
-  cpSync(real, grader, { recursive: true, filter: (path) => !path.includes('node_modules') });
-  appendFileSync(join(grader, 'protocols/all.ts'), "export { tokenRing } from './testing/token-ring/index.ts';\n");
-  const { findBundle } = (await import(pathToFileURL(join(grader, 'bin/bundle.js')).href)) as {
-    findBundle: (root: string) => Promise<string>;
-  };
-  const bundle = await findBundle(book.root);
-  ({ grade } = gradeIn({ ...book, bundle, cli: join(bundle, 'cli.js') }));
-
   expect(await grade('dev', 'new', 'token-ring', '--number', '77', '--part', 'ring')).toMatchObject({
     code: 0,
     err: '',
