@@ -108,9 +108,6 @@ const layers = [
   ['class', 'maelstrom', 'vitest', 'web'],
   ['web/build'],
   ['cli'],
-  // Only an entry point of old data or old calls imports from here, with an exemption that gives the reason.
-  // `legacy/unused-by-shipped-tasks.slow.test.ts` checks that no shipped task passes such a point.
-  ['legacy'],
   ['quality', 'testing'],
 ];
 
@@ -134,11 +131,6 @@ function layerRules(layer, index) {
 
 /** These files may import from any layer. */
 const testFiles = ['grader/**/*.test.ts', 'grader/quality/**', 'grader/**/testing/**'];
-
-/** Courses' protocols import by relative path, so these files re-export from where the code is now. */
-const deprecatedPaths = glob
-  .sync('grader/{harness,protocols}/**/*.ts', { cwd: import.meta.dirname })
-  .filter((path) => readFileSync(new URL(path, import.meta.url), 'utf8').startsWith('// Deprecated import path'));
 
 /** The files that learners edit. Any other file under `tasks/` may be a helper of a suite. */
 const learnerFiles = glob.sync('tasks/**/task.json', { cwd: import.meta.dirname }).flatMap((path) => {
@@ -215,7 +207,6 @@ export default defineConfig({
       files: ['grader/harness/cluster/guard.ts'],
       rules: { 'no-restricted-properties': 'off', 'no-restricted-globals': 'off' },
     },
-    { files: deprecatedPaths, rules: { 'no-restricted-imports': 'off' } },
     {
       files: testFiles,
       rules: {
@@ -281,7 +272,5 @@ export default defineConfig({
         'A hidden suite imports #harness/suite, its contract and its own helper files, nothing else.',
       ),
     },
-    // Deprecated names still work, and a course's suites and mistakes may use them.
-    { files: ['tasks/**/*.ts'], rules: { 'typescript/no-deprecated': 'warn' } },
   ],
 });

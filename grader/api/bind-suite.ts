@@ -10,16 +10,17 @@ import { Session } from '../harness/suite/session.ts';
 import { defineSimulate, defineSimulateAll, defineTraces } from '../harness/suite/simulate.ts';
 import { createTrialHost, createReferenceHost, RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import { defineTable } from '../harness/suite/table.ts';
-import '../protocols/index.ts';
+import { requireOwnPart } from '../protocols/index.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
+import { withKnownFields } from './validation/with-known-fields.ts';
 import { withValidation } from './validation/with-validation.ts';
-import { withDeprecatedVerbs } from './deprecated-verbs.ts';
 
 /**
  * Creates the functions that a task's hidden test suite imports from `#harness/suite` (its "verbs": `table`,
  * `simulate`, ...), bound to one submission.
  */
 export function bindSuite(binding: SuiteBinding) {
+  requireOwnPart(binding.task, binding.part);
   const session = new Session(binding, {
     submissionHost: binding.submissionHost ?? new RealmCodeHost(binding),
     reference: binding.reference ?? createReferenceHost(binding),
@@ -54,8 +55,10 @@ export function bindSuite(binding: SuiteBinding) {
     /** The seed from which a suite must derive any random data of its own. */
     firstSeed: binding.options.firstSeed,
   };
-  const bound = binding.options.validateWith?.includes(binding.submissionFile) ? withValidation(verbs, session) : verbs;
-  return withDeprecatedVerbs({
+  const bound = binding.options.validateWith?.includes(binding.submissionFile)
+    ? withValidation(verbs, session)
+    : { ...verbs, table: withKnownFields(verbs.table) };
+  return {
     ...bound,
     /** Makes a fuzz target from a generator of rows. */
     property: defineProperty(bound.table),
@@ -64,7 +67,7 @@ export function bindSuite(binding: SuiteBinding) {
     /** Checks a fuzz target's first `count` cases, which don't vary with `--seed`. */
     sample: defineSample(session),
     fuzz: defineFuzz(session),
-  });
+  };
 }
 
 /** Unbound exports, for type checking. The runner substitutes bound ones; outside the grader, `test` throws. */
@@ -87,10 +90,6 @@ export const {
   sample,
   fuzz,
   firstSeed,
-  // oxlint-disable-next-line typescript/no-deprecated
-  assault,
-  // oxlint-disable-next-line typescript/no-deprecated
-  besiege,
 } = bindSuite({
   task: 'none',
   part: 'none',

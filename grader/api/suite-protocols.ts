@@ -65,9 +65,10 @@ export {
   eventText as paxosEventText,
   historyShown,
   plainlyBroken,
+  searchRow,
+  verdictRow,
   type Searched,
 } from '../protocols/paxos/models/rows.ts';
-export { searchRow, verdictRow } from './judged-rows.ts';
 
 // Multi-Paxos (task 14)
 export { multiPaxosSpace } from '../protocols/multi-paxos/space.ts';
@@ -79,24 +80,24 @@ export { compare } from './bind-suite.ts';
 export type { Compared } from '../protocols/comparison/compare.ts';
 export { messageClassifiers } from '../protocols/comparison/lab/parse-trace.ts';
 export { comparisonRules } from '../protocols/comparison/rules.ts';
-export { entriesRow, measureRow } from './judged-rows.ts';
+export { entriesRow, measureRow } from '../protocols/comparison/rows.ts';
 
 // Byzantine faults (task 16)
 export { loneAttack, expectViolation, expectTolerance } from './bind-suite.ts';
 export type { ViolationCase, ToleranceCase } from '../protocols/byzantine-faults/wrapper-scenarios.ts';
-export { sendsOver } from '../protocols/byzantine-faults/checksum-rows.ts';
-export { drawMessage } from '../protocols/byzantine-faults/generated-wrapper-row.ts';
-export { classOf } from '../protocols/byzantine-faults/class-rows.ts';
+export { sendsOver, wireRows } from '../protocols/byzantine-faults/checksum-rows.ts';
+export { drawMessage, drawWrapperRow } from '../protocols/byzantine-faults/generated-wrapper-row.ts';
+export { classOf, classRow, everyHistory } from '../protocols/byzantine-faults/class-rows.ts';
 export { faultsRules } from '../protocols/byzantine-faults/rules.ts';
 export { drawAdversaries } from '../protocols/pbft/adversaries.ts';
-export { wireRows, classRow, everyHistory, drawWrapperRow, hearsRow, repliesRow, sendsRow } from './judged-rows.ts';
+export { hearsRow, repliesRow, sendsRow } from '../protocols/byzantine-faults/wrapper-rows.ts';
 
 // PBFT's fault threshold (task 19)
 export { attacks } from './bind-suite.ts';
 export type { AttackedSizes } from '../protocols/pbft/threshold/attacks.ts';
 export { configured, scenarioOf } from '../protocols/pbft/threshold/claim.ts';
 export { thresholdRules } from '../protocols/pbft/threshold/rules.ts';
-export { rangeRow, sizeRow, verdictsRow } from './judged-rows.ts';
+export { rangeRow, sizeRow, verdictsRow } from '../protocols/pbft/threshold/rows.ts';
 
 // Tendermint (task 20)
 export { startWith, tendermintLies, timersOf, timeUp, votesOn } from '../protocols/tendermint/script.ts';

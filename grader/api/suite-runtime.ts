@@ -1,4 +1,4 @@
-// In a running suite, this one module serves both `#harness/suite` and `#harness/unstable`.
+// What `#harness/suite` resolves to in a running suite. The runner binds it, and its generated suites use the other verbs.
 
 export * from './suite.ts';
-export * from './unstable.ts';
+export { bindSuite, fuzz, played } from './bind-suite.ts';

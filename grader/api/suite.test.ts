@@ -2,30 +2,11 @@ import { expect, test } from 'vitest';
 import { bindTo } from '../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../testing/harness/reference-parts.ts';
 import * as suite from './suite.ts';
-import * as unstable from './unstable.ts';
 
 const { raftRules, tagged } = suite;
 const rule = raftRules.commitment;
 const bind = (): ReturnType<typeof bindTo> =>
   bindTo(() => ({ ...allReferenceParts.commitment, echo: (value: unknown) => value }), import.meta.filename);
-
-test.each([
-  ['assault', 'expectViolation'],
-  ['besiege', 'expectTolerance'],
-] as const)('%s is an alias of %s', (alias, verb) => {
-  const bound = bind();
-  expect(bound[alias]).toBe(bound[verb]);
-  expect(suite[alias]).toBe(suite[verb]);
-});
-
-test('#harness/unstable keeps the names that the suites of version 1.3.0 imported', () => {
-  expect(Object.keys(unstable).toSorted()).toEqual(
-    `CLUSTER_SIZES MAGNITUDES checkFields checkPersisted crashesAfterWrites differingField findAcceptorProblem
-    findCommonWait inCallAt isResultCode narrowSizes paxosSizes raftSizes requireLearning requireProgress sizedRuns`.split(
-      /\s+/,
-    ),
-  );
-});
 
 test('sentBy lists the sent messages of all calls in order, and no replies', () => {
   const send = (to: string, type: string) => ({ kind: 'send', to, message: { type }, id: 1 }) as const;

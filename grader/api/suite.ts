@@ -85,4 +85,3 @@ export type StepOutcome<State extends object = RaftState> = AnyStepOutcome<State
 export type Table<State extends object = RaftState> = AnyTable<State>;
 
 export * from './suite-protocols.ts';
-export * from './suite-deprecated.ts';

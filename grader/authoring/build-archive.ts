@@ -94,7 +94,7 @@ async function minifyFiles(
     platform: 'node',
     target: NODE_TARGET,
     logLevel: 'silent',
-    external: ['#harness', '#harness/suite', '#harness/unstable'],
+    external: ['#harness', '#harness/suite'],
   });
   return Object.fromEntries(
     outputFiles.map(({ path, text }) => [

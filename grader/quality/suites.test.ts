@@ -12,8 +12,8 @@ const HELPER_NAME = /^(fuzz|sizes|([a-z-]+-)?(calls|rows|checks|scenarios|models
 const LINES_BEFORE_TESTS_MAX = 12;
 
 const project = new Project({ useInMemoryFileSystem: true });
-const stableNames = completionsOf('suite.ts').flatMap(({ name, isDeprecated }) => (isDeprecated ? [] : [name]));
-const protocolNames = completionsOf('suite-protocols.ts').map(({ name }) => name);
+const publicNames = completionsOf('suite.ts');
+const protocolNames = completionsOf('suite-protocols.ts');
 
 /** Parses these files and the helpers that they import. So a course's own files in the folder are left out. */
 function parseWithHelpers(paths: Iterable<string>) {
@@ -47,14 +47,14 @@ describe.each(releasedTasks)('$id', ({ folder, manifest }) => {
     expect(files.map(nameOf).filter((name) => !suites.has(name) && !HELPER_NAME.test(name))).toEqual([]);
   });
 
-  test('it imports only stable names that an editor does not strike through', () => {
+  test('of the harness, it imports only names of #harness/suite', () => {
     const imports = files.flatMap((file) => file.getImportDeclarations());
-    const unstable = imports.flatMap((declaration) => {
+    const others = imports.flatMap((declaration) => {
       const from = declaration.getModuleSpecifierValue();
       const names = from.startsWith('#harness') ? declaration.getNamedImports().map((one) => one.getName()) : [];
-      return names.filter((name) => from !== '#harness/suite' || !stableNames.includes(name));
+      return names.filter((name) => from !== '#harness/suite' || !publicNames.includes(name));
     });
-    expect(unstable).toEqual([]);
+    expect(others).toEqual([]);
   });
 
   test('it gives no second meaning to a name that every suite may use', () => {
@@ -65,6 +65,6 @@ describe.each(releasedTasks)('$id', ({ folder, manifest }) => {
       ...file.getInterfaces(),
     ]);
     const names = declared.map((declaration) => declaration.getName() ?? '');
-    expect(names.filter((name) => stableNames.includes(name) && !protocolNames.includes(name))).toEqual([]);
+    expect(names.filter((name) => publicNames.includes(name) && !protocolNames.includes(name))).toEqual([]);
   });
 });

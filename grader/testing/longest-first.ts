@@ -11,7 +11,6 @@ const LONG_TESTS: readonly string[] = [
   'grader/protocols/whole-raft/paper-rules.slow.test.ts',
   'grader/runner/printing.slow.test.ts',
   'grader/quality/lessons/walk.slow.test.ts',
-  'grader/legacy/unused-by-shipped-tasks.slow.test.ts',
   'grader/quality/quiz/answer-keys.slow.test.ts',
   'grader/quality/quiz/code-changes.slow.test.ts',
   'grader/bin/package-managers.slow.test.ts',
@@ -21,6 +20,7 @@ const LONG_TESTS: readonly string[] = [
   'grader/runner/scorecard.slow.test.ts',
   'grader/runner/cores.slow.test.ts',
   'grader/authoring/tutorial.slow.test.ts',
+  'grader/authoring/course-1.4.0.slow.test.ts',
 ];
 
 /** Without earlier timings, Vitest starts the smallest files last. A long one among them leaves the other cores idle. */

@@ -6,7 +6,7 @@ import { tryStat } from '../support/try-stat.ts';
 const IMPORT = /\b(?:from|import|require)(?:[\s(]|\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/.*\n)*(['"`])([.#].*?)\1/g;
 const TYPE_IMPORT = /^import type \{[^}]*\} from '[^']*'/gm;
 /** Aliases of the grader's own code, which is identified separately. */
-const GRADER_ALIAS = /^#(?:harness|harness\/suite|harness\/unstable|mistake)$/;
+const GRADER_ALIAS = /^#(?:harness|harness\/suite|mistake)$/;
 const EXTENSIONS = ['.tsx', '.ts', '.jsx', '.js', '.json'];
 
 type ImportFinder = (file: string, text: string) => readonly string[];

@@ -6,6 +6,7 @@ import type { Allowance, Goal, ForgedMessage, Possibility, SetupStep, Stale } fr
 import type { FaultKind } from '../../harness/fault-injection/fault-schedule.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
+import { suggestion, unknownFields } from '../../harness/kernel/unknown-fields.ts';
 import type { NetworkOptions } from '../../harness/network/network.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
 import { knownCheckers } from '../../protocols/index.ts';
@@ -31,9 +32,7 @@ import {
   optional,
   record,
   required,
-  suggestion,
   union,
-  unknownFields,
   type Context,
   type Fields,
   type Schema,
@@ -75,7 +74,7 @@ const rowState: Schema = (value, context) =>
     ? state(value, context)
     : [];
 
-const call: Schema = object<Call>({
+export const callFields: Fields<Call> = {
   call: required,
   with: optional(),
   args: optional(),
@@ -91,12 +90,10 @@ const call: Schema = object<Call>({
   timers: optional(),
   catchesError: optional(),
   mutatesResult: optional(),
-  // oxlint-disable-next-line typescript/no-deprecated
-  refused: optional(),
-  // oxlint-disable-next-line typescript/no-deprecated
-  spoiled: optional(),
   hasLargeInput: optional(),
-});
+};
+
+const call: Schema = object<Call>(callFields);
 
 /**
  * Whether an expectation checks any value. Objects are matched field by field and `undefined` matches anything, so `{}`
@@ -111,12 +108,10 @@ function expectationProblems(row: Row, { path }: Context): readonly string[] {
   const steps = listSteps(row.steps ?? []);
   if (row.steps && steps.flatMap(({ calls }) => calls).length !== row.calls.length)
     return [`${path} has \`steps\` that don't match its \`calls\`. Set both with \`...inSteps(steps)\`.`];
-  // oxlint-disable-next-line typescript/no-deprecated
-  if (row.check || row.judge || steps.some((step) => step.check !== undefined)) return [];
+  if (row.check || steps.some((step) => step.check !== undefined)) return [];
   if (comparesValue(row.returns) || comparesValue(row.leaves)) return [];
-  const catchOption = ['catchesError', 'refused'].find((name) => name in (row.calls.at(-1) ?? {}));
-  const advice = catchOption
-    ? `\`${catchOption}\` only catches the error: add \`returns: 'refused'\`.`
+  const advice = row.calls.at(-1)?.catchesError
+    ? "`catchesError` only catches the error: add `returns: 'refused'`."
     : 'Add `returns`, `leaves` or `check` (`undefined` matches anything, and `{}` any object). If the calls only have to finish without throwing, write `check: () => undefined`.';
   return [`${path} has no expectation. ${advice}`];
 }
@@ -126,29 +121,26 @@ const rowStep: Schema = object<RowStep>({ calls: nonEmptyList(call), label: opti
 const rowSteps: Schema = (value, context) =>
   list(rowStep)(typeof value === 'function' ? (value as () => unknown)() : value, context);
 
-const row: Schema = object<Row>(
-  {
-    name: required,
-    tags: optional(list(required)),
-    inputs: optional(record(anything)),
-    state: optional(rowState),
-    self: optional(),
-    servers: optional(),
-    clients: optional(),
-    calls: nonEmptyList(call),
-    returns: optional(),
-    leaves: optional(rowState),
-    check: optional(),
-    steps: optional(rowSteps),
-    // oxlint-disable-next-line typescript/no-deprecated
-    judge: optional(),
-    because: required,
-    explains: optional(),
-    reasons: optional(record(required)),
-    shown: optional(),
-  },
-  expectationProblems,
-);
+export const rowFields: Fields<Row> = {
+  name: required,
+  tags: optional(list(required)),
+  inputs: optional(record(anything)),
+  state: optional(rowState),
+  self: optional(),
+  servers: optional(),
+  clients: optional(),
+  calls: nonEmptyList(call),
+  returns: optional(),
+  leaves: optional(rowState),
+  check: optional(),
+  steps: optional(rowSteps),
+  because: required,
+  explains: optional(),
+  reasons: optional(record(required)),
+  shown: optional(),
+};
+
+const row: Schema = object<Row>(rowFields, expectationProblems);
 
 // Conditions
 

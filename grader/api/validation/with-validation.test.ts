@@ -43,7 +43,6 @@ test.each<[keyof typeof verbSchemas, string, unknown]>([
   ['table', 'has no expectation', withRow({ returns: undefined, steps: [{ calls: [{ call: 'any' }] }] })],
   ['table', "don't match its `calls`", withRow({ steps: () => [] })],
   ['table', 'matches anything', withRow({ returns: { term: undefined }, leaves: {} })],
-  ['table', "add `returns: 'refused'`", withRow({ returns: undefined, calls: [{ call: 'echo', refused: true }] })],
   [
     'table',
     '`catchesError` only catches',
@@ -69,7 +68,7 @@ test.each<[keyof typeof verbSchemas, string, unknown]>([
   ]);
 });
 
-test.each([{ returns: false }, { returns: null }, { returns: [] }, { returns: undefined, judge: () => undefined }])(
+test.each([{ returns: false }, { returns: null }, { returns: [] }, { returns: undefined, check: () => undefined }])(
   'accepts the expectation %o',
   async (fields) => {
     expect(await problemsIn(({ table }) => table(withRow(fields)))).toEqual([]);
@@ -103,4 +102,13 @@ test('reports a verb only if it is not awaited', async () => {
 
 test('does not validate while other submissions run', async () => {
   expect(await problemsIn(({ table }) => table({ rule, rows: [] }), [])).toEqual([]);
+});
+
+test.each([
+  ['The row “one” has an unknown field `judge`', { returns: undefined, judge: () => 'wrong' }],
+  ['A call of the row “one” has an unknown field `spoiled`', { calls: [{ call: 'echo', with: 1, spoiled: true }] }],
+])('an ordinary grading reports: %s', async (message, fields) => {
+  const { table, runTest } = bindTo(() => ({ ...allReferenceParts.commitment, echo: (value: unknown) => value }), file);
+  const { verdict, failure } = await runTest(() => table(withRow(fields)));
+  expect([verdict, failure?.summary]).toEqual(['grader-error', expect.stringContaining(message)]);
 });

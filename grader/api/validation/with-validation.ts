@@ -5,7 +5,7 @@ import { verbSchemas } from './verb-schemas.ts';
 import { casesOf } from './declared-cases.ts';
 
 /*
- * Test suites are compiled without type checking, and the suite functions ("verbs") ignore unknown fields, so a typo
+ * Test suites are compiled without type checking, and the suite functions ("verbs") ignore most unknown fields, so a typo
  * can leave a test that checks nothing. `grade dev check` therefore validates their arguments while it grades the
  * reference solution. Unlike a type check, this also sees empty lists and values that were built by helpers or spreads.
  */

@@ -5,7 +5,7 @@ import type { Task } from '../../results/model.ts';
 import { archivePlugin } from '../../workbook/archive.ts';
 import { sharedEntryPoints, taskEntryPoints } from '../../workbook/result-inputs.ts';
 
-const HARNESS_MODULES = ['#harness', '#harness/suite', '#harness/unstable'];
+const HARNESS_MODULES = ['#harness', '#harness/suite'];
 /** The compiler substitutes this name for globals that lead to the environment, or to other tasks in the process. */
 const MARKER = '$usesEnvironment';
 const MARKED_GLOBALS = Object.fromEntries(['process', 'global', 'globalThis', 'fetch'].map((name) => [name, MARKER]));

@@ -15,9 +15,6 @@ import type { ShellPart, View } from './shell-part.ts';
 import { defaultByzantineStrategy } from './default-strategy.ts';
 import { createForger, type ForgeryOptions } from './forger.ts';
 
-// Deprecated name, kept for third-party protocols.
-export type { ForgeryOptions as ShellLore } from './forger.ts';
-
 /** The wrapper's own state, stored in the server's state under `shell`. */
 interface WrapperState {
   /** Distinct messages received so far, used as material for forgeries. */

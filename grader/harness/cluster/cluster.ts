@@ -242,6 +242,3 @@ export class Cluster implements FleetEnvironment {
     }
   }
 }
-
-// Deprecated, kept for third-party protocols.
-export { defaultRunLimits as defaultCeilings };

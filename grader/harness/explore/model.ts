@@ -162,6 +162,3 @@ export function budgetsOf(model: Model, possibility: Possibility, state: StateCo
   const value = possibility.per === undefined ? '' : String(valueAt(state, possibility.per));
   return [{ name: `${model.may.indexOf(possibility)} ${value}`, limit: possibility.times }];
 }
-
-// Deprecated, kept for third-party protocols.
-export { type ForgedMessage as Lie };

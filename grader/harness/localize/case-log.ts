@@ -12,18 +12,6 @@ export interface CaseLog {
   readonly needsOnlyVerdict?: (test: string) => boolean;
 }
 
-export interface LoggedRow {
-  readonly test: string;
-  readonly calls: readonly { readonly call: string }[];
-  readonly hasPassed: boolean;
-  readonly reproduce: Reproducer;
-}
-
-export interface LoggedRun {
-  readonly events: number;
-  readonly reproduce: Reproducer;
-}
-
 export interface FailedTest extends Candidate {
   readonly name: string;
   readonly reproduce: Reproducer;

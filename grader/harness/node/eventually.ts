@@ -8,12 +8,3 @@ export type Eventually<T> = T | Promise<T>;
 export function andThen<T, R>(value: Eventually<T>, next: (value: T) => R): R | Promise<Awaited<R>> {
   return value instanceof Promise ? (value.then(next) as Promise<Awaited<R>>) : next(value);
 }
-
-/**
- * Returns the result of a function that must be synchronous, and throws if it is a promise.
- * @deprecated List the function in the node factory's `synchronous` instead.
- */
-export function requireSynchronous<T>(name: string, result: T): T {
-  if (result instanceof Promise) throw new TypeError(`${name} returned a promise, but must not be async`);
-  return result;
-}

@@ -179,6 +179,3 @@ function countEvents({ trace, broken, error }: Run): number {
   const failedAt = error?.event && isNumberedNodeEvent(error.event) ? 1 : 0;
   return trace.events.slice(0, broken?.step).filter(isNumberedEvent).length + failedAt;
 }
-
-// Deprecated, kept for third-party protocols.
-export { failWithRun as failOver };

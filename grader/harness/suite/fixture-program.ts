@@ -62,8 +62,7 @@ function senderOf(message: unknown): NodeId | undefined {
 
 /** Calls the function named `call`, with the options of `Call`. */
 function perform(
-  // oxlint-disable-next-line typescript/no-deprecated
-  { call, on, stateless, refused, catchesError = refused, spoiled, mutatesResult = spoiled, ...rest }: Call,
+  { call, on, stateless, catchesError, mutatesResult, ...rest }: Call,
   state: object,
   ctx: Context,
   module: LoadedModule,

@@ -48,14 +48,10 @@ export interface Call {
   readonly defersWrites?: true;
   /** Catches an error thrown by the function and turns it into the result `'refused'`. */
   readonly catchesError?: true;
-  /** @deprecated Use `catchesError`. */
-  readonly refused?: true;
   /**
    * Mutates the objects nested in the result, to detect aliasing of the state. Expectations see the unmodified result.
    */
   readonly mutatesResult?: true;
-  /** @deprecated Use `mutatesResult`. */
-  readonly spoiled?: true;
   /** Allows 400 times the loop iterations, for an input that a correct solution may take millions of steps to scan. */
   readonly hasLargeInput?: true;
 }

@@ -103,8 +103,6 @@ export interface Row<State extends object = object> {
   check?(outcomes: readonly CallOutcome<State>[]): CheckResult;
   /** Splits `calls` into steps, of which the first wrong one is reported. Set both fields with `inSteps`. */
   readonly steps?: Steps<State>;
-  /** @deprecated Use `check`. If a row has both, `judge` replaces `check`. */
-  judge?(outcomes: readonly CallOutcome<State>[]): string | undefined;
   /** The reason for the expectation, shown when the row fails. */
   readonly because: string;
   /**
@@ -270,9 +268,6 @@ export function describeField(name: string, value: unknown): string {
     return describeMessage(value as unknown as Message);
   return name === 'entries' && Array.isArray(value) ? describeTerms(value) : valueText(value);
 }
-
-// Deprecated, kept for third-party protocols.
-export { Placeholder as Stand };
 
 /** Combines checks into one that returns the first problem found. */
 export function allOf<Outcomes>(

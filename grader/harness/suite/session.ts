@@ -1,34 +1,15 @@
-import type { Fault } from '../cluster/code-error.ts';
-import type { CodeHost, Instance } from '../cluster/code-host.ts';
-import type { Run } from '../cluster/simulation.ts';
-import type { LoggedRow, LoggedRun } from '../localize/case-log.ts';
-import type { Reproducer } from '../localize/cause/trials.ts';
-import type { SuiteBinding, SuiteOptions } from './binding.ts';
+import type { SuiteBinding } from './binding.ts';
 import type { Lookahead, RunId, Simulated } from './lookahead.ts';
-import type { MonitoredCodeHost } from './monitored-code-host.ts';
-import type { DeclaredCase, Failure, Reach, RunTranscript, SuiteFault, PassedRun } from './outcome.ts';
+import type { PassedRun } from './outcome.ts';
 import { PaceChooser } from './pace.ts';
-import type { Row } from './row.ts';
 import { CaseRunner } from './session/case-runner.ts';
 import { CodeLoader } from './session/code-loader.ts';
 import { FailureLocalizer } from './session/failure-localizer.ts';
 import { FailureTriage } from './session/failure-triage.ts';
 import { SessionState, type SessionHosts } from './session/session-state.ts';
-import type { Measurer, TestRecord } from './session/test-record.ts';
+import type { TestRecord } from './session/test-record.ts';
 import { TestReporter } from './session/test-reporter.ts';
 import { TestRunner } from './session/test-runner.ts';
-import { failWithFault, type TestFailure } from './test-failure.ts';
-
-// Third-party protocols import these from here.
-export { failWithFault, HostTerminated, TestFailure } from './test-failure.ts';
-
-/** Earlier forms of the constructor's second argument. */
-type DeprecatedHosts = CodeHost | (Omit<SessionHosts, 'submissionHost'> & { readonly holder: CodeHost });
-
-function normalizeHosts(hosts: SessionHosts | DeprecatedHosts): SessionHosts {
-  if ('load' in hosts) return { submissionHost: hosts };
-  return 'holder' in hosts ? { ...hosts, submissionHost: hosts.holder } : hosts;
-}
 
 /** Gives `table`, `simulate` and the other test functions what they need to run one suite file on one submission. */
 export class Session {
@@ -41,8 +22,7 @@ export class Session {
   readonly paceChooser = new PaceChooser();
   readonly #state: SessionState;
 
-  constructor(binding: SuiteBinding, givenHosts: SessionHosts | DeprecatedHosts) {
-    const hosts = normalizeHosts(givenHosts);
+  constructor(binding: SuiteBinding, hosts: SessionHosts) {
     const state = new SessionState(binding, hosts);
     this.#state = state;
     this.loader = new CodeLoader(state, hosts.onTrial);
@@ -58,10 +38,6 @@ export class Session {
 
   get binding(): SuiteBinding {
     return this.#state.binding;
-  }
-
-  set binding(binding: SuiteBinding) {
-    this.#state.binding = binding;
   }
 
   /** The current test's record. Each test and each rerun has its own. */
@@ -115,110 +91,5 @@ export class Session {
 
   get isInGeneratedCase(): boolean {
     return this.#state.caseSeed !== undefined;
-  }
-
-  // A course's own test functions receive the same session, so it keeps the released names of its members.
-
-  /** @deprecated Use `loader.loadSubmission`. */
-  holding(instances: readonly Instance[]): Promise<MonitoredCodeHost> {
-    return this.loader.loadSubmission(instances);
-  }
-
-  /** @deprecated Use `loader.loadReference`. */
-  holdingReference(): Promise<CodeHost | undefined> {
-    return this.loader.loadReference();
-  }
-
-  /** @deprecated Use `localizer.setReproducer`. */
-  canRepeat(reproduce: Reproducer, otherRuns: readonly Reproducer[] = []): void {
-    this.localizer.setReproducer(reproduce, otherRuns);
-  }
-
-  /** @deprecated Has no effect. */
-  logRow(_row: Omit<LoggedRow, 'test'>): void {}
-
-  /** @deprecated Has no effect. */
-  logPassedRun(_run: LoggedRun): void {}
-
-  /** @deprecated Use `caseRunner.runGenerated`. */
-  runCase(seed: number, body: () => Promise<unknown>, overrides: Partial<SuiteOptions> = {}): Promise<void> {
-    return this.caseRunner.runGenerated(seed, body, overrides);
-  }
-
-  /** @deprecated Use `caseRunner.tryGenerated`. */
-  attemptCase(
-    seed: number,
-    body: () => Promise<unknown>,
-    code: 'submission' | 'reference',
-  ): Promise<TestFailure | undefined> {
-    return this.caseRunner.tryGenerated(seed, body, code);
-  }
-
-  /** @deprecated Has no effect. */
-  recordPassedTable(_rows: readonly Row[]): void {}
-
-  /** @deprecated Use `reporter.progress`. */
-  alive(done: number, of?: number): void {
-    this.reporter.progress(done, of);
-  }
-
-  /** @deprecated Use `reporter.transcript`. */
-  tell(run: Run, label: Pick<RunTranscript, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
-    this.reporter.transcript(run, label, kind);
-  }
-
-  /** @deprecated Use `reporter.customTranscript`. */
-  tellAll(run: () => RunTranscript): void {
-    this.reporter.customTranscript(run);
-  }
-
-  /** @deprecated Use `record.addRun`. */
-  count(events: number, reach: Reach): void {
-    this.record.addRun(events, reach);
-  }
-
-  /** @deprecated Use `record.addHash`. */
-  seal(hash: string): void {
-    this.record.addHash(hash);
-  }
-
-  /** @deprecated Use `record.discardedRuns.push`. */
-  disregard(fault: SuiteFault): void {
-    this.record.discardedRuns.push(fault);
-  }
-
-  /** @deprecated Use `record.suiteProblems.push`. */
-  reportSuiteProblem(problem: string): void {
-    this.record.suiteProblems.push(problem);
-  }
-
-  /** @deprecated Use `record.cases.push`. */
-  declareCase(declared: DeclaredCase): void {
-    this.record.cases.push(declared);
-  }
-
-  /** @deprecated Use `record.measurers.push`. */
-  measureAfterPass(measurer: Measurer): void {
-    this.record.measurers.push(measurer);
-  }
-
-  /** @deprecated Set `record.usesSubmissionResults`. */
-  goOnFromAnswers(): void {
-    this.record.usesSubmissionResults = true;
-  }
-
-  /** @deprecated Use `failWithFault`. */
-  blame(fault: Fault, details?: Partial<Failure>, output?: readonly string[]): never {
-    failWithFault(fault, details, output);
-  }
-
-  /** @deprecated Use `runIndex`. */
-  get runs(): number {
-    return this.runIndex;
-  }
-
-  /** @deprecated Use `triage.shouldShrink`. */
-  get shouldShrink(): boolean {
-    return this.triage.shouldShrink(false);
   }
 }

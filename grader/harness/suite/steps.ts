@@ -27,15 +27,7 @@ export interface WrongStep {
   readonly problem: Problem;
 }
 
-/** Returns the problem of the first step whose check fails, with the step's position added. */
-export function findWrongStep<State extends object>(
-  steps: Steps<State>,
-  initialState: State,
-  outcomes: readonly CallOutcome<State>[],
-): Problem | undefined {
-  return locateWrongStep(steps, initialState, outcomes)?.problem;
-}
-
+/** Returns the first step whose check fails, with the step's position added to its problem. */
 export function locateWrongStep<State extends object>(
   steps: Steps<State>,
   initialState: State,

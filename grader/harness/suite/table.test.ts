@@ -581,13 +581,13 @@ describe('calls on a state field', () => {
     expect((await run(onField, calls, { returns: ['S9', 2, 'nothing'] })).failure).toBeUndefined();
   });
 
-  test.each(['catchesError', 'refused'])('can expect an error with `%s`, and then continue', async (option) => {
+  test('can expect an error with `catchesError`, and then continue', async () => {
     const onField = (field: string[], input: unknown): unknown => {
       if (input === 'odd') throw new RangeError('odd');
       return field.length;
     };
     const refuses = (input: string): Row['calls'] => [
-      { ...call, with: input, [option]: true },
+      { ...call, with: input, catchesError: true },
       { ...call, with: 'even' },
     ];
     const check: Row['check'] = ([first]) => (first?.result === 'refused' ? undefined : 'it was not refused');
@@ -610,8 +610,8 @@ describe('calls on a state field', () => {
     expect((await run(onField, [{ ...call, catchesError: true }], {})).failure?.finding).toBe(finding);
   });
 
-  test.each(['mutatesResult', 'spoiled'])('can mutate the result with `%s`, to detect aliasing', async (option) => {
-    const calls = [{ ...call, [option]: true }, call] as const;
+  test('can mutate the result with `mutatesResult`, to detect aliasing', async () => {
+    const calls = [{ ...call, mutatesResult: true }, call] as const;
     const check: Row['check'] = ([first]) =>
       JSON.stringify(first?.result) === '{"list":["S1"]}' ? undefined : 'it was judged too late';
     const expectations = { check, returns: { list: ['S1'] } };

@@ -19,7 +19,6 @@ import { failWithFault, HostTerminated, RowCheckError, TestFailure } from './tes
 import { repeatRow } from './repeat-row.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
-import { runCheckOrJudge } from './row-judge.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import { splitProblem, type Mismatch, type Problem } from './problem.ts';
 import { locateWrongStep } from './steps.ts';
@@ -387,7 +386,7 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
 
 function runCustomChecks(row: Row, { initialState, calls }: RowOutcome): Difference | undefined {
   try {
-    const problem = runCheckOrJudge(row, calls);
+    const problem = row.check?.(calls);
     if (typeof problem === 'string') return splitProblem(problem);
     if (problem) return differenceOf(problem, problem);
     const wrongStep = row.steps && locateWrongStep(row.steps, initialState, calls);

@@ -84,6 +84,3 @@ export type TraceEvent =
 export function isFaultEvent({ kind }: TraceEvent): boolean {
   return kind === 'crash' || kind === 'restart' || kind === 'pause' || kind === 'resume' || kind === 'links';
 }
-
-// Deprecated, kept for third-party protocols.
-export { type EmittedEffect as Departure };

@@ -90,7 +90,7 @@ async function compileSuite(root: string, entry: SuiteEntry): Promise<string> {
 const externalSuiteApi: Plugin = {
   name: 'verbs-apart',
   setup: (setup) => {
-    setup.onResolve({ filter: /^#harness\/(suite|unstable)$/ }, () => ({
+    setup.onResolve({ filter: /^#harness\/suite$/ }, () => ({
       path: SUITE_API_PLACEHOLDER,
       external: true,
     }));

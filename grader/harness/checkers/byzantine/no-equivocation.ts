@@ -44,6 +44,3 @@ export function noEquivocation(
   });
   return ofCorrect(checker);
 }
-
-// Deprecated, kept for third-party protocols.
-export { type SlotStatement as Word };

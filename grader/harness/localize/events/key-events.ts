@@ -1,11 +1,7 @@
 import type { Run } from '../../cluster/simulation.ts';
-import { isEqual } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
-import { withoutOutput } from '../../transcript/clip-output.ts';
-import { condenseTrace, type CondensedEvent } from '../../transcript/condense-trace.ts';
-import { listLinks } from '../../transcript/describe-event.ts';
 import { traceTail } from '../../transcript/trace-tail.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';
@@ -143,42 +139,11 @@ function nodeOf(event: TraceEvent): NodeId | undefined {
   return 'node' in event ? event.node : undefined;
 }
 
-/** Tells a scripted attack that failed to break anything, by its first events that had an effect. */
-export function storyOfAttack({ trace: { events } }: Run): Story {
-  const timeline = new Timeline(events);
-  const faulty = Object.keys((events[0]?.kind === 'begin' && events[0].adversaries) || {});
-  const entries = attempt(() => condenseTrace(events.map(withoutOutput))) ?? [];
-  // What a faulty node ignores explains why its attack fails.
-  const isNewToFaultyNode = (entry: CondensedEvent): boolean =>
-    faulty.includes(entry.nodes[0] ?? '') && entries.find(({ text }) => text === entry.text) === entry;
-  const eventful = entries
-    .filter((entry) => !entry.isQuiet || isNewToFaultyNode(entry))
-    .flatMap(({ number }) => (number === undefined ? [] : [timeline.numbered(number)]))
-    .slice(0, 3 * KEY_EVENTS_MIN);
-  return storyOfEvidence(timeline, [...evidenceOf(eventful), ...linkChangesIn(events)]);
-}
-
-/** Each change replaces the previous one, which its list of cut links doesn't show. */
-function linkChangesIn(events: readonly TraceEvent[]): readonly Evidence[] {
-  const changes = events.filter((event) => event.kind === 'links');
-  return changes.map((event, i) => {
-    const restored = changes[i - 1]?.cut.filter((link) => !event.cut.some((other) => isEqual(link, other))) ?? [];
-    return restored.length > 0 && event.cut.length > 0
-      ? { event, note: `this replaces the previous cut, and so restores ${listLinks(restored)}` }
-      : { event };
-  });
-}
-
 /** Tells exactly these events, and marks none. */
 export function storyOfEvidence(timeline: Timeline, evidence: readonly Evidence[]): Story {
   const selection = new Selection(timeline, []);
   for (const one of evidence) selection.add(one, true);
   return tellStory(timeline, selection.describe(), undefined);
-}
-
-/** @deprecated Use `storyOfAttack`. Kept for third-party protocols. */
-export function selectEventfulSteps(run: Run): readonly CondensedEvent[] {
-  return storyOfAttack(run).keyEvents ?? [];
 }
 
 /** Tells how a node reached the last event, at which two runs of the same code differ. */

@@ -6,7 +6,6 @@ import { isStrict } from '../../localize/attempt.ts';
 import type { CauseSearchResult } from '../../localize/cause/describe-cause.ts';
 import { findCause } from '../../localize/cause/find-cause.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
-import type { LoggedRow, LoggedRun } from '../../localize/case-log.ts';
 import type { Cause } from '../../localize/findings.ts';
 import { nodeFactoryOf } from '../../protocol/registry.ts';
 import { renamerOf } from '../digest-names.ts';
@@ -46,12 +45,6 @@ export class FailureLocalizer {
   skipExplanationIfCostly({ trace }: Run): void {
     this.#state.isTooCostly = extraCostOfRun(trace.events) > EXTRA_COST_MAX;
   }
-
-  /** @deprecated Has no effect. */
-  logRow(_row: Omit<LoggedRow, 'test'>): void {}
-
-  /** @deprecated Has no effect. */
-  logPassedRun(_run: LoggedRun): void {}
 
   /** Logs the current test's failure and returns it, with its cause if one is found. */
   async localize(thrown: FailedOutcome, rerunTest: Reproducer): Promise<FailedOutcome> {

@@ -1,8 +1,7 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
-import { Broken, CheckerSet } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 interface CheckerState {
@@ -33,14 +32,6 @@ export const randomWait = defineChecker<PaxosTypes, CheckerState>({
       : memory,
   onSend: (memory, { message }, node, at) => (message.type === 'prepare' ? recordPrepare(memory, node, at) : memory),
 });
-
-/** If the run violates `randomWait`, returns the time from its first prepare to the simultaneous retries. */
-export function findCommonWait(events: readonly TraceEvent[]): Milliseconds | undefined {
-  const checkers = new CheckerSet([randomWait]);
-  const retry = events.find((event) => checkers.step(event) !== undefined);
-  const first = events.find((event) => event.kind === 'leave' && event.departure.kind === 'send');
-  return retry && first && retry.at - first.at;
-}
 
 export function isNack(reply: unknown): boolean {
   return isRecord(reply) && reply['type'] === 'nack';

@@ -65,7 +65,7 @@ async function compileModules(
 const externalHarness: Plugin = {
   name: 'external-harness',
   setup: (setup) => {
-    setup.onResolve({ filter: /^#harness(\/suite|\/unstable)?$/ }, ({ path }) => ({
+    setup.onResolve({ filter: /^#harness(\/suite)?$/ }, ({ path }) => ({
       path: path === '#harness' ? HARNESS_URL : SUITE_API,
       external: true,
     }));

@@ -1,3 +1,0 @@
-// Deprecated import path, kept for third-party protocols.
-export * from './trace-formatter.ts';
-export { type TraceFormatter as Lore } from './trace-formatter.ts';

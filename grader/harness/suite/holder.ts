@@ -1,3 +1,0 @@
-// Deprecated import path, kept for third-party protocols.
-export * from '../cluster/code-host.ts';
-export { type CodeHost as Holder } from '../cluster/code-host.ts';

@@ -1,2 +1,0 @@
-// Deprecated import path, kept for third-party protocols.
-export * from '../transcript/reach.ts';
