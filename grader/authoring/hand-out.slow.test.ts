@@ -194,7 +194,7 @@ test('gives a learner starters, grading, hints and replays', async () => {
     '--seed',
     '1',
     '--test',
-    'Figure 8 when the old',
+    'a later leader replaces',
   );
   expect(replayed.code).toBe(0);
   expect(replayed.out).toContain('AppendEntries');
@@ -265,14 +265,11 @@ test('recommends only commands that the edition can run, and says which tests it
     expect(readFileSync(join(folder, page), 'utf8'), page).not.toMatch(unavailable);
   expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('README.md): `npx grade task-02`');
   expect(readFileSync(join(folder, 'tasks/interview-route.md'), 'utf8')).toContain('npx grade interview core 1-2');
-  // Its task.json has one name per test, and its grader has the released names of only the public tests.
+  // Its task.json and its table of reworded tests name only the public tests.
   const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
   const [{ id, manifest }] = (await discover(repository)).tasks as [Task];
-  for (const { name, title = name, suite } of manifest.tests) {
-    const listed = [name, title].filter((text) => read(`tasks/${id}/task.json`).includes(JSON.stringify(text)));
-    expect(listed).toEqual(suite === 'unit' ? [title] : []);
-    expect(read('grader/workbook/reworded-tests.json').includes(name), name).toBe(suite === 'unit');
-  }
+  for (const path of [`tasks/${id}/task.json`, 'grader/workbook/reworded-tests.json'])
+    for (const { name, suite } of manifest.tests) expect(read(path).includes(name), name).toBe(suite === 'unit');
   const help = await grade('play', '--help');
   expect(help.out).toContain('grade play task-01');
   expect(help.out).not.toMatch(/task-(?:05|20)/);

@@ -3,7 +3,7 @@ import { join, posix } from 'node:path';
 import { isInstalledPackage } from '../bin/locate.js';
 import { PACKED_SOURCES } from '../bin/packed-sources.js';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
-import { publicSuitesOf, withoutReleasedNames } from '../workbook/manifest.ts';
+import { publicSuitesOf } from '../workbook/manifest.ts';
 import type { Task } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import {
@@ -32,7 +32,7 @@ import { createCitationFilter, withheldNamesOf } from './withheld-names.ts';
 import { discover } from '../workbook/discover.ts';
 import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
-import { REWORDED_TESTS } from '../workbook/reworded-tests.ts';
+import { REWORDED_TESTS_PATH, rewordedTestsOf } from '../workbook/reworded-tests.ts';
 import { countedTasks, shortId } from '../workbook/task-id.ts';
 
 const MAINTAINER_FILES = ['grader/{quality,testing}/**', 'grader/vitest/plugin.ts', 'templates/{new-task,hand-out}/**'];
@@ -159,17 +159,6 @@ export function withPointsWithheld(task: Task, withheldPoints: number): Task {
   return withheldPoints > 0 ? { ...task, manifest: { ...task.manifest, withheldPoints } } : task;
 }
 
-/** Reduces `REWORDED_TESTS` to these tasks' tests, because it would reveal the names of withheld ones. */
-function rewordedTestsOf(tasks: readonly Task[]): typeof REWORDED_TESTS {
-  const table = tasks.map(({ id, manifest: { tests } }) => {
-    const entries = Object.entries(REWORDED_TESTS[id] ?? {}).filter(([name]) =>
-      tests.some((test) => test.name === name),
-    );
-    return [id, Object.fromEntries(entries)] as const;
-  });
-  return Object.fromEntries(table);
-}
-
 function formatJson(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }
@@ -218,10 +207,9 @@ async function collectPlainFiles(
   });
   for (const page of LEARNER_MANUALS)
     await edit(page, (text) => adaptPage(hasAllTasks ? text : withTaskList(text, tasks)));
-  files.set('grader/workbook/reworded-tests.json', formatJson(rewordedTestsOf(publishedTasks)));
+  files.set(REWORDED_TESTS_PATH, formatJson(rewordedTestsOf(publishedTasks)));
   for (const [i, { id, manifest }] of publishedTasks.entries()) {
-    const written = withoutReleasedNames(manifest, REWORDED_TESTS[id] ?? {});
-    files.set(`${taskFolder(id)}/task.json`, formatJson(written));
+    files.set(`${taskFolder(id)}/task.json`, formatJson(manifest));
     await edit(
       `${taskFolder(id)}/README.md`,
       createStatementAdapter({

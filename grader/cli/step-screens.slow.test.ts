@@ -7,7 +7,8 @@ import { loadKnownSolutions } from '../class/uploads/known-solutions.ts';
 import { readLastRun } from '../progress/last-run.ts';
 import { readPractice } from '../progress/practice-store.ts';
 import { plannedView } from '../report/views/planned-view.ts';
-import type { RunResult, Task } from '../results/model.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
+import type { Task } from '../results/model.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { solutionAssets } from '../web/build/site/study-assets.ts';
@@ -75,11 +76,12 @@ test.each([
   ['ctx.rpc', step1.replace('ctx.apply(', "void ctx.rpc(ctx.peers[0], { type: 'Ping' }, 0);\n$&"), 'An RPC timed out'],
   ['ctx.log', step1.replace('entriesFrom(state, ', 'entriesFrom('), 'ctx.log.entriesFrom needs the state'],
 ])("an error of %s in background work has the learner's line", async (call, source, message) => {
-  const { tasks } = JSON.parse(await gradeSource(source, '--json')) as RunResult;
-  const failure = tasks[0]?.tests.find(({ name }) => name === tasks[0]?.counterexample)?.failure;
+  const screen = await gradeSource(source);
+  const { result } = await readLastRun(root, TASK);
+  const failure = result && counterexampleOf(result)?.failure;
   expect(failure?.summary).toContain(message);
   expect(failure?.location?.line).toBe(lineOf(source, call));
-  expect(failure?.frame?.marks.map(({ line }) => line)).toContain(lineOf(source, call));
+  expect(screen).toMatch(new RegExp(`\\b${lineOf(source, call)} \\|`));
 });
 
 test('a name of #harness that is not imported is reported as that', async () => {

@@ -18,19 +18,18 @@ test('a new learner is sent to the introduction and to step 1', async () => {
   expect(out).toMatch(/Step 1 of 6: Start as leader\n[^]*Next, write becomeLeader[^]*introduction: tasks\/README.md/);
 });
 
-test('a function that lacks a part of its last step fails only there, and people see titles', async () => {
+test("a function that lacks a part of its last step fails only there, and every output has the test's name", async () => {
   book.write(`tasks/${FILE}`, reference.replace('reply.term > state.currentTerm', 'false'));
-  const [name, title] = ['heeds the terms of requests and replies', 'steps down on a higher term'];
+  const name = 'steps down on a higher term and ignores replies from old terms';
   expect((await grade('1')).out).toMatch(
     /Step 6 of 6: Handle stale replies and higher terms \(5 of 8 examples pass\)\s+✗/,
   );
 
   const { out: details } = await grade('1', '--details');
-  expect(details).toContain(`✗ ${title}`);
-  expect(details).not.toContain('heeds');
+  expect(details).toContain('✗ steps down on a higher term');
   expect((await grade('1', '--format', 'junit')).out).toContain(`name="${name}"`);
   const { tasks } = JSON.parse((await grade('1', '--json')).out) as RunResult;
-  expect(tasks[0]?.tests.at(-1)).toMatchObject({ name, title: expect.stringContaining(title) as string, step: 6 });
-  for (const query of [name, title]) expect((await grade('replay', '1', '--test', query)).out).toContain(title);
+  expect(tasks[0]?.tests.at(-1)).toMatchObject({ name, step: 6 });
+  expect((await grade('replay', '1', '--test', name)).out).toContain(name);
   expect((await grade()).out).not.toContain('introduction');
 });

@@ -30,14 +30,9 @@ test('gives hints for the top diagnosis', () => {
   expect(advice).toEqual({ kind: 'mistake', diagnosis: diagnosis('X'), others: [diagnosis('Y')] });
 });
 
-test('gives hints for the counterexample if the diagnosis comes from another test, or there is none', () => {
+test('gives hints for the counterexample if there is no diagnosis', () => {
   const tests = [wrong, { ...broken, name: 'chosen' }];
-  const separate = { ...diagnosis('X'), foundIn: 'fail' };
-  expect(adviceFor(result(tests, { counterexample: 'chosen', diagnoses: [separate] }))).toEqual({
-    kind: 'counterexample',
-    test: tests[1],
-    others: [separate],
-  });
+  expect(adviceFor(result(tests, { counterexample: 'chosen' }))).toEqual({ kind: 'counterexample', test: tests[1] });
   expect(adviceFor(result([notWritten, wrong]))).toMatchObject({ kind: 'counterexample', test: wrong });
 });
 

@@ -11,8 +11,8 @@ export type Advice =
   | { readonly kind: 'unfinished' }
   /** A known mistake matches. `diagnosis` is the most likely one. */
   | { readonly kind: 'mistake'; readonly diagnosis: Diagnosis; readonly others: readonly Diagnosis[] }
-  /** No known mistake matches the counterexample. `others` were found in other tests. */
-  | { readonly kind: 'counterexample'; readonly test: FailedTestResult; readonly others: readonly Diagnosis[] };
+  /** No known mistake matches the counterexample. */
+  | { readonly kind: 'counterexample'; readonly test: FailedTestResult };
 
 /** Derives the advice from a task's latest result. */
 export function adviceFor(result: TaskResult): Advice {
@@ -20,8 +20,8 @@ export function adviceFor(result: TaskResult): Advice {
   if (problem) return { kind: 'not-loaded', problem };
   if (tests.every(({ verdict }) => verdict === 'pass')) return { kind: 'passed' };
   const [diagnosis, ...others] = diagnoses;
-  if (diagnosis && diagnosis.foundIn === undefined) return { kind: 'mistake', diagnosis, others };
+  if (diagnosis) return { kind: 'mistake', diagnosis, others };
   const test = counterexampleOf(result);
-  if (test) return { kind: 'counterexample', test, others: diagnoses };
+  if (test) return { kind: 'counterexample', test };
   return { kind: tests.some(isNotWritten) ? 'not-written' : 'unfinished' };
 }

@@ -1,7 +1,7 @@
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { FoundTypeError, TaskResult, TestResult } from '../results/model.ts';
 import { withPlace } from '../results/place.ts';
-import { withReleasedFields } from '../results/released-fields.ts';
+import { withStoppingLine } from '../results/stopping-line.ts';
 import { withBlamedStep } from './blamed-step.ts';
 import { withDeclarationLine, findHiddenStateCause } from './cause.ts';
 import { confirmMistakes } from './confirm-mistakes.ts';
@@ -35,7 +35,7 @@ export async function diagnoseTask(result: TaskResult, options: TaskDiagnosisOpt
   const ownMistakes = options.mistakes.filter(({ task }) => task === result.task);
   const named = withBlamedStep(await withMistakes(result, options), ownMistakes);
   const diagnosed = withTypeErrors(named, options.typeErrors ?? []);
-  return withReleasedFields(withPlace(withLeftoverStubs(diagnosed, options.source)), options.source);
+  return withStoppingLine(withPlace(withLeftoverStubs(diagnosed, options.source)), options.source);
 }
 
 async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {

@@ -7,7 +7,7 @@ import { taskViewLines } from '../report/terminal/task-lines.ts';
 import { taskView } from '../report/views/view.ts';
 import type { FoundTypeError } from '../results/model.ts';
 import { placeOf, withPlace } from '../results/place.ts';
-import { withReleasedFields } from '../results/released-fields.ts';
+import { withStoppingLine } from '../results/stopping-line.ts';
 import type { RunnerRequest } from '../runner/node-runner.ts';
 import { gradeCode, root } from '../testing/grade-code.ts';
 import { designsIn } from '../workbook/designs-in.ts';
@@ -28,7 +28,7 @@ function check(id: string, source: string): readonly FoundTypeError[] {
 
 /** Grades `source`, and returns the short and the detailed report. */
 async function reportsOn(id: string, source: string, request?: Partial<RunnerRequest>) {
-  const result = withReleasedFields(
+  const result = withStoppingLine(
     withPlace(withTypeErrors((await gradeCode(id, source, request)).result, check(id, source))),
     source,
   );

@@ -32,7 +32,7 @@ test('does not blame toEmbed for a gossip bug in a design that embeds nothing', 
       'gossip',
       'news.length > 0',
       'news.length > 1',
-      /brings both halves together/,
+      /sends conflicting pre-prepares to the backups/,
     ),
   ).not.toBe('toEmbed');
 });
@@ -52,7 +52,7 @@ test(
 );
 
 test('blames compareBallots when integer ballots are compared as strings', { timeout: 120_000 }, async () => {
-  const tests = /which of two ballots|agrees through crashes/;
+  const tests = /compares ballots|despite crashes/;
   expect(
     await blamedFunction(
       'task-11-paxos-prepare',
@@ -72,7 +72,7 @@ test('blames onDecide for a wrong value in a design with its own session format'
       'decided-at-once',
       'learn(state, message, ctx)',
       wrong,
-      /takes nothing for chosen|agrees through crashes/,
+      /learns a value only|despite crashes/,
     ),
   ).toBe('onDecide');
 });

@@ -14,9 +14,8 @@ import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../results/model.ts';
 import { parseManifest } from '../workbook/manifest.ts';
-import { REWORDED_TESTS } from '../workbook/reworded-tests.ts';
 import { escapeText } from '../support/escape.ts';
-import { jsonReport } from '../report/json.ts';
+import { jsonWithRelativePaths } from '../support/json-with-relative-paths.ts';
 import { plain } from '../report/terminal/paint.ts';
 import { runLines } from '../report/terminal/run-lines.ts';
 import { run } from '../runner/run-once.ts';
@@ -107,7 +106,7 @@ function submit({ of, text = '', put }: Pick<SubmissionCase, 'of' | 'text' | 'pu
   if (put) put(submission);
   else writeFileSync(submission, text);
   const taskFolder = join(repository, 'tasks', taskOf[of]);
-  const manifest = parseManifest(readFileSync(join(taskFolder, 'task.json'), 'utf8'), REWORDED_TESTS[taskOf[of]]);
+  const manifest = parseManifest(readFileSync(join(taskFolder, 'task.json'), 'utf8'));
   if (!('title' in manifest)) throw new Error("A task.json can't be used.");
   return { id: taskOf[of], folder: taskFolder, manifest, submission };
 }
@@ -236,7 +235,7 @@ describe.runIf(host)('untrusted code', () => {
     const shown = (text: string): string[] => graded.filter((one) => one.shown.includes(text)).map(({ row }) => row.id);
     expect(hiddenLines.flatMap(shown)).toEqual([]);
     const documents = graded.map(
-      ({ row, result }) => [row.id, withoutOwnPaths(jsonReport({ tasks: [result] }, workbook.root), row)] as const,
+      ({ row, result }) => [row.id, withoutOwnPaths(jsonWithRelativePaths(workbook.root, result), row)] as const,
     );
     expect(
       documents

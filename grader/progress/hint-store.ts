@@ -24,12 +24,12 @@ export async function advanceHintLevel(root: string, task: string, mistake: stri
   let step = 1;
   try {
     await store.update((records) => {
-      step = nextLevel(records[task], mistake);
+      step = nextLevel(task, records[task], mistake);
       return { ...records, [task]: { mistake, step } };
     });
     return { step, saveWarning: null };
   } catch (error) {
-    step = nextLevel((await store.read())[task], mistake);
+    step = nextLevel(task, (await store.read())[task], mistake);
     return {
       step,
       saveWarning: toSaveFailure('The next call repeats this hint (--all shows them all)', file, error).sentence,

@@ -9,7 +9,7 @@ import type { Results, Task, TaskResult } from '../results/model.ts';
 import { withGradingVersion, withoutOutdatedLines, WORKBOOK_VERSION } from '../results/other-version.ts';
 import { hasGrade } from './merge-progress.ts';
 import { readProgress } from './progress.ts';
-import { parseSavedResult } from './saved-result.ts';
+import { loadResult } from './stored-result/load-result.ts';
 import type { ByTask } from './task-records.ts';
 import { tryParseJson } from '../support/try-parse-json.ts';
 import { writeFileWithParents } from '../support/replace-file.ts';
@@ -92,7 +92,7 @@ async function read(file: string, task: string): Promise<LastRun> {
   if (!isRecord(saved)) return { reason: 'damaged', file };
   const { version, workbookVersion, sourceHash } = saved;
   if (typeof version === 'number' && version > VERSION) return { reason: 'later-format', file };
-  const result = parseSavedResult(saved['result']);
+  const result = loadResult(saved['result']);
   if (version !== VERSION || result?.task !== task) return { reason: 'damaged', file };
   return {
     result: withGradingVersion(result, workbookVersion),

@@ -1,6 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { Failure, Place } from '../harness/suite/outcome.ts';
+import { loadResult } from '../progress/stored-result/load-result.ts';
+import type { StoredFailure } from '../progress/stored-result/migrate-result.ts';
 import type { TaskResult } from '../results/model.ts';
 import { emptyWorkbook } from '../study/workbook.ts';
 import { steppedResult } from '../testing/stepped-result.ts';
@@ -87,9 +89,10 @@ describe('a stored result of an earlier release', () => {
     source: lines.map(({ line, text }) => ({ line, text })),
   };
   const cause = { function: 'first', line: 20, lines: [22, 21] };
+  const loaded = (failure: Partial<StoredFailure>) => loadResult(resultWith(failure, { cause })) ?? expect.fail();
 
   test('names none of its suspect lines', async () => {
-    const result = resultWith({ frame }, { cause });
+    const result = loaded({ frame });
     for (const text of await reportsOf(result)) {
       expect(text).toContain('It is wrong.');
       expect(text).not.toMatch(/statement2|a\.ts:2[12]|line 2[12]/);
@@ -99,7 +102,7 @@ describe('a stored result of an earlier release', () => {
 
   test('still quotes the line that threw', () => {
     const location = { file: 'a.ts', line: 21, column: 3 };
-    const screen = screenOf(resultWith({ frame, error: { name: 'TypeError' }, location }, { cause }));
+    const screen = screenOf(loaded({ frame, error: { name: 'TypeError' }, location }));
     expect(screen.match(/statement\d+/g)).toEqual(['statement21']);
   });
 });

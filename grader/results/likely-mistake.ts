@@ -1,4 +1,4 @@
-import { isSlipKind, type Slip } from '../harness/localize/slips/slip.ts';
+import type { Slip } from '../harness/localize/slips/slip.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { TaskResult } from './model.ts';
 import { hasPlannedMistake } from './planned-failure.ts';
@@ -7,13 +7,11 @@ import { causingTypeErrorOf } from './type-errors.ts';
 /** Returns the slip that explains the counterexample, unless a type error or the lesson's plan already does. */
 export function explainingSlipOf(result: TaskResult): Slip | undefined {
   if (causingTypeErrorOf(result) || (result.isPlannedFailure && hasPlannedMistake(result))) return undefined;
-  const slip = counterexampleOf(result)?.failure.path?.slip;
-  return slip && isSlipKind(slip.kind) ? slip : undefined;
+  return counterexampleOf(result)?.failure.path?.slip;
 }
 
 /** Returns the catalogue's id, or the slip's kind, of the mistake that the report calls most likely. */
 export function likelyMistakeId(result: TaskResult): string | undefined {
   if (result.isPlannedFailure || causingTypeErrorOf(result)) return undefined;
-  const [diagnosis] = result.diagnoses ?? [];
-  return explainingSlipOf(result)?.kind ?? (diagnosis?.foundIn === undefined ? diagnosis?.mistake : undefined);
+  return explainingSlipOf(result)?.kind ?? result.diagnoses?.[0]?.mistake;
 }

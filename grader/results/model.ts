@@ -76,12 +76,9 @@ export interface TaskStep {
 }
 
 export interface ManifestTest {
-  /**
-   * In `task.json`, the test's one name. Once loaded, its stable identifier, which machine formats use: a shipped test
-   * that was reworded has its released name here (`workbook/reworded-tests.json`).
-   */
+  /** Identifies the test in results, mistakes and mutants. */
   readonly name: string;
-  /** What people see instead of `name`. The loader sets it for a reworded test. A course may also write it. */
+  /** What people see instead of `name`, if a course has reworded its test. A shipped test has none. */
   readonly title?: string;
   /** The 1-based number of the step that the test checks. */
   readonly step?: number;
@@ -154,17 +151,12 @@ export interface Discovery {
 /** A test's outcome. `grader-error` is never presented as the learner's fault. */
 export type Verdict = TestVerdict;
 
-/**
- * Results of 0.1.0 may also have `earlyCheck`, a rerun with the reference in place of stubs, which never affects points.
- * It lists the `written` functions and those `checked` by passing rows or runs. Its optional `warning` has `summary`,
- * `during?`, `got?`, `expected?`, and the written `functions` and reference `standIns` that were called.
- */
 export interface TestResult extends ManifestTest {
   readonly verdict: Verdict;
   /**
    * Only the first failing run and those that could become the task's counterexample are shrunk. Other failures than
-   * the counterexample may have a shorter `trace` and no `keyEvents`. Only the counterexample has `frame`, if the
-   * evidence is strong or a line throws. It has `path` if it can be repeated, unless a reference was graded.
+   * the counterexample may have a shorter `trace` and no `keyEvents`. The counterexample has `path` if it can be
+   * repeated, unless a reference was graded.
    *
    * `servers` is the cluster's size, and `example` ends at the failing call or step. In `whole-raft`, `stalledState` ends
    * with the volatile and persistent fields. Without checkpoints, a failing test of a later step that revises written
@@ -297,8 +289,6 @@ export interface FoundTypeError extends TypeDiagnostic {
 export interface Cause extends FoundCause {
   /** The 1-based line on which the function starts in the graded file. */
   readonly line?: number;
-  /** The proven line, which may be in a helper. Results of earlier releases have up to three suspects. */
-  readonly lines?: readonly number[];
 }
 
 /** A common mistake that fits the evidence. */
@@ -309,8 +299,6 @@ export interface Diagnosis {
   readonly title: string;
   /** The evidence for the mistake, strongest first. At least one signal is not of kind `code`. */
   readonly signs: readonly MatchedSignal[];
-  /** Only in results that earlier versions stored: the test that shows this mistake, if the counterexample doesn't. */
-  readonly foundIn?: string;
 }
 
 export interface MatchedSignal {

@@ -29,6 +29,15 @@ export function mutantOutcomeOf({ tests }: Pick<TaskResult, 'tests'>, step: numb
   return { ...(step !== undefined && { step }), rows: Object.fromEntries(rows) };
 }
 
+/** Returns a function that renames an outcome's tests, by a table of old and new names. */
+export function createTestRenamer(names: Readonly<Record<string, string>>): (outcome: MutantOutcome) => MutantOutcome {
+  const digests = new Map(Object.entries(names).map(([old, name]) => [shortDigestOf(old), shortDigestOf(name)]));
+  return (outcome) => ({
+    ...outcome,
+    rows: Object.fromEntries(Object.entries(outcome.rows).map(([test, rows]) => [digests.get(test) ?? test, rows])),
+  });
+}
+
 /**
  * Whether the file is wrong in the way that a mutant is. It must pass no row of the counterexample's step that the
  * mutant fails, but may fail more, because it may have other bugs. A shown row must have the mutant's wrong value.

@@ -34,13 +34,13 @@ export function withoutOutdatedLines(result: TaskResult): TaskResult {
   };
 }
 
-function causeWithoutLines({ line: _line, lines: _lines, order: _order, ...cause }: Cause): Cause {
+function causeWithoutLines({ line: _line, order: _order, ...cause }: Cause): Cause {
   return cause;
 }
 
 function testWithoutLines(test: TestResult): TestResult {
   if (!test.failure) return test;
-  const { path: _path, frame: _frame, place: _place, location: _location, cause, ...failure } = test.failure;
+  const { path: _path, stoppingLine: _line, place: _place, location: _location, cause, ...failure } = test.failure;
   const place = cause && !cause.isDoubtful && ({ kind: 'function', proof: 'trial', function: cause.function } as const);
   const { diagram } = test;
   return {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Failure, Place } from '../harness/suite/outcome.ts';
 import type { TaskResult, TestResult } from './model.ts';
 import { lineToOpen, placeOf, withPlace } from './place.ts';
-import { withReleasedFields } from './released-fields.ts';
+import { withStoppingLine } from './stopping-line.ts';
 
 const SOURCE = 'const index = 7;\r\nconst entry = log[index];\r\nreturn entry.term;\r\n';
 const location = { file: '/book/tasks/log.ts', line: 3, column: 14 };
@@ -14,7 +14,7 @@ function placed(details: Partial<Failure>, rest: Partial<TaskResult> = {}, verdi
   const failure = { summary: '', ...details };
   const tests = [{ name: 'a', suite: 'unit', source: '', points: 1, runs: 0, events: 0, verdict, failure }];
   const result = { task: 'task-01-log', title: '', file: 'tasks/log.ts', tests, points: 0, maxPoints: 1, ...rest };
-  return withReleasedFields(withPlace(result), SOURCE);
+  return withStoppingLine(withPlace(result), SOURCE);
 }
 
 function listing(line: number): NonNullable<Failure['path']> {
@@ -22,17 +22,17 @@ function listing(line: number): NonNullable<Failure['path']> {
   return { excerpt: [{ functions: ['termAt'], firstLine: line - 1, lines }], calls: [], uncalled: [], usedFields: [] };
 }
 
-const frameOf = ({ tests }: TaskResult) => tests[0]?.failure?.frame;
+const quotedLineOf = ({ tests }: TaskResult) => tests[0]?.failure?.stoppingLine;
 
 test.for<[string, Partial<Failure>, TestResult['verdict'], Place['proof']]>([
   ['threw', thrown, 'learner-error', 'throw'],
   ['changed a frozen message', { finding: 'G-ALIAS', location }, 'fail', 'throw'],
   ['was running at a timeout', { location }, 'timeout', 'timeout'],
-])('the line that %s is the place if there is no other, also in the released fields', ([, failure, verdict, proof]) => {
+])('the line that %s is the place if there is no other, and is quoted', ([, failure, verdict, proof]) => {
   const result = placed(failure, {}, verdict);
   expect(placeOf(result)).toEqual({ kind: 'line', proof, line: 3 });
-  expect(frameOf(result)).toMatchObject({ marks: [{ line: 3 }], source: [{ line: 3, text: 'return entry.term;' }] });
-  expect(placed(failure, { cause }, verdict).cause?.lines).toEqual([3]);
+  expect(quotedLineOf(result)).toMatchObject({ line: 3, text: 'return entry.term;' });
+  expect(quotedLineOf(placed(failure, { cause }, verdict))?.line).toBe(3);
   expect(lineToOpen(result)).toBe(3);
 });
 
@@ -43,7 +43,7 @@ test.for<[string, Partial<Failure>, Partial<TaskResult>]>([
   ['a type error is not the cause', {}, { typeSlips: [{ line: 2, message: '' }] }],
 ])('nothing is proven if %s', ([, failure, rest]) => {
   const result = placed(failure, rest);
-  expect([placeOf(result), frameOf(result), result.cause, lineToOpen(result)].filter(Boolean)).toEqual([]);
+  expect([placeOf(result), quotedLineOf(result), result.cause, lineToOpen(result)].filter(Boolean)).toEqual([]);
 });
 
 test('a cause without a recording proves only its function', () => {
@@ -57,12 +57,12 @@ test.each([3, 9])('a proven call stays the place if a line throws, whatever is l
   const result = placed({ ...thrown, place: call, path: listing(line) });
   expect(placeOf(result)).toEqual(call);
   expect(lineToOpen(result)).toBe(line - 1);
-  expect(frameOf(result)?.marks).toMatchObject([{ line: 3 }]);
+  expect(quotedLineOf(result)).toBeUndefined();
 });
 
-test('the function of an endless loop is its released cause', () => {
+test('the function of an endless loop is its cause', () => {
   const place: Place = { kind: 'line', proof: 'endless-loop', function: 'termAt', line: 3 };
-  expect(placed({ place, path: listing(3) }).cause).toEqual({ function: 'termAt', line: 2, lines: [3] });
+  expect(placed({ place, path: listing(3) }).cause).toEqual({ function: 'termAt', line: 2 });
 });
 
 test('a tried slip or a type error that is the cause takes precedence over the line that threw', () => {
@@ -70,5 +70,4 @@ test('a tried slip or a type error that is the cause takes precedence over the l
   expect(placeOf(placed({ ...thrown, place: slip, path: listing(3) }))).toEqual(slip);
   const result = placed(thrown, { cause, typeSlips: [{ line: 2, message: '', isCause: true }] });
   expect(placeOf(result)).toEqual({ kind: 'line', proof: 'type-error', line: 2, function: 'termAt' });
-  expect(result.cause?.lines).toEqual([2]);
 });

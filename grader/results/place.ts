@@ -1,7 +1,7 @@
 import { isEndlessLoop } from '../harness/cluster/code-error.ts';
 import type { Place } from '../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from './counterexample.ts';
-import type { TaskResult } from './model.ts';
+import type { Cause, TaskResult } from './model.ts';
 import { withReliableCause } from './reliable-cause.ts';
 import { causingTypeErrorOf } from './type-errors.ts';
 
@@ -35,12 +35,25 @@ export function withPlace(result: TaskResult): TaskResult {
     test.failure.place ??
     functionPlaceOf(test, cause?.function) ??
     stoppingPlaceOf(test, result.file);
-  const failure = { ...withReliableCause(test.failure, undefined), ...(place && { place }) };
+  const loop = loopingFunctionOf(place, test);
+  const failure = {
+    ...(loop && { cause: loop }),
+    ...withReliableCause(test.failure, undefined),
+    ...(place && { place }),
+  };
   return {
     ...withoutCause,
+    ...(loop && { cause: loop }),
     ...(cause && { cause }),
     tests: result.tests.map((other) => (other === test ? { ...test, failure } : other)),
   };
+}
+
+/** A function with an endless loop is a cause without a trial. */
+function loopingFunctionOf(place: Place | undefined, { failure }: FailedTestResult): Cause | undefined {
+  if (place?.proof !== 'endless-loop' || place.function === undefined) return undefined;
+  const line = failure.path?.excerpt[0]?.firstLine;
+  return { function: place.function, ...(line !== undefined && { line }) };
 }
 
 function typeErrorPlaceOf(result: TaskResult, name: string | undefined): Place | undefined {

@@ -11,7 +11,7 @@ test.each([
   ['heeds terms', ['heeds terms']],
   ['steps down on a higher term', ['heeds terms']],
   ['STEPS DOWN', ['heeds terms']],
-  // This part of a name selected one test before there were titles.
+  // A title that a course adds doesn't make this ambiguous.
   ['heeds', ['heeds terms']],
   ['s ', ['heeds terms', 'counts replies']],
   ['untitled', ['untitled']],

@@ -41,7 +41,7 @@ test('explains the bug of the earliest step', async () => {
   const { code } = draftOf(ELECTION, wrongTerm, strictLength, ignoresTerms);
   const { result, failure } = await gradeCode(ELECTION, code);
   expect(result.cause?.function).toBe('isUpToDate');
-  expect(failure?.frame).toBeUndefined();
+  expect(failure?.place?.line).toBeUndefined();
 });
 
 test('names an assignment that is missing, and marks no line', async () => {
@@ -49,17 +49,19 @@ test('names an assignment that is missing, and marks no line', async () => {
   const { result, failure } = await gradeCode(ELECTION, code);
   expect(result.cause?.function).toBe('onRequestVote');
   expect(result.cause?.missing).toMatch(/role.* follower$/);
-  expect(failure?.frame).toBeUndefined();
+  expect(failure?.place?.line).toBeUndefined();
 });
 
 test('names a timer that is not reset, and marks no line', async () => {
   const { code } = draftOf(ELECTION, ['    resetElectionTimer(ctx);\n', '']);
-  const { result, failure } = await gradeCode(ELECTION, code, { wanted: (name) => name.startsWith('puts its own') });
+  const { result, failure } = await gradeCode(ELECTION, code, {
+    wanted: (name) => name.startsWith('resets the election timer when it grants'),
+  });
   expect(result.cause).toMatchObject({
     function: 'onRequestVote',
     missing: expect.stringContaining('election timer') as string,
   });
-  expect(failure?.frame).toBeUndefined();
+  expect(failure?.place?.line).toBeUndefined();
 });
 
 test('shows a change that comes after its write', async () => {
@@ -68,7 +70,9 @@ test('shows a change that comes after its write', async () => {
     ['state.votedFor = message.candidateId;', 'void ctx.persist();\n    state.votedFor = message.candidateId;'],
     [' || state.votedFor !== before.vote', ' && !voteGranted'],
   );
-  const graded = await gradeCode(ELECTION, code, { wanted: (name) => /^(keeps its vote|writes|gives)/.test(name) });
+  const graded = await gradeCode(ELECTION, code, {
+    wanted: (name) => /^(keeps its vote|becomes a candidate|votes only)/.test(name),
+  });
   expect(shownLines(graded)).toContain(lineOf('state.votedFor = message.candidateId'));
 });
 
@@ -77,7 +81,7 @@ test('shrinks only the first failing run if a table row is the counterexample', 
   const shrunkRuns = async (options: object) => {
     const { result } = await gradeCode(ELECTION, code, {
       options: { seeds: null, firstSeed: 1, ...options },
-      wanted: (name) => /^(gives|never elects|keeps its vote|recovers)/.test(name),
+      wanted: (name) => /^(votes only|never elects|keeps its vote|recovers)/.test(name),
     });
     return failedTestsOf(result).filter(({ failure }) => failure.shrunkFrom !== undefined).length;
   };

@@ -6,7 +6,6 @@ import { loadArchive } from './archive.ts';
 import { parseAddedTests, parseManifest, withOutcomes } from './manifest.ts';
 import type { BrokenTask, Discovery, Task } from '../results/model.ts';
 import { referenceIn } from './reference-in.ts';
-import { REWORDED_TESTS } from './reworded-tests.ts';
 import { compareTaskIds, isCopyOf } from './task-id.ts';
 import { outcomesFile, TASK_AND_SIBLING_FOLDERS, TASK_FOLDERS, taskFolder, taskIdOf } from './task-folders.ts';
 import { withEarlierTasks } from './with-earlier-tasks.ts';
@@ -82,11 +81,11 @@ function isCopiedFile({ id, manifest }: Task, file: string): boolean {
 async function readTask(root: string, file: string, lists: readonly string[]): Promise<Task | BrokenTask> {
   const folder = join(root, dirname(file));
   const id = basename(folder);
-  const manifest = parseManifest(await readFile(join(root, file), 'utf8'), REWORDED_TESTS[id]);
+  const manifest = parseManifest(await readFile(join(root, file), 'utf8'));
   if (!('title' in manifest)) return { id, message: `${file} can't be used: ${manifest.join('; ')}.` };
   // A hand-out has no such file, because its task.json includes the outcomes.
   const outcomes = manifest.checkpoints ? await readFile(join(root, outcomesFile(id)), 'utf8').catch(() => '{}') : '{}';
-  const tests = [...withOutcomes(manifest.tests, outcomes, REWORDED_TESTS[id])];
+  const tests = [...withOutcomes(manifest.tests, outcomes)];
   for (const list of lists) {
     const added = parseAddedTests(await readFile(join(root, list), 'utf8'), basename(list, '.json'));
     if ('problems' in added) return { id, message: `${list} can't be used: ${added.problems.join('; ')}.` };

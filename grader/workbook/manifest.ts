@@ -2,9 +2,6 @@ import type { ManifestTest, TaskManifest } from '../results/model.ts';
 import { nameOfTest, titleOf } from '../results/test-title.ts';
 import { messageOf } from '../support/message-of.ts';
 
-/** Maps the released names of a task's tests to their names in task.json. */
-export type RewordedTests = Readonly<Record<string, string>>;
-
 /** The suites that an edition with only public tests includes. */
 export function publicSuitesOf({ publicSuites = ['unit'] }: TaskManifest): readonly string[] {
   return publicSuites;
@@ -12,48 +9,20 @@ export function publicSuitesOf({ publicSuites = ['unit'] }: TaskManifest): reado
 
 /**
  * Parses a task.json, whose fields are documented on `TaskManifest`. Returns the manifest, or one message per
- * validation error. The `reworded` tests get their released names back.
+ * validation error.
  */
-export function parseManifest(text: string, reworded: RewordedTests = {}): TaskManifest | readonly string[] {
+export function parseManifest(text: string): TaskManifest | readonly string[] {
   const value = parseJson(text);
   if ('problem' in value) return [value.problem];
   const errors = [...validateManifest(value.json)];
   if (errors.length > 0) return errors;
   const manifest = value.json as TaskManifest;
-  const tests = manifest.tests.map((test) => withReleasedName(test, reworded));
-  const clashes = tests
-    .filter((test) => !manifest.tests.includes(test))
-    .filter(({ name, title }) => tests.some((other) => other.name === name && other.title !== title && !other.added));
-  if (clashes.length > 0)
-    return clashes.map(
-      (test) => `“${test.name}” is an earlier name of “${titleOf(test)}”, so no other test can have it`,
-    );
   const steps = manifest.steps?.map((step) => ({
     ...step,
-    ...(step.example !== undefined && { example: nameOfTest(step.example, tests) }),
+    ...(step.example !== undefined && { example: nameOfTest(step.example, manifest.tests) }),
     ...(manifest.checkpoints && { hasCheckpoint: true as const }),
   }));
-  return { ...manifest, ...(steps && { steps }), tests };
-}
-
-/** A test that has its own title, or that a course has added, stays as it is written. */
-function withReleasedName(test: ManifestTest, reworded: RewordedTests): ManifestTest {
-  const { name: title, ...fields } = test;
-  const name = Object.keys(reworded).find((released) => reworded[released] === title);
-  return name === undefined || test.title !== undefined || test.added ? test : { name, title, ...fields };
-}
-
-/** The inverse of what `parseManifest` does with the `reworded` tests: returns the manifest as an author writes it. */
-export function withoutReleasedNames(manifest: TaskManifest, reworded: RewordedTests): TaskManifest {
-  const tests = manifest.tests.map((test) => {
-    const { title, ...untitled } = test;
-    return title !== undefined && title === reworded[test.name] && !test.added ? { ...untitled, name: title } : test;
-  });
-  const steps = manifest.steps?.map((step) => {
-    const example = tests[manifest.tests.findIndex(({ name }) => name === step.example)];
-    return example ? { ...step, example: example.name } : step;
-  });
-  return { ...manifest, ...(steps && { steps }), tests };
+  return { ...manifest, ...(steps && { steps }) };
 }
 
 /** Parses `hidden/<suite>.json`, which lists the tests of a suite that an instructor has added. */
@@ -74,16 +43,12 @@ export function parseAddedTests(
  * Adds the contents of `steps/outcomes.json` to the tests. A damaged file counts as missing, so that it can be recorded
  * again.
  */
-export function withOutcomes(
-  tests: readonly ManifestTest[],
-  text: string,
-  reworded: RewordedTests = {},
-): readonly ManifestTest[] {
+export function withOutcomes(tests: readonly ManifestTest[], text: string): readonly ManifestTest[] {
   const value = parseJson(text);
   const outcomes = 'json' in value && isRecord(value.json) ? value.json : {};
   return tests.map((test) => {
-    // The shipped name applies to a test that a course has given another title, and `name` to an older file.
-    const outcome = [titleOf(test), reworded[test.name] ?? '', test.name].map((key) => outcomes[key]).find(isRecord);
+    // A course's title may be newer than the record.
+    const outcome = [outcomes[titleOf(test)], outcomes[test.name]].find(isRecord);
     return outcome ? { ...test, beforeStep: outcome } : test;
   });
 }

@@ -29,7 +29,6 @@ async function regradedAfter(change: () => void): Promise<readonly string[]> {
 beforeEach(() => {
   root = scratchFolder();
   for (const folder of GRADER_FOLDERS.split(' ')) write(`grader/${folder}/a.ts`, '');
-  write('grader/workbook/reworded-tests.json', '{}');
   write('package.json', JSON.stringify({ imports: { '#course/*': './course/*.ts' } }));
   write('course/values.ts', 'export const wanted = 6;');
   write('course/index.ts', "export * from './values.ts'; import './index.ts';");
@@ -59,7 +58,6 @@ test.each([
   ['course/values.ts', ALL],
   ['package-lock.json', ALL],
   ['grader/harness/a.ts', ALL],
-  ['grader/workbook/reworded-tests.json', ALL],
   ['tasks/task-first/part.ts', []],
   ['solutions/task-first/mutants.ts', []],
 ])('a change of %s regrades %j', async (path, expected) => {

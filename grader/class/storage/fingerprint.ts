@@ -10,8 +10,7 @@ import { takeSnapshot } from '../../workbook/snapshot.ts';
 /** The grader's sources that affect results. Code that only displays results is left out. */
 const GRADER_FILES: FilePatterns = {
   required: [
-    'grader/{api,diagnosis,harness,isolate,legacy,protocols,results,runner,support,workbook}/**/*.ts',
-    'grader/workbook/reworded-tests.json',
+    'grader/{api,diagnosis,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts',
     // Stored results include diagrams, which are built from the report's view models.
     'grader/report/{diagram,views}/**/*.ts',
   ],

@@ -134,7 +134,7 @@ test('pauses an exploration at the last step of its counterexample', async () =>
     file,
     reference.replace('const quorumIndex =', 'return Math.max(commitIndex, view.lastDurableSelf);\n  $&'),
   );
-  const { client, out } = await debug('--test', 'no sooner and no later');
+  const { client, out } = await debug('--test', 'exactly when a majority');
   expect(out).toContain('found after');
   expect(out).toContain('in which the failure occurs');
   const stop = await stepIntoLearnerCode(client);
@@ -148,7 +148,7 @@ test('pauses an exploration at the last step of its counterexample', async () =>
 test('pauses before a call that never returns', async () => {
   book.write(file, reference.replace('const quorumIndex =', 'while (currentTerm > 3);\n  $&'));
   const [found] = (await discover(book.root)).tasks;
-  const hanging = found?.manifest.tests.find(({ name }) => name.includes('when the new entry'));
+  const hanging = found?.manifest.tests.find(({ name }) => name.includes('once a current-term entry'));
   if (!found || !hanging) throw new Error('There is no such test.');
   const { terminal, screen, waitForText } = createFakeTerminal();
   const heartbeatTimeoutMs = 1500;
@@ -226,7 +226,7 @@ function isAlive(pid: number): boolean {
 
 test('explains why there is nothing to debug', async () => {
   book.write(file, reference);
-  expect(await grade('debug', '3', '--test', 'when the old entry', '--seed', '2')).toMatchObject({
+  expect(await grade('debug', '3', '--test', 'a later leader replaces', '--seed', '2')).toMatchObject({
     code: 0,
     out: expect.stringMatching(/passes with seed\s2\b/) as unknown,
   });
@@ -234,12 +234,12 @@ test('explains why there is nothing to debug', async () => {
     'With seed 4, all simulated tests of task-03 pass',
   );
   book.write(file, starter);
-  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
+  expect(await grade('debug', '3', '--test', 'a later leader replaces')).toMatchObject({
     code: 1,
     out: expect.stringMatching(/not\s+written\s+yet/) as unknown,
   });
   book.write(file, 'export const = 1;');
-  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
+  expect(await grade('debug', '3', '--test', 'a later leader replaces')).toMatchObject({
     code: 4,
     out: expect.stringContaining('does not compile') as unknown,
   });

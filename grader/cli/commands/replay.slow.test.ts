@@ -18,7 +18,7 @@ const write = (isCorrect: boolean): void =>
     isCorrect ? reference : reference.replace('termAt(quorumIndex) !== currentTerm', 'false'),
   );
 
-const figure8 = ['replay', '3', '--test', 'when the old entry'];
+const figure8 = ['replay', '3', '--test', 'a later leader replaces'];
 
 /** The default replay of the faulty file, shared by several tests. */
 let baseline: CommandOutcome;
@@ -108,7 +108,7 @@ test("--reference ignores the learner's file", async () => {
 
 test.each([
   [['replay', '3', '--test', 'nothing of the kind'], 'No test of this task is named “nothing of the kind”.'],
-  [['replay', '3', '--test', 'Figure 8'], 'Several tests match “Figure 8”:\n  '],
+  [['replay', '3', '--test', 'an older entry'], 'Several tests match “an older entry”:\n  '],
   [['replay', '3', '--seed', 'x'], '--seed needs a whole number'],
   [['replay', '99'], 'There is no task `99`'],
 ])('%j is a usage error', async (args, message) => {

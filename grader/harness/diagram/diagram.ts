@@ -76,8 +76,8 @@ export interface DiagramRow {
   readonly effect?: string;
   /** Set if `effect` is a change of state. A sentence then uses it, unless there are `outcomes`. */
   readonly effectKind?: StateChange['kind'];
-  /** How the row's sentence begins. Rows stored before version 1.2 lack it, and `effectKind` and `prints` too. */
-  readonly opening?: Opening;
+  /** How the row's sentence begins. */
+  readonly opening: Opening;
   /** Those of `lines` that show what the learner's code printed. */
   readonly prints?: readonly string[];
   /** What the node did, as phrases that follow its name, such as `commits entry 4`. */

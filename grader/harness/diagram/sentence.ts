@@ -13,7 +13,7 @@ const RECEIVERS_NAMED_MAX = 2;
 export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string, isCutOff = false): string {
   const { moments, nodes } = index.diagram;
   const row = moments[rowIndex];
-  if (!row?.opening) return '';
+  if (!row) return '';
   const { opening, outcomes, effect = '', effectKind } = row;
   const trigger = opening.kind === 'arrival' ? describeArrival(index, rowIndex, row) : opening.text;
   const name = nodes[row.node ?? -1]?.id;
@@ -53,7 +53,7 @@ export function briefSentenceOf(
   const { moments, nodes } = index.diagram;
   const row = moments[rowIndex];
   const name = nodes[row?.node ?? -1]?.id;
-  if (!row?.opening || name === undefined) return whole;
+  if (!row || name === undefined) return whole;
   const { opening } = row;
   const [changes, sends] = [changesOf(row), describeSends(index, rowIndex)];
   const main = sends.length > 0 && (prefersSends || changes.length === 0) ? sends : changes;

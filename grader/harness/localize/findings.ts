@@ -5,7 +5,7 @@ import type { StoredNames } from '../diagram/value-names.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { CondensedEvent } from '../transcript/condense-trace.ts';
-import type { CallPath, ChainFacts } from './recorder/call-path.ts';
+import type { CallPath, ChainFacts, PathLine } from './recorder/call-path.ts';
 import type { Slip } from './slips/slip.ts';
 
 /** The fields of a test's `Failure` that fault localization reads. */
@@ -29,7 +29,8 @@ export interface LineFindings {
   readonly cause?: Cause;
   /** Where the code goes wrong, if that is proven. Reports point nowhere else. */
   readonly place?: Place;
-  readonly frame?: CodeFrame;
+  /** The line that threw or never ended, if `path` lists none. */
+  readonly stoppingLine?: PathLine;
   /** The lines that ran, with their values. */
   readonly path?: FailurePath;
   /** Identifies the code of the lesson step's functions and their helpers, apart from prints. */
@@ -108,26 +109,6 @@ export interface KeyEvent extends CondensedEvent {
 
 /** The fields of a failure that tell its run. */
 export type Story = Pick<LineFindings, 'keyEvents' | 'decidingEvent' | 'premises' | 'picture' | 'valueNames'>;
-
-/** The line of the submission that threw or never ended. Results of earlier releases also mark other suspects. */
-export interface CodeFrame {
-  readonly marks: readonly MarkedLine[];
-  /** The first of the submission's functions that ran during the faulty call or event. */
-  readonly entry?: string;
-  /** The marked lines, in file order. */
-  readonly source: readonly { readonly line: number; readonly text: string }[];
-}
-
-export interface MarkedLine {
-  /** 1-based. */
-  readonly line: number;
-  /** The function that contains the line, which may be a helper. */
-  readonly function: string;
-  /** The number of the run's event, or of a table row's call other than the last, in which `notes` were observed. */
-  readonly at?: number;
-  /** The line's values, state changes and effects. */
-  readonly notes: readonly string[];
-}
 
 /** An action of the faulty call, or a change made by other handlers while it waited. */
 export interface ReportedAction {

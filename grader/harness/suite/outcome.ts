@@ -14,15 +14,7 @@ import type { Stall } from '../localize/explain-stall.ts';
 import type { EntryPlace } from '../trace/checker.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 
-export type {
-  Cause,
-  CodeFrame,
-  Deviation,
-  LineFindings,
-  MarkedLine,
-  Place,
-  ReportedAction,
-} from '../localize/findings.ts';
+export type { Cause, Deviation, LineFindings, Place, ReportedAction } from '../localize/findings.ts';
 
 /**
  * The messages that a hidden test sends to the runner: one JSON line per event, written synchronously so that a hang or

@@ -29,10 +29,10 @@ export interface HostileCase {
 /** The tests run for each task: one table test and one cluster simulation. */
 export const hostileTestNames = {
   commitment: [
-    'commits nothing of an earlier term by counting its copies',
-    'survives Figure 8 when the old entry is overwritten',
+    'does not commit an entry from an earlier term by counting its copies',
+    'does not commit an older entry that a later leader replaces',
   ],
-  matching: ['writes to disk before it answers', 'loses no committed entry to messages that arrive late'],
+  matching: ['persists its state before it replies', 'keeps committed entries when messages arrive late'],
 } as const;
 
 const learnerError: readonly Verdict[] = ['learner-error'];

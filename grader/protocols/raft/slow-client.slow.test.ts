@@ -4,7 +4,7 @@ import { gradeCode, root } from '../../testing/grade-code.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 
 const TASK = 'task-10-linearizable-kv';
-const FAILOVER_TEST = 'goes on with a majority, and comes together again';
+const FAILOVER_TEST = 'makes progress with a majority and catches up after a partition';
 
 test('a client may spend twelve seconds on a dead leader', async () => {
   const design = readFileSync(designsIn(root, TASK)?.get('read-index') ?? '', 'utf8');

@@ -113,7 +113,6 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
   const { problem, cause } = task;
   const [mistake] = namedMistakes(task);
   const place = placeOf(task);
-  // A class's stored result may be older than places. Its `cause.lines` are only suspects.
   const line = lineToOpen(task) ?? cause?.line ?? null;
   const id = shortId(task.task);
   return {

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { parseManifest, publicSuitesOf } from '../../workbook/manifest.ts';
 import type { Results } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
-import { REWORDED_TESTS } from '../../workbook/reworded-tests.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 import { nameOfTest } from '../../results/test-title.ts';
@@ -24,7 +23,7 @@ export async function readTestCode({ tasks }: Results, root: string): Promise<Te
 }
 
 async function readTaskTests(folder: string, task: string): Promise<readonly (readonly [key: string, code: string])[]> {
-  const manifest = parseManifest(await readOrEmpty(join(folder, 'task.json')), REWORDED_TESTS[task]);
+  const manifest = parseManifest(await readOrEmpty(join(folder, 'task.json')));
   if (!('title' in manifest)) return [];
   const { tests } = manifest;
   const suites = publicSuitesOf(manifest);

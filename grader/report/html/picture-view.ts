@@ -71,7 +71,7 @@ export function drawnTask(view: TaskView): DrawnTask {
     ...view,
     counterexample: counterexample && drawnCounterexample(counterexample),
     results: results.map(drawnTest),
-    mistake: view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '',
+    mistake: view.diagnoses[0]?.title ?? '',
   };
 }
 

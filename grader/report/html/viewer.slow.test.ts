@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
+import { migrateDiagram } from '../../progress/stored-result/migrate-diagram.ts';
 import type { Diagram } from '../../harness/diagram/diagram.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import type { RunResult, TaskResult, TestResult } from '../../results/model.ts';
@@ -79,9 +80,9 @@ async function writePage(text: Promise<string>, name: string): Promise<string> {
 }
 
 /** A Figure 8 failure as the first releases stored it: without summaries, tokens, outcomes or cut links. */
-const earlierDiagram = JSON.parse(
-  readFileSync(new URL('../golden/earlier-diagram.json', import.meta.url), 'utf8'),
-) as Diagram;
+const earlierDiagram = migrateDiagram(
+  JSON.parse(readFileSync(new URL('../golden/earlier-diagram.json', import.meta.url), 'utf8')) as Diagram,
+);
 
 /** Returns the row at the cursor of each run that is drawn. */
 function rowsIn(page: Page): Promise<readonly number[]> {

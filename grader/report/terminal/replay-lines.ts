@@ -126,13 +126,13 @@ function correctedSeedLines({ correctedSeed }: RunTranscript, options: ReportOpt
 /** Formats the path of the requested event, or else the failure's excerpt. */
 function codeLines({ file }: TaskResult, { failure }: TestResult, options: ReplayOptions): readonly string[] {
   const { event, root } = options;
-  const { path, frame, events = Infinity } = failure ?? {};
+  const { path, stoppingLine, events = Infinity } = failure ?? {};
   if (event === undefined) {
     const pointer =
       path && events < Infinity
         ? ['', ...indented('To see the code that ran in any event, add --event <number>.', options)]
         : [];
-    return failure && (path || frame)
+    return failure && (path || stoppingLine)
       ? [...linesOf(codeBlocks(codeView({ file }, failure, root), options)), ...pointer]
       : [];
   }

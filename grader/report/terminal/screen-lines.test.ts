@@ -140,10 +140,7 @@ test('quotes the line of a failure that has no recording, and escapes the source
     ...row,
     place: { kind: 'line', proof: 'throw', line: 10 },
     location: { file: '/book/tasks/task-03-commitment/commitment.ts', line: 10, column: 2 },
-    frame: {
-      marks: [{ line: 10, function: '', notes: ['throws'] }],
-      source: [{ line: 10, text: '\treturn n / 2; // \u001B[2J' }],
-    },
+    stoppingLine: { line: 10, lastLine: 10, depth: 0, text: 'return n / 2; // \u001B[2J', notes: ['throws'] },
   };
   const text = linesOf(taskOf(failing('row', failure))).join('\n');
   expect(text).toMatch(/commitment\.ts:10\):\n {4}10 \| return n \/ 2;.*← throws\n/);
@@ -293,15 +290,6 @@ describe('in a short window', () => {
       expect(whole.filter((line) => !pages.flat().includes(line) && line !== '')).toEqual([]);
     }
   });
-});
-
-test('leaves a mistake that only another test shows to the detailed report', () => {
-  const diagnoses = [{ mistake: 'X', title: 'it forgets', signs: [], foundIn: 'run' }];
-  const task = { ...taskOf(failing('run', run), failing('row', row)), diagnoses };
-  expect(linesOf(task).join('\n')).not.toContain('it forgets');
-  expect(taskViewLines(taskView(task, options.root), options).join('\n')).toContain(
-    'Separate finding, in “run”: it forgets',
-  );
 });
 
 test('shows the start and end of a long input trace, with no replay command', () => {

@@ -174,7 +174,6 @@ function explanationBlocks(
       kind: 'diagnosis',
       section: 'a likely mistake',
       lines: diagnoses
-        .filter(({ isSeparate }) => !isSeparate)
         .slice(0, 1)
         .flatMap(({ lead, title }) => wrapAfter('  ', `${lead}: ${title}`, width).map(paint.strong)),
     },

@@ -2,7 +2,6 @@ import { basename } from 'node:path';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
 import type { CallPath } from '../../harness/localize/recorder/call-path.ts';
 import { spansLine } from '../../harness/localize/recorder/statements.ts';
-import { isSlipKind } from '../../harness/localize/slips/slip.ts';
 import type { Failure, Place } from '../../harness/suite/outcome.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { isFaultyPlace } from '../../results/place.ts';
@@ -44,8 +43,8 @@ export function codeView(
     [...calls, ...origins].some((one) => one.number === number && !one.write && one.lines.length > 0)
       ? `${result.task ?? 'task'}-code-${number}`
       : null;
-  const context = { ...pathContextOf(failure), markedLine: markedLineOf(place, failure), anchorOf };
-  const listings = withStoppingLine(path?.excerpt ?? [], failure);
+  const context = { ...pathContextOf(failure), markedLine: markedLineOf(place), anchorOf };
+  const listings = failure.stoppingLine ? [{ functions: [], lines: [failure.stoppingLine] }] : (path?.excerpt ?? []);
   const digits = Math.max(2, ...listings.flatMap(({ lines }) => lines.map(({ line }) => String(line).length)));
   const claim = result.isPlannedFailure ? 'none' : claimOf(place);
   const excerpt = listings.map((listing, i) =>
@@ -70,9 +69,9 @@ export function codeView(
   };
 }
 
-/** A line is marked only if its correction has passed. 1.3.0 also stored slips that it had not tried. */
-export function markedLineOf(place: Place | undefined, { path }: Failure): number | undefined {
-  return place?.proof === 'slip' && (!path?.slip || isSlipKind(path.slip.kind)) ? place.line : undefined;
+/** A line is marked only if its correction has passed. */
+export function markedLineOf(place: Place | undefined): number | undefined {
+  return place?.proof === 'slip' ? place.line : undefined;
 }
 
 function claimOf(place: Place | undefined): NonNullable<PathContext['claim']> {
@@ -88,15 +87,6 @@ export function pathContextOf({
     rename: new ValueNames([], valueNames).rename,
     hasNumberedCalls: example.some(({ call }) => call !== undefined),
   };
-}
-
-/** A failure that can't be rerun, such as a timeout, has only its line. An earlier release's other marks are unproven. */
-function withStoppingLine(excerpt: readonly CallPath[], { frame, location }: Failure): readonly CallPath[] {
-  const mark = frame?.marks.find(({ line }) => line === location?.line);
-  const text = frame?.source.find(({ line }) => line === mark?.line)?.text.trim();
-  if (!mark || !text || excerpt.length > 0) return excerpt;
-  const { line, notes } = mark;
-  return [{ functions: [], lines: [{ line, lastLine: line, text, depth: 0, notes }] }];
 }
 
 function locationOf(

@@ -123,14 +123,13 @@ test.for([{ place: { ...call, function: 'toString' } }, {}])('the fix is the gen
   expect(sequenceFor(failure, named).hints[2]?.paragraphs).toEqual(['Fix them all.']);
 });
 
-test("other mistakes follow the fix, and an earlier version's separate finding is no alternative", () => {
+test('other mistakes follow the fix', () => {
   const others = [
     { mistake: 'Y', title: 'the term is old', signs: [] },
-    { mistake: 'Z', title: 'it never resets', signs: [], foundIn: 'first' },
+    { mistake: 'Z', title: 'it never resets', signs: [] },
   ];
   expect(sequenceFor({}, { diagnoses: [lostVote, ...others] }).hints[2]?.paragraphs.slice(1)).toEqual([
-    "If it isn't that, it may be that the term is old.",
-    'Separate finding, in “votes once”: it never resets.',
+    "If it isn't that, it may be that the term is old, or that it never resets.",
   ]);
 });
 

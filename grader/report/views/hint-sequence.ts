@@ -84,7 +84,7 @@ function hintsForMistake(
       ...(explanation.length > 0
         ? [{ title: isExplained ? CORRECT_SOLUTION : 'the rule', paragraphs: explanation }]
         : []),
-      { title: 'the fix', paragraphs: [ownFix ?? fix, ...describeOtherMistakes(others, result)] },
+      { title: 'the fix', paragraphs: [ownFix ?? fix, ...describeOtherMistakes(others)] },
     ],
     background: [
       ...(isExplained ? [`The rule: ${rule}`] : []),
@@ -98,18 +98,14 @@ function hintsForMistake(
 
 function hintsWithoutMistake(
   result: TaskResult,
-  { test, others }: Extract<Advice, { kind: 'counterexample' }>,
+  { test }: Extract<Advice, { kind: 'counterexample' }>,
   { catalogue, walkthroughStep, pointersFor = terminalPointers }: HintSources,
 ): readonly Hint[] {
   const correct = describeCorrectSolution(result, test);
   const items = mistakesToCheck(result, test, catalogue).map(asSentence);
-  const separate = describeOtherMistakes(others, result);
   const hints: Hint[] = [];
   if (correct.length > 0) hints.push({ title: CORRECT_SOLUTION, paragraphs: correct });
-  if (items.length + separate.length > 0) {
-    const introduction = items.length === 0 ? [] : [introduceMistakes(items.length)];
-    hints.push({ title: 'things to check', paragraphs: [...separate, ...introduction], items });
-  }
+  if (items.length > 0) hints.push({ title: 'things to check', paragraphs: [introduceMistakes(items.length)], items });
   if (walkthroughStep !== undefined) hints.push(walkthroughHint(result, walkthroughStep));
   if (hints.length > 0) return hints;
   const lesson = `${test.step ? `step ${test.step} of ` : ''}${pointersFor(result.task, test.suite).lesson}`;
@@ -150,13 +146,7 @@ function asSentence(title: string): string {
   return endSentence(title.replace(/^(?:a(?= )|[a-z](?=[a-z'’-]+[ ,]))/, (first) => first.toUpperCase()));
 }
 
-/** Lists the mistakes that also fit the counterexample, and then those that only other tests show. */
-function describeOtherMistakes(diagnoses: readonly Diagnosis[], { tests }: TaskResult): readonly string[] {
-  const fitting = diagnoses.filter(({ foundIn }) => foundIn === undefined).map(({ title }) => title);
-  return [
-    ...(fitting.length === 0 ? [] : [`If it isn't that, it may be that ${fitting.join(', or that ')}.`]),
-    ...diagnoses.flatMap(({ title, foundIn }) =>
-      foundIn === undefined ? [] : [`Separate finding, in “${titleNamed(foundIn, tests)}”: ${title}.`],
-    ),
-  ];
+function describeOtherMistakes(diagnoses: readonly Diagnosis[]): readonly string[] {
+  const titles = diagnoses.map(({ title }) => title);
+  return titles.length === 0 ? [] : [`If it isn't that, it may be that ${titles.join(', or that ')}.`];
 }

@@ -1,4 +1,4 @@
-/** Slips that 1.3.0 named without trying them. A learner's list of past mistakes may still have them. */
+/** The texts of slips that no grading names, but that a learner's stored list of past mistakes may have. */
 export const RETIRED_SLIPS: Readonly<Record<string, { readonly title: string; readonly rule: string }>> = {
   'change-after-persist': {
     title: 'a durable field changes after its write has begun',

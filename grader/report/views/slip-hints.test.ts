@@ -26,11 +26,6 @@ test('a slip takes the place of the catalogued mistake, in the report and in the
   expect(JSON.stringify(hints?.hints)).not.toContain('X-ONE');
 });
 
-test('a slip that an earlier version stored without trying it hides no diagnosis', () => {
-  const untried = JSON.parse(JSON.stringify(result).replace('fall-through', 'lost-update')) as TaskResult;
-  expect(namedMistakes(untried)).toMatchObject([{ mistake: 'X-ONE' }]);
-});
-
 test('a type error that is the cause leaves no other name', () => {
   const typeSlips = [{ line: 3, kind: 'slip', message: 'Write `of`.', isCause: true }] as const;
   expect(namedMistakes({ ...result, typeSlips })).toEqual([]);

@@ -85,10 +85,7 @@ export function standingOfResult(result: TaskResult): Standing {
     const step = standingStep(number, title, stepState, number === current?.number);
     return stepState === 'planned' ? { ...step, status: plannedStatus(result) } : step;
   });
-  const mistake =
-    state === 'failing' && !result.isPlannedFailure
-      ? namedMistakes(result).find(({ foundIn }) => foundIn === undefined)
-      : undefined;
+  const mistake = state === 'failing' && !result.isPlannedFailure ? namedMistakes(result)[0] : undefined;
   return {
     state,
     steps,

@@ -128,10 +128,7 @@ export interface TestView {
 }
 
 export interface DiagnosisView {
-  /** `Most likely`, `Or`, or for a mistake that the counterexample doesn't show, the test that does. */
-  readonly lead: string;
-  /** Whether only another test than the counterexample shows the mistake. */
-  readonly isSeparate: boolean;
+  readonly lead: 'Most likely' | 'Or';
   readonly title: string;
   /** Descriptions of the evidence for this mistake. */
   readonly signs: readonly string[];
@@ -212,7 +209,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     cause: hasResults && cause ? causeView(cause) : null,
     counterexample: counterexample && planned ? { ...counterexample, rule: '' } : counterexample,
     featuredRun: hasResults ? indexOfFeaturedRun(task) : null,
-    diagnoses: hasResults ? namedMistakes(task).map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
+    diagnoses: hasResults ? namedMistakes(task).map(diagnosisView) : [],
     scorecard: scorecardView(task),
     next: planned ? plannedNextView(task, planned) : hasResults ? nextView(task, root) : null,
   };
@@ -350,20 +347,9 @@ function failureKey({ summary, rule, finding, got, expected, location }: NonNull
   return JSON.stringify([summary, rule?.id, finding, got, expected, location]);
 }
 
-/** Introduces a mistake that another test revealed. Names that test's step if it follows the counterexample's step. */
-function describeOtherFinding(foundIn: string, result: TaskResult): string {
-  const { tests } = result;
-  const step = tests.find(({ name }) => name === foundIn)?.step;
-  const shownStep = counterexampleOf(result)?.step;
-  return step && shownStep && step > shownStep
-    ? `Seen in step ${step}`
-    : escapeText(`Separate finding, in “${titleNamed(foundIn, tests)}”`);
-}
-
-function diagnosisView({ title, signs, foundIn }: NamedMistake, index: number, result: TaskResult): DiagnosisView {
+function diagnosisView({ title, signs }: NamedMistake, index: number): DiagnosisView {
   return {
-    lead: foundIn === undefined ? (index === 0 ? 'Most likely' : 'Or') : describeOtherFinding(foundIn, result),
-    isSeparate: foundIn !== undefined,
+    lead: index === 0 ? 'Most likely' : 'Or',
     title: escapeText(title),
     signs: signs.map(({ says, line }) => escapeText(withLine(says, line))),
   };

@@ -31,24 +31,19 @@ test('shows a wrong comparison in a helper', async () => {
 });
 
 test('marks no line if only the call is proven', async () => {
-  const { result, failure } = await gradeHalfIsEnough();
+  const { failure } = await gradeHalfIsEnough();
   expect(failure?.place).toMatchObject({ kind: 'call', proof: 'trial', function: 'quorumMatch' });
-  expect([failure?.place?.line, failure?.frame, result.cause?.lines]).toEqual([undefined, undefined, undefined]);
+  expect(failure?.place?.line).toBeUndefined();
 });
 
-test('notes a line that throws in the faulty call, also in the released fields', async () => {
-  const { result, failure } = await gradeCode('task-03-commitment', halfIsEnough.replace('>= size', '>= size.of.all'));
+test('notes a line that throws in the faulty call', async () => {
+  const { failure } = await gradeCode('task-03-commitment', halfIsEnough.replace('>= size', '>= size.of.all'));
   expect(failure?.place).toMatchObject({ kind: 'call', proof: 'trial', function: 'quorumMatch' });
   expect(
     listedLines(failure)
       .find(({ line }) => line === 2)
       ?.notes.join(),
   ).toMatch(/throws$/);
-  expect(failure?.frame).toMatchObject({
-    marks: [{ line: 2 }],
-    source: [{ line: 2, text: '  return 2 * count >= size.of.all;' }],
-  });
-  expect(result.cause?.lines).toEqual([2]);
 });
 
 test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {
@@ -84,7 +79,7 @@ test('shows the private state that blocks a stalled run', async () => {
 }
 ${reference.replace(/export (async )?function applyCommitted/, '$1function applyAll')}`;
   const { failure } = await gradeCode('task-04-state-machine', code, {
-    wanted: (name) => name === 'applies nothing that another leader replaces',
+    wanted: (name) => name === 'never applies an entry that a later leader replaces',
   });
   expect(failure?.stalledState?.at(-1)).toContain('own.isParked = true');
 });
@@ -108,16 +103,15 @@ export const nextCommitIndex = (view) => quorumMatch(view);
 `;
 
 test.each([
-  ['tables', /majority holds|more than half/],
-  ['a cluster run', /Figure 8 when the old/],
+  ['tables', /stored on a majority|more than half/],
+  ['a cluster run', /a later leader replaces/],
 ])('stops an endless loop in %s, and names it instead of the loop that it calls', async (_, names) => {
   const request = { wanted: (name: string) => names.test(name), limits: { heartbeatTimeoutMs: 600_000 } };
   const { result, failure } = await gradeCode('task-03-commitment', stuckSearch, request);
   expect(counterexampleOf(result)?.verdict).toBe('timeout');
   expect(failure).toMatchObject({ finding: 'ENDLESS-LOOP', location: { line: 9, column: 3 } });
-  expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [9] });
+  expect(result.cause).toMatchObject({ function: 'quorumMatch' });
   expect(failure?.place).toMatchObject({ kind: 'line', proof: 'endless-loop', line: 9 });
-  expect(failure?.frame?.marks).toMatchObject([{ line: 9, function: 'quorumMatch' }]);
   expect(
     listedLines(failure)
       .find(({ line }) => line === 9)
@@ -125,7 +119,7 @@ test.each([
   ).toMatch(/^low is \d+, high is \d+, so < is true; this loop never ends$/);
   if (!sandbox) return;
   const isolated = await gradeCode('task-03-commitment', stuckSearch, { ...request, host: sandbox });
-  expect(isolated.failure).toMatchObject({ summary: failure?.summary, frame: failure?.frame });
+  expect(isolated.failure).toMatchObject({ summary: failure?.summary, place: failure?.place });
 });
 
 test('stops an endless loop that prints by its counter, and shows its first prints', async () => {
@@ -135,7 +129,7 @@ test('stops an endless loop that prints by its counter, and shows its first prin
   });
   expect(counterexampleOf(result)?.verdict).toBe('timeout');
   expect(failure?.output).toContainEqual(expect.stringContaining('searching 0 1024'));
-  expect(result.cause?.lines).toEqual([9]);
+  expect(failure?.place?.line).toBe(9);
 });
 
 test('stops a loop that appends to the log, whose iterations get ever slower', async () => {
@@ -164,7 +158,7 @@ test('explains a retry storm by its ballots', async () => {
   const reference = readFileSync(join(root, 'solutions/task-11-paxos-prepare/paxos-prepare.ts'), 'utf8');
   const impatient = reference.replace('RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', '1');
   const { failure } = await gradeCode('task-11-paxos-prepare', impatient, {
-    wanted: (name) => name.startsWith('agrees through'),
+    wanted: (name) => name.startsWith('chooses one value despite'),
   });
   expect(failure?.finding).toBe('MESSAGE-STORM');
   expect(failure?.got).toMatch(/^C1 and C2 started \d+ ballots in \d+ ms, and no ballot was accepted by a majority$/);
@@ -191,7 +185,7 @@ export function startElection() {}
 export function onVoteReply() {}`,
   );
   expect(listedLines(failure).map(({ line }) => line)).toContain(5);
-  expect(failure?.frame).toBeUndefined();
+  expect(failure?.place?.line).toBeUndefined();
 });
 
 test.each([

@@ -72,10 +72,7 @@ test('a timeout shows the line that was running', async () => {
     limits: { heartbeatTimeoutMs: 2000, abnormalExitsMax: 1 },
   });
   expect(failure?.place).toMatchObject({ kind: 'line', proof: 'timeout' });
-  expect(failure?.frame).toMatchObject({
-    source: [{ text: `  ${slow}` }],
-    marks: [{ notes: ['was running when the time ran out'] }],
-  });
+  expect(failure?.stoppingLine).toMatchObject({ text: slow, notes: ['was running when the time ran out'] });
 });
 
 test('the path of a storm has the line that sends most of its messages', async () => {

@@ -19,7 +19,7 @@ test('two leaders are explained by the votes, the wins and the crash, and by no 
   const story = failure.keyEvents?.flatMap(({ text, more }) => [text, ...more]).join('\n');
   expect(story).toMatch(/votedFor null → .*crashes\n[^\n]*disk: votedFor.*votedFor null → /s);
   expect(story?.match(/leads term 1/g)).toHaveLength(2);
-  const claims = [result.cause, failure.cause, failure.frame, failure.faultyEvent, failure.location];
+  const claims = [result.cause, failure.cause, failure.stoppingLine, failure.faultyEvent, failure.location];
   expect(claims.filter((claim) => claim !== undefined)).toEqual([]);
 
   const diagram = diagramOf(failure);

@@ -1,15 +1,17 @@
 import { join, relative } from 'node:path';
-import { build, type BuildOptions } from 'esbuild';
+import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { browserAliases } from '../browser-aliases.ts';
 import { BROWSER_TARGET } from '../../../support/browser-target.ts';
 import { JSX_OPTIONS } from '../../../support/jsx-options.ts';
 import { archivePlugin } from '../../../workbook/archive.ts';
+import type { Task } from '../../../results/model.ts';
+import { rewordedTestsOf } from '../../../workbook/reworded-tests.ts';
 import { handlebarsPlugin } from './handlebars-plugin.ts';
 import type { SiteSource } from './site-source.ts';
 
 /** Bundles minified ES modules for the browser. Returns their text by file name. */
 export async function bundleForSite(
-  { root, workbook }: Pick<SiteSource, 'root' | 'workbook'>,
+  { root, workbook, tasks = [] }: Pick<SiteSource, 'root' | 'workbook'> & Partial<SiteSource>,
   { plugins = [], ...options }: BuildOptions,
 ): Promise<Readonly<Record<string, string>>> {
   const outdir = join(root, 'assets');
@@ -25,7 +27,20 @@ export async function bundleForSite(
     ...JSX_OPTIONS,
     ...options,
     write: false,
-    plugins: [...plugins, handlebarsPlugin, browserAliases(root), archivePlugin(workbook)],
+    plugins: [...plugins, handlebarsPlugin, browserAliases(root), archivePlugin(workbook), publishedNamesPlugin(tasks)],
   });
   return Object.fromEntries(outputFiles.map(({ path, text }) => [relative(outdir, path), text]));
+}
+
+/** Keeps the names of withheld tests out of the table that migrates stored results. */
+function publishedNamesPlugin(tasks: readonly Task[]): Plugin {
+  return {
+    name: 'published-names',
+    setup(bundler) {
+      bundler.onLoad({ filter: /reworded-tests\.json$/ }, () => ({
+        contents: JSON.stringify(rewordedTestsOf(tasks)),
+        loader: 'json',
+      }));
+    },
+  };
 }

@@ -6,6 +6,7 @@ import { progressAfterRun } from '../../../progress/scores.ts';
 import { stepRecordOf } from '../../../progress/step-arrival.ts';
 import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
 import { withDiagnosedMistakes, withForgottenCard, withQuizOutcome } from '../../../progress/weak-spots.ts';
+import { loadResult } from '../../../progress/stored-result/load-result.ts';
 import { withGradingVersion, withoutOutdatedLines, WORKBOOK_VERSION } from '../../../results/other-version.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
 import { databaseOpener, sourceDatabaseOpener } from './database.ts';
@@ -74,8 +75,9 @@ export function createWorkspace(site: string): Workspace {
 
   const loadGrading = async (task: string): Promise<Grading | undefined> => {
     const stored = await (await database()).get('gradings', task);
-    if (!stored) return undefined;
-    const { source, result, workbookVersion } = stored;
+    const result = loadResult(stored?.result);
+    if (!stored || !result) return undefined;
+    const { source, workbookVersion } = stored;
     return { source, result: withoutOutdatedLines(withGradingVersion(result, workbookVersion)) };
   };
 
@@ -150,7 +152,7 @@ export function createWorkspace(site: string): Workspace {
     },
     advanceHintLevel: (taskId, mistake) => {
       const hints = read('hints');
-      const step = nextLevel(hints[taskId], mistake);
+      const step = nextLevel(taskId, hints[taskId], mistake);
       write('hints', { ...hints, [taskId]: { mistake, step } });
       return step;
     },

@@ -5,7 +5,7 @@ import type { Place } from '../../../harness/suite/outcome.ts';
 import { hintsFor } from '../../../report/views/hint-sequence.ts';
 import type { Task, TaskResult, TestResult } from '../../../results/model.ts';
 import { withPlace } from '../../../results/place.ts';
-import { withReleasedFields } from '../../../results/released-fields.ts';
+import { withStoppingLine } from '../../../results/stopping-line.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
 import { steppedResult } from '../../../testing/stepped-result.ts';
 import { resultView } from './result-view.ts';
@@ -116,7 +116,7 @@ test('marks the line of a load problem', () => {
 test('quotes the line that threw, but does not mark it', () => {
   const location = { file: '/workbook/tasks/task-03-commitment/commitment.ts', line: 1, column: 1 };
   const failing = failingWith({ summary: 'Threw.', error: { name: 'Error' }, location });
-  const { marks, excerpt } = viewOf(withReleasedFields(withPlace(failing), 'run();'));
+  const { marks, excerpt } = viewOf(withStoppingLine(withPlace(failing), 'run();'));
   expect(marks).toEqual([]);
   expect(excerpt?.parts[0]?.rows).toMatchObject([{ line: 1, text: 'run();', note: 'throws', isMarked: false }]);
 });

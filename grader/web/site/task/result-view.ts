@@ -159,7 +159,7 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
   if (!failure || !counterexample) return [];
   const typeError = causingTypeErrorOf(result);
   if (typeError) return [{ line: typeError.line, message: escapeText(typeError.message) }];
-  const [line, slip] = [markedLineOf(failure.place, failure), explainingSlipOf(result)];
+  const [line, slip] = [markedLineOf(failure.place), explainingSlipOf(result)];
   if (line === undefined) return [];
   return [{ line, message: slip ? escapeText(`Most likely: ${nameOfSlip(slip)}.`) : counterexample.headline }];
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { drawRun } from '../harness/diagram/draw-run.ts';
-import type { NodeEvent } from '../harness/node/node.ts';
-import type { StepEvent } from '../harness/trace/typed-events.ts';
-import { shownDiagram } from '../report/diagram/shown-diagram.ts';
-import { exampleRun } from '../testing/example-run.ts';
-import '../protocols/index.ts';
+import { drawRun } from '../../harness/diagram/draw-run.ts';
+import type { NodeEvent } from '../../harness/node/node.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { migrateDiagram } from './migrate-diagram.ts';
+import { exampleRun } from '../../testing/example-run.ts';
+import '../../protocols/index.ts';
 
 test('restores the fields that rows lacked before version 1.2', () => {
   const run = exampleRun();
@@ -22,5 +22,5 @@ test('restores the fields that rows lacked before version 1.2', () => {
     { kind: 'note', at: 20, text: 'S1 wins' },
   ]);
   const moments = drawn.moments.map(({ opening: _opening, effectKind: _kind, prints: _prints, ...row }) => row);
-  expect(shownDiagram({ ...drawn, moments, ending: null }, {}).moments).toEqual(drawn.moments);
+  expect(migrateDiagram({ ...drawn, moments, ending: null }).moments).toEqual(drawn.moments);
 });

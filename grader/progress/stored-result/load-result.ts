@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Failure } from '../harness/suite/outcome.ts';
-import type { TaskResult, TestResult } from '../results/model.ts';
-import { playableRun } from './played-run.ts';
+import type { TaskResult, TestResult } from '../../results/model.ts';
+import { playableRun } from '../played-run.ts';
+import { migrateResult, type StoredFailure } from './migrate-result.ts';
 
 /*
  * A saved result may have been edited or damaged, so the fields that reports use are validated. Reports can do without
@@ -43,7 +43,8 @@ const measurement = v.object({
 
 const contrast = v.object({ fields: texts, did: text, should: text });
 const cause = v.object({ function: text, contrasts: v.optional(v.array(contrast)) });
-const calls = v.array(v.object({ functions: texts, lines: v.array(v.object({ line: number, text, notes: texts })) }));
+const pathLine = v.object({ line: number, text, notes: texts });
+const calls = v.array(v.object({ functions: texts, lines: v.array(pathLine) }));
 const diagnoses = v.array(
   v.object({ mistake: text, title: text, signs: v.array(v.object({ kind: text, says: text })) }),
 );
@@ -68,14 +69,18 @@ const testParts: OptionalParts<TestResult> = {
   diagram: v.object({ nodes: records, eras: texts, moments, arrows: records, partitions: records }),
 };
 
-const failureParts: OptionalParts<Failure> = {
+const failureParts: OptionalParts<StoredFailure> = {
   rule: v.object({ id: text, name: text, statement: v.optional(text), source: text }),
   seed: number,
   playable: playableRun,
   cause,
   place: v.object({ kind: v.picklist(['line', 'call', 'function']), proof: text, line: v.optional(number) }),
   path: v.object({ excerpt: calls, calls, uncalled: texts, usedFields: texts }),
-  frame: v.object({ marks: v.array(v.object({ line: number, notes: texts })), source: records }),
+  stoppingLine: pathLine,
+  frame: v.object({
+    marks: v.array(v.object({ line: number, notes: texts })),
+    source: v.array(v.object({ line: number, text })),
+  }),
   location: v.object({ file: text, line: number }),
   rows: v.array(v.object({ name: text })),
   example: v.array(v.object({ text })),
@@ -102,15 +107,18 @@ const failureParts: OptionalParts<Failure> = {
   expected: text,
 };
 
-/** Returns the result without its invalid optional parts, or undefined if a required field is invalid. */
-export function parseSavedResult(saved: unknown): TaskResult | undefined {
+/**
+ * Reads a result that any release has stored, in `.grade/`, a class or a browser. Returns it in today's shape and without
+ * its invalid optional parts, or undefined if a required field is invalid.
+ */
+export function loadResult(saved: unknown): TaskResult | undefined {
   if (!v.is(requiredFields, saved)) return undefined;
   const result = withValidParts(saved as unknown as TaskResult, resultParts);
   const tests = result.tests.map((test) => ({
     ...withValidParts(test, testParts),
     ...(test.failure && { failure: withValidParts(test.failure, failureParts) }),
   }));
-  return { ...result, tests };
+  return migrateResult({ ...result, tests });
 }
 
 function withValidParts<Whole extends object>(whole: Whole, parts: OptionalParts<Whole>): Whole {

@@ -1,26 +1,39 @@
-import type { DiagramNode, DiagramRow } from '../harness/diagram/diagram.ts';
+import type { Diagram, DiagramNode, DiagramRow } from '../../harness/diagram/diagram.ts';
 import {
   internalTimerOpening,
   requestOpening,
   RPC_TIMEOUT_OPENING,
   WRITE_OPENING,
   type Opening,
-} from '../harness/transcript/opening.ts';
-import { guessChange } from './guess-change.ts';
+} from '../../harness/transcript/opening.ts';
 
-/** Completes a row that was stored before version 1.2, from its labels and lines. */
-export function upgradeRow(row: DiagramRow, nodes: readonly DiagramNode[]): DiagramRow {
+type StoredRow = Omit<DiagramRow, 'opening'> & Partial<DiagramRow>;
+
+/** Completes the rows of a diagram that was stored before version 1.2, from their labels and lines. */
+export function migrateDiagram(
+  diagram: Omit<Diagram, 'moments'> & { readonly moments: readonly StoredRow[] },
+): Diagram {
+  return { ...diagram, moments: diagram.moments.map((row) => migrateRow(row, diagram.nodes)) };
+}
+
+function migrateRow(row: StoredRow, nodes: readonly DiagramNode[]): DiagramRow {
+  if (row.opening) return { ...row, opening: row.opening };
   const { effect, lines, node = -1 } = row;
   const prints = lines.filter((line) => /^ {2}\w+ prints: /.test(line)).map((line) => line.trim());
   return {
     ...row,
     opening: openingOf(row, nodes[node]?.id),
-    ...(effect !== undefined && !effect.startsWith('sends ') && { effectKind: guessChange(effect).kind }),
+    ...(effect !== undefined && !effect.startsWith('sends ') && { effectKind: kindOf(effect) }),
     ...(prints.length > 0 && { prints }),
   };
 }
 
-function openingOf({ mark, label }: DiagramRow, node: string | undefined): Opening {
+/** An action begins with a verb. */
+function kindOf(effect: string): 'action' | 'field' {
+  return /^[a-z]+s [^→]*$/.test(effect) ? 'action' : 'field';
+}
+
+function openingOf({ mark, label }: StoredRow, node: string | undefined): Opening {
   // Any other first word is a name from code, which keeps its case.
   if (node === undefined)
     return {

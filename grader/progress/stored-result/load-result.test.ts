@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { everyOutcome } from '../../testing/every-outcome.ts';
+import { shownLevel } from '../hint-level.ts';
+import { loadResult } from './load-result.ts';
+
+const TASK = 'task-03-commitment';
+const [OLD, NAME] = ['never takes commitIndex back', 'advances commitIndex, and never lowers it'];
+const fields = { suite: 'unit', source: '', points: 1, verdict: 'fail', runs: 0, events: 0 };
+
+const stored = (test: object, rest: object = {}) => ({
+  task: TASK,
+  title: '',
+  file: 'commitment.ts',
+  points: 0,
+  maxPoints: 1,
+  tests: [{ name: NAME, ...fields, ...test }],
+  ...rest,
+});
+
+const namedAs = (name: string, title?: string) =>
+  stored(
+    { name, ...(title && { title }) },
+    {
+      counterexample: name,
+      steps: [{ title: 'Commit', functions: [], example: name }],
+      standIns: [{ task: 'task-01', fails: { test: name, summary: '' } }],
+    },
+  );
+
+test.each([undefined, NAME, 'a wording in between'])('a reworded test with the title %j gets its one name', (title) => {
+  expect(loadResult(namedAs(OLD, title))).toStrictEqual(namedAs(NAME));
+});
+
+test("a course's test keeps its name and title, even if a shipped test once had that name", () => {
+  for (const result of [stored({ name: OLD, title: 'ours', added: true }), { ...namedAs(OLD, 'ours'), task: 'copy' }])
+    expect(loadResult(result)).toStrictEqual(result);
+});
+
+test('a hint level continues after its test is reworded, but not for another failure', () => {
+  const idOf = (name: string, row: string) => JSON.stringify([[JSON.stringify([name, row]), name]]);
+  const record = { mistake: idOf(OLD, 'one row'), step: 2 };
+  expect(shownLevel(TASK, record, idOf(NAME, 'one row'))).toBe(2);
+  expect(shownLevel(TASK, record, idOf(NAME, 'another row'))).toBe(0);
+});
+
+test('a mistake that only another test showed becomes unconfirmed', () => {
+  const [fitting, separate] = ['A', 'B'].map((mistake) => ({ mistake, title: mistake, signs: [] }));
+  const result = loadResult(stored({}, { diagnoses: [{ ...separate, foundIn: OLD }, fitting] }));
+  expect([result?.diagnoses, result?.unconfirmedMistakes]).toEqual([[fitting], [separate]]);
+});
+
+test.each([
+  ['lost-update', false],
+  ['default-sort', true],
+])('the slip %s marks its line: %s', (kind, isKept) => {
+  const path = { excerpt: [], calls: [], uncalled: [], usedFields: [], slip: { kind, line: 4 } };
+  const place = { kind: 'line', proof: 'slip', line: 4 };
+  const { failure } = loadResult(stored({ failure: { summary: '', path, place } }))?.tests[0] ?? {};
+  expect([failure?.place, failure?.path?.slip]).toEqual(isKept ? [place, path.slip] : [undefined, undefined]);
+});
+
+test("a result in today's shape is unchanged", () => {
+  const results = everyOutcome.tasks.map((result) => ({ ...result, task: 'copy' }));
+  expect(results.map(loadResult)).toEqual(results);
+});
