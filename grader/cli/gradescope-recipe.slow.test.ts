@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { counterexampleOf } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
@@ -68,7 +69,10 @@ test("diagnoses the submitted file, not the workbook's starter", async () => {
   );
   const { out } = await grade('3', '--submission', 'submission', '--isolated', '--unsafe', '--seeds', '1', '--json');
   const { tasks } = JSON.parse(out) as { tasks: [TaskResult] };
-  expect(faulty.split('\n')[(tasks[0].cause?.line ?? 0) - 1]).toContain('function nextCommitIndex');
+  const failure = counterexampleOf(tasks[0])?.failure;
+  expect(failure?.place?.function).toBe('nextCommitIndex');
+  const { line = 0, text = 'no listing' } = failure?.path?.excerpt[0]?.lines[0] ?? {};
+  expect(faulty.split('\n')[line - 1]).toContain(text);
 });
 
 test('the recipe reports different versions instead of choosing one', () => {

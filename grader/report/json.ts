@@ -1,54 +1,40 @@
-import type { Results, RunResult } from '../results/model.ts';
-import { exitCodeOf, exitCodes } from '../results/exit-code.ts';
-import { pathIn } from '../support/path-in.ts';
-import { totalPoints, type Points } from '../results/total-points.ts';
 import { version as workbookVersion } from '../../package.json';
+import { exitCodeOf, exitCodes } from '../results/exit-code.ts';
+import type { Results, RunResult } from '../results/model.ts';
+import { totalPoints, type Points } from '../results/total-points.ts';
+import { jsonTask } from './json-task.ts';
 
-const JSON_FORMAT = 'the-consensus/run';
-const JSON_VERSION = 1;
+/** Raise the version if a field is removed or changes its meaning. */
+const HEAD = { format: 'the-consensus/run', version: 2 } as const;
 
-/** The output of `--json`. `grade report` omits `firstSeed` and `seeds`. */
-interface JsonDocument extends Results, Partial<Pick<RunResult, 'firstSeed' | 'seeds'>> {
-  readonly format: typeof JSON_FORMAT;
-  readonly version: typeof JSON_VERSION;
-  /** The version that wrote the document. Absent in 0.1.0. */
-  readonly workbookVersion?: string;
-  /** The exit code for these results. That of `grade report` itself may differ. */
-  readonly exitCode: number;
-  /**
-   * The points earned in all listed tasks, out of `maxPoints`. Null after a grader error or an interruption. In a class's
-   * feedback, this is the student's mark.
-   */
-  readonly points: number | null;
-  readonly maxPoints: number;
-}
-
-/**
- * Serializes grading results with paths relative to the workbook. Increase `JSON_VERSION` when a field changes its
- * meaning.
- */
-export function jsonReport(result: Results, root: string, { points, maxPoints }: Points = totalPoints(result)): string {
-  const head = { format: JSON_FORMAT, version: JSON_VERSION, workbookVersion, exitCode: exitCodeOf(result) } as const;
-  const isComplete = head.exitCode !== exitCodes.graderError && head.exitCode !== exitCodes.interrupted;
-  return jsonWithRelativePaths(root, {
-    ...head,
+/** Returns the document of `--json`, which docs/RESULTS.md describes. For a class, `points` is the student's mark. */
+export function jsonReport(
+  result: Results & Partial<RunResult>,
+  root: string,
+  { points, maxPoints }: Points = totalPoints(result),
+): string {
+  const { tasks, firstSeed, seeds, graderError, interrupted } = result;
+  const exitCode = exitCodeOf(result);
+  const isComplete = exitCode !== exitCodes.graderError && exitCode !== exitCodes.interrupted;
+  return serialize({
+    ...HEAD,
+    workbookVersion,
+    exitCode,
     points: isComplete ? points : null,
     maxPoints,
-    ...result,
-  } satisfies JsonDocument);
-}
-
-/**
- * Serializes a value with every `file` field relative to `root`, so the output doesn't depend on the workbook's
- * location.
- */
-export function jsonWithRelativePaths(root: string, value: unknown): string {
-  const withoutRoot = (key: string, one: unknown): unknown =>
-    key === 'file' && typeof one === 'string' ? pathIn(root, one) : one;
-  return `${JSON.stringify(value, withoutRoot, 2)}\n`;
+    firstSeed,
+    seeds,
+    graderError,
+    interrupted,
+    tasks: tasks.map((task) => jsonTask(task, root)),
+  });
 }
 
 /** Returns the error document that replaces the report when nothing could be graded. */
 export function jsonError(message: string, exitCode: number): string {
-  return `${JSON.stringify({ format: JSON_FORMAT, version: JSON_VERSION, exitCode, error: message }, null, 2)}\n`;
+  return serialize({ ...HEAD, exitCode, error: message });
+}
+
+function serialize(document: object): string {
+  return `${JSON.stringify(document, null, 2)}\n`;
 }

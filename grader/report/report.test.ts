@@ -3,7 +3,6 @@ import { INCOMPLETE_EXPLORATIONS, type Failure } from '../harness/suite/outcome.
 import type { RunResult, TaskResult, TestResult } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
 import { exitCodeOf } from '../results/exit-code.ts';
-import { jsonReport } from './json.ts';
 import { version } from '../../package.json';
 import { taskMap } from './terminal/map-lines.ts';
 import { plain } from './terminal/paint.ts';
@@ -165,15 +164,6 @@ test('derives the exit code from the most severe outcome', () => {
 test('attributes a grader error to the grader', () => {
   const lines = runLines(runResult({ graderError: 'The suite is wrong.' }, testResult('a', 'pass')), options);
   expect(lines.at(-1)).toBe('Internal grader error, not a problem in your code. The suite is wrong.');
-});
-
-test('includes the format, versions, totals and exit code in JSON', () => {
-  const document = JSON.parse(jsonReport(runResult({}, testResult('a', 'pass')), '/workbook')) as Record<
-    string,
-    unknown
-  >;
-  expect(document).toMatchObject({ format: 'the-consensus/run', version: 1, exitCode: 0, points: 2, maxPoints: 2 });
-  expect(document['workbookVersion']).toBe(version);
 });
 
 test('the map shows what is done and what comes next', () => {

@@ -5,6 +5,7 @@ import { gradeIn } from '../../cli/testing/grade-in.ts';
 import { gradescope } from '../../report/formats/gradescope.ts';
 import { reportCard } from '../../report/formats/report-card.ts';
 import { renderFeedback } from '../../report/html/page.ts';
+import { readLastRun } from '../../progress/last-run.ts';
 import type { Results } from '../../results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
@@ -33,7 +34,8 @@ describe.each([
     const reference = readFileSync(join(root, `solutions/${TASK}/commitment.ts`), 'utf8');
     const condition = `'${IN_PATH.toLowerCase()}'.toUpperCase() === String(currentTerm)`;
     book.write(`tasks/${TASK}/commitment.ts`, reference.replace('termAt(quorumIndex) !== currentTerm', condition));
-    result = JSON.parse((await gradeIn(book).grade('3', '--seeds', '1', '--json')).out) as Results;
+    await gradeIn(book).grade('3', '--seeds', '1');
+    result = { tasks: [(await readLastRun(root, TASK)).result ?? expect.fail()] };
     expect(JSON.stringify(result)).toContain(IN_PATH);
   }, 120_000);
 

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TaskResult } from '../../results/model.ts';
-import { jsonWithRelativePaths } from '../../report/json.ts';
+import { jsonWithRelativePaths } from '../../support/json-with-relative-paths.ts';
 import type { SubmissionTiming } from '../uploads/attempt.ts';
 import type { Entrant } from '../uploads/download.ts';
 import type { GraderVersion } from './grader-version.ts';

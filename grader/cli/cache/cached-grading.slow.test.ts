@@ -22,7 +22,8 @@ test('a cached failure has the same result, progress and follow-up commands', as
   for (const file of files) rmSync(join(book.root, file));
   const second = await gradeTask('--json', '--seed', '5');
   expect(second.code).toBe(1);
-  expect(JSON.parse(second.out)).toEqual({ ...first, tasks: [{ ...first.tasks[0], cached: true }] });
+  expect(JSON.parse(second.out)).toEqual(first);
+  expect((await gradeTask('--seed', '5')).out).toContain('(cached)');
   expect(files.map(read)).toEqual(saved);
   expect((await grade('hint')).out).toContain('hint 1 of');
   // A replay defaults to the task and seed of the last failure.

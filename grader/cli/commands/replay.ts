@@ -15,7 +15,6 @@ import { withReference } from '../actions/with-reference.ts';
 import { divergenceLines } from '../../report/terminal/divergence-lines.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { withTranscriptsAsLines } from '../../report/transcript-json.ts';
 import { jsonReport } from '../../report/json.ts';
 import { puzzleFixLines } from '../../report/terminal/puzzle-lines.ts';
 import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';
@@ -247,7 +246,7 @@ async function replay(
   const withCauses = await presentCauses(result, run, last);
   const reference = args.against ? await replayed(withReference(session.root, task)) : null;
   const { terminal, root } = session;
-  if (args.json) terminal.printRaw(jsonReport(withTranscriptsAsLines(result), root));
+  if (args.json) terminal.printRaw(jsonReport(result, root));
   else
     terminal.print(
       formatReplay(withCauses, reference, {
@@ -295,7 +294,7 @@ async function locateCauses(result: RunResult, { submission }: Task, last: TaskR
 function withoutLines(result: RunResult): RunResult {
   const present = (test: TestResult): TestResult => {
     if (!test.failure) return test;
-    const { frame: _frame, ...failure } = withReliableCause(test.failure, undefined);
+    const { stoppingLine: _line, ...failure } = withReliableCause(test.failure, undefined);
     return { ...test, failure };
   };
   return { ...result, tasks: result.tasks.map((task) => ({ ...task, tests: task.tests.map(present) })) };
