@@ -9,8 +9,10 @@ const MONTH_DAYS = 30;
 export function formatTimeUntil(due: Date, now: Date): string {
   const ms = due.getTime() - now.getTime();
   if (ms <= 0) return 'now';
-  if (ms < HOUR_MS) return plural(Math.ceil(ms / MINUTE_MS), 'minute');
-  if (ms < DAY_MS) return plural(Math.round(ms / HOUR_MS), 'hour');
+  const minutes = Math.ceil(ms / MINUTE_MS);
+  if (minutes < 60) return plural(minutes, 'minute');
+  const hours = Math.round(ms / HOUR_MS);
+  if (hours < 24) return plural(hours, 'hour');
   const days = Math.round(ms / DAY_MS);
   if (days < 2 * MONTH_DAYS) return plural(days, 'day');
   return days < 730 ? plural(Math.round(days / MONTH_DAYS), 'month') : plural(Math.round(days / 365), 'year');
