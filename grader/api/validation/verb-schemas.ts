@@ -277,7 +277,6 @@ const scenario: Schema = object<Scenario>({
   ),
   stabilizes: optional(),
   messageLimitFactor: optional(positive),
-  isRetired: optional(),
 });
 
 function simulationProblems(

@@ -236,7 +236,7 @@ test('keeps logs consistent through crashes and partitions', async () => {
     seeds: 5,
   });
   // Three servers start with diverged logs, reboot and are isolated, while clients repeat the same four commands.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(
     simulationOf(space, { servers: 3, faults: ['reboot', 'isolate'], levels: ['diverged logs', 'repeated commands'] }),
   );

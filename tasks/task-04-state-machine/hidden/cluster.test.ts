@@ -292,7 +292,7 @@ test('keeps all stores identical through crashes and partitions', async () => {
   // Every server must apply the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));
   // The same for a single server whose state machine is far slower than the commands arrive.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow machines'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));

@@ -277,7 +277,7 @@ test('recovers from crashes and repeated partitions without data loss', async ()
     seeds: 8,
   });
   // Two servers with slow disks start with diverged logs, reboot, and are forced into elections.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(
     simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['diverged logs', 'slow disks'] }),
   );

@@ -561,7 +561,7 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
     seeds: 5,
   });
   // A single server with a slow disk gets bursts of 110 commands of all kinds.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(
     simulationOf(space, {
       servers: 1,
@@ -569,12 +569,12 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
     }),
   );
   // Two servers get repeated commands of all kinds, with isolations and forced elections.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(
     simulationOf(space, { servers: 2, faults: ['isolate', 'election'], levels: ['repeated operations of all kinds'] }),
   );
   // Seven servers get a command only every 700 ms.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(simulationOf(space, { servers: 7, levels: ['rare requests'] }));
   // Every server must learn of the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));

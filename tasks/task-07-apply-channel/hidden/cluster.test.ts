@@ -420,14 +420,14 @@ test('keeps state and sessions identical through crashes and partitions', async 
     seeds: 5,
   });
   // A single server reboots under a heavy load, and each command takes between 0 and 30 ms.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(
     simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['heavy load', 'erratic state machines'] }),
   );
   // Every server must apply the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));
   // A single server gets commands faster than it can apply them, and must finish its backlog after the last one.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow state machines'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));

@@ -326,7 +326,7 @@ test('keeps commits and reads correct through crashes and partitions', async () 
     seeds: 5,
   });
   // Two servers with slow disks go through reboots and forced elections.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
   // Random calls to one server that wins up to four terms, with reads in each and late votes in some.
   await sample(leadershipsTarget, 20);

@@ -389,7 +389,7 @@ test('does not execute a retried request again after a snapshot', async () => {
     seeds: 5,
   });
   // A single server with a slow disk reboots while it gets requests and retries.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['slow disks'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));

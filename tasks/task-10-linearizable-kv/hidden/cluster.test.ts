@@ -26,10 +26,9 @@ import { earliestTakeover, FAILOVER_MS, fixedDelay, GIVE_UP_MS, healAll, lateCon
 import { lateReply, LEADERLESS_MS, leaderLost, OPERATION_MS, partition, sendOnceToS2 } from './timed-scenarios.ts';
 import { startWithBothClients, startWithC1, timedCluster, untilProgress } from './timed-scenarios.ts';
 
-// The scripts in this file wait for fixed times, and must stay as they are so that released seeds replay. Their
-// situations state only what every design reaches. The scenarios of direct-read-scenarios.ts and retry-scenarios.ts
-// follow them, and reach the rest with any client. Where a script states no situation, its comment refers to the
-// scenario that does.
+// The scripts in this file wait for fixed times, so their situations state only what every design reaches. The scenarios
+// of direct-read-scenarios.ts and retry-scenarios.ts follow them, and reach the rest with any client. Where a script
+// states no situation, its comment refers to the scenario that does.
 
 test('never serves a stale read from a partitioned server', async () => {
   // Two clients read in quick succession from a leader that does not know it has been replaced.

@@ -1,5 +1,4 @@
-// The steps and the shared scenarios of the scripts in cluster.test.ts. They wait for fixed times, and must stay as
-// they are so that released seeds replay.
+// The steps and the shared scenarios of the scripts in cluster.test.ts. They wait for fixed times.
 
 import { allHoldEntry1, ask, heal, hold, inOrder, note, raftRules, release, timeout, wait } from '#harness/suite';
 import type { Scenario, ScriptStep } from '#harness/suite';

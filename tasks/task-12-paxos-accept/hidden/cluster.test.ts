@@ -429,7 +429,7 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
   // Random series of ballots at one proposer, with late and duplicated votes for all of them.
   await sample(learnerTarget(ballotFormats), 30);
   // A single acceptor with a slow disk reboots, while competing proposers crash, retry and propose edge values.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(
     simulationOf(paxosSpace, {
       servers: 1,

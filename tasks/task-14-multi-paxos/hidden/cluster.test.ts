@@ -403,7 +403,7 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
   // Random calls to one server, which takes over from other leaders up to three times.
   await sample(leaderTarget, 3);
   // Two servers with high ballots go through frequent reboots and elections, while clients retry late.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(
     simulationOf(multiPaxosSpace, {
       servers: 2,

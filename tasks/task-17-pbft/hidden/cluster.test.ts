@@ -61,7 +61,7 @@ test('serves clients and executes the same requests on all replicas', async () =
     seeds: 2,
   });
   // Clients repeat one and the same write, from sequence number 9 on, while one of four replicas is silent.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(
     simulationOf(pbftSpace, {
       servers: 4,

@@ -94,7 +94,7 @@ test('decides several heights in a row despite faulty validators', async () => {
     seeds: 1,
   });
   // Three validators decide four heights, so that S1 is the first proposer of a height twice.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate(simulationOf(tendermintSpace, { servers: 3, levels: ['a second turn for the first proposer'] }));
   // Random rounds and heights at one validator, with a check of every rule after each input.
   await sample(validatorInputs, 10);

@@ -209,7 +209,7 @@ test('stays correct under random membership changes and faults', async () => {
     seeds: 2,
   });
   // Removals and commands arrive in bursts, with slow disks, one-way links and restarts.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate({
     ...simulationOf(membershipSpace, {
       servers: 5,

@@ -156,10 +156,10 @@ test('does not let one faulty replica force or forge a view change', () => {
 
 test('keeps agreement despite random delays and Byzantine replicas', async () => {
   // No replica is faulty, but messages take up to 150 ms, which is close to the timeout.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate({ ...simulationOf(viewChangeSpace, { servers: 4, levels: ['delays near the timeout'] }), seeds: 2 });
   // The first primary is Byzantine, replicas pause, and some messages arrive very late.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate({
     ...simulationOf(viewChangeSpace, {
       servers: 4,
@@ -170,7 +170,7 @@ test('keeps agreement despite random delays and Byzantine replicas', async () =>
     seeds: 2,
   });
   // The primary of view 1 is Byzantine, and messages are lost, so this run requires only safety.
-  // No mutant needs this configuration. It stays so that stored reports replay.
+  // No mutant needs this configuration.
   await simulate({
     ...simulationOf(viewChangeSpace, {
       servers: 4,

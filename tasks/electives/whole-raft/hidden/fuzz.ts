@@ -144,7 +144,7 @@ export const snapshotSpace: ConfigurationSpace = {
 
 function runMajorities(random: Random): Promise<void> {
   const servers = random.pick([3, 3, 3, 4, 5]);
-  return runAll(1, random.chance(0.5) ? unevenFollowers(servers) : changingMajorities(servers, 'snapshots'));
+  return runAll(1, random.chance(0.5) ? unevenFollowers(servers) : changingMajorities(servers));
 }
 
 function searchesOf(...features: readonly Feature[]): FuzzTarget['check'] {
@@ -157,7 +157,6 @@ function searchesOf(...features: readonly Feature[]): FuzzTarget['check'] {
   };
 }
 
-/** A new kind of case follows an old one, because another target would change what the released seeds draw. */
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(electionSpace), search: searchesOf('elections', 'replication', 'crashes') },
   {

@@ -107,9 +107,6 @@ function* recover(driver: Driver): Steps {
 // In the runs below, a bare majority must make progress. No third server then hides a follower that is stuck, or
 // replaces an entry that a server has lost.
 
-/** The latest feature that a run asks for. Each includes the earlier ones. */
-type Level = 'partitions' | 'crashes' | 'snapshots';
-
 const ROUND_COUNT = 8;
 
 const quorumOf = (d: Driver): number => (d.servers.length >> 1) + 1;
@@ -117,15 +114,13 @@ const quorumOf = (d: Driver): number => (d.servers.length >> 1) + 1;
 /**
  * Each majority shares as few servers as possible with the one before. Those alone carry the committed entries over.
  */
-export function changingMajorities(servers: number, level: Level): Scenario {
-  const details = { partitions: '', crashes: ', with crashes', snapshots: ', with crashes and snapshots' }[level];
-  const name = `one bare majority of ${servers} servers after another, and very old messages${details}`;
+export function changingMajorities(servers: number): Scenario {
+  const name = `one bare majority of ${servers} servers after another, and very old messages, with crashes and snapshots`;
   // The search by phases does the same, but reaches few snapshots.
-  return scripted(name, { ...finalPhase, servers, isRetired: level !== 'snapshots' }, function* (d) {
+  return scripted(name, { ...finalPhase, servers }, function* (d) {
     const { random } = d.run;
-    const load = new CheckedLoad(d, level === 'snapshots' ? 'large' : 'small');
-    const crashes = level !== 'partitions';
-    const sizes = level === 'snapshots' ? [1, 3, 12, 22] : [0, 1, 2, 3, 12];
+    const load = new CheckedLoad(d, 'large');
+    const sizes = [1, 3, 12, 22];
     let group = shuffled(d.servers, random).slice(0, quorumOf(d));
     yield* d.keepDuplicates();
     yield connect(group);
@@ -144,9 +139,9 @@ export function changingMajorities(servers: number, level: Level): Scenario {
       group = [...outsiders, ...staying];
       yield connect(group);
       if (leader !== undefined && leaving.includes(leader)) yield* load.submit(leader, random.pick([0, ...sizes]));
-      if (crashes && random.chance(0.4)) yield* d.reboot(staying);
+      if (random.chance(0.4)) yield* d.reboot(staying);
       // A server that is down doesn't raise its term, so the leader can survive its return.
-      if (crashes && random.chance(0.5)) yield* d.inject('crash', leaving);
+      if (random.chance(0.5)) yield* d.inject('crash', leaving);
       yield* d.inject('restart', outsiders);
     }
     yield* requireEachMajority(d, load, group);

@@ -8,7 +8,6 @@ import { casOp, readOp, writeOp } from './calls.ts';
 import { LEADER_FAULTS, recoverySpace, SENDER_REBOOTS } from './fuzz.ts';
 import { keptVotes } from './kept-vote-scenarios.ts';
 import { outlastedAcknowledgement } from './late-reply-scenarios.ts';
-import { changingMajorities } from './random-fault-scenarios.ts';
 import { runAll, runConfigurations, scripted, withoutRetries } from './scenarios.ts';
 import { runFocusedSearch, runSearches } from './search-scenarios.ts';
 import { recoverySizes } from './sizes.ts';
@@ -165,15 +164,13 @@ test('keeps every entry that it has acknowledged', async () => {
 test('applies the same entries everywhere under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
   // Frequent random crashes, faults aimed at each new leader, and restarts just after a send, mostly with slow disks.
-  // No mutant in mutants.ts needs these configurations. They stay so that stored reports replay.
+  // No mutant in mutants.ts needs these configurations.
   await runConfigurations(recoverySpace, 1, [
     { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
     { servers: 3, levels: [LEADER_FAULTS, 'slow disks'] },
     { servers: 3, faults: ['isolate'], levels: [SENDER_REBOOTS, 'slow disks'] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
-  // One bare majority after another. This run is retired from the default grading, because the searches cover it.
-  await runAll(1, changingMajorities(3, 'crashes'));
   // Generated runs of three servers in changing groups, with old messages and restarts.
   await runSearches('crashes', [3], 9);
   // Generated runs in which a majority restarts after a commit, and another takes over.

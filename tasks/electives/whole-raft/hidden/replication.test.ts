@@ -9,7 +9,6 @@ import { ELECTION_MS } from './driver-scenarios.ts';
 import { conflictAfterSharedEntries, conflictTwoTermsAgo, figure8Singly } from './early-commit-scenarios.ts';
 import { LEADER_FAULTS, replicationSpace } from './fuzz.ts';
 import { outdatedProgress, overwrittenAcknowledgements, repliesOfEarlierTerm } from './late-reply-scenarios.ts';
-import { changingMajorities } from './random-fault-scenarios.ts';
 import { divergedLogs, missedEntries, partialMatch, replacePartlyReplicated } from './repair-scenarios.ts';
 import { ANSWER_MS, CONTACT_MS, fastCluster, Gate, reachTerm } from './scenarios.ts';
 import { runAll, runConfigurations, scripted, withoutRetries } from './scenarios.ts';
@@ -392,8 +391,6 @@ test('applies the same entries everywhere under partitions and lost messages', a
     { servers: 3, levels: [LEADER_FAULTS] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
-  // One bare majority after another. These runs are retired from the default grading, because the searches cover them.
-  await runAll(1, changingMajorities(3, 'partitions'), changingMajorities(5, 'partitions'));
   // Generated runs of five servers in which two candidates compete, and the loser tries again after a commit.
   await runFocusedSearch('replication', 'rivals', 30, 5);
   // Generated runs of three servers in changing groups, with requests and old messages.

@@ -186,7 +186,7 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
     { servers: 3, levels: [LEADER_FAULTS, 'unreliable links', 'five clients'] },
   ]);
   // Bare majorities must make progress, so no third server hides a follower that is stuck on a snapshot.
-  await runAll(2, changingMajorities(3, 'snapshots'), unevenFollowers(3));
+  await runAll(2, changingMajorities(3), unevenFollowers(3));
   // Generated runs in changing groups, with large values, old messages and restarts.
   await runSearches('snapshots', [3], 2);
   // Measures the figures of the lesson's scorecard, which earn no points.
