@@ -21,7 +21,7 @@ const changes = [change, { ...change, name: 'other' }];
 
 async function play(
   typed: string[],
-  { isSolved = false, width = 200, quiz = createQuiz({ topics: ['changes'], seed: 1 }, changes) } = {},
+  { isSolved = false, width = 200, quiz = createQuiz({ topics: ['changes'], seed: 2 }, changes) } = {},
 ) {
   const [lines, saved]: [string[], QuizOutcome[]] = [[], []];
   const ending = await askQuiz(quiz, {
@@ -75,6 +75,6 @@ test.for([40, 80])('every kind of question fits %i columns', async (width) => {
 });
 
 test('sets the change apart', async () => {
-  const quiz = createQuiz({ topics: ['changes'], seed: 10_000_000_001, count: 1 }, changes);
+  const quiz = createQuiz({ topics: ['changes'], seed: 1, count: 1 }, changes);
   expect((await play([], { quiz })).text).toMatch(/\n\n {2}│ Votes are not saved\.\n\n/);
 });

@@ -55,7 +55,17 @@ test.for([
   expect((args.includes('--json') ? out : err).replaceAll(/\s+/g, ' ')).toContain(message);
 });
 
-test('says when a seed selects the older questions', async () => {
-  expect((await grade('quiz', 'reads', '--json', '--seed', '42')).err).toContain('use seed 10000000042');
-  expect((await grade('quiz', 'reads', '--json', '--seed', '10000000042')).err).toBe('');
+test('a short seed gives every topic, and its long form gives the same quiz', async () => {
+  const { out, err } = await grade('quiz', '--json', '--seed', '7');
+  expect(JSON.parse(out)).toMatchObject({
+    seed: 7,
+    topics: expect.arrayContaining(['certificates', 'locks']) as unknown,
+  });
+  expect(err).toBe('');
+  expect((await grade('quiz', '--json', '--seed', '10000000007')).out).toBe(out);
+});
+
+test('a new quiz has a short seed', async () => {
+  const { seed } = JSON.parse((await grade('quiz', 'reads', '--json')).out) as { seed: number };
+  expect(seed).toBeLessThan(2 ** 32);
 });

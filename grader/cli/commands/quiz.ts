@@ -2,16 +2,15 @@ import { randomInt } from 'node:crypto';
 import { readPractice } from '../../progress/practice-store.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { quizJson } from '../../report/quiz-documents.ts';
-import { olderQuizNotice } from '../../report/views/quiz-texts.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { chooseSeed, familiarTopics, FRESH_SEED_LIMIT } from '../../study/quiz/choose-seed.ts';
 import { OFFERED_WORDS, selectTopics } from '../../study/quiz/quiz-topics.ts';
-import { createQuiz, isQuizSeed, QUESTION_COUNT_MAX, SEED_RANGES } from '../../study/quiz/quiz.ts';
+import { createQuiz, QUESTION_COUNT_MAX } from '../../study/quiz/quiz.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { loadCodeChanges } from '../../workbook/load-code-changes.ts';
 import { practiseQuiz } from '../actions/practise-quiz.ts';
 import { writeQuiz } from '../actions/write-quiz.ts';
-import { requireInteger } from '../options.ts';
+import { parseSeed, requireInteger } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { openPrompt } from '../terminal/prompt.ts';
 
@@ -75,11 +74,10 @@ interface QuizArguments {
 async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode> {
   const { root, terminal } = session;
   const output = chooseOutput(args);
-  if (Array.isArray(args.seed)) throw new UsageError('--seed can be given only once.');
-  if (args.seed !== undefined && !isQuizSeed(args.seed)) throw new UsageError(`--seed needs ${SEED_RANGES}.`);
+  const givenSeed = parseSeed(args.seed);
   const progress = await readProgress(root);
   // Seeded and exported quizzes are shared with others, so their topics must not depend on the learner's progress.
-  const isPersonal = args.topic === '' && args.seed === undefined && output === 'terminal' && terminal.canAsk;
+  const isPersonal = args.topic === '' && givenSeed === undefined && output === 'terminal' && terminal.canAsk;
   const familiar = isPersonal ? familiarTopics(progress) : [];
   const request = {
     topics: familiar.length > 0 ? familiar : selectTopics(args.topic),
@@ -91,11 +89,9 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
     tasks.map(({ id }) => id),
   );
   const seed =
-    args.seed ??
+    givenSeed ??
     chooseSeed(request, changes, { progress, practice: await readPractice(root) }, randomInt(FRESH_SEED_LIMIT));
   const quiz = createQuiz({ ...request, seed }, changes);
-  const notice = olderQuizNotice(quiz);
-  if (notice !== null) terminal.note(notice);
   if (quiz.count < (request.count ?? 0)) terminal.note(`This topic ends after question ${quiz.count}.`);
   if (output === 'json') terminal.printRaw(quizJson(quiz));
   if (output === 'markdown') await writeQuiz(session, quiz, args.out);

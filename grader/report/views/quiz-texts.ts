@@ -6,12 +6,6 @@ export function quizCommand({ words, seed, count }: Quiz): string {
   return ['npx grade quiz', ...(words.join() === 'all' ? [] : words), `--seed ${seed} --count ${count}`].join(' ');
 }
 
-/** Says that the seed selects an older quiz. Returns null for a current one. */
-export function olderQuizNotice({ seed, currentSeed }: Quiz): string | null {
-  if (currentSeed === undefined) return null;
-  return `Seed ${seed} selects an older, smaller set of questions. For the current set, use seed ${currentSeed}.`;
-}
-
 export type SettingBlock =
   | { readonly kind: 'paragraph' | 'emphasized'; readonly text: string }
   | { readonly kind: 'list'; readonly items: readonly string[] };

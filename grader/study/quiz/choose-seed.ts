@@ -1,10 +1,9 @@
-import { encodeSeed } from '../../harness/suite/seed-version.ts';
 import type { PracticeRecords } from '../../progress/weak-spots.ts';
 import type { Progress } from '../../results/model.ts';
 import type { CodeChange } from '../../workbook/code-change.ts';
 import { taskWord } from '../../workbook/task-id.ts';
 import { planQuiz } from './plan-quiz.ts';
-import { createQuiz, QUIZ_SEED_VERSION, type QuizRequest } from './quiz.ts';
+import { createQuiz, type QuizRequest } from './quiz.ts';
 import { range } from './sampling.ts';
 import { selectVariants, type Variant } from './variants.ts';
 
@@ -29,23 +28,22 @@ export function chooseSeed(
   { progress, practice }: Learner,
   start: number,
 ): number {
-  const firstSeed = encodeSeed(start, QUIZ_SEED_VERSION);
-  const { topics, count } = createQuiz({ ...request, seed: firstSeed }, changes);
+  const { topics, count } = createQuiz({ ...request, seed: start }, changes);
   const variants = selectVariants(request.topics, changes);
   const recent = recentChanges(variants, practice);
   const ranks = familiarityRanks(variants, progress);
   const candidates = range(CANDIDATES).map((i) => {
-    const plan = planQuiz(variants, firstSeed + i, count);
+    const plan = planQuiz(variants, start + i, count);
     // Ranking a single topic, or a topic's later turns, would keep its other variants from ever being asked.
     const opening = topics.length > 1 ? plan.slice(0, topics.length) : [];
     return {
-      seed: firstSeed + i,
+      seed: start + i,
       repeats: plan.filter(({ change }) => change !== undefined && recent.includes(change)).length,
       // One digit per question, so an earlier question outweighs all later ones.
       unfamiliarity: Number(opening.map((variant) => ranks.get(variant)).join('')),
     };
   });
-  return candidates.sort((a, b) => a.repeats - b.repeats || a.unfamiliarity - b.unfamiliarity)[0]?.seed ?? firstSeed;
+  return candidates.sort((a, b) => a.repeats - b.repeats || a.unfamiliarity - b.unfamiliarity)[0]?.seed ?? start;
 }
 
 /** Returns the changes that were answered last, up to half of those selected. */

@@ -1,4 +1,5 @@
-import { randomFor, shuffled } from '../../harness/kernel/random.ts';
+import { shuffled } from '../../harness/kernel/random.ts';
+import { quizRandom } from './quiz-random.ts';
 import type { Variant } from './variants.ts';
 
 /**
@@ -6,7 +7,7 @@ import type { Variant } from './variants.ts';
  * than `count` if all variants reach their limits.
  */
 export function planQuiz(variants: readonly Variant[], seed: number, count: number): readonly Variant[] {
-  const random = randomFor(seed, 'quiz');
+  const random = quizRandom(seed, 'quiz');
   const topics = [...new Set(variants.map(({ topic }) => topic))];
   const queues = shuffled(topics, random).map((name) =>
     shuffled(

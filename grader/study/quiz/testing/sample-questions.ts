@@ -1,8 +1,7 @@
-import { encodeSeed } from '../../../harness/suite/seed-version.ts';
 import { isFullRun } from '../../../testing/sample.ts';
 import type { Figure, QuizQuestion } from '../question.ts';
 import { TOPICS, type TopicName } from '../quiz-topics.ts';
-import { createQuiz, QUIZ_SEED_VERSION } from '../quiz.ts';
+import { createQuiz } from '../quiz.ts';
 import { range } from '../sampling.ts';
 
 /** Multiplies the samples. */
@@ -16,7 +15,7 @@ export function sampleQuestions(topic: TopicName, count: number): readonly QuizQ
   const questions = samples.get(topic) ?? [];
   samples.set(topic, questions);
   while (questions.length < count * SCALE) {
-    const seed = encodeSeed(questions.length / QUIZ_LENGTH, QUIZ_SEED_VERSION);
+    const seed = questions.length / QUIZ_LENGTH;
     questions.push(...createQuiz({ topics: TOPICS[topic].words, seed, count: QUIZ_LENGTH }, []).questions());
   }
   return questions.slice(0, count * SCALE);

@@ -17,7 +17,7 @@ import { randomCluster, RESTARTED_CLUSTER } from '../raft/restarted-cluster.ts';
 import { drawUntilFound, majorityOf } from '../sampling.ts';
 
 /** Which entries are safe to apply? */
-export function commitmentQuestion(random: Random): QuizQuestion {
+function commitmentQuestion(random: Random): QuizQuestion {
   return drawUntilFound(() => questionAbout(randomCluster(random)));
 }
 

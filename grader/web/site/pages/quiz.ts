@@ -1,5 +1,4 @@
 import { h, render } from 'preact';
-import { olderQuizNotice } from '../../../report/views/quiz-texts.ts';
 import { chooseSeed, familiarTopics, FRESH_SEED_LIMIT } from '../../../study/quiz/choose-seed.ts';
 import { PROTOCOL_WORDS, TOPIC_NAMES, TOPICS } from '../../../study/quiz/quiz-topics.ts';
 import { createQuiz } from '../../../study/quiz/quiz.ts';
@@ -15,7 +14,6 @@ import { keepInUrl, labelledSelect, link, notice, pageUrl, startPage } from '../
 
 startPage(async (page) => {
   const changes = await fetchPackedJson<readonly CodeChange[]>(CODE_CHANGES_ASSET);
-  const seedNote = html('p', { class: 'aside' });
   const content = html('div');
 
   /** Shows the quiz that the address names. */
@@ -26,8 +24,6 @@ startPage(async (page) => {
     const seed = request.seed ?? chooseSeed(request, changes, learner, Math.floor(Math.random() * FRESH_SEED_LIMIT));
     const quiz = createQuiz({ ...request, seed }, changes);
     if (!query.has('seed')) keepInUrl('seed', String(quiz.seed));
-    seedNote.textContent = olderQuizNotice(quiz);
-    seedNote.hidden = quiz.currentSeed === undefined;
     const onNewQuiz = (): void => {
       startOver();
       content.querySelector('h2')?.focus();
@@ -56,7 +52,7 @@ startPage(async (page) => {
     keepInUrl('topic', topic);
     startOver();
   });
-  page.app.replaceChildren(createStorageNotice(page.workspace), select, seedNote, content);
+  page.app.replaceChildren(createStorageNotice(page.workspace), select, content);
   try {
     show();
   } catch (error) {

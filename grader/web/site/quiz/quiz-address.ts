@@ -1,5 +1,6 @@
 import { selectTopics } from '../../../study/quiz/quiz-topics.ts';
-import { isQuizSeed, QUESTION_COUNT_MAX, SEED_RANGES, type QuizRequest } from '../../../study/quiz/quiz.ts';
+import { QUESTION_COUNT_MAX, type QuizRequest } from '../../../study/quiz/quiz.ts';
+import { isSeed, SEED_MAX, shortSeed } from '../../../support/seed.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 
 /** Reads the same choices as the command's arguments. Throws a UsageError if one is invalid. */
@@ -12,9 +13,10 @@ export function readQuizRequest(
     if (/^\d+$/.test(text) && isValid(Number(text))) return Number(text);
     throw new UsageError(`The ${name} in this address must be ${expected}.`);
   };
+  const seed = readInteger('seed', isSeed, `a whole number from 0 to ${SEED_MAX}`);
   return {
     topics: selectTopics(query.get('topic') ?? ''),
-    seed: readInteger('seed', isQuizSeed, SEED_RANGES),
+    seed: seed === undefined ? undefined : shortSeed(seed),
     count: readInteger(
       'count',
       (count) => count >= 1 && count <= QUESTION_COUNT_MAX,
