@@ -1,10 +1,9 @@
 import { randomInt } from 'node:crypto';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import { formats } from '../report/formats/formats.ts';
+import { isSeed, SEED_MAX, shortSeed } from '../support/seed.ts';
 import { UsageError } from '../support/usage-error.ts';
-import { decodeSeed, isEncodedSeed } from '../harness/suite/seed-version.ts';
 
-export const SEED_MAX = 2 ** 32 - 1;
 export const JOBS_MAX = 256;
 const SEEDS_MAX = 1_000_000;
 
@@ -46,6 +45,13 @@ export const publishedTasksOption = {
 
 export const fuzzOption = { type: 'boolean', describe: 'Use the case that `grade fuzz` found' } as const;
 
+export const scenarioOption = {
+  type: 'string',
+  requiresArg: true,
+  conflicts: ['fuzz', 'schedule'],
+  describe: 'Run only the scenarios whose names contain this text',
+} as const;
+
 /** The options shared by commands that write a report. */
 export const formatOptions = {
   format: {
@@ -71,22 +77,43 @@ export interface RunArguments {
   readonly unsafe?: boolean | undefined;
 }
 
+/** Identifies a run of a test, in a failure or on the command line. */
+export interface ReportedRun {
+  readonly seed?: number | undefined;
+  readonly scenario?: string | undefined;
+}
+
 export function suiteOptions({ seeds, seed, fresh }: RunArguments): SuiteOptions {
   if (fresh && seed !== undefined)
     throw new UsageError('--fresh and --seed both set the first seed. Use only one of them.');
   return {
     seeds: seeds === undefined ? null : requireInteger('--seeds', seeds, 1, SEEDS_MAX),
-    firstSeed: fresh ? randomInt(1, 2 ** 31) : plainSeedOf(seed ?? 1),
+    firstSeed: fresh ? randomInt(1, 2 ** 31) : (parseSeed(seed) ?? 1),
   };
 }
 
-/** The options that repeat the runs of a reported seed. Without one, they repeat the first runs of a grading. */
-export function suiteOptionsForReplay(seed: number | undefined): SuiteOptions {
-  return { ...suiteOptions({ seed, seeds: 1 }), ...(seed !== undefined && { seedVersion: decodeSeed(seed).version }) };
+/**
+ * The options that repeat a reported run. Without a seed, they repeat the first runs of a grading. If `test` is given,
+ * the other tests keep all their scenarios.
+ */
+export function suiteOptionsForReplay({ seed = 1, scenario }: ReportedRun = {}, test?: string): SuiteOptions {
+  return {
+    seeds: 1,
+    firstSeed: seed,
+    ...(scenario !== undefined && { scenario: { query: scenario, ...(test !== undefined && { test }) } }),
+  };
 }
 
-function plainSeedOf(value: unknown): number {
-  return isEncodedSeed(value) ? decodeSeed(value).seed : requireInteger('--seed', value, 0, SEED_MAX);
+/** Validates `--seed` and `--scenario`. */
+export function parseReportedRun({ seed, scenario }: ReportedRun): ReportedRun {
+  if (Array.isArray(scenario)) throw new UsageError('--scenario can be given only once.');
+  return { seed: parseSeed(seed), scenario };
+}
+
+/** Validates `--seed`, if it is given. */
+export function parseSeed(value: unknown): number | undefined {
+  if (value === undefined) return undefined;
+  return requireInteger('--seed', isSeed(value) ? shortSeed(value) : value, 0, SEED_MAX);
 }
 
 export function requireInteger(name: string, value: unknown, min: number, max: number): number {

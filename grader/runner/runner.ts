@@ -9,7 +9,6 @@ import { startRound, type RunListener, type Round, type RoundRequest } from './p
 import { launchWithSpeculation } from './parent/speculation.ts';
 import { withTaskEvents } from './parent/task-events.ts';
 import { taskResult } from './parent/task-result.ts';
-import { encodeSeed } from '../harness/suite/seed-version.ts';
 
 /** A unit is one submission, whose results are collected in a ledger. */
 const UNITS_PER_CHILD_MIN = 4;
@@ -159,7 +158,7 @@ function runResult(
     ...units.flatMap(({ ledger }) => ledger.suiteErrors()),
   ]);
   return {
-    firstSeed: encodeSeed(options.firstSeed, options.seedVersion ?? 1),
+    firstSeed: options.firstSeed,
     seeds: options.seeds,
     tasks: units.map(({ task, index, ledger }) => {
       const replacedParts = [...(replacedAtCompileTime?.get(index) ?? []), ...ledger.replacedParts()];

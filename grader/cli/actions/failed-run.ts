@@ -41,7 +41,7 @@ export async function reproduceFailedRun(session: Session, task: Task): Promise<
     printMessage(session, `${reason}. Or play it from the start: npx grade play ${taskName}`);
     return exitCodes.failed;
   }
-  const results = await rerunTests(session, task, [failed.name], suiteOptionsForReplay(failed.failure?.seed));
+  const results = await rerunTests(session, task, [failed.name], suiteOptionsForReplay(failed.failure));
   if (typeof results === 'number') return results;
   const [rerun] = results;
   // `playable` holds the data needed to step through the run in the browser.

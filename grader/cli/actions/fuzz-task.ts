@@ -18,7 +18,6 @@ import { reportOptions } from '../terminal/terminal.ts';
 import { addDiagnoses } from './add-diagnoses.ts';
 import { reportLoadError } from './report-load-error.ts';
 import { runWithStatus } from './run-with-status.ts';
-import { encodeSeed } from '../../harness/suite/seed-version.ts';
 
 const STATUS_INTERVAL_MS = 200;
 
@@ -99,35 +98,19 @@ async function reportFailure(
     printMessage(session, `${id} is not fully written yet. To see what is missing: npx grade ${id}`);
     return exitCodes.failed;
   }
-  const seedOf = (result: TaskResult): number => (isKnown ? seed : reportedSeedOf(result, seed));
   // Saved first, because the rerun may be interrupted.
-  const seedNotSaved = await saveFailingSeed(root, task.id, seedOf(found));
-  const rerun = await runWithStatus(
-    session,
-    [task],
-    isKnown ? suiteOptionsForReplay(seed) : { firstSeed: seed, seeds: 1 },
-    {
-      wanted: (name) => name === FUZZ_TEST.name,
-    },
-  );
+  const seedNotSaved = await saveFailingSeed(root, task.id, seed);
+  const rerun = await runWithStatus(session, [task], suiteOptionsForReplay({ seed }), {
+    wanted: (name) => name === FUZZ_TEST.name,
+  });
   if (rerun.interrupted) return exitCodes.interrupted;
   const alone = { ...rerun, tasks: [fuzzResultOf(rerun)] };
   const isRepeatable = exitCodeOf(alone) === exitCodes.failed;
   const result = isRepeatable ? fuzzResultOf(await addDiagnoses(session, alone)) : found;
-  terminal.print(
-    fuzzFailureLines(result, { seed: seedOf(result), isKnown, isRepeatable }, reportOptions(root, terminal)),
-  );
-  const notSaved = seedNotSaved ?? (await saveFuzzFailure(root, await withDiagrams(result), seedOf(result)));
+  terminal.print(fuzzFailureLines(result, { seed, isKnown, isRepeatable }, reportOptions(root, terminal)));
+  const notSaved = seedNotSaved ?? (await saveFuzzFailure(root, await withDiagrams(result), seed));
   if (notSaved) terminal.note(notSaved.sentence);
   return exitCodes.failed;
-}
-
-/**
- * Returns the encoded seed that replays a new failure. Table rows are the same in both seed versions. Any other failure
- * without a seed, such as a hang, gets version 2, in which it was found.
- */
-function reportedSeedOf({ tests: [test] }: TaskResult, seed: number): number {
-  return test?.failure?.seed ?? (test?.failure?.rows ? seed : encodeSeed(seed, 2));
 }
 
 /** Returns the task's result with only the fuzz test. Throws if the grader or a fuzz target is at fault. */

@@ -13,7 +13,8 @@ import { platform } from '../../support/platform.ts';
 import { hashSubmission } from '../../progress/changed-files.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { interruptible } from '../terminal/interruptible.ts';
-import { SEED_MAX, requireInteger, taskArgument } from '../options.ts';
+import { SEED_MAX } from '../../support/seed.ts';
+import { parseSeed, requireInteger, taskArgument } from '../options.ts';
 import { compileTaskNode, describeOwnCode, requireWrittenServer, type TaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand, Session } from '../session.ts';
 import type { InferredOptionTypes } from 'yargs';
@@ -117,7 +118,7 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
       const node = args.bin === undefined ? await compileTaskNode(session, 'cluster', args) : undefined;
       if (node === null) return finish(exitCodes.notLoaded);
       try {
-        const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);
+        const seed = parseSeed(args.seed) ?? randomInt(SEED_MAX);
         const command = node ? taskCommand(session, node, seed) : programCommand(session, args.bin ?? '');
         finish(await (args.interactive ? runInteractively : runWorkload)(session, args, { seed, command }, node));
       } finally {

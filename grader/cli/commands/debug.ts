@@ -17,7 +17,17 @@ import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
-import { fuzzOption, runOptions, suiteOptionsForReplay, requireInteger, taskArgument } from '../options.ts';
+import {
+  fuzzOption,
+  parseReportedRun,
+  runOptions,
+  scenarioOption,
+  suiteOptionsForReplay,
+  requireInteger,
+  taskArgument,
+  type ReportedRun,
+} from '../options.ts';
+import { requireScenario } from '../actions/require-scenario.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
 import { printMessage } from '../terminal/print-message.ts';
@@ -44,6 +54,7 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
           requiresArg: true,
           describe: 'Test name, or a unique part of it',
         })
+        .option('scenario', scenarioOption)
         .option('schedule', {
           type: 'string',
           requiresArg: true,
@@ -71,16 +82,14 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
     },
   );
 
-/** The test to debug, and the seed of its run. */
-interface DebugTarget {
+/** The test to debug, and which of its runs. */
+interface DebugTarget extends ReportedRun {
   readonly test: ManifestTest;
-  readonly seed: number | undefined;
   /** If the test passes, pause at the last call of the learner's code. */
   readonly pausesIfPassing?: boolean;
 }
 
-interface TargetArguments {
-  readonly seed?: number | undefined;
+interface TargetArguments extends ReportedRun {
   readonly test?: string | undefined;
 }
 
@@ -89,18 +98,23 @@ interface TargetArguments {
  * returns an exit code.
  */
 async function resolveTarget(session: Session, task: Task, args: TargetArguments): Promise<DebugTarget | ExitCode> {
-  const { seed, test } = args;
+  const { test } = args;
+  const { seed, scenario } = parseReportedRun(args);
   const tests = resolveTestNames(task, test);
   const [name = ''] = tests;
   const saved = await readLastRunOf(session.root, task);
   const last = saved.result;
   const lastResults = last?.tests ?? [];
+  const runOf = (failed: TestResult | undefined): ReportedRun =>
+    seed === undefined
+      ? { seed: failed?.failure?.seed, scenario: scenario ?? failed?.failure?.scenario }
+      : { seed, scenario };
   if (test !== undefined || hasFuzzTest(task.manifest))
-    return targetNamed(task, name, seed ?? lastResults.find((one) => one.name === name)?.failure?.seed);
-  if (seed !== undefined) return findFirstFailing(session, task, seed);
+    return targetNamed(task, name, runOf(lastResults.find((one) => one.name === name)));
+  if (seed !== undefined) return findFirstFailing(session, task, { seed, scenario });
   const failed = (last && counterexampleOf(last)) ?? lastResults.find(isNotWritten);
   if (failed && task.manifest.tests.some((one) => one.name === failed.name))
-    return targetNamed(task, failed.name, failed.failure?.seed);
+    return targetNamed(task, failed.name, runOf(failed));
   const taskName = shortId(task.id);
   const alternative =
     tests.length === 0 && describeWithheldTests(task) !== null
@@ -113,25 +127,26 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
   return exitCodes.failed;
 }
 
-function targetNamed({ manifest }: Task, name: string, seed: number | undefined): DebugTarget {
+function targetNamed({ manifest }: Task, name: string, run: ReportedRun): DebugTarget {
   const test = manifest.tests.find((one) => one.name === name);
   if (!test) throw new UsageError(`No test of this task is named “${name}”.`);
-  return { test, seed };
+  return { test, ...run };
 }
 
 /** Finds the first simulated test that fails with this seed. */
-async function findFirstFailing(session: Session, task: Task, seed: number): Promise<DebugTarget | ExitCode> {
+async function findFirstFailing(session: Session, task: Task, run: ReportedRun): Promise<DebugTarget | ExitCode> {
   // Skip exhaustive tests, which use no seed.
   const tests = simulatedTestNames(task.manifest);
   const withheld = describeWithheldTests(task);
   if (withheld !== null && tests.length === 0) throw new UsageError(withheld);
-  const results = await rerunTests(session, task, tests, suiteOptionsForReplay(seed));
+  const results = await rerunTests(session, task, tests, suiteOptionsForReplay(run));
   if (typeof results === 'number') return results;
+  requireScenario(run.scenario, results);
   const failing = results.find(({ verdict }) => verdict !== 'pass');
-  if (failing) return targetNamed(task, failing.name, seed);
+  if (failing) return targetNamed(task, failing.name, run);
   printMessage(
     session,
-    `With seed ${seed}, all simulated tests of ${shortId(task.id)} pass, so there is nothing to debug. To debug a unit test, select it with --test.`,
+    `With seed ${run.seed}, all simulated tests of ${shortId(task.id)} pass, so there is nothing to debug. To debug a unit test, select it with --test.`,
   );
   if (withheld !== null) session.terminal.note(withheld);
   return exitCodes.passed;
@@ -162,12 +177,12 @@ async function debugSavedRun(
 export async function debugTest(
   session: Session,
   task: Task,
-  { test, seed, pausesIfPassing = false }: DebugTarget,
+  { test, seed, scenario, pausesIfPassing = false }: DebugTarget,
   port: number,
   limits: Partial<Limits> = {},
 ): Promise<ExitCode> {
   const { root, toolkit, terminal } = session;
-  const options = suiteOptionsForReplay(seed);
+  const options = suiteOptionsForReplay({ seed, scenario });
   // A watchdog that kills the test processes if this process dies.
   const guardian = startGuardian();
   const common: Omit<DebugRequest, 'signal'> = {
@@ -190,6 +205,7 @@ export async function debugTest(
         throw new Error(
           `The test could not be run.${exitOutput === undefined || exitOutput === '' ? '' : ` Output: ${exitOutput}`}`,
         );
+      requireScenario(scenario, [result]);
       const call = callToStopBefore(session, task, result, { seed, lastCall, pausesIfPassing });
       if (call === null) return result.verdict === 'pass' ? exitCodes.passed : exitCodes.failed;
       const outcome = { isPortTaken: false };

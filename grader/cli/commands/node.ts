@@ -2,7 +2,8 @@ import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { nodeFolder, runTaskNode } from '../../maelstrom/run-node.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { SEED_MAX, requireInteger, taskArgument } from '../options.ts';
+import { SEED_MAX } from '../../support/seed.ts';
+import { parseSeed, taskArgument } from '../options.ts';
 import { compileTaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand } from '../session.ts';
 import { describeReplacedSolutions } from '../../report/views/view.ts';
@@ -33,7 +34,7 @@ export const addNode: AddCommand = (yargs, session, finish) =>
         ])
         .epilogue(help),
     async (args) => {
-      const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);
+      const seed = parseSeed(args.seed) ?? randomInt(SEED_MAX);
       const prepared = await compileTaskNode(session, 'node', args);
       if (!prepared) return finish(exitCodes.notLoaded);
       for (const notice of describeReplacedSolutions(prepared)) session.terminal.note(notice);

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
+import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { withReliableCauses } from '../../diagnosis/cause.ts';
 import { readLastRunOf } from '../../progress/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
@@ -27,12 +28,15 @@ import { resolveDocuments } from '../actions/documents.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
 import {
   fuzzOption,
+  parseReportedRun,
   requireInteger,
+  scenarioOption,
   suiteOptionsForReplay,
   runOptions,
   type RunArguments,
   taskArgument,
 } from '../options.ts';
+import { requireScenario } from '../actions/require-scenario.ts';
 import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
@@ -65,6 +69,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
           requiresArg: true,
           describe: 'Test name, or a unique part of it',
         })
+        .option('scenario', scenarioOption)
         .option('whole', {
           type: 'boolean',
           default: false,
@@ -120,6 +125,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
 
 interface ReplayArguments extends RunArguments {
   readonly test?: string | undefined;
+  readonly scenario?: string | undefined;
   readonly whole: boolean;
   readonly all: boolean;
   readonly event?: number | undefined;
@@ -216,12 +222,11 @@ async function replay(
   const run = args.reference ? withReference(session.root, task) : task;
   const tests = resolveTestNames(task, args.test);
   const last = (await readLastRunOf(session.root, task)).result;
-  const seed = args.seed ?? (last && lastFailingSeed(last, tests));
   const [page] = resolveDocuments(session, { html: args.html === '' ? join(session.root, DEFAULT_PAGE) : args.html });
   // Runs that were shrunk independently can't be compared.
   const isWhole = args.whole || args.against !== undefined;
   const options = {
-    ...suiteOptionsForReplay(seed),
+    ...selectRuns(args, last, tests),
     // Selects the runs to transcribe: all of them unshrunk (`whole`), or only shrunk failures (`shown`).
     tell: isWhole ? 'whole' : 'shown',
     traces: page !== undefined,
@@ -243,6 +248,10 @@ async function replay(
     };
   };
   const result = withStoredFaultyEvents(await replayed(run), last);
+  requireScenario(
+    args.scenario,
+    result.tasks.flatMap((one) => one.tests),
+  );
   const withCauses = await presentCauses(result, run, last);
   const reference = args.against ? await replayed(withReference(session.root, task)) : null;
   const { terminal, root } = session;
@@ -264,10 +273,19 @@ async function replay(
   return result;
 }
 
-/** Returns a failing seed of the last grading, if any. Prefers the selected tests, and then the counterexample. */
-function lastFailingSeed(last: TaskResult, selected: readonly string[]): number | undefined {
+/** Selects the runs that the arguments name. Without a seed, selects a failing run of the last grading, if any. */
+function selectRuns(args: ReplayArguments, last: TaskResult | undefined, selected: readonly string[]): SuiteOptions {
+  const given = parseReportedRun(args);
+  const failed = given.seed === undefined && last ? lastSeededFailure(last, selected) : undefined;
+  return given.scenario === undefined && failed
+    ? suiteOptionsForReplay(failed.failure, failed.name)
+    : suiteOptionsForReplay({ ...given, seed: given.seed ?? failed?.failure?.seed });
+}
+
+/** Returns a test that failed with a seed. Prefers the selected tests, and then the counterexample. */
+function lastSeededFailure(last: TaskResult, selected: readonly string[]): TestResult | undefined {
   const seeded = [counterexampleOf(last) ?? [], last.tests].flat().filter(({ failure }) => failure?.seed !== undefined);
-  return (seeded.find(({ name }) => selected.includes(name)) ?? seeded[0])?.failure?.seed;
+  return seeded.find(({ name }) => selected.includes(name)) ?? seeded[0];
 }
 
 function formatReplay(replayed: RunResult, reference: RunResult | null, options: ReplayOptions): readonly string[] {

@@ -41,8 +41,6 @@ export interface FleetOptions {
   readonly machine: MachineOptions;
   /** Replace a node's state with a copy before each event, to expose references held outside the state. */
   readonly exchangeStates: boolean;
-  /** Fire a timer that expired during a pause even if it has since been cancelled, as seeds of version 1 require. */
-  readonly firesCancelledTimers?: boolean;
   /** Called for each trace event. Returning true stops the run. */
   readonly onEvent: (event: TraceEvent) => boolean;
 }
@@ -93,8 +91,6 @@ export class Fleet {
   /** Number of events handled so far. */
   handled = 0;
   error: NodeError | null = null;
-  /** Whether a timer has expired while its node was paused. */
-  hadOverdueTimer = false;
   /** The steps taken so far, for replay. */
   readonly schedule: ScheduleStep[] = [];
   /** The next step's id. A replay sets it to match the original run. */
@@ -250,8 +246,7 @@ export class Fleet {
   /** A paused node first handles the events queued before the timer, which may cancel or restart it. */
   #expire(timer: Extract<PendingEvent, { kind: 'timer' }>): void {
     const { node: host, name, isInstant } = timer;
-    this.hadOverdueTimer ||= host.isPaused;
-    if (host.isPaused && !this.#options.firesCancelledTimers) host.backlog.push(() => this.handle(timer));
+    if (host.isPaused) host.backlog.push(() => this.handle(timer));
     else this.fire(host.id, name, isInstant);
   }
 

@@ -130,34 +130,28 @@ test.each([10, 3000])('timed faults keep their times beside reactions that last 
 });
 
 test.each([
-  { version: 2, cancels: false, count: 0 },
-  { version: 1, cancels: false, count: 1 },
-  { version: 1, cancels: true, count: 0 },
-])(
-  'a timer cancelled in a pause fires $count times: seed version $version, cancelsOverdueTimers $cancels',
-  async (row) => {
-    const { version, cancels, count } = row;
-    const cancelling = nodeOf((state, event, ctx) => {
-      if (event.kind === 'start') ctx.setTimer('tick', 100);
-      if (event.kind === 'client') ctx.cancelTimer('tick');
-      if (event.kind === 'timer') state['kept'] = 1;
-    });
-    let fired: unknown;
-    const reactions: Reactions = function* (run) {
-      yield { do: 'pause', node: 'S1' };
-      yield { do: 'ask', node: 'S1', message: 'cancel' };
-      yield { do: 'wait', ms: 200 };
-      yield { do: 'resume', node: 'S1' };
-      fired = run.state('S1')?.['kept'];
-    };
-    await runScenario({
-      scenario: { name: 'test', servers: 1, reactions },
-      seed: 1,
-      open: openWith(cancelling),
-      protocol: { ...protocol, cancelsOverdueTimers: cancels },
-      ...(version === 1 && { firesCancelledTimers: true }),
-      checkers: [],
-    });
-    expect(fired).toBe(count);
-  },
-);
+  { message: 'cancel', count: 0 },
+  { message: 'keep', count: 1 },
+])('a timer that expires in a pause fires $count times after an earlier "$message"', async ({ message, count }) => {
+  const cancelling = nodeOf((state, event, ctx) => {
+    if (event.kind === 'start') ctx.setTimer('tick', 100);
+    if (event.kind === 'client' && message === 'cancel') ctx.cancelTimer('tick');
+    if (event.kind === 'timer') state['kept'] = 1;
+  });
+  let fired: unknown;
+  const reactions: Reactions = function* (run) {
+    yield { do: 'pause', node: 'S1' };
+    yield { do: 'ask', node: 'S1', message };
+    yield { do: 'wait', ms: 200 };
+    yield { do: 'resume', node: 'S1' };
+    fired = run.state('S1')?.['kept'];
+  };
+  await runScenario({
+    scenario: { name: 'test', servers: 1, reactions },
+    seed: 1,
+    open: openWith(cancelling),
+    protocol,
+    checkers: [],
+  });
+  expect(fired).toBe(count);
+});

@@ -43,8 +43,7 @@ export interface IdleEnding {
 /**
  * Something that must happen in a scenario, or else it doesn't test what it is meant to.
  *
- * If a correct design misses it, wait for the event in `reactions`. If the scenario is released, leave its steps alone,
- * and move the situation to a new scenario at the end of the test.
+ * If a correct design misses it, wait for the event in `reactions`.
  *
  * `whole-raft`'s scripts choose their servers during the run, so they call `d.assume(text, condition)` instead. All of
  * a script's assumptions must hold in one run. Exempt a design that can't meet one, as in
@@ -114,8 +113,6 @@ export interface Scenario {
   readonly stabilizes?: boolean;
   /** Multiplies the task's limit on messages, for an unusually large run. */
   readonly messageLimitFactor?: number;
-  /** Leaves a released scenario out of the default grading. It still runs in a replay, and with `--seeds`. */
-  readonly isRetired?: boolean;
 }
 
 /** What a protocol's servers must achieve without further requests, once all faults have healed. */
@@ -153,11 +150,6 @@ export interface ProtocolView {
   readonly isSuccess?: (answer: unknown) => boolean;
   /** Set if a server may leave a request unanswered, so that `mustAnswer` applies only to client nodes. */
   readonly serversMayIgnoreRequests?: boolean;
-  /**
-   * A timer that is cancelled after expiring in a pause doesn't fire, even with a seed of version 1 (see
-   * `suite/seed-version.ts`). Changing this changes what the protocol's stored seeds replay.
-   */
-  readonly cancelsOverdueTimers?: boolean;
   /** Whether the network may duplicate client messages. */
   readonly doublesClients?: boolean;
   /** Explains in one sentence why the final request has not taken effect on this server. */

@@ -14,7 +14,7 @@ import { defaultRunLimits, startCluster, type RunLimitExceeded, type RunLimits, 
 import { conditionHolds, valueAt, type Condition } from './condition.ts';
 import { checkConvergence } from './convergence-check.ts';
 import { generateRunConditions, clientsOf, serversOf, type RunConditions, type TimedRequest } from './circumstances.ts';
-import { fastMachine, type Fleet, type FleetOptions, type NodeError } from './fleet.ts';
+import { fastMachine, type Fleet, type NodeError } from './fleet.ts';
 import type { OpenNode } from './hosted-node.ts';
 import { Judge, type RunViolation } from './judge.ts';
 import type { ObservedRun, Reaction, Reactions } from './reactions.ts';
@@ -41,8 +41,6 @@ export interface Run {
   readonly schedule: Schedule;
   /** The network options, faults and requests used. Absent for a replay. */
   readonly circumstances?: RunConditions;
-  /** Whether `firesCancelledTimers` could change this run. */
-  readonly dependsOnSeedVersion?: boolean;
 }
 
 export function hasFailed({ broken, error, ceiling }: Run): boolean {
@@ -70,7 +68,7 @@ export function runOf(
   };
 }
 
-export interface SimulationOptions extends Pick<FleetOptions, 'firesCancelledTimers'> {
+export interface SimulationOptions {
   readonly scenario: Scenario;
   readonly seed: number;
   /** Instantiates a node's code. */
@@ -93,7 +91,6 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
   const circumstances = options.circumstances ?? generateRunConditions(scenario, seed);
   const timing = scenario.search && searchTiming;
   const judge = new Judge(checkers);
-  const hasSeedVersions = !options.protocol.cancelsOverdueTimers;
   const cluster = await startCluster({
     seed,
     servers: serversOf(scenario),
@@ -107,14 +104,13 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
     machine: { ...fastMachine, ...scenario.machine },
     manualTimers: scenario.manualTimers ?? [],
     doublesClients: options.protocol.doublesClients ?? false,
-    firesCancelledTimers: hasSeedVersions && options.firesCancelledTimers === true,
     exchangeStates: options.exchangeStates ?? false,
     ceilings: options.ceilings ?? defaultRunLimits,
     onEvent: (event) => judge.onEvent(event),
   });
   const run = await new Simulation({ ...options, circumstances }, cluster, judge).run();
   cluster.fleet.close();
-  return { ...run, circumstances, dependsOnSeedVersion: hasSeedVersions && cluster.fleet.hadOverdueTimer };
+  return { ...run, circumstances };
 }
 
 class Simulation {

@@ -4,7 +4,6 @@ import type { Contract } from './contract/shapes.ts';
 import type { CaseLog } from '../localize/case-log.ts';
 import type { RunId } from './lookahead.ts';
 import type { EndLine, PassedRun, TestLine } from './outcome.ts';
-import type { SeedVersion } from './seed-version.ts';
 
 /** Connects a task's hidden test suite to a submission. The runner supplies it; suites never see it. */
 export interface SuiteBinding {
@@ -106,8 +105,8 @@ export interface SuiteOptions {
   readonly seeds: number | null;
   /** The first seed; the following runs count up from it. 1 unless fresh seeds were asked for. */
   readonly firstSeed: number;
-  /** Set when a reported seed is replayed. New runs use the latest version. */
-  readonly seedVersion?: SeedVersion;
+  /** Skips the scenarios whose names don't contain `query`: in the named test, or else in all tests. */
+  readonly scenario?: { readonly query: string; readonly test?: string };
   /** Emits transcripts: `shown` for the failing run after shrinking, `whole` for every run as executed. */
   readonly tell?: 'shown' | 'whole';
   /** Includes the trace with each transcript, for diagrams. */
@@ -132,6 +131,8 @@ export interface SuiteOptions {
   readonly shrinksAll?: true;
   /** Skips unscripted scenarios and determinism reruns, to check scripts against many seeds quickly. */
   readonly onlyScripts?: true;
+  /** Skips the scenarios that have no search by phases. */
+  readonly onlySearches?: true;
   /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */
   readonly validateWith?: readonly string[];
   /** Reports the scenarios' situations that these files miss. `grade dev check` passes the correct designs. */
@@ -143,6 +144,6 @@ export interface SuiteOptions {
 export interface FuzzSearch {
   /** The number of processes that share the seeds. */
   readonly workers: number;
-  /** The encoded seeds of earlier failures, which are checked first. */
+  /** The seeds of earlier failures, which are checked first. */
   readonly savedSeeds: readonly number[];
 }

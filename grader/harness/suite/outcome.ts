@@ -69,6 +69,8 @@ export interface Failure extends LineFindings {
   readonly purpose?: string;
   /** Seed of the failing run; absent for tables and scripted schedules. */
   readonly seed?: number;
+  /** A part of `during`, for `--scenario`. Set if the seed alone may replay another run of the test. */
+  readonly scenario?: string;
   readonly servers?: number;
   /** How many events the shown run has, and the event (counted from 1) at which the rule broke. */
   readonly events?: number;
@@ -188,8 +190,6 @@ export interface RunTranscript {
   /** The scenario's or model's name. */
   readonly during: string;
   readonly seed?: number;
-  /** The version 2 form of `seed`. Set if this run used version 1 and may differ from the graded run. */
-  readonly correctedSeed?: number;
   /** The number of trace events. `hash` is their SHA-256, which is the same on every machine. */
   readonly events: number;
   readonly hash: string;
@@ -280,5 +280,4 @@ export interface PassedRun {
   readonly reach: Reach;
   /** Only a repeated run contributes to the test's hash. */
   readonly hash?: string;
-  readonly dependsOnSeedVersion: boolean;
 }

@@ -22,8 +22,8 @@ const REPEAT_EVERY = 10;
  */
 const FLOODED_QUEUE_DIVISOR = 10;
 
-export function isRepeated({ onlyScripts }: SuiteOptions, runIndex: number): boolean {
-  return !onlyScripts && runIndex % REPEAT_EVERY === 0;
+export function isRepeated({ onlyScripts, scenario }: SuiteOptions, runIndex: number): boolean {
+  return !onlyScripts && (scenario !== undefined || runIndex % REPEAT_EVERY === 0);
 }
 
 /** Lists the seeds that `simulate` runs for these scenarios if they all pass. */
@@ -66,19 +66,18 @@ export function repetitionOf(
   };
 }
 
-export type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'firesCancelledTimers' | 'checkers'> & {
+export type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'checkers'> & {
   readonly ceilings: RunLimits;
 };
 
 export function optionsOf({ scenario, checkers }: Simulated, { binding, hasFlooded }: RunSettings): ScenarioOptions {
-  const { part, messagesMax, options } = binding;
+  const { part, messagesMax } = binding;
   const messages = messagesMax && messagesMax * (scenario.messageLimitFactor ?? 1);
   const queue = Math.min(defaultRunLimits.queue, hasFlooded && messages ? messages / FLOODED_QUEUE_DIVISOR : Infinity);
   return {
     scenario,
     protocol: nodeFactoryOf(part).view,
     checkers: checkersNamed(checkers, binding.task),
-    firesCancelledTimers: options.seedVersion === 1,
     ceilings: { ...defaultRunLimits, messages, queue },
   };
 }

@@ -9,7 +9,6 @@ export function summarizePass({ run, again }: SeedResult): PassedRun {
     events: run.handled,
     reach: reachOf(run.trace.events),
     ...(again && { hash: run.trace.hash() }),
-    dependsOnSeedVersion: run.dependsOnSeedVersion === true,
   };
 }
 

@@ -27,7 +27,6 @@ import type { Session } from './session.ts';
 import { TestFailure } from './test-failure.ts';
 import { summarizePass } from './shared-runs.ts';
 import { shrinkFaults, shrinkRun } from './shrink-run.ts';
-import { SEARCH_SEED_VERSION } from './seed-version.ts';
 
 export type { Simulated };
 
@@ -78,10 +77,11 @@ async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Ru
   const { scenario, seeds } = simulated;
   const { options, submissionFile } = session.binding;
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
-  if (scenario.isRetired && options.seeds === null) return;
-  if (options.seedVersion === SEARCH_SEED_VERSION && !scenario.search) return;
+  if (options.onlySearches && !scenario.search) return;
+  const passedSeeds = session.isInGeneratedCase ? undefined : session.record.addScenario(scenario.name);
+  // Later scenarios are built from the runs that `onRun` receives.
+  if (passedSeeds && !onRun && !session.testRunner.selectsScenario(scenario.name)) return;
   if (session.listedScenarios) return void session.listedScenarios.push(simulated);
-  session.record.isSearching = scenario.search !== undefined && !session.isInGeneratedCase;
   const count = options.seeds ?? seeds;
   const { runIndex, lookahead } = session;
   let done = 0;
@@ -92,8 +92,8 @@ async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Ru
   const simulation = new ScenarioRunner(simulated, session, host);
   const counted = new CountedSeeds(session, scenario.name, count);
   await lookahead?.begin(simulated, (scenarios) => planSeeds(scenarios, session, runIndex));
-  const recordPass = (seed: number, { events, reach, hash, dependsOnSeedVersion }: PassedRun): void => {
-    if (dependsOnSeedVersion) session.record.versionedSeeds.add(seed);
+  const recordPass = (seed: number, { events, reach, hash }: PassedRun): void => {
+    passedSeeds?.add(seed);
     if (hash !== undefined) session.record.addHash(hash);
     session.record.addRun(events, reach);
     session.reporter.progress(++done, count);
@@ -106,7 +106,6 @@ async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Ru
       continue;
     }
     const { run, again } = (await lookahead?.take(seed)) ?? (await simulation.run(seed, isRepeated(options, index)));
-    if (run.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
     session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
     if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
     if (hasFailed(run)) {
@@ -114,7 +113,6 @@ async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Ru
       const isDiscarded = !run.error && session.triage.willBeRetried(culprits);
       const shrunk =
         !isDiscarded && session.triage.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
-      if (shrunk?.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
       session.localizer.setReproducer(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
       session.localizer.skipExplanationIfCostly(shrunk ?? run);
       const shown = await simulation.withOutput(shrunk ?? run);

@@ -72,6 +72,7 @@ const testParts: OptionalParts<TestResult> = {
 const failureParts: OptionalParts<StoredFailure> = {
   rule: v.object({ id: text, name: text, statement: v.optional(text), source: text }),
   seed: number,
+  scenario: text,
   playable: playableRun,
   cause,
   place: v.object({ kind: v.picklist(['line', 'call', 'function']), proof: text, line: v.optional(number) }),

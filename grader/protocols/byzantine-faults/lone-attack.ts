@@ -63,8 +63,6 @@ export async function runAttack(
     protocol: victimFactory(victim).view,
     checkers: [checker],
     onScriptStep,
-    // Only the faulty server can be paused. It may act on any timer, and a submitted attack may rely on that.
-    firesCancelledTimers: true,
   });
 }
 

@@ -31,19 +31,19 @@ async function realBugThat(about: string) {
 const grade = (code: string, testName: string, options: SuiteOptions) =>
   gradeCode('whole-raft', code, { wanted: (name) => name === testName, options });
 
-test('a violation that the search finds is shrunk, and its seed replays just that run', async () => {
+test('a violation that the search finds is shrunk, and its seed and scenario replay just that run', async () => {
   const code = await mutantThat('repeats its vote of the last term');
   const { failure } = await grade(code, WITH_PARTITIONS, { firstSeed: 1, seeds: null });
   expect(failure?.during).toContain('two candidates compete');
   expect(failure?.events).toBeLessThan(failure?.shrunkFrom ?? 0);
-  const replayed = await grade(code, WITH_PARTITIONS, suiteOptionsForReplay(failure?.seed));
+  const replayed = await grade(code, WITH_PARTITIONS, suiteOptionsForReplay(failure));
   expect(replayed.failure).toMatchObject({ seed: failure?.seed, trace: failure?.trace });
   expect(replayed.result.tests.find(({ name }) => name === WITH_PARTITIONS)?.runs).toBeLessThanOrEqual(1);
 });
 
 test('a stall is shrunk by removing phases', async () => {
   const code = await mutantThat('learns of commits only along with new entries');
-  const options = { firstSeed: 1, seeds: null, seedVersion: 3 } as const;
+  const options = { firstSeed: 1, seeds: null, onlySearches: true } as const;
   const whole = await grade(code, WITH_CRASHES, { ...options, withoutShrinking: true });
   const { failure } = await grade(code, WITH_CRASHES, options);
   expect(failure?.rule?.id).toBe('LIVE');
@@ -58,7 +58,7 @@ test.each([
   const wanted = (name: string) => name === (rule === 'ES' ? WITH_ELECTIONS : WITH_PARTITIONS);
   const { failure } = await gradeCode('whole-raft', code, {
     wanted,
-    options: { firstSeed: 1, seeds: rule === 'ES' ? null : 5, seedVersion: 3, untilFailure: true },
+    options: { firstSeed: 1, seeds: rule === 'ES' ? null : 5, onlySearches: true, untilFailure: true },
   });
   expect(failure?.rule?.id).toBe(rule);
   expect(failure?.during).toContain('through the same server');
@@ -66,40 +66,39 @@ test.each([
 
 test('a term that falls is reported before it does harm', async () => {
   const code = await realBugThat('while it campaigns, returns to an old leader');
-  const options = { firstSeed: 1, seeds: 5, seedVersion: 3, untilFailure: true } as const;
+  const options = { firstSeed: 1, seeds: 5, onlySearches: true, untilFailure: true } as const;
   const { failure } = await grade(code, WITH_PARTITIONS, options);
   expect(failure?.rule?.id).toBe('TERM-MONO');
 });
 
 test('a candidate whose election was lost must rejoin the others', async () => {
   const code = await realBugThat('a server with a higher term ignores');
-  const { failure } = await grade(code, WITH_ELECTIONS, { firstSeed: 1, seeds: 1, seedVersion: 3, untilFailure: true });
+  const { failure } = await grade(code, WITH_ELECTIONS, {
+    firstSeed: 1,
+    seeds: 1,
+    onlySearches: true,
+    untilFailure: true,
+  });
   expect(failure?.rule?.id).toBe('LIVE');
   expect(failure?.during).toContain('requests are lost');
 });
 
-test('a retired scenario runs in a replay, but not in a grading', async () => {
+test('a number of seeds adds no scenario to those of a grading', async () => {
   const scenariosOf = async (seeds: number | null) => {
-    const { result } = await grade(sourceOf(), WITH_CRASHES, { firstSeed: 1, seeds, tell: 'whole', onlyScripts: true });
-    return result.tests.flatMap(({ told = [] }) => told.map(({ during }) => during)).join('\n');
+    // No scenario matches, so all are listed and none runs.
+    const { result } = await grade(sourceOf(), WITH_CRASHES, { firstSeed: 1, seeds, scenario: { query: '?' } });
+    return result.tests.flatMap(({ cases = [] }) => cases.map(({ name }) => name));
   };
-  expect(await scenariosOf(1)).toContain('one bare majority of 3 servers');
-  expect(await scenariosOf(null)).not.toContain('one bare majority of 3 servers');
+  const graded = await scenariosOf(null);
+  expect(graded).not.toEqual([]);
+  expect(await scenariosOf(1)).toEqual(graded);
 });
 
-test("the search's seeds keep their runs, also in the sandbox", async () => {
-  const options = { firstSeed: 1, seeds: 5, seedVersion: 3 } as const;
-  const hasReleasedSearches = (name: string) => name !== 'gives no wrong reply when the leader changes';
-  const { result } = await gradeCode('whole-raft', sourceOf(), { options, wanted: hasReleasedSearches });
-  // Not a snapshot, so that `npm run update` can't accept a change of released runs.
-  expect(result.tests.flatMap(({ verdict, events }) => (events > 0 ? `${verdict} ${events}` : []))).toEqual([
-    'pass 2681',
-    'pass 6807',
-    'pass 4398',
-    'pass 2455',
-    'pass 3998',
-  ]);
+test("a search's seeds give the same runs in the sandbox", async () => {
+  const options = { firstSeed: 1, seeds: 5, onlySearches: true } as const;
   const wanted = (name: string) => name === WITH_CRASHES;
+  const { result } = await gradeCode('whole-raft', sourceOf(), { options, wanted });
+  expect(result.tests.find(({ name }) => wanted(name))).toMatchObject({ verdict: 'pass', runs: 15 });
   const isolated = await gradeCode('whole-raft', sourceOf(), { options, wanted, ...(sandbox && { host: sandbox }) });
   expect(isolated.result.tests.find(({ name }) => wanted(name))).toEqual(result.tests.find(({ name }) => wanted(name)));
 });

@@ -54,7 +54,6 @@ export const wholeRaftView = defineView<WholeRaftTypes, KvRequest, KvOutcome>({
   ] satisfies KvOperation[]),
   isSuccess: ({ type }) => type === 'ok',
   serversMayIgnoreRequests: true,
-  cancelsOverdueTimers: true,
   explainLack,
   liveness: raftView.liveness,
   convergence,

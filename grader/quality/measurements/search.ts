@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { readAllMutants } from '../../authoring/mutant-files.ts';
 import { applyMutant } from '../../authoring/mutant.ts';
-import { SEARCH_SEED_VERSION } from '../../harness/suite/seed-version.ts';
 import type { TaskResult } from '../../results/model.ts';
 import type { Variant } from '../../testing/harness/variants.ts';
 import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
@@ -26,7 +25,7 @@ export async function measureSearch({ root, task }: MeasurementContext): Promise
       code: mutated.code,
     });
   }
-  const options = { firstSeed: FIRST_SEED, seedVersion: SEARCH_SEED_VERSION, untilFailure: true } as const;
+  const options = { firstSeed: FIRST_SEED, onlySearches: true, untilFailure: true } as const;
   const events = (variants.length > 0 ? await gradeVariants(root, variants, options) : []).map(eventsUntilFailure);
   return {
     counts: { bugs: variants.length, found: events.filter((count) => count !== undefined).length },

@@ -95,7 +95,6 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
       shortensLongRun: failure !== undefined,
       ...(run === failed && { mark }),
     }),
-    ...correctedSeedLines(run, options),
   ]);
   if (!failure) return [...titleLines(test, options), ...runs];
   // Omit the fields that the transcript already shows.
@@ -115,12 +114,6 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
         )
       : []),
   ];
-}
-
-function correctedSeedLines({ correctedSeed }: RunTranscript, options: ReportOptions): readonly string[] {
-  if (correctedSeed === undefined) return [];
-  const note = `As in earlier releases, this seed may fire a cancelled timer after a pause. Grading never does. For the graded run, use --seed ${correctedSeed}.`;
-  return ['', ...indented(note, options)];
 }
 
 /** Formats the path of the requested event, or else the failure's excerpt. */

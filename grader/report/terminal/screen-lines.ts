@@ -226,7 +226,7 @@ function replayCommands({ rerunArguments, results, featuredRun }: TaskView, show
   if (!run) return [];
   const command = `npx grade replay ${rerunArguments}${run.seed === null ? '' : ` --seed ${run.seed}`}`;
   // Without --test, a replay leaves out the unit tests, and includes the later steps.
-  const needsTest = run.isUnitTest || results.some(({ status }) => status === 'still to do');
+  const needsTest = run.isUnitTest || run.needsScenario || results.some(({ status }) => status === 'still to do');
   if (run === shown) return [needsTest ? run.replay : command];
   const isOnlyRun = results.every((other) => other === run || (other.replay === '' && other.sameAs === null));
   return [isOnlyRun && !needsTest ? command : run.replay];

@@ -1,4 +1,5 @@
 import { playableTasks } from '../../protocols/index.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
@@ -8,6 +9,7 @@ import { lineToOpen, placeOf } from '../../results/place.ts';
 import { stubRemarkOf } from './stub-remark.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import { lessonAddress } from './lesson-address.ts';
+import { replayCommandFor } from './replay-command.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 import { firstOpenStep, testsSoFar } from '../../results/current-step.ts';
@@ -60,15 +62,14 @@ export function investigationsOf(result: TaskResult): Investigations {
   const { task } = result;
   const failed = unresolvedTests(result).filter((test) => !isNotWritten(test));
   if (failed.length === 0) return {};
-  const seed = failed.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
+  const seeded = [counterexampleOf(result) ?? [], failed].flat().find(({ failure }) => failure?.seed !== undefined);
   const hint = { command: `npx grade hint ${shortId(task)}`, does: 'a hint, one step at a time' };
-  const replay = { command: `npx grade replay ${rerunArgumentsOf(result)} --seed ${seed}`, does: 'the same run again' };
   const play = { command: `npx grade play ${shortId(task)} --failure`, does: 'steer this run yourself' };
   const canPlay =
     playableTasks().includes(task) &&
     failed.some((test) => isClusterRun(test) || (test.suite !== 'unit' && !test.failure?.rows));
   const debug = { command: `npx grade debug ${shortId(task)}`, does: 'debug the step that fails' };
-  const replays = seed === undefined ? {} : { replay };
+  const replays = seeded ? { replay: { command: replayCommandFor(result, seeded), does: 'the same run again' } } : {};
   // The other commands use the learner's file and last result.
   return result.reference ? replays : { hint, ...replays, ...(canPlay && { play }), debug };
 }

@@ -123,6 +123,8 @@ export interface TestView {
   readonly replay: string;
   readonly seed: number | null;
   readonly isUnitTest: boolean;
+  /** Whether the seed alone may replay another run. */
+  readonly needsScenario: boolean;
   /** The earlier test that shows the same failure in full. */
   readonly sameAs: { readonly name: string; readonly anchor: string } | null;
 }
@@ -325,6 +327,7 @@ function testView(test: TestResult, anchor: string): TestView {
     replay: '',
     seed: test.failure?.seed ?? null,
     isUnitTest: test.suite === 'unit',
+    needsScenario: test.failure?.scenario !== undefined,
     sameAs: null,
   };
 }

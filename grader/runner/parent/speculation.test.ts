@@ -95,7 +95,7 @@ test('a test that the primary process has begun is not run again', () => {
 });
 
 const run = { index: 7, scenarioName: 'a partition', seed: 3 };
-const passed = { events: 5, reach: {}, dependsOnSeedVersion: false };
+const passed = { events: 5, reach: {} };
 const claimRun = (isEarly: boolean): ChildLine => ({ kind: 'claim-run', suite: 'unit', test: 'long', run, isEarly });
 
 test.each<[string, (other: FakeProcess) => void, ClaimReply]>([

@@ -6,7 +6,6 @@ import type { Steps } from './steered-cluster.ts';
 /*
  * A leader loses its unfinished requests to a successor, and then leads again at once. Whatever it remembers from its
  * first round is then wrong: its log is shorter, it hasn't heard of the last decision, and its peers are behind.
- * Released seeds depend on the order of the draws.
  */
 
 /** The lost requests reach further into the log than the successor's work and the first of the new work. */

@@ -1,6 +1,5 @@
 /*
  * The search's probabilities and ranges. Its weighted lists of phases and endings are in `phase-search.ts`.
- * Released seeds depend on every value, and on the order of each list.
  */
 
 /** The probability of each event. */

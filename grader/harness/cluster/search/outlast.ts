@@ -11,7 +11,7 @@ import type { Steps } from './steered-cluster.ts';
  * (a term, ballot, view or height) then never meets the new round with it.
  *
  * A run holds one kind of event at one server, ends one or two rounds, and releases the events at a moment when they
- * can do harm. Released seeds depend on the order of the draws.
+ * can do harm.
  */
 
 export function* outlastRounds(run: ObservedRun, target: RoundTarget, held: Held): Steps {

@@ -21,8 +21,7 @@ import { lostElection, sharedDisk, sharedVoter } from './overlap.ts';
  * phase mostly test the one server that two majorities share (`overlap.ts`).
  *
  * A search is an ordinary scenario, so its failures can be shrunk, replayed and played. Runs don't learn from each
- * other, so a seed is enough to replay one. Changing a probability (`odds.ts`) or the order of the draws changes what
- * released seeds replay, which `protocols/whole-raft/search.slow.test.ts` detects.
+ * other, so a seed is enough to replay one.
  */
 
 /** Returns `stuck` if a majority should have committed an entry and has not. */

@@ -35,8 +35,5 @@ export interface SearchTarget {
 /**
  * A scenario's `search`, as in `whole-raft`'s `hidden/search.ts`. It sets its own delays, and never fires a timer
  * early.
- *
- * Put searches at the end of their test, and begin with the one that has the most seeds. If a search makes a released
- * scenario unnecessary, set that scenario's `isRetired`.
  */
 export type Search = (run: ObservedRun) => SearchTarget;

@@ -7,7 +7,6 @@ import type { Table } from '../table.ts';
 import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
 import { drawIdleConfiguration } from './idle-runs.ts';
 import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
-import { decodeSeed } from '../seed-version.ts';
 import { drawOutlastingRun } from './outlasting-runs.ts';
 import { drawSearch } from './search-runs.ts';
 import { drawSizedRun, type SizeTable } from './sizes.ts';
@@ -90,12 +89,10 @@ export function defineFuzz(session: Session) {
         if (options.tell === 'whole') await generated.rerun();
       }
     };
-    for (const encoded of fuzzSeeds?.() ?? [options.firstSeed]) {
-      const { seed, version } = decodeSeed(encoded);
+    for (const seed of fuzzSeeds?.() ?? [options.firstSeed]) {
       const discardedBefore = session.record.discardedRuns.length;
-      const isSaved = options.search?.savedSeeds.includes(encoded);
-      await (isSaved ? session.caseRunner.withSeedVersion(version, () => checkSeed(seed)) : checkSeed(seed));
-      if (session.record.discardedRuns.length > discardedBefore) session.binding.onDiscardedSeed?.(encoded);
+      await checkSeed(seed);
+      if (session.record.discardedRuns.length > discardedBefore) session.binding.onDiscardedSeed?.(seed);
     }
   };
 }

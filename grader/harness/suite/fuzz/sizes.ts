@@ -11,8 +11,6 @@ export type Size<A extends Axes = Axes> = { readonly [Name in keyof A]: A[Name][
 /**
  * The sizes at which a protocol must work. Most bugs need only one or two particular values, so a grading covers each
  * pair of values (Kuhn, Wallace & Gallo, IEEE TSE 2004), and fuzzing draws from all combinations.
- *
- * Changing a released table changes the runs of its seeds. Add a second table instead.
  */
 export interface SizeTable<A extends Axes = Axes> {
   readonly axes: A;

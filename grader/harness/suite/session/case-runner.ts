@@ -3,7 +3,6 @@ import type { PaceChooser } from '../pace.ts';
 import { catchFailure, type TestFailure } from '../test-failure.ts';
 import { runAndLocateMalformedOutput } from './malformed-output.ts';
 import type { SessionState } from './session-state.ts';
-import type { SeedVersion } from '../seed-version.ts';
 
 /** Runs the body of a test or of a generated case, and repeats it if it may have failed because of the pace or a malformed output. */
 export class CaseRunner {
@@ -34,11 +33,6 @@ export class CaseRunner {
       return thrown && { thrown, failure: thrown.failure, runs: state.record.runs };
     });
     if (failed) throw failed.thrown;
-  }
-
-  withSeedVersion(seedVersion: SeedVersion, body: () => Promise<void>): Promise<void> {
-    const { binding } = this.#state;
-    return this.#state.withOverrides({ binding: { ...binding, options: { ...binding.options, seedVersion } } }, body);
   }
 
   /** Runs a generated case, whose simulations use only its own seed. */

@@ -1,7 +1,6 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { digestOf } from '../../trace/trace.ts';
 import type { DeclaredCase, Measurement, Reach, SuiteFault } from '../outcome.ts';
-import { SEARCH_SEED_VERSION, type SeedVersion } from '../seed-version.ts';
 
 export type Measurer = (submission: CodeHost, reference: CodeHost | undefined) => Promise<readonly Measurement[]>;
 
@@ -12,10 +11,8 @@ export class TestRecord {
   /** Coverage counters. */
   readonly reach: Record<string, number> = {};
   hash = '';
-  /** Seeds whose runs depend on the seed version. Copies share this set, which grows throughout a fuzz search. */
-  readonly versionedSeeds = new Set<number>();
-  /** Whether the current scenario is one of the test's searches by phases. */
-  isSearching = false;
+  /** The scenarios so far, without those of generated cases. */
+  readonly scenarios: { readonly name: string; readonly passedSeeds: ReadonlySet<number> }[] = [];
   /** Runs that don't count, because the reference fails them too. */
   readonly discardedRuns: SuiteFault[] = [];
   /** Mistakes in how the test is written. They don't affect the verdict. */
@@ -39,15 +36,17 @@ export class TestRecord {
     this.hash = digestOf(this.hash + hash);
   }
 
-  /** Returns the version with which a seed of the current scenario replays. */
-  versionOf(seed: number): SeedVersion {
-    if (this.isSearching) return SEARCH_SEED_VERSION;
-    return this.versionedSeeds.has(seed) ? 2 : 1;
+  /** Adds a scenario, and returns the set that collects its passing seeds. */
+  addScenario(name: string): Set<number> {
+    const passedSeeds = new Set<number>();
+    this.scenarios.push({ name, passedSeeds });
+    return passedSeeds;
   }
 
   copy(): TestRecord {
     return Object.assign(new TestRecord(), this, {
       reach: { ...this.reach },
+      scenarios: [...this.scenarios],
       discardedRuns: [...this.discardedRuns],
       suiteProblems: [...this.suiteProblems],
       cases: [...this.cases],

@@ -4,8 +4,8 @@ import { condenseTrace } from '../../transcript/condense-trace.ts';
 import { transcriptOf } from '../../transcript/transcript.ts';
 import type { Failure, Measurement, RunTranscript, TestVerdict } from '../outcome.ts';
 import { endingOf } from '../run-ending.ts';
+import { scenarioQueryFor } from '../scenario-query.ts';
 import type { SessionState } from './session-state.ts';
-import { encodeSeed } from '../seed-version.ts';
 
 interface TestOutcome {
   readonly verdict: TestVerdict;
@@ -36,16 +36,13 @@ export class TestReporter {
    * run.
    */
   transcript(run: Run, { during, seed }: Pick<RunTranscript, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
-    const { binding, record } = this.#state;
-    const { tell, traces, seedVersion } = binding.options;
+    const { tell, traces } = this.#state.binding.options;
     if (tell !== kind || this.#state.isRerun) return;
     const { trace } = run;
     const ending = endingOf(run);
-    const isOutdated = seed !== undefined && seedVersion === 1 && record.versionedSeeds.has(seed);
     this.#emitTranscript({
       during,
       ...(seed !== undefined && { seed }),
-      ...(isOutdated && { correctedSeed: encodeSeed(seed, 2) }),
       events: trace.events.length,
       hash: trace.hash(),
       lines: [],
@@ -62,15 +59,12 @@ export class TestReporter {
   }
 
   #emitTranscript(run: RunTranscript): void {
-    this.#state.binding.emit({ kind: 'told', test: this.#state.testName, run: this.#withEncodedSeed(run) });
+    this.#state.binding.emit({ kind: 'told', test: this.#state.testName, run });
   }
 
-  #withEncodedSeed<T extends { readonly seed?: number }>(reported: T): T {
-    const { seed } = reported;
-    if (seed === undefined) return reported;
-    const { binding, record } = this.#state;
-    const version = binding.options.seedVersion ?? record.versionOf(seed);
-    return { ...reported, seed: encodeSeed(seed, version) };
+  #withScenario(failure: Failure): Failure {
+    const scenario = scenarioQueryFor(failure, this.#state.record);
+    return scenario === undefined ? failure : { ...failure, scenario };
   }
 
   /** Emits the verdict ahead of `end`. Call it before running the submission again, because that may hang or crash. */
@@ -79,7 +73,7 @@ export class TestReporter {
       kind: 'ended',
       test: this.#state.testName,
       verdict,
-      ...(failure && { failure: this.#withEncodedSeed(failure) }),
+      ...(failure && { failure: this.#withScenario(failure) }),
     });
   }
 
@@ -92,13 +86,13 @@ export class TestReporter {
       kind: 'end',
       test: testName,
       verdict,
-      ...(failure && { failure: this.#withEncodedSeed(failure) }),
+      ...(failure && { failure: this.#withScenario(failure) }),
       ...(output && { output }),
       reach,
       runs,
       events,
       ...(hash !== '' && { hash }),
-      ...(discardedRuns.length > 0 && { suiteFaults: discardedRuns.map((run) => this.#withEncodedSeed(run)) }),
+      ...(discardedRuns.length > 0 && { suiteFaults: discardedRuns }),
       ...(suiteProblems.length > 0 && { suiteProblems }),
       ...(cases.length > 0 && { cases }),
       ...(measurements.length > 0 && { measurements }),

@@ -7,6 +7,7 @@ import { installHangReporter } from '../hang-report.ts';
 import { Lookahead, type Simulated } from '../lookahead.ts';
 import type { EndLine, Measurement } from '../outcome.ts';
 import { planSeeds } from '../plan-seeds.ts';
+import { matchesScenario } from '../scenario-query.ts';
 import { runBackwards } from '../shared-runs.ts';
 import { TestFailure } from '../test-failure.ts';
 import type { CaseRunner } from './case-runner.ts';
@@ -44,6 +45,15 @@ export class TestRunner {
       },
       () => this.#warmUp(body),
     );
+  }
+
+  /** Whether the current test runs this scenario. With `--scenario`, also declares it, so that a typo can be reported. */
+  selectsScenario(name: string): boolean {
+    const { binding, record, testName } = this.#state;
+    const { query, test = testName } = binding.options.scenario ?? {};
+    if (query === undefined || test !== testName) return true;
+    record.cases.push({ kind: 'scenario', name });
+    return matchesScenario(query, name);
   }
 
   /** Shares the test's runs, and then returns whether this process should also take the test as a whole. */

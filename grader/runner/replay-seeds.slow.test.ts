@@ -34,7 +34,7 @@ book.write(
 beforeEach(() => rmSync(join(book.root, '.grade'), { recursive: true, force: true }));
 
 /** Writes a solution that restarts a timer on each commit, and throws if an overdue one then fires, or if it doesn't. */
-function writeSolution(throwsIf: 'fired' | 'dropped' | 'committed'): void {
+function writeSolution(throwsIf: 'fired' | 'dropped'): void {
   const reference = readFileSync(join(import.meta.dirname, '../../solutions', task, 'apply-channel.ts'), 'utf8');
   book.write(
     `tasks/${task}/apply-channel.ts`,
@@ -43,7 +43,6 @@ function writeSolution(throwsIf: 'fired' | 'dropped' | 'committed'): void {
        if (event === '${throwsIf}') throw new Error('Observed: ' + event);
      }
      export function onCommitAdvanced(state, ctx) {
-       observe('committed');
        const { own } = state;
        if (own.overdueAt && ctx.now() > own.overdueAt) observe('dropped');
        if (own.setAt && ctx.now() > own.setAt + 100) own.overdueAt = ctx.now();
@@ -63,49 +62,46 @@ async function failureOf(...args: string[]) {
   return (JSON.parse(out) as RunResult).tasks[0]?.tests[0]?.failure;
 }
 
-test('a cancelled timer never fires in a new run, but a stored seed replays it and says so', async () => {
+test('a cancelled timer fires in no grading, replay or fuzzing', async () => {
   writeSolution('fired');
   expect((await grade('7')).code).toBe(0);
-  expect((await grade('replay', '7')).code).toBe(0);
-  expect((await grade('fuzz', '7', '--seed', '1', '--seeds', '1', '--jobs', '1')).code).toBe(0);
-
-  const { out } = await grade('replay', '7', '--seed', '1');
-  expect(out).toContain('Observed: fired');
-  expect(out).toMatch(/--seed\s+10000000001/);
-  expect((await grade('replay', '7', '--seed', '10000000001')).out).toContain('With seed 10000000001, nothing fails');
-
+  expect((await grade('replay', '7', '--seed', '1')).code).toBe(0);
   book.write('.grade/fuzz.json', JSON.stringify({ version: 1, tasks: { [task]: [1] } }));
-  const fuzzed = await grade('fuzz', '7', '--seeds', '1', '--jobs', '1');
-  expect(fuzzed.out).toContain('seed 1 fails again');
-  expect(fuzzed.out).toContain('replay task-07 --fuzz --seed 1 ');
+  expect((await grade('fuzz', '7', '--seeds', '1', '--jobs', '1')).out).not.toContain('fails again');
 });
 
-test('a failure that only the corrected simulator produces replays from its reported seed', async () => {
+test('every command repeats a failure from its short seed, or from a long form of it', async () => {
   writeSolution('dropped');
   const { seed, schedule } = (await failureOf('7')) ?? {};
-  expect(seed).toBe(10_000_000_001);
+  expect(seed).toBe(1);
   for (const args of [
     ['replay', '7'],
-    ['replay', '7', '--seed', String(seed)],
-    ['7', '--seed', String(seed), '--seeds', '1'],
+    ['replay', '7', '--seed', '1'],
+    ['replay', '7', '--seed', '20000000001'],
+    ['7', '--seed', '10000000001', '--seeds', '1'],
   ])
     expect(await failureOf(...args)).toMatchObject({ seed, schedule });
-  expect((await grade('replay', '7', '--seed', '1')).code).toBe(0);
 });
 
-test('fuzzing saves and retries a seed with its version', async () => {
+test('fuzzing retries a stored long seed, and reports its short form', async () => {
   writeSolution('dropped');
-  expect((await grade('fuzz', '7', '--seed', '1', '--seeds', '1', '--jobs', '1')).out).toContain(
-    '--fuzz --seed 10000000001',
-  );
+  book.write('.grade/fuzz.json', JSON.stringify({ version: 1, tasks: { [task]: [10_000_000_001] } }));
+  const { out } = await grade('fuzz', '7', '--seeds', '1', '--jobs', '1');
+  expect(out).toContain('seed 1 fails again');
+  expect(out).toContain('replay task-07 --fuzz --seed 1 ');
   expect((await grade('replay', '7', '--fuzz')).out).toContain('Observed: dropped');
-  expect((await grade('fuzz', '7', '--seeds', '1', '--jobs', '1')).out).toContain('seed 10000000001 fails again');
 });
 
-test('a run that is the same in both versions has a plain seed', async () => {
-  writeSolution('committed');
-  // With this seed, the first commit precedes the first pause.
-  expect(await failureOf('7', '--seed', '2')).toMatchObject({ seed: 2 });
+test('one seed gives one trace, and another seed another', async () => {
+  const runsOf = async (seed: string) => {
+    const { out } = await grade('replay', '7', '--reference', '--whole', '--json', '--seed', seed);
+    return (JSON.parse(out) as RunResult).tasks.flatMap(({ tests }) => tests.flatMap(({ told = [] }) => told));
+  };
+  const runs = await runsOf('7');
+  expect(runs[0]?.lines).toContainEqual(expect.stringMatching(/^ +#1 +\d+ ms {2}\S/));
+  expect(runs[0]).not.toHaveProperty('entries');
+  expect(await runsOf('7')).toEqual(runs);
+  expect((await runsOf('8'))[0]?.hash).not.toBe(runs[0]?.hash);
 });
 
 test.each(['4294967296', '9999999999', '14294967296', '10000000001.5'])('rejects the seed %s', async (seed) => {
