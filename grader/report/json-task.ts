@@ -39,7 +39,7 @@ function jsonFailure(failure: Failure): object {
   return {
     summary: failure.summary,
     rule: rule && pick(rule, 'id', 'name', 'source'),
-    ...pick(failure, 'during', 'seed', 'got', 'expected'),
+    ...pick(failure, 'during', 'seed', 'scenario', 'got', 'expected'),
     place: place && pick(place, 'kind', 'proof', 'function', 'line'),
     path: path && {
       slip: path.slip && pick(path.slip, 'kind', 'line'),

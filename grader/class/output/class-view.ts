@@ -102,8 +102,8 @@ interface TaskView {
     readonly count: string;
     readonly percent: number;
   }[];
-  /** The functions that caused failures, most common first. */
   readonly causesHeading: string;
+  /** The functions that caused failures, most common first. */
   readonly causes: readonly { readonly name: string; readonly count: string; readonly students: readonly Link[] }[];
 }
 

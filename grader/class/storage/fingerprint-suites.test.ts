@@ -9,7 +9,7 @@ import { fingerprintSuites } from './fingerprint.ts';
 const ALL = ['task-first', 'task-second'];
 const SUITE = 'tasks/task-first/hidden/unit.test.ts';
 const GRADER_FOLDERS =
-  'api diagnosis harness isolate legacy protocols results runner support workbook report/diagram report/views';
+  'api diagnosis harness isolate protocols results runner support workbook report/diagram report/views';
 const tasks = ALL.map((id) => fakeTask(id));
 let root: string;
 

@@ -59,6 +59,15 @@ test.each([
   expect([failure?.place, failure?.path?.slip]).toEqual(isKept ? [place, path.slip] : [undefined, undefined]);
 });
 
+test.each([
+  [7, { seed: 7 }],
+  [10_000_000_007, { seed: 7 }],
+  [20_000_000_007, { seed: 7, scenario: 'a search' }],
+])('the seed %i becomes %j', (seed, expected) => {
+  const failure = { summary: '', during: 'a search; 3 servers' };
+  expect(loadResult(stored({ failure: { ...failure, seed } }))?.tests[0]?.failure).toEqual({ ...failure, ...expected });
+});
+
 test("a result in today's shape is unchanged", () => {
   const results = everyOutcome.tasks.map((result) => ({ ...result, task: 'copy' }));
   expect(results.map(loadResult)).toEqual(results);

@@ -66,6 +66,7 @@ const testParts: OptionalParts<TestResult> = {
   title: text,
   step: number,
   output: texts,
+  suiteFaults: v.array(v.object({ seed: number })),
   diagram: v.object({ nodes: records, eras: texts, moments, arrows: records, partitions: records }),
 };
 

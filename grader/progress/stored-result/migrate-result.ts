@@ -2,6 +2,7 @@ import { isSlipKind } from '../../harness/localize/slips/slip.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import type { Diagnosis, TaskResult, TestResult } from '../../results/model.ts';
 
+import { shortSeed } from '../../support/seed.ts';
 import { REWORDED_TESTS } from '../../workbook/reworded-tests.ts';
 import { getOwn } from '../task-records.ts';
 import { migrateDiagram } from './migrate-diagram.ts';
@@ -18,6 +19,9 @@ interface StoredDiagnosis extends Diagnosis {
   /** The test that shows this mistake, if the counterexample doesn't. */
   readonly foundIn?: string;
 }
+
+/** A long seed from here on also selected the searches among its test's scenarios. */
+const SEARCH_SEED_MIN = 20_000_000_000;
 
 /** Converts a valid result of any release to today's shape. A result that has this shape stays equal. */
 export function migrateResult(stored: TaskResult): TaskResult {
@@ -59,12 +63,20 @@ function withFittingDiagnoses(result: TaskResult): TaskResult {
 }
 
 function migrateTest(test: TestResult): TestResult {
-  const { failure, diagram } = test;
+  const { failure, diagram, suiteFaults } = test;
   return {
     ...test,
-    ...(failure && { failure: withoutUntriedSlip(withoutFrame(failure)) }),
+    ...(failure && { failure: withShortSeed(withoutUntriedSlip(withoutFrame(failure))) }),
+    ...(suiteFaults && { suiteFaults: suiteFaults.map((fault) => ({ ...fault, seed: shortSeed(fault.seed) })) }),
     ...(diagram && { diagram: migrateDiagram(diagram) }),
   };
+}
+
+function withShortSeed(failure: Failure): Failure {
+  const { seed, during } = failure;
+  if (seed === undefined) return failure;
+  const scenario = seed >= SEARCH_SEED_MIN ? during?.split('; ')[0] : undefined;
+  return { ...failure, seed: shortSeed(seed), ...(scenario !== undefined && { scenario }) };
 }
 
 /** Keeps the line at which the code stopped. A frame's other marks were only suspects. */
