@@ -75,10 +75,11 @@ test('shows a repeated failure once, with its replay command', () => {
           The same as in “one” above.
 
       Next: open tasks/task-03-commitment/commitment.ts:12:3.
-        npx grade hint task-03                a hint, one step at a time
-        npx grade replay task-03 --seed 7341  the same run again
-        npx grade play task-03 --failure      steer this run yourself
-        npx grade debug task-03               debug the step that fails"
+        npx grade hint task-03            a hint, one step at a time
+        npx grade replay task-03 --seed 7341 --test "one"
+                                          the same run again
+        npx grade play task-03 --failure  steer this run yourself
+        npx grade debug task-03           debug the step that fails"
   `);
 });
 

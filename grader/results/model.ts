@@ -297,12 +297,12 @@ export interface Diagnosis {
   readonly mistake: string;
   /** A one-line description of the mistake. */
   readonly title: string;
-  /** The evidence for the mistake, strongest first. At least one signal is not of kind `code`. */
+  /** The evidence for the mistake, strongest first. */
   readonly signs: readonly MatchedSignal[];
 }
 
 export interface MatchedSignal {
-  /** The source of the evidence: a failing test or row, a violated rule, the trace or the syntax tree. */
+  /** The source of the evidence: a failing test or row, a violated rule, the trace, or a slip in the code. */
   readonly kind: 'test' | 'rule' | 'trace' | 'code';
   /** A short description for the learner. */
   readonly says: string;

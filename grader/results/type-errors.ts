@@ -1,5 +1,5 @@
-// The result format stores type errors in `typeSlips`, and gives lint warnings the kind `'slip'`. These names are
-// released and can't change. Elsewhere, "slip" has another meaning (`harness/localize/slips`).
+// A stored result has its type errors in `typeSlips`, and gives lint warnings the kind `'slip'`.
+// Elsewhere, "slip" has another meaning (`harness/localize/slips`).
 import type { TaskResult, TypeDiagnostic } from './model.ts';
 
 /** The kind of a diagnostic about code that doesn't do what it appears to. */

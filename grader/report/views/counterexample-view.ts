@@ -208,7 +208,7 @@ function withoutUnusedFields({ text, fields }: ExampleLine, { path, summary, got
   if (!path || !fields || text.length <= STATE_LENGTH_MAX) return text;
   const mentioned = [summary, got, expected, during].join(' ').split(/\W+/);
   const names = new Set([...path.usedFields, ...GUARD_FIELDS, ...mentioned]);
-  // The released format stores each field as text, which starts with its name.
+  // A result stores each field as text, which starts with its name.
   const kept = fields.filter((field) => names.has(field.split(' ')[0] ?? ''));
   return kept.length === fields.length || kept.length === 0
     ? text

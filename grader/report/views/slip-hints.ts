@@ -20,7 +20,7 @@ export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
     return [
       {
         title: nameOfSlip(slip),
-        signs: [{ kind: 'trace', says: 'the failure vanishes when this is corrected', line: slip.line }],
+        signs: [{ kind: 'code', says: 'the failure vanishes when this is corrected', line: slip.line }],
       },
     ];
   return causingTypeErrorOf(result) ? [] : (result.diagnoses ?? []);
