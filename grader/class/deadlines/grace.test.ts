@@ -22,6 +22,7 @@ const settings: ClassSettings = {
   shard: { index: 1, of: 2 },
   submissions: [],
   refused: [],
+  entrantPrints: [],
   deadline,
 };
 

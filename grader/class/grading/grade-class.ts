@@ -236,7 +236,7 @@ async function openSubmission(
 
   const settleWith = (
     fingerprints: ReadonlyMap<string, string>,
-    gradedBy: GraderVersion | undefined,
+    gradedBy: GraderVersion,
     onMissing?: (task: Task, print: string) => void,
   ): StoredSubmission | null => {
     const fingerprintsOf = (task: Task): Pick<StoredTask, 'suites' | 'print'> => {
@@ -255,7 +255,7 @@ async function openSubmission(
       return points === undefined ? undefined : { print, points };
     };
     const settled = settleSubmission(entrant, submission, chosen, { pointsOf, resultOf });
-    return settled && { ...(gradedBy && { gradedBy }), ...settled };
+    return settled && { gradedBy, ...settled };
   };
   const settleWithoutTests = (): StoredSubmission => ({
     gradedBy: currentGrader,

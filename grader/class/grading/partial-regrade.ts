@@ -11,9 +11,8 @@ import { readStored } from '../storage/stored.ts';
 
 /* Confines a run with `--only` to the selected submissions. */
 
-/** Whether `out` has results of unselected submissions. False if an older grader stored no fingerprints there. */
+/** Whether `out` has results of unselected submissions. */
 export async function hasOtherResults(out: string, only: readonly string[], earlier: ClassSettings): Promise<boolean> {
-  if (!earlier.entrantPrints) return false;
   for (const id of earlier.submissions) if (!only.includes(id) && (await readStored(out, id))) return true;
   return false;
 }
@@ -72,7 +71,7 @@ export function findOthersDisplaced(
 /** Returns, by submission, a text that changes whenever a setting behind its mark does. */
 function markInputsOf({
   submissions,
-  entrantPrints = [],
+  entrantPrints,
   members = [],
   roster,
 }: ClassSettings): ReadonlyMap<string, string> {
@@ -93,9 +92,9 @@ export function withEarlierFingerprints(
   settings: ClassSettings,
   earlier: ClassSettings,
 ): ClassSettings {
-  const fingerprints = new Map(earlier.submissions.map((id, i) => [id, earlier.entrantPrints?.[i]]));
+  const fingerprints = new Map(earlier.submissions.map((id, i) => [id, earlier.entrantPrints[i]]));
   const entrantPrints = settings.submissions.map(
-    (id, i) => (only.includes(id) ? undefined : fingerprints.get(id)) ?? settings.entrantPrints?.[i] ?? '',
+    (id, i) => (only.includes(id) ? undefined : fingerprints.get(id)) ?? settings.entrantPrints[i] ?? '',
   );
   return { ...settings, entrantPrints };
 }

@@ -12,6 +12,9 @@ import type { TimedSubmission } from './read-with-history.ts';
 import { withSources } from './with-sources.ts';
 import type { ComparedVersion, StoredSubmission, StoredTask } from '../storage/stored.ts';
 
+/** The caller knows which grader the results come from. */
+type SettledSubmission = Omit<StoredSubmission, 'gradedBy'>;
+
 /** Looks up the outcome of a task with submitted code. Returns undefined, and schedules it, if it isn't graded yet. */
 export interface Outcomes {
   readonly pointsOf: (task: Task) => Pick<ComparedVersion, 'print' | 'points'> | undefined;
@@ -27,7 +30,7 @@ export function settleSubmission(
   submission: TimedSubmission,
   assigned: readonly string[],
   outcomes: Outcomes,
-): StoredSubmission | null {
+): SettledSubmission | null {
   const choices = new Map<string, Choice>();
   const compared: ComparedVersion[] = [];
   const tasks: StoredTask[] = [];
@@ -79,7 +82,7 @@ export function settleUntested(
   submission: TimedSubmission,
   assigned: readonly string[],
   hold: Hold,
-): StoredSubmission {
+): SettledSubmission {
   return { ...metadataOf(entrant, submission, [], [], assigned), holds: [hold], problem: hold.why, tasks: [] };
 }
 
@@ -100,7 +103,7 @@ function metadataOf(
   choices: readonly Choice[],
   tasks: readonly StoredTask[],
   assigned: readonly string[],
-): Omit<StoredSubmission, 'tasks'> {
+): Omit<SettledSubmission, 'tasks'> {
   const { senders: _senders, attempts: _attempts, lateWork: _lateWork, ...rest } = entrant;
   const { notes: entrantNotes = [], holds: entrantHolds = [], tooLate, ...identity } = rest;
   const { attempts, recalled, lateTasks, hasSharedTime, taskFiles } = submission;

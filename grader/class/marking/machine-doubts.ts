@@ -6,14 +6,13 @@ import { shortId } from '../../workbook/task-id.ts';
 import { holds, type Hold } from './holds.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 
-/** The oldest version that a stored result can come from. */
+/** This version lacks many features that submissions use. */
 const OLDEST_NODE = 20;
 const MISSING_FEATURE = /is not (?:a function|defined)|Invalid regular expression/;
 
 /** Returns a hold for each task that may have lost points only because of the machine that graded it. */
 export function findMachineDoubts({ tasks, gradedBy }: StoredSubmission): readonly Hold[] {
-  const node = gradedBy?.node ?? OLDEST_NODE;
-  return tasks.flatMap(({ result }) => (result.points < result.maxPoints && doubtAbout(result, node)) || []);
+  return tasks.flatMap(({ result }) => (result.points < result.maxPoints && doubtAbout(result, gradedBy.node)) || []);
 }
 
 function doubtAbout({ task, remark, problem, tests }: TaskResult, node: number): Hold | undefined {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { loadManualMarks } from '../storage/load-manual-marks.ts';
 import { listOverrides } from '../storage/merge-base.ts';
 import type { ManualMark } from '../storage/settings.ts';
-import { readAllStored } from '../storage/stored.ts';
+import { readAllStored, writeStored } from '../storage/stored.ts';
 import { runClass, tasks } from '../testing/run-class.ts';
-import { createTotalComparer, inferTaskPoints, taskPointsOf } from './mark-totals.ts';
+import { createTotalComparer, taskPointsOf } from './mark-totals.ts';
 
 const [ONE, TWO] = ['task-01-one', 'task-02-two'];
 const { [ONE]: WORTH = 0 } = taskPointsOf(tasks);
@@ -65,11 +66,14 @@ test('without --tasks, the total has the attempted tasks, of which a shard may s
 
 test('a mark stored without its total gets that of the results, is listed for checking, and stays the same override', async () => {
   const stored = await runClass(files, { manualMarks: [markOf(8)] });
-  const results = (await readAllStored(stored.out, ['ada'])).map((one) => ({
-    ...one,
-    tasks: one.tasks.map((task) => ({ ...task, result: { ...task.result, maxPoints: 16 } })),
-  }));
-  expect(inferTaskPoints(stored.settings, results, tasks)).toEqual({ [ONE]: 16 });
+  for (const one of await readAllStored(stored.out, ['ada']))
+    await writeStored('/book', stored.out, {
+      ...one,
+      tasks: one.tasks.map((task) => ({ ...task, result: { ...task.result, maxPoints: 16 } })),
+    });
+  expect(await loadManualMarks(stored.out, stored.settings, tasks)).toEqual([
+    markOf(8, { taskPoints: { [ONE]: 16 }, isTotalInferred: true }),
+  ]);
 
   const manualMarks = [markOf(8, { taskPoints: { [ONE]: WORTH }, isTotalInferred: true })];
   const { marks, warnings, settings } = await runClass(files, { manualMarks });

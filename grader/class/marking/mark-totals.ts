@@ -43,21 +43,6 @@ export function countedTaskPoints(
   return ids.length > 0 ? select(ids) : assigned;
 }
 
-/** Returns what the total consisted of when these results were graded. A task without results has today's points. */
-export function inferTaskPoints(
-  earlier: Assignment,
-  results: readonly StoredSubmission[],
-  workbookTasks: readonly Task[],
-): TaskPoints {
-  const current = taskPointsOf(workbookTasks);
-  // After an interrupted run, the results that differ from the workbook are the older ones.
-  const changed = results
-    .flatMap(({ tasks }) => tasks)
-    .flatMap(({ result: { task, maxPoints } }) => (maxPoints === current[task] ? [] : [[task, maxPoints] as const]));
-  const points = { ...current, ...Object.fromEntries(changed) };
-  return countedTaskPoints(earlier, results.flatMap(attemptedIn), workbookTasks, points);
-}
-
 /** Returns a function that says how the total has changed since a mark was set, if that affects the mark. */
 export function createTotalComparer(
   settings: ClassSettings,
@@ -94,7 +79,7 @@ function gradebookMaximumOf({ roster }: Assignment): number | null {
   return column && 'maximum' in column ? column.maximum : null;
 }
 
-/** Returns the mark as the instructor set it, without what a later version has inferred. */
+/** Returns the mark as the instructor set it, without an inferred total. */
 export function withoutInferredTotal(mark: ManualMark): ManualMark {
   const { taskPoints: _, isTotalInferred, ...original } = mark;
   return isTotalInferred ? original : mark;

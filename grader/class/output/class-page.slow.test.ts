@@ -11,6 +11,7 @@ import { scratchFolder } from '../../testing/scratch.ts';
 import { renderClassPage } from './class-page.ts';
 import { classResults } from '../marking/class-results.ts';
 import { scoresTable } from './scores-table.ts';
+import { currentGrader } from '../storage/grader-version.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -61,6 +62,8 @@ function result(task: string, verdict: TestResult['verdict'], mistakeId?: string
 function stored(id: string, results: readonly TaskResult[], problem: string | null = null): StoredSubmission {
   return {
     id,
+    entrantPrint: '',
+    gradedBy: currentGrader,
     problem,
     ignored: id === 'ada' ? ['<b>notes</b>.txt'] : [],
     tasks: results.map((one) => ({
@@ -88,6 +91,7 @@ const settings = {
   tasks: tasks.map(({ id }) => id),
   shard: null,
   submissions: [...submissions.map(({ id }) => id), 'dan'],
+  entrantPrints: [],
   warnings: [{ text: 'Roster row 3 has <b>no name</b>.' }],
   refused: [
     {

@@ -2,10 +2,19 @@ import { expect, test } from 'vitest';
 import type { TestResult } from '../../results/model.ts';
 import { classResults } from '../marking/class-results.ts';
 import { tasks } from '../testing/fake-class.ts';
+import { currentGrader } from '../storage/grader-version.ts';
 import { scoresTable } from './scores-table.ts';
 
 const task = 'task-01-one';
-const settings = { firstSeed: 1, seeds: 1, tasks: [task], shard: null, submissions: ['ada'], refused: [] };
+const settings = {
+  firstSeed: 1,
+  seeds: 1,
+  tasks: [task],
+  shard: null,
+  submissions: ['ada'],
+  refused: [],
+  entrantPrints: [],
+};
 
 test.each([
   ['timeout', 'ENDLESS-LOOP', '1 test had to be stopped (endless loop).'],
@@ -26,6 +35,13 @@ test.each([
     failure,
   };
   const result = { task, title: 'T', file: 'f', tests: [stopped], points: 0, maxPoints: 20 };
-  const submission = { id: 'ada', problem: null, ignored: [], tasks: [{ suites: 's', print: 'p', result }] };
+  const submission = {
+    id: 'ada',
+    entrantPrint: '',
+    gradedBy: currentGrader,
+    problem: null,
+    ignored: [],
+    tasks: [{ suites: 's', print: 'p', result }],
+  };
   expect(scoresTable(await classResults(settings, [submission], tasks, '/book'))).toContain(remark);
 });

@@ -13,7 +13,7 @@ export type FingerprintsFor = (stored: StoredSubmission | undefined) => Promise<
 export function createFingerprintsFor(root: string, tasks: readonly Task[]): FingerprintsFor {
   const byNode = new Map<number | undefined, ReadonlyMap<string, string>>();
   return async (stored) => {
-    const node = stored?.gradedBy?.node;
+    const node = stored?.gradedBy.node;
     const fingerprints = byNode.get(node) ?? (await fingerprintSuites(root, tasks, node));
     byNode.set(node, fingerprints);
     return fingerprints;

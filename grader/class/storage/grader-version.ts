@@ -2,13 +2,14 @@ import { version } from '../../../package.json';
 
 /** What graded a submission. */
 export interface GraderVersion {
-  readonly workbook: string;
+  /** Null if unknown. Then `node` is the oldest version that it may have been. */
+  readonly workbook: string | null;
   /** Only the major version, so that machines with different patches write the same bytes. */
   readonly node: number;
 }
 
 export const currentGrader: GraderVersion = { workbook: version, node: Number.parseInt(process.versions.node, 10) };
 
-export function describeGrader(grader: GraderVersion | undefined): string {
-  return grader ? `workbook ${grader.workbook} on Node.js ${grader.node}` : 'an earlier workbook';
+export function describeGrader({ workbook, node }: GraderVersion): string {
+  return workbook === null ? 'an earlier workbook' : `workbook ${workbook} on Node.js ${node}`;
 }

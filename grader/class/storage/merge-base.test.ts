@@ -16,7 +16,15 @@ test.each([
   ['a damaged file', undefined, { states: 1 }, { overrides: [], states: [] }],
 ])('reads a folder with %s', async (_name, copiedOverrides, file, expected) => {
   const out = scratchFolder();
-  const settings = { format: 'the-consensus/class', version: 1, submissions: [], copiedOverrides };
+  const settings = {
+    format: 'the-consensus/class',
+    version: 1,
+    firstSeed: 1,
+    seeds: null,
+    tasks: [],
+    submissions: [],
+    copiedOverrides,
+  };
   writeFileSync(join(out, 'class.json'), JSON.stringify(settings));
   if (file) writeFileSync(join(out, 'merge-bases.json'), JSON.stringify(file));
   expect(await readMergeBase(out)).toEqual(expected);

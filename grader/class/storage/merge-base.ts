@@ -5,7 +5,7 @@ import { withoutInferredTotal } from '../marking/mark-totals.ts';
 import { hashOf } from './fingerprint.ts';
 import { putFile } from './put-file.ts';
 import { readSettings, type ClassSettings } from './settings.ts';
-import { readCurrent, type StoredSubmission } from './stored.ts';
+import { readShard, type StoredSubmission } from './stored.ts';
 import { tryParseJson } from '../../support/try-parse-json.ts';
 
 const FILE = 'merge-bases.json';
@@ -65,8 +65,8 @@ export function stateOf(
 }
 
 /** Includes outdated results, so that an interrupted merge doesn't look like a correction. */
-export async function readState(out: string, { entrantPrints: _, ...settings }: ClassSettings): Promise<ClassState> {
-  return stateOf(settings, await readCurrent(out, settings));
+export async function readState(out: string, settings: ClassSettings): Promise<ClassState> {
+  return stateOf(settings, await readShard(out, settings));
 }
 
 export function findDifferences(a: ClassState, b: ClassState): readonly string[] {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { gradeClass } from '../grading/grade-class.ts';
+import { fingerprintEntrant } from './fingerprint.ts';
 import { mergeShards, type ShardFolder } from './merge.ts';
 import type { ClassSettings } from './settings.ts';
 import { selectShard, parseShard } from '../grading/shard.ts';
@@ -16,6 +17,7 @@ const whole: ClassSettings = {
   shard: null,
   submissions: entrants.map(({ id }) => id),
   refused: [],
+  entrantPrints: entrants.map((entrant) => fingerprintEntrant(entrant, ['task-01-one', 'task-02-two'])),
 };
 
 async function gradeShard(index: number, of: number): Promise<ShardFolder> {

@@ -97,7 +97,7 @@ function compareSettings(first: ShardFolder, other: ShardFolder): readonly strin
     ];
   if (differs('roster'))
     return [`${first.name} and ${other.name} were graded with different --people, --teams or --column.`];
-  // Each shard infers the total of an older version's mark from its own results.
+  // Each shard infers a mark's unknown total from its own results.
   const marksOf = ({ settings }: ShardFolder): string =>
     JSON.stringify(settings.manualMarks?.map(withoutInferredTotal));
   if (differs('takesBest') || differs('choices') || marksOf(first) !== marksOf(other))

@@ -47,10 +47,7 @@ async function open(storedSettings: object, result: object) {
   return out;
 }
 
-test('opens the first format of class results', async () => {
-  expect(readScores(await open(firstSettings, firstResult))).toMatchObject([{ points: '20', decision: 'marked' }]);
-});
-
+// No fixture in testing/stored has this format, which was written between releases 0.1.0 and 1.0.0.
 test('opens stored settings from before decisions, holds and individual penalties', async () => {
   const due = '2026-12-20T18:00:00+01:00';
   const person = { group: 'A', email: '' };

@@ -17,8 +17,15 @@ const VERSION = 1;
 const settingsFile = v.object({
   format: v.literal(FORMAT),
   version: v.literal(VERSION),
-  submissions: v.array(v.unknown()),
+  firstSeed: v.number(),
+  seeds: v.nullable(v.number()),
+  tasks: v.array(v.string()),
+  submissions: v.array(v.string()),
+  manualMarks: v.optional(v.array(v.object({ name: v.string(), mark: v.number(), reason: v.string() }))),
 });
+
+/** Stands in for a fingerprint that neither the settings nor a result have recorded, so that the two still match. */
+export const UNKNOWN_PRINT = '';
 
 /**
  * The contents of class.json: who is in the class and how it is graded. Used to resume a run and to check that shards
@@ -54,7 +61,7 @@ export interface ClassSettings {
    * For each of `submissions`, a fingerprint of its names, attempts, due time and assigned tasks. A stored result with
    * a different fingerprint is out of date.
    */
-  readonly entrantPrints?: readonly string[];
+  readonly entrantPrints: readonly string[];
 }
 
 /** The file given as `--people`, and the options that say how to use it. */
@@ -93,9 +100,9 @@ export interface ManualMark {
   /** The gradebook's maximum when the mark was set. Null if there was no gradebook, so that the mark is in points. */
   readonly maximum: number | null;
   readonly reason: string;
-  /** The tasks that made up the total when the mark was set. Absent in the marks of 1.1.0 and earlier. */
+  /** The tasks that made up the total when the mark was set. Absent until a run has recorded or inferred them. */
   readonly taskPoints?: TaskPoints;
-  /** `taskPoints` come from the results that were stored with such a mark, which may be newer than the mark. */
+  /** `taskPoints` come from the results that were stored with the mark, which may be newer than the mark. */
   readonly isTotalInferred?: true;
 }
 
@@ -113,7 +120,7 @@ export type Member = Outcome & {
   readonly rows: readonly number[];
 };
 
-/** Returns null if the folder has no class.json. Throws if the file is unreadable or invalid. */
+/** Migrates and validates class.json. Returns null if the folder has none. Throws if the file is unreadable or invalid. */
 export async function readSettings(out: string): Promise<ClassSettings | null> {
   const text = await readFile(join(out, FILE), 'utf8').catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
@@ -122,8 +129,12 @@ export async function readSettings(out: string): Promise<ClassSettings | null> {
   if (text === null) return null;
   const stored = tryParseJson(text);
   if (v.is(settingsFile, stored)) {
-    const { format: _format, version: _version, ...settings } = stored as typeof stored & ClassSettings;
-    return settings;
+    const {
+      format: _format,
+      version: _version,
+      ...settings
+    } = stored as typeof stored & Omit<ClassSettings, 'entrantPrints'>;
+    return { entrantPrints: settings.submissions.map(() => UNKNOWN_PRINT), ...settings };
   }
   throw new Error(
     `${join(out, FILE)} can't be read: it isn't a class settings file, or it is from another version of the workbook. Grade into a new folder.`,

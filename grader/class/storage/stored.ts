@@ -1,15 +1,34 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import type { TaskResult } from '../../results/model.ts';
 import { jsonWithRelativePaths } from '../../support/json-with-relative-paths.ts';
 import type { SubmissionTiming } from '../uploads/attempt.ts';
 import type { Entrant } from '../uploads/download.ts';
 import type { GraderVersion } from './grader-version.ts';
 import { putFile } from './put-file.ts';
-import type { ClassSettings } from './settings.ts';
+import { UNKNOWN_PRINT, type ClassSettings } from './settings.ts';
 import { selectShard } from '../grading/shard.ts';
+import { tryParseJson } from '../../support/try-parse-json.ts';
 
 const VERSION = 2;
+
+/** For a result that doesn't record its grader. No release has run on a Node.js before 20. */
+const UNKNOWN_GRADER: GraderVersion = { workbook: null, node: 20 };
+
+const resultFile = v.object({
+  version: v.picklist([1, VERSION]),
+  id: v.string(),
+  problem: v.nullable(v.string()),
+  ignored: v.array(v.string()),
+  tasks: v.array(
+    v.object({
+      suites: v.string(),
+      print: v.string(),
+      result: v.object({ task: v.string(), points: v.number(), maxPoints: v.number() }),
+    }),
+  ),
+});
 
 /**
  * The graded submission of one student or team (`Entrant`), as stored in `results/<id>.json`. The file is replaced
@@ -17,16 +36,15 @@ const VERSION = 2;
  */
 export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts' | 'lateWork'> {
   /** Fingerprint of the names, attempts, due time and assigned tasks at the time of grading. */
-  readonly entrantPrint?: string;
-  /** Absent in the results of earlier releases. */
-  readonly gradedBy?: GraderVersion;
+  readonly entrantPrint: string;
+  readonly gradedBy: GraderVersion;
   /** The course system has marked one of its attempts as late, and it is unknown by how much. */
   readonly isMarkedLate?: boolean;
   /** The submission is late and has several files, but the roster has only the time of the last change. */
   readonly hasSharedTime?: true;
-  /** The result was first stored in version 1, which has no hold for a file without a time of its own. */
+  /** The grading did not check that each file has a time of its own. */
   readonly isTimeUnchecked?: true;
-  /** By task id, a hash of the files with that task's file name, assigned or not. Absent in version 1. */
+  /** By task id, a hash of the files with that task's file name, assigned or not. Absent if unknown. */
   readonly taskFiles?: Readonly<Record<string, string>>;
   /** The names of the attempts that the graded files come from. */
   readonly uploads?: readonly string[];
@@ -42,7 +60,7 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts' |
   readonly compared?: readonly ComparedVersion[];
   /** Ids of the assigned tasks whose only code was left out for being late. */
   readonly lateTasks?: readonly string[];
-  /** Includes the times of earlier runs. Absent if no time is known, and in the results of 1.2.0 and earlier. */
+  /** Includes the times of earlier runs. Read it with `timedCodeOf`, which completes it from the download. */
   readonly timedCode?: readonly TimedCode[];
   readonly tasks: readonly StoredTask[];
 }
@@ -52,11 +70,11 @@ export interface TimedCode {
   readonly task: string;
   /** An ISO time, or `PUNCTUAL`. */
   readonly submitted: string;
-  /** The files that this time had when it was first graded. For a result of an earlier release, its `codeHash`. */
+  /** The files that this time had when it was first graded. If their texts are unknown, the `codeHash`. */
   readonly firstHashes: readonly string[];
   /** The file that counts now, if it has this time. */
   readonly countedHash?: string;
-  /** Those of the first files that are no starters, and certainly have this time. Absent in the results of 1.3.0. */
+  /** Those of the first files that are no starters, and certainly have this time. Absent if unknown. */
   readonly files?: readonly KnownFile[];
   /** The instructor has replaced this time in the roster. */
   readonly isCorrected?: true;
@@ -67,7 +85,7 @@ export interface KnownFile {
   readonly textHash?: string;
   /** Ignores comments and layout, but depends on the parser's version. */
   readonly versionHash?: string;
-  /** Only for a file that an earlier release graded, and that no download has had since. */
+  /** Only for a file whose text is unknown. */
   readonly codeHash?: string;
 }
 
@@ -96,16 +114,23 @@ export interface StoredTask {
 
 /** Returns null if the file is missing or invalid, so that the submission is graded again. */
 export async function readStored(out: string, id: string): Promise<StoredSubmission | null> {
-  try {
-    const { version, ...stored } = JSON.parse(await readFile(fileOf(out, id), 'utf8')) as StoredSubmission & {
-      readonly version?: unknown;
-    };
-    if (stored.id !== id || !Array.isArray(stored.tasks)) return null;
-    if (version === 1) return { ...stored, isTimeUnchecked: true };
-    return version === VERSION ? stored : null;
-  } catch {
-    return null;
-  }
+  const stored = loadSubmission(await readFile(fileOf(out, id), 'utf8').catch(() => ''));
+  return stored?.id === id ? stored : null;
+}
+
+/** Migrates and validates a result file. Version 1 has no hold for a file without a time of its own. */
+function loadSubmission(text: string): StoredSubmission | null {
+  const file = tryParseJson(text);
+  if (!v.is(resultFile, file)) return null;
+  const { version, ...stored } = file as typeof file &
+    Omit<StoredSubmission, 'gradedBy' | 'entrantPrint'> &
+    Partial<StoredSubmission>;
+  return {
+    ...stored,
+    gradedBy: stored.gradedBy ?? UNKNOWN_GRADER,
+    entrantPrint: stored.entrantPrint ?? UNKNOWN_PRINT,
+    ...(version === 1 && { isTimeUnchecked: true }),
+  };
 }
 
 /** Lists the ids that have a result file, including those that have left the class. */
@@ -122,9 +147,15 @@ export async function readAllStored(out: string, ids: readonly string[]): Promis
 }
 
 /** Reads this shard's results, skipping any whose attempts, names or deadline have since changed. */
-export async function readCurrent(
+export function readCurrent(out: string, settings: ClassSettings): Promise<readonly StoredSubmission[]> {
+  return readShard(out, settings, ({ entrantPrint }, i) => entrantPrint === settings.entrantPrints[i]);
+}
+
+/** Reads this shard's results. `isWanted` gets each one's index in `submissions`. */
+export async function readShard(
   out: string,
-  { shard, submissions, entrantPrints }: ClassSettings,
+  { shard, submissions }: ClassSettings,
+  isWanted: (stored: StoredSubmission, index: number) => boolean = () => true,
 ): Promise<readonly StoredSubmission[]> {
   const current: StoredSubmission[] = [];
   // Identical files share their tests' results in memory.
@@ -136,8 +167,7 @@ export async function readCurrent(
   // One at a time: a large class has more files than a process may open.
   for (const [i, id] of selectShard(shard, [...submissions.entries()])) {
     const stored = await readStored(out, id);
-    if (stored && (!entrantPrints || stored.entrantPrint === entrantPrints[i]))
-      current.push({ ...stored, tasks: stored.tasks.map(share) });
+    if (stored && isWanted(stored, i)) current.push({ ...stored, tasks: stored.tasks.map(share) });
   }
   return current;
 }
@@ -148,7 +178,7 @@ export function findChangedTasks(before: StoredSubmission, after: StoredSubmissi
   return after.tasks
     .filter(({ result, codeHash, suites, print }) => {
       const earlier = before.tasks.find((task) => task.result.task === result.task);
-      // Older results have no code hash.
+      // Without a code hash, only the fingerprints of the same tests can be compared.
       return (
         !earlier ||
         (earlier.codeHash ? earlier.codeHash !== codeHash : earlier.suites === suites && earlier.print !== print)

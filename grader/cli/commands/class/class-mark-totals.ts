@@ -1,5 +1,5 @@
-import { attemptedIn, countedTaskPoints, inferTaskPoints } from '../../../class/marking/mark-totals.ts';
-import type { ClassSettings, ManualMark, TaskPoints } from '../../../class/storage/settings.ts';
+import { attemptedIn, countedTaskPoints } from '../../../class/marking/mark-totals.ts';
+import type { ClassSettings, ManualMark } from '../../../class/storage/settings.ts';
 import { readAllStored } from '../../../class/storage/stored.ts';
 import type { Entrant } from '../../../class/uploads/download.ts';
 import type { Session } from '../../session.ts';
@@ -16,7 +16,7 @@ interface TotalContext {
   readonly selected: readonly Entrant[];
 }
 
-/** Records the current total in new marks. An older version's marks get the total of the results stored with them. */
+/** Records the current total in new marks. */
 export async function withTotals(
   session: Session,
   marks: readonly ManualMark[],
@@ -25,16 +25,8 @@ export async function withTotals(
   if (marks.every(({ taskPoints }) => taskPoints)) return marks;
   const { tasks } = await session.loadTasks();
   const results = await readAllStored(source, stored?.submissions ?? []);
-  const readCurrentPoints = async (): Promise<TaskPoints> => {
-    const kept = results.filter(({ id }) => next.submissions.includes(id) && !selected.some((one) => one.id === id));
-    const attempted = [...kept.map(attemptedIn), ...(await readAttemptedTasks(session, selected, next.tasks))];
-    return countedTaskPoints(next, attempted.flat(), tasks);
-  };
-  return Promise.all(
-    marks.map(async (mark): Promise<ManualMark> => {
-      if (mark.taskPoints) return mark;
-      if (!stored?.manualMarks?.includes(mark)) return { ...mark, taskPoints: await readCurrentPoints() };
-      return { ...mark, taskPoints: inferTaskPoints(stored, results, tasks), isTotalInferred: true };
-    }),
-  );
+  const kept = results.filter(({ id }) => next.submissions.includes(id) && !selected.some((one) => one.id === id));
+  const attempted = [...kept.map(attemptedIn), ...(await readAttemptedTasks(session, selected, next.tasks))];
+  const taskPoints = countedTaskPoints(next, attempted.flat(), tasks);
+  return marks.map((mark) => (mark.taskPoints ? mark : { ...mark, taskPoints }));
 }

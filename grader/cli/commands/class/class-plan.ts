@@ -4,6 +4,7 @@ import { assignedPoints } from '../../../class/marking/class-results.ts';
 import { followRenames, type Deadline } from '../../../class/deadlines/deadline.ts';
 import { hasTaskSelection } from '../../../class/output/describe-settings.ts';
 import { readDownload, type Download, type Entrant } from '../../../class/uploads/download.ts';
+import { loadManualMarks } from '../../../class/storage/load-manual-marks.ts';
 import { readMergeBase } from '../../../class/storage/merge-base.ts';
 import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignment.ts';
 import { findRescaledTask, hasOtherResults } from '../../../class/grading/partial-regrade.ts';
@@ -104,7 +105,8 @@ export async function makePlan(
   const { entrants, teamSubmissions: _, ...plan } = planClass(download, { ...rules, choices });
   requireKnownZone(args, storedDeadline, entrants);
   const isCopy = args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
-  const resolvedMarks = resolveManualMarks(args, stored?.manualMarks ?? [], {
+  const storedMarks = stored ? await loadManualMarks(source, stored, tasks) : [];
+  const resolvedMarks = resolveManualMarks(args, storedMarks, {
     ...plan,
     roster,
     selected: selectedIds,
