@@ -75,9 +75,3 @@ export function createStatementAdapter({ points, allPoints }: HandoutPoints): (t
       : `${points} of ${points} here, and ${allPoints} of ${allPoints} with all tests of your course`;
   return (text) => text.replace(`gives ${allPoints} of ${allPoints}`, `gives ${available}`);
 }
-
-/** Reads the withheld points from an adapted statement. Hand-outs of earlier releases record them nowhere else. */
-export function parseWithheldPoints(statement: string): number {
-  const [, points = 0, allPoints = 0] = /gives (\d+) of \1 here, and (\d+) of \2 with all tests/.exec(statement) ?? [];
-  return Number(allPoints) - Number(points);
-}

@@ -37,7 +37,7 @@ export async function loadPuzzles(
   options?: PuzzleOptions,
 ): Promise<readonly Puzzle[]> {
   const archive = loadArchive(root);
-  if (archive) return (archive.puzzles ?? []).filter(({ task }) => tasks.includes(task));
+  if (archive) return archive.puzzles.filter(({ task }) => tasks.includes(task));
   const found = await Promise.all(
     tasks.map(async (task) => ({
       task,

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { withPublicTests } from '../authoring/hand-out.ts';
-import { createStatementAdapter, parseWithheldPoints } from '../authoring/learners-pages.ts';
 import { taskStatuses } from '../progress/task-status.ts';
 import type { Progress, Task, TaskResult, Verdict } from '../results/model.ts';
 import { taskResult } from '../runner/parent/task-result.ts';
@@ -85,9 +84,4 @@ test('the task list shows the untested points, and moves on all the same', () =>
   expect(list(progressOf(published))).toMatch(/ 11 of 11 \(9 more untested\)\n.* 0 of 20\n\nNext: task-02/);
   expect(list(progressOf(...tasks))).toMatch(NOTICE);
   expect(mapView(taskStatuses(tasks, progressOf(...tasks))).completion).toMatch(NOTICE);
-});
-
-test('finds the withheld points in the lesson of an earlier hand-out', () => {
-  const lesson = (points: number) => createStatementAdapter({ points, allPoints: 20 })('It gives 20 of 20.');
-  expect([11, 20].map((points) => parseWithheldPoints(lesson(points)))).toEqual([9, 0]);
 });

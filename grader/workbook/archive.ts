@@ -3,6 +3,7 @@ import { join, relative, resolve } from 'node:path';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Plugin } from 'esbuild';
 import glob from 'fast-glob';
+import { isRecord } from '../harness/kernel/plain.ts';
 import type { CodeChange } from './code-change.ts';
 import type { MutantOutcomes } from '../results/mutant-outcome.ts';
 import type { Puzzle } from './puzzle.ts';
@@ -25,28 +26,35 @@ export interface WorkbookArchive {
   readonly checkpoints?: Readonly<Record<string, readonly string[]>>;
   /** The initial contents of the learner's files. */
   readonly starters: Readonly<Record<string, string>>;
-  /** Absent in archives from earlier versions. */
-  readonly puzzles?: readonly Puzzle[];
-  /** Absent in archives from earlier versions. */
-  readonly codeChanges?: readonly CodeChange[];
-  /** By task id. Absent in archives from earlier versions. */
-  readonly mutantOutcomes?: Readonly<Record<string, MutantOutcomes>>;
+  readonly puzzles: readonly Puzzle[];
+  readonly codeChanges: readonly CodeChange[];
+  /** By task id. */
+  readonly mutantOutcomes: Readonly<Record<string, MutantOutcomes>>;
   /** Set if the course has left the walkthroughs out of the lessons. */
   readonly omitsWalkthroughs?: true;
-  /** The digests of the files that were distributed alongside the archive, so that a new build can notice edits. */
-  readonly digests?: Readonly<Record<string, string>>;
-  /** The paths of those files, which archives from earlier versions have instead. */
-  readonly open?: readonly string[];
 }
 
-const cache = new Map<string, WorkbookArchive>();
+/** The archive of a hand-out that was written. */
+export interface PublishedArchive extends WorkbookArchive {
+  /**
+   * The digests of the files that were distributed alongside the archive, so that a new build can notice edits. Null if
+   * only a file's path is known.
+   */
+  readonly digests: Readonly<Record<string, string | null>>;
+}
+
+/** What an archive's file may hold. Up to release 1.4.0, it lists the paths as `open` and has no `digests`. */
+export type StoredArchive = Pick<WorkbookArchive, 'code' | 'starters'> &
+  Partial<PublishedArchive> & { readonly open?: readonly string[] };
+
+const cache = new Map<string, PublishedArchive>();
 
 export function hasArchive(root: string): boolean {
   return existsSync(join(root, ARCHIVE_PATH));
 }
 
 /** Loads and caches the workbook's archive. Returns null if there is none, and throws if it is damaged. */
-export function loadArchive(root: string): WorkbookArchive | null {
+export function loadArchive(root: string): PublishedArchive | null {
   const cached = cache.get(root);
   if (cached) return cached;
   let packed: Buffer;
@@ -64,14 +72,17 @@ export function loadArchive(root: string): WorkbookArchive | null {
   return archive;
 }
 
-export function packArchive(archive: WorkbookArchive): Buffer {
+export function packArchive(archive: StoredArchive): Buffer {
   return deflateRawSync(JSON.stringify(archive), { level: 9 });
 }
 
-/** Returns null if the data is damaged. */
-export function unpackArchive(packed: Buffer): WorkbookArchive | null {
+/** Migrates and validates an archive. Returns null if the data is damaged. */
+export function unpackArchive(packed: Buffer): PublishedArchive | null {
   try {
-    return JSON.parse(inflateRawSync(packed).toString()) as WorkbookArchive;
+    const { open = [], ...stored } = JSON.parse(inflateRawSync(packed).toString()) as StoredArchive;
+    if (!isRecord(stored.code) || !isRecord(stored.starters)) return null;
+    const digests = Object.fromEntries(open.map((path) => [path, null]));
+    return { puzzles: [], codeChanges: [], mutantOutcomes: {}, digests, ...stored };
   } catch {
     return null;
   }

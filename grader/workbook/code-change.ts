@@ -9,7 +9,7 @@ export interface CodeChange {
   readonly protocol: string;
   /** The change in plain words. */
   readonly description: string;
-  /** What the answer assumes about the cluster. A hand-out from an earlier version has this in `description`. */
+  /** What the answer assumes about the cluster, unless `description` says so. */
   readonly assumptions?: string;
   /** `liveness` means that safety still holds. */
   readonly breaks: 'safety' | 'liveness' | 'nothing';

@@ -13,10 +13,10 @@ export const CHANGE_RUNS_PATH = 'grader/study/quiz/code-change-runs.json.gz';
 /** The runs that show what the changes break, by the change's name. */
 export type ChangeRuns = Readonly<Record<string, readonly NamedDiagram[]>>;
 
-/** Loads the tasks' code changes. A hand-out from an earlier version has none. */
+/** Loads the tasks' code changes. */
 export async function loadCodeChanges(root: string, taskIds: readonly string[]): Promise<readonly CodeChange[]> {
   const archive = loadArchive(root);
-  const changes = archive ? (archive.codeChanges ?? []) : await readCodeChanges(join(root, CODE_CHANGES_PATH));
+  const changes = archive?.codeChanges ?? (await readCodeChanges(join(root, CODE_CHANGES_PATH)));
   return changes.filter(({ task }) => taskIds.includes(task));
 }
 

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { ARCHIVE_PATH, packArchive, type WorkbookArchive } from '../../workbook/archive.ts';
+import { ARCHIVE_PATH, packArchive, type StoredArchive } from '../../workbook/archive.ts';
 
 /** A hand-out or its npm package, before it is written. */
 export interface Edition {
   /** The folder of the workbook within the edition: `.` in a hand-out. */
   readonly workbook: string;
-  readonly archive: WorkbookArchive;
+  readonly archive: StoredArchive;
   /** Every file except the archive, by its path in the edition. */
   readonly files: ReadonlyMap<string, string | Buffer>;
 }

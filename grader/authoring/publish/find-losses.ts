@@ -31,16 +31,19 @@ export function findLosses(earlier: EarlierFiles, edition: Edition): Losses {
   const ownPaths = [archivePathOf(edition), inEdition(INSTALLED_ARCHIVE)];
   const [archive, installed] = ownPaths.map((path) => unpackArchive(earlier.get(path) ?? Buffer.alloc(0)));
   const starters = [archive, installed, edition.archive].flatMap((one) => Object.entries(one?.starters ?? {}));
+  const recorded = Object.entries(archive?.digests ?? {}).map(([path, digest]) => ({ path: inEdition(path), digest }));
   const generated = Map.groupBy(
     [
-      ...Object.entries(archive?.digests ?? {}).map(([path, digest]) => ({ path: inEdition(path), digest })),
+      ...recorded,
       ...starters.map(([path, text]) => ({ path: inEdition(path), digest: digestOfFile(text) })),
       ...[...edition.files].map(([path, contents]) => ({ path, digest: digestOfFile(contents) })),
     ],
     ({ path }) => path,
   );
   const unrecorded = new Set(
-    archive?.digests ? [] : [...(archive?.open ?? []).map(inEdition), ...edition.files.keys()],
+    recorded.some(({ digest }) => digest !== null)
+      ? []
+      : [...recorded.map(({ path }) => path), ...edition.files.keys()],
   );
 
   const lossOf = (path: string, bytes: Buffer | null): keyof Losses | 'none' => {

@@ -9,12 +9,13 @@ import type { SiteFiles, SiteSource } from './site-source.ts';
 
 /**
  * Lists the generated files, one per line, each with a tab and its digest. It marks a folder as a site, and keeps an
- * update from removing other files. Earlier releases wrote no digests.
+ * update from removing other files.
  */
 const FILE_LIST = '.site-files';
 
 interface ListedFile {
   readonly path: string;
+  /** Undefined if unknown. The file then counts as unedited. */
   readonly digest: string | undefined;
 }
 
@@ -75,7 +76,10 @@ function formatFileList(files: readonly ListedFile[]): string {
   return lines.sort().join('');
 }
 
-/** Returns null if the folder is not a site. Ignores lines that point outside the folder or into `.git`. */
+/**
+ * Returns null if the folder is not a site. Ignores lines that point outside the folder or into `.git`. Up to release
+ * 1.4.0, the lines have no digests.
+ */
 async function readFileList(folder: string): Promise<readonly ListedFile[] | null> {
   const text = await readFile(join(folder, FILE_LIST), 'utf8').catch(() => null);
   if (text === null) return null;
