@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { openTaskStore, toSaveFailure } from './task-store.ts';
-import { isHintRecord, nextLevel, type HintRecord } from './hint-level.ts';
+import { openStoreWithLoader, toSaveFailure } from './task-store.ts';
+import { loadHintRecords, nextLevel, type HintRecord } from './hint-level.ts';
 import type { ByTask } from './task-records.ts';
 
 export interface HintAdvance {
@@ -10,7 +10,7 @@ export interface HintAdvance {
 }
 
 export function readHintRecords(root: string): Promise<ByTask<HintRecord>> {
-  return openTaskStore(hintsFile(root), isHintRecord).read();
+  return openStoreWithLoader(hintsFile(root), loadHintRecords).read();
 }
 
 function hintsFile(root: string): string {
@@ -20,16 +20,16 @@ function hintsFile(root: string): string {
 /** Advances and saves a task's hint level. */
 export async function advanceHintLevel(root: string, task: string, mistake: string): Promise<HintAdvance> {
   const file = hintsFile(root);
-  const store = openTaskStore(file, isHintRecord);
+  const store = openStoreWithLoader(file, loadHintRecords);
   let step = 1;
   try {
     await store.update((records) => {
-      step = nextLevel(task, records[task], mistake);
+      step = nextLevel(records[task], mistake);
       return { ...records, [task]: { mistake, step } };
     });
     return { step, saveWarning: null };
   } catch (error) {
-    step = nextLevel(task, (await store.read())[task], mistake);
+    step = nextLevel((await store.read())[task], mistake);
     return {
       step,
       saveWarning: toSaveFailure('The next call repeats this hint (--all shows them all)', file, error).sentence,

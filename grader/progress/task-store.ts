@@ -21,7 +21,11 @@ export interface TaskStore<T> {
 }
 
 export function openTaskStore<T>(file: string, isEntry: (value: unknown) => value is T): TaskStore<T> {
-  const parse = (text: string): ByTask<T> | null => parseTaskRecords(text, isEntry);
+  return openStoreWithLoader(file, (text) => parseTaskRecords(text, isEntry));
+}
+
+/** `parse` returns null if the text is damaged. */
+export function openStoreWithLoader<T>(file: string, parse: (text: string) => ByTask<T> | null): TaskStore<T> {
   return {
     read: async () => parse(await readFile(file, 'utf8').catch(() => '')) ?? {},
     isDamaged: async () => {

@@ -3,8 +3,8 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { CurrentFile } from '../progress/merge-progress.ts';
 import type { ByTask } from '../progress/task-records.ts';
-import { openTaskStore } from '../progress/task-store.ts';
-import { ENTRY_CHECKS, RECORD_MERGES, RECORD_NAMES, type RecordName } from './records.ts';
+import { openStoreWithLoader } from '../progress/task-store.ts';
+import { loadRecords, RECORD_MERGES, RECORD_NAMES, type RecordName } from './records.ts';
 
 /** The files in `.grade/` that `importRecords` reads. */
 export const RECORD_FILES: readonly string[] = RECORD_NAMES.map((name) => `${name}.json`);
@@ -28,8 +28,8 @@ async function importRecord<Name extends RecordName>(
   files: ByTask<CurrentFile>,
 ): Promise<string | null> {
   const path = `.grade/${name}.json`;
-  const source = openTaskStore(join(oldRoot, path), ENTRY_CHECKS[name]);
-  const target = openTaskStore(join(root, path), ENTRY_CHECKS[name]);
+  const source = openStoreWithLoader(join(oldRoot, path), (text) => loadRecords(name, text));
+  const target = openStoreWithLoader(join(root, path), (text) => loadRecords(name, text));
   const isDamaged = await source.isDamaged();
   const imported = isDamaged ? {} : await source.read();
   // A replaced file loses its grade even if the import brings none.

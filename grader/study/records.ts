@@ -1,8 +1,8 @@
-import { isHintRecord, type HintRecord } from '../progress/hint-level.ts';
+import { loadHintRecords, type HintRecord } from '../progress/hint-level.ts';
 import { isPuzzleScores, withSolved, type PuzzleScores } from '../progress/puzzle-scores.ts';
 import { mergedProgress, type CurrentFile } from '../progress/merge-progress.ts';
 import { isTaskProgress } from '../progress/scores.ts';
-import { getOwn, type ByTask } from '../progress/task-records.ts';
+import { getOwn, parseTaskRecords, type ByTask } from '../progress/task-records.ts';
 import { isLessonPractice, mergePractice, type LessonPractice } from '../progress/weak-spots.ts';
 import type { TaskProgress } from '../results/model.ts';
 import { isReviewsOfTask, type ReviewsOfTask } from './review.ts';
@@ -19,15 +19,20 @@ export interface RecordEntries {
 export type RecordName = keyof RecordEntries;
 export type Records = { readonly [Name in RecordName]: ByTask<RecordEntries[Name]> };
 
-export const ENTRY_CHECKS: { readonly [Name in RecordName]: (value: unknown) => value is RecordEntries[Name] } = {
-  progress: isTaskProgress,
-  hints: isHintRecord,
-  interview: isReviewsOfTask,
-  puzzles: isPuzzleScores,
-  practice: isLessonPractice,
+const LOADERS: { readonly [Name in RecordName]: (text: string) => ByTask<RecordEntries[Name]> | null } = {
+  progress: (text) => parseTaskRecords(text, isTaskProgress),
+  hints: loadHintRecords,
+  interview: (text) => parseTaskRecords(text, isReviewsOfTask),
+  puzzles: (text) => parseTaskRecords(text, isPuzzleScores),
+  practice: (text) => parseTaskRecords(text, isLessonPractice),
 };
 
-export const RECORD_NAMES = Object.keys(ENTRY_CHECKS) as readonly RecordName[];
+export const RECORD_NAMES = Object.keys(LOADERS) as readonly RecordName[];
+
+/** Migrates and validates the text of `.grade/<name>.json`, or its copy in a browser. Returns null if it is damaged. */
+export function loadRecords<Name extends RecordName>(name: Name, text: string): ByTask<RecordEntries[Name]> | null {
+  return LOADERS[name](text);
+}
 
 export function collectRecords(read: <Name extends RecordName>(name: Name) => ByTask<RecordEntries[Name]>): Records {
   return {

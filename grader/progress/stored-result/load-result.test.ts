@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { everyOutcome } from '../../testing/every-outcome.ts';
-import { shownLevel } from '../hint-level.ts';
 import { loadResult } from './load-result.ts';
 
 const TASK = 'task-03-commitment';
@@ -34,13 +33,6 @@ test.each([undefined, NAME, 'a wording in between'])('a reworded test with the t
 test("a course's test keeps its name and title, even if a shipped test once had that name", () => {
   for (const result of [stored({ name: OLD, title: 'ours', added: true }), { ...namedAs(OLD, 'ours'), task: 'copy' }])
     expect(loadResult(result)).toStrictEqual(result);
-});
-
-test('a hint level continues after its test is reworded, but not for another failure', () => {
-  const idOf = (name: string, row: string) => JSON.stringify([[JSON.stringify([name, row]), name]]);
-  const record = { mistake: idOf(OLD, 'one row'), step: 2 };
-  expect(shownLevel(TASK, record, idOf(NAME, 'one row'))).toBe(2);
-  expect(shownLevel(TASK, record, idOf(NAME, 'another row'))).toBe(0);
 });
 
 test('a mistake that only another test showed becomes unconfirmed', () => {

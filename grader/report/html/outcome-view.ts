@@ -115,7 +115,7 @@ function firstHint(
     walkthroughStep: markdown === undefined ? undefined : step,
   });
   if (!sequence) return null;
-  const takenCount = shownLevel(result.task, record, sequence.id);
+  const takenCount = shownLevel(record, sequence.id);
   const file = lessonAddress(result.task);
   return sequence.hints.reduceRight<HintView | null>(
     (next, { paragraphs, items = [], hasWalkthrough }, i) => ({

@@ -4,6 +4,7 @@ import type { Mistake } from '../../diagnosis/mistake.ts';
 import { mistakesToCheck } from '../../diagnosis/mistakes-to-check.ts';
 import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import { endSentence } from '../../harness/kernel/end-sentence.ts';
+import { hintSequenceId } from '../../progress/hint-level.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { identifyFailure } from '../../results/identify-failure.ts';
 import type { Diagnosis, TaskResult } from '../../results/model.ts';
@@ -55,9 +56,9 @@ function sequenceIdOf(result: TaskResult, { hints }: UnnumberedHints): string {
   const test = counterexampleOf(result);
   const { wrong, rows, path } = test?.failure ?? {};
   const typeError = causingTypeErrorOf(result);
-  return JSON.stringify([
+  return hintSequenceId(result.diagnoses?.[0]?.mistake, [
     test && [identifyFailure(test, result.cause), test.name, rows?.[0]?.mismatch ?? wrong?.kind],
-    [result.diagnoses?.[0]?.mistake, path?.slip?.kind, path?.slip?.code, typeError?.kind, typeError?.functions],
+    [path?.slip?.kind, path?.slip?.code, typeError?.kind, typeError?.functions],
     hints.map(({ title }) => title),
   ]);
 }

@@ -1,10 +1,10 @@
 import { digestOf } from '../../../harness/trace/trace.ts';
-import { nextLevel } from '../../../progress/hint-level.ts';
+import { nextLevel, shownLevel } from '../../../progress/hint-level.ts';
 import { mergedProgress, type CurrentFile } from '../../../progress/merge-progress.ts';
 import { withSolved } from '../../../progress/puzzle-scores.ts';
 import { progressAfterRun } from '../../../progress/scores.ts';
 import { stepRecordOf } from '../../../progress/step-arrival.ts';
-import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
+import { formatTaskRecords, getOwn, type ByTask } from '../../../progress/task-records.ts';
 import { withDiagnosedMistakes, withForgottenCard, withQuizOutcome } from '../../../progress/weak-spots.ts';
 import { loadResult } from '../../../progress/stored-result/load-result.ts';
 import { withGradingVersion, withoutOutdatedLines, WORKBOOK_VERSION } from '../../../results/other-version.ts';
@@ -19,7 +19,7 @@ import { openSourceStore } from './source-store.ts';
 import { openVersionStore } from './version-store.ts';
 import {
   collectRecords,
-  ENTRY_CHECKS,
+  loadRecords,
   mergeRecords,
   RECORD_NAMES,
   type RecordEntries,
@@ -56,7 +56,7 @@ export function createWorkspace(site: string): Workspace {
   const unstoredGradings = new Map<string, Grading>();
 
   const read = <Name extends RecordName>(name: Name): ByTask<RecordEntries[Name]> =>
-    local.read(name, (text) => parseTaskRecords(text, ENTRY_CHECKS[name])) ?? {};
+    local.read(name, (text) => loadRecords(name, text)) ?? {};
   const write = <Name extends RecordName>(name: Name, entries: ByTask<RecordEntries[Name]>): void => {
     local.write(name, formatTaskRecords(entries));
     emit({ kind: 'records' });
@@ -146,13 +146,10 @@ export function createWorkspace(site: string): Workspace {
       });
     },
 
-    hintLevel: (taskId, mistake) => {
-      const record = read('hints')[taskId];
-      return record?.mistake === mistake ? record.step : 0;
-    },
+    hintLevel: (taskId, mistake) => shownLevel(read('hints')[taskId], mistake),
     advanceHintLevel: (taskId, mistake) => {
       const hints = read('hints');
-      const step = nextLevel(taskId, hints[taskId], mistake);
+      const step = nextLevel(hints[taskId], mistake);
       write('hints', { ...hints, [taskId]: { mistake, step } });
       return step;
     },
