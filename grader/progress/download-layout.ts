@@ -1,4 +1,6 @@
+import { isRecord } from '../harness/kernel/plain.ts';
 import { hashString } from '../harness/kernel/random.ts';
+import { tryParseJson } from '../support/try-parse-json.ts';
 
 // A download is the zip in which the site hands learners their work. It is laid out like a workbook.
 
@@ -6,16 +8,16 @@ import { hashString } from '../harness/kernel/random.ts';
 export const DOWNLOAD_INDEX = '.grade/site.json';
 export const DOWNLOAD_FORMAT = 1;
 
-/** Whether the text of `DOWNLOAD_INDEX` declares a format that this version can't read. */
-export function isNewerDownload(index: string): boolean {
-  try {
-    return (JSON.parse(index) as { version: number }).version > DOWNLOAD_FORMAT;
-  } catch {
-    return false;
-  }
+/** The contents of `DOWNLOAD_INDEX`. */
+export interface DownloadIndex {
+  /** It declares a format that this version can't read. */
+  readonly isNewer: boolean;
+  readonly stamp: DownloadStamp | null;
+  /** By path, why and when each backup was kept. The site validates them, since only it uses them. */
+  readonly backups: Readonly<Record<string, unknown>>;
 }
 
-/** The part of `DOWNLOAD_INDEX` that dates the tasks' files. Older downloads don't have it. */
+/** Dates the tasks' files. */
 export interface DownloadStamp {
   /** ISO time, by the learner's clock. */
   readonly savedAt: string;
@@ -27,14 +29,20 @@ export function checksumOf(text: string): number {
   return hashString(text.replaceAll('\r\n', '\n').trim());
 }
 
-/** Returns null unless the text of `DOWNLOAD_INDEX` has a valid stamp. */
-export function readDownloadStamp(index: string): DownloadStamp | null {
-  try {
-    const { savedAt, checksums } = JSON.parse(index) as DownloadStamp;
-    return Array.isArray(checksums) ? { savedAt: new Date(Date.parse(savedAt)).toISOString(), checksums } : null;
-  } catch {
-    return null;
-  }
+/**
+ * Migrates and validates the text of `DOWNLOAD_INDEX`. The work can be read without it, so an invalid part is left out.
+ * The first downloads have no stamp.
+ */
+export function loadDownloadIndex(text: string): DownloadIndex {
+  const parsed = tryParseJson(text);
+  const { version, savedAt, checksums, backups } = isRecord(parsed) ? parsed : {};
+  const time = typeof savedAt === 'string' ? Date.parse(savedAt) : Number.NaN;
+  const isStamped = !Number.isNaN(time) && Array.isArray(checksums);
+  return {
+    isNewer: Number(version) > DOWNLOAD_FORMAT,
+    stamp: isStamped ? { savedAt: new Date(time).toISOString(), checksums: checksums as readonly number[] } : null,
+    backups: isRecord(backups) ? backups : {},
+  };
 }
 
 /** The folders that operating systems and npm add to a zip. */

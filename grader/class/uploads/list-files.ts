@@ -3,7 +3,7 @@ import { basename, dirname } from 'node:path';
 import {
   DOWNLOAD_INDEX,
   isForeignFolder,
-  readDownloadStamp,
+  loadDownloadIndex,
   type DownloadStamp,
 } from '../../progress/download-layout.ts';
 import type { LoadProblem } from '../../results/model.ts';
@@ -99,5 +99,5 @@ function isToolData(name: string): boolean {
 async function readStamp(tree: SubmissionTree, folder: readonly string[]): Promise<DownloadStamp | null> {
   const path = [...folder, ...DOWNLOAD_INDEX.split('/')];
   const index = (await tree.names(path.slice(0, -1))) && (await tree.read(path, DOWNLOAD_INDEX));
-  return typeof index === 'string' ? readDownloadStamp(index) : null;
+  return typeof index === 'string' ? loadDownloadIndex(index).stamp : null;
 }

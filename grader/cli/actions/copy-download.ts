@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { isClutter } from '../../class/uploads/tree.ts';
-import { DOWNLOAD_INDEX, isNewerDownload } from '../../progress/download-layout.ts';
+import { DOWNLOAD_INDEX, loadDownloadIndex } from '../../progress/download-layout.ts';
 import { checkSizes } from '../../progress/import-limits.ts';
 import type { Task } from '../../results/model.ts';
 import { writeFileWithParents } from '../../support/replace-file.ts';
@@ -42,7 +42,7 @@ export async function copyDownload(
     if (!bytes && submissions.has(path)) throw new UsageError(`${path} is damaged or a link. Download it again.`);
     if (!bytes) damaged.push(path);
     else if (path !== DOWNLOAD_INDEX) await writeFileWithParents(join(target, path), bytes);
-    else if (isNewerDownload(Buffer.from(bytes).toString()))
+    else if (loadDownloadIndex(Buffer.from(bytes).toString()).isNewer)
       throw new UsageError('It comes from a newer version of the site. Update this workbook first.');
   }
   const ids = files.flatMap(({ path }) => {

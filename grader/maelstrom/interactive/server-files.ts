@@ -28,7 +28,7 @@ export function readServerFiles(folder: string, servers: readonly string[]): rea
 /** Names the files that differ from what the last session left. Damage can leave a file that still parses. */
 export function findChangedFiles(files: readonly ServerFile[], earlier: readonly HistoryEvent[]): readonly string[] {
   const last = earlier.at(-1);
-  // There are no hashes after a killed session, or one of an earlier version.
+  // A session may end without hashes, as when it is killed.
   const hashes = last && 'hashes' in last && isRecord(last.hashes) ? last.hashes : undefined;
   const wasUsed = earlier.some((event) => 'result' in event);
   return files

@@ -37,7 +37,7 @@ export class StoreContents {
     return this.#keys;
   }
 
-  /** Earlier versions had no limits. */
+  /** A store may already be over the limits when it is opened. */
   get isOverLimit(): boolean {
     return this.#keys.size > limits.keyCount || this.#totalLength > limits.totalLength;
   }

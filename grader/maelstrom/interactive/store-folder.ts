@@ -3,27 +3,14 @@ import { join } from 'node:path';
 import { isProcessAlive } from '../../support/is-process-alive.ts';
 import { messageOf } from '../../support/message-of.ts';
 import { plural } from '../../support/plural.ts';
-import { tryParseJson } from '../../support/try-parse-json.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { History, HISTORY_FILE, isHistoryEvent, type HistoryEvent } from '../cluster/history.ts';
+import { History, HISTORY_FILE } from '../cluster/history.ts';
 import { nodeNames } from '../cluster/server-group.ts';
 import { findChangedFiles, readServerFiles, removeDrafts } from './server-files.ts';
+import { loadStoreHistory, noteSession, type SessionNote } from './store-history.ts';
 
-const VERSION = 1;
 const LOCK_FILE = 'lock';
 export const DEFAULT_SERVER_COUNT = 3;
-
-/** The details of the note that begins each session in a store's history. */
-interface SessionNote {
-  readonly version: number;
-  /** Such as `task-10`, `task-10 --reference` or `--bin`. */
-  readonly program: string;
-  readonly nodes: number;
-  /** Identifies the learner's code. Absent for a `--bin` program, and in stores of earlier releases. */
-  readonly sourceHash?: string;
-  /** The servers' files that were changed or removed since the session before. */
-  readonly changedFiles?: readonly string[];
-}
 
 export interface StoreFolder {
   readonly nodes: number;
@@ -49,14 +36,10 @@ export function openStoreFolder(folder: string, program: string, nodes?: number,
     if (!existsSync(file) && readdirSync(folder).some((name) => !name.startsWith('.'))) throw notAStore(folder);
     unlock = lock(folder);
     const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
-    // A power failure can leave half a line at the end.
-    const wholeLines = text.slice(0, text.lastIndexOf('\n') + 1);
-    const earlier = parseHistory(wholeLines, file);
-    const sessions = earlier.filter((event): event is HistoryEvent & SessionNote => 'program' in event);
+    const { events: earlier, sessions, wholeLines } = loadStoreHistory(text, file);
     const [first] = sessions;
     if (!first && (text !== '' || existsSync(join(folder, 'n1')))) throw notAStore(folder);
     const note: SessionNote = {
-      version: VERSION,
       program,
       nodes: nodes ?? first?.nodes ?? DEFAULT_SERVER_COUNT,
       ...(sourceHash && { sourceHash }),
@@ -72,7 +55,7 @@ export function openStoreFolder(folder: string, program: string, nodes?: number,
     const copy =
       first && sessions.at(-1)?.sourceHash !== sourceHash ? copyStore(folder, servers, sessions.length) : null;
     const history = new History(file, { earlier, isDurable: true });
-    history.note('the servers start', { ...note, ...(changedFiles.length > 0 && { changedFiles }) });
+    noteSession(history, { ...note, ...(changedFiles.length > 0 && { changedFiles }) });
     return {
       nodes: note.nodes,
       session: sessions.length + 1,
@@ -119,20 +102,10 @@ function notAStore(folder: string): UsageError {
   );
 }
 
-function parseHistory(text: string, file: string): readonly HistoryEvent[] {
-  const lines = text.split('\n').slice(0, -1);
-  return lines.map((line, index) => {
-    const event = tryParseJson(line);
-    if (isHistoryEvent(event)) return event;
-    throw new UsageError(`Line ${index + 1} of ${file} is damaged. Repair it, or choose another folder with --data.`);
-  });
-}
-
 function requireSameStore(folder: string, stored: SessionNote, wanted: SessionNote): void {
   const refuse = (reason: string): never => {
     throw new UsageError(`The store in ${folder} ${reason}, or choose another folder with --data.`);
   };
-  if (stored.version !== wanted.version) refuse('needs a newer workbook. Update this one');
   // Code that misreads another design's snapshot would save an empty store over it.
   if (wanted.program === `${stored.program} --reference`)
     refuse('was written by your code, whose files the reference may misread. Leave out --reference');

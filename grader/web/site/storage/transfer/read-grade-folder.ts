@@ -1,10 +1,10 @@
 import { isRecord } from '../../../../harness/kernel/plain.ts';
 import { parseBackupName } from '../../../../progress/backup-name.ts';
-import { DOWNLOAD_INDEX } from '../../../../progress/download-layout.ts';
-import { formatTaskRecords, parseTaskRecords } from '../../../../progress/task-records.ts';
-import { collectRecords, ENTRY_CHECKS, RECORD_NAMES } from '../../../../study/records.ts';
+import { DOWNLOAD_INDEX, type DownloadIndex } from '../../../../progress/download-layout.ts';
+import { formatTaskRecords } from '../../../../progress/task-records.ts';
+import { collectRecords, loadRecords, RECORD_NAMES } from '../../../../study/records.ts';
 import { SOURCE_BYTES_MAX } from '../../../../workbook/source-limit.ts';
-import { isVersion, parseChecked, type Version, type Work } from '../work.ts';
+import { isVersion, type Version, type Work } from '../work.ts';
 import { readText, type Entry, type Skipped } from './read-entries.ts';
 
 const BACKUP = /^\.grade\/backup\/([a-z\d][\w-]*)\/([\w.-]+)$/;
@@ -18,13 +18,12 @@ export function selectGradeEntries(entries: readonly Entry[], skipped: Skipped[]
   return selected.filter(({ size }) => size <= SOURCE_BYTES_MAX);
 }
 
-/** Reads the selected entries, and adds invalid records to `skipped`. `index` is the text of `DOWNLOAD_INDEX`, if any. */
+/** Reads the selected entries, and adds invalid records to `skipped`. */
 export async function readGradeFolder(
   entries: readonly Entry[],
-  index: string,
+  { backups }: DownloadIndex,
   skipped: Skipped[],
 ): Promise<Pick<Work, 'versions' | 'records'>> {
-  const backups = parseChecked(index, isRecord)?.['backups'];
   const versions: Version[] = [];
   const documents = new Map<string, string>();
   for (const entry of entries) {
@@ -33,16 +32,16 @@ export async function readGradeFolder(
     if (!found) documents.set(entry.path, text);
     else {
       const backup: Version = { ...found, text, reason: 'backup', savedAt: entry.modified.toISOString() };
-      versions.push(withDetails(backup, isRecord(backups) ? backups[entry.path] : undefined));
+      versions.push(withDetails(backup, backups[entry.path]));
     }
   }
   const records = collectRecords((name) => {
     const path = `.grade/${name}.json`;
     const text = documents.get(path);
     if (text === undefined) return {};
-    const parsed = parseTaskRecords(text, ENTRY_CHECKS[name]);
+    const parsed = loadRecords(name, text);
     // A number such as 1e999 parses, but can't be written back.
-    const storable = parsed && parseTaskRecords(formatTaskRecords(parsed), ENTRY_CHECKS[name]);
+    const storable = parsed && loadRecords(name, formatTaskRecords(parsed));
     if (!storable) skipped.push({ path, reason: 'damaged' });
     return storable ?? {};
   });

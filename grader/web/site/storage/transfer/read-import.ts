@@ -1,4 +1,4 @@
-import { DOWNLOAD_INDEX, isForeignFolder, isNewerDownload } from '../../../../progress/download-layout.ts';
+import { DOWNLOAD_INDEX, isForeignFolder, loadDownloadIndex } from '../../../../progress/download-layout.ts';
 import { checkSizes } from '../../../../progress/import-limits.ts';
 import { formatList } from '../../../../harness/kernel/format-list.ts';
 import { UsageError } from '../../../../support/usage-error.ts';
@@ -91,8 +91,8 @@ async function readWorkbook(entries: readonly Entry[], tasks: readonly BookTask[
   if (candidates.length + gradeEntries.length + skipped.length === 0)
     throw new UsageError("It has no file of this site's tasks. Choose a download of this site or a zip of a workbook.");
   checkSizes([...candidates.map(({ entry }) => entry), ...gradeEntries]);
-  const index = indexEntry && gradeEntries.includes(indexEntry) ? await readText(indexEntry) : '';
-  if (isNewerDownload(index))
+  const index = loadDownloadIndex(indexEntry && gradeEntries.includes(indexEntry) ? await readText(indexEntry) : '');
+  if (index.isNewer)
     throw new UsageError('It comes from a newer version of this site. Reload the page, and try again.');
   const files = await readCandidates(candidates, tasks, sources, skipped);
   return { work: { files, ...(await readGradeFolder(gradeEntries, index, skipped)) }, skipped };
