@@ -37,7 +37,7 @@ export interface StartingPoint {
   readonly initialSteps: Schedule;
   /** The cluster's settings, if they differ from the protocol's defaults. */
   readonly stage?: RunSetup;
-  /** Set if this point only opens runs that earlier versions saved. Starting over leads to the successor. */
+  /** Set if this point only opens saved runs that begin with empty disks. Starting over leads to the successor. */
   readonly successor?: StartingPoint;
   /** A failed run to load, paused before its last step. */
   readonly failed?: Pick<FailedRun, 'schedule' | 'summary' | 'isStall'>;

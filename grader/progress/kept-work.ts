@@ -68,7 +68,7 @@ async function readBackups({ root, task }: WorkFile): Promise<readonly KeptWork[
   return Promise.all(backups.map(async (backup) => ({ ...backup, bytes: await readContents(backup.path) })));
 }
 
-/** Returns the task's backups, newest first, without the starters that earlier releases backed up. */
+/** Returns the task's backups, newest first, without those that hold only a starter. */
 export async function listKeptWork(file: WorkFile): Promise<readonly KeptWork[]> {
   const kept: KeptWork[] = [];
   for (const backup of await readBackups(file)) if (await isWork(file, backup.bytes)) kept.push(backup);

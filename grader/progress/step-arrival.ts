@@ -78,7 +78,7 @@ function askedVersionOf(result: TaskResult, stored: Pick<TaskProgress, 'step'> |
 function hasArrived(result: TaskResult, stored: TaskProgress | undefined): boolean {
   const [previous, current] = [stored?.step?.number, stepOf(result)];
   if (previous === current - 1) return true;
-  // Earlier versions stored no step. Without one, a gain in points counts as reaching a new step.
+  // Without a stored step, a gain in points counts as reaching a new step.
   const isFurther = previous === undefined ? (stored?.last ?? 0) < result.points : previous < current;
   // A learner who has written several steps at once may have written this one too.
   if (hasOutcomes(result, current)) return isFurther && behavesAsCheckpoint(result, current);
@@ -92,7 +92,7 @@ function stepOf(result: TaskResult): number {
 
 /**
  * Returns keys that change once the learner works on the step. The best is the digest of the step's code, which ignores
- * prints. The other is what version 1.0.0 stored, and serves for a failure without that digest.
+ * prints. The other serves if this failure, or the one whose key is stored, has no such digest.
  */
 function keysOf(result: TaskResult, sourceHash: string): readonly [string, string] {
   const { during, summary, got, stepDigest } = counterexampleOf(result)?.failure ?? {};

@@ -6,8 +6,11 @@ import { isVersion, parseChecked, type Version } from './work.ts';
 import type { WorkspaceChange } from './workspace-types.ts';
 
 const KEY_START = 'queued version ';
-/** Only read. A tab of the first release would report a version with a newer reason under this key as damaged. */
-const LEGACY_KEY_START = 'version ';
+/**
+ * The site's first release queued versions under `version `. That key is never written, because an open tab of that
+ * release would report a newer reason as damage.
+ */
+const READABLE_KEY_STARTS = ['version ', KEY_START];
 
 export interface VersionStore {
   /** Stores the version synchronously in the local store, and then moves it to the database, which has more room. */
@@ -27,7 +30,7 @@ export function openVersionStore(
 ): VersionStore {
   const moves = new Set<Promise<void>>();
   const localKeys = (taskId?: string): readonly string[] =>
-    [LEGACY_KEY_START, KEY_START].flatMap((start) => local.keys(taskId === undefined ? start : `${start}${taskId} `));
+    READABLE_KEY_STARTS.flatMap((start) => local.keys(taskId === undefined ? start : `${start}${taskId} `));
   const readLocal = (key: string): Version | null => local.read(key, (text) => parseChecked(text, isVersion));
 
   const move = async (key: string): Promise<void> => {
@@ -45,7 +48,7 @@ export function openVersionStore(
     (await (await database()).getAll('versions', taskId === undefined ? null : rangeOf(taskId))).filter(isVersion);
 
   local.watch((key) => {
-    const start = [LEGACY_KEY_START, KEY_START].find((one) => key.startsWith(one));
+    const start = READABLE_KEY_STARTS.find((one) => key.startsWith(one));
     if (start !== undefined) emit({ kind: 'versions', taskId: key.slice(start.length).split(' ')[0] ?? '' });
   });
 
