@@ -10,6 +10,8 @@ import { saveWithDiagrams } from '../actions/save-result.ts';
 import { run } from '../../runner/run-once.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
+import type { PlayedRun } from '../../progress/played-run.ts';
+import { fixtureFile } from '../../testing/stored/fixtures.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { buttonFor, choose, makeMove, readTraceHash, sentenceOn } from '../testing/cluster-page.ts';
 import { gradeIn } from '../testing/grade-in.ts';
@@ -273,23 +275,7 @@ test('rejects an unplayable task and code that does not load', async () => {
   expect(await grade('play', '5')).toEqual({ code: 4, err: '', out: matching(/node:crypto/) });
 });
 
-/** A saved run in the released file format, which must stay readable. */
-const savedRun = {
-  task,
-  schedule: [
-    { id: 1, at: 0, choice: { do: 'start', node: 'S1' } },
-    { id: 2, at: 0, choice: { do: 'start', node: 'S2' } },
-    { id: 3, at: 0, choice: { do: 'start', node: 'S3' } },
-    { id: 4, at: 169, choice: { do: 'fire', node: 'S1', timer: 'election' } },
-    { id: 5, at: 170, choice: { do: 'written', node: 'S1' } },
-    { id: 6, at: 171, choice: { do: 'deliver', cause: 5, to: 'S2', nth: 0 } },
-    { id: 7, at: 172, choice: { do: 'written', node: 'S2' } },
-    { id: 8, at: 173, choice: { do: 'deliver', cause: 7, to: 'S1', nth: 0 } },
-    { id: 9, at: 174, choice: { do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x1', value: 'x1' } } } },
-    { id: 10, at: 175, choice: { do: 'crash', node: 'S2' } },
-    { id: 11, at: 176, choice: { do: 'restart', node: 'S2' } },
-  ],
-};
+const savedRun = JSON.parse(fixtureFile('1.4.0', 'runs', 'election.json').toString()) as PlayedRun;
 
 test('replays a saved run, with and without added faults', async () => {
   write(reference);
