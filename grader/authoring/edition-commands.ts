@@ -33,7 +33,7 @@ export interface EditionContents extends EditionFeatures {
 const TASK_SPECIFIC_OPTIONS = ['--test', '--design', '--byzantine', '--puzzle'];
 
 export function featuresOfArchive(archive: WorkbookArchive): EditionFeatures {
-  const { code, puzzles = [], codeChanges = [], designs = {}, checkpoints = {} } = archive;
+  const { code, puzzles, codeChanges, designs = {}, checkpoints = {} } = archive;
   return {
     canFuzz: (taskId) => `${taskFolder(taskId)}/${FUZZ_FILE}` in code,
     puzzles,

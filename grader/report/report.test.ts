@@ -3,7 +3,6 @@ import { INCOMPLETE_EXPLORATIONS, type Failure } from '../harness/suite/outcome.
 import type { RunResult, TaskResult, TestResult } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
 import { exitCodeOf } from '../results/exit-code.ts';
-import { version } from '../../package.json';
 import { taskMap } from './terminal/map-lines.ts';
 import { plain } from './terminal/paint.ts';
 import { runLines } from './terminal/run-lines.ts';

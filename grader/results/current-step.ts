@@ -40,7 +40,7 @@ export function firstFailedStep({ steps, tests }: EndedTests): number | undefine
 export function testsSoFar(result: SteppedResult): readonly TestResult[] {
   const { steps, tests, counterexample } = result;
   const current = firstOpenStep(result) ?? Infinity;
-  // A result that an earlier release stored may have its counterexample in a later step.
+  // The counterexample is always included, whichever step it is in.
   return tests.filter((test) => (stepOfTest(test, steps) ?? Infinity) <= current || test.name === counterexample);
 }
 

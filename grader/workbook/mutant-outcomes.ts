@@ -14,7 +14,7 @@ export function loadMutantOutcomes(root: string, task: string): MutantOutcomes {
 }
 
 function readOutcomes(root: string, task: string): MutantOutcomes {
-  const archived = loadArchive(root)?.mutantOutcomes?.[task];
+  const archived = loadArchive(root)?.mutantOutcomes[task];
   if (archived) return archived;
   try {
     const outcomes: unknown = JSON.parse(readFileSync(join(root, mutantOutcomesFile(task)), 'utf8'));

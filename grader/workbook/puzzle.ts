@@ -39,9 +39,9 @@ export interface Puzzle extends PuzzleText, PuzzleSolution {
   readonly symptom: string;
   /** The buggy module, minified so that learners don't read a solution by accident. */
   readonly code: string;
-  /** The bug's id in the mistake catalogue. Absent in archives from earlier versions. */
+  /** The bug's id in the mistake catalogue. Absent if a hand-out doesn't record it. */
   readonly mistake?: string;
-  /** From the buggy code to the correct code. Absent in those archives, and if the edition withholds solutions. */
+  /** From the buggy code to the correct code. Absent if the edition doesn't have it. */
   readonly diff?: readonly Hunk[];
 }
 

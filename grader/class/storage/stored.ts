@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { loadResult } from '../../progress/stored-result/load-result.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { jsonWithRelativePaths } from '../../support/json-with-relative-paths.ts';
 import type { SubmissionTiming } from '../uploads/attempt.ts';
@@ -21,13 +22,7 @@ const resultFile = v.object({
   id: v.string(),
   problem: v.nullable(v.string()),
   ignored: v.array(v.string()),
-  tasks: v.array(
-    v.object({
-      suites: v.string(),
-      print: v.string(),
-      result: v.object({ task: v.string(), points: v.number(), maxPoints: v.number() }),
-    }),
-  ),
+  tasks: v.array(v.object({ suites: v.string(), print: v.string() })),
 });
 
 /**
@@ -125,8 +120,14 @@ function loadSubmission(text: string): StoredSubmission | null {
   const { version, ...stored } = file as typeof file &
     Omit<StoredSubmission, 'gradedBy' | 'entrantPrint'> &
     Partial<StoredSubmission>;
+  const tasks = stored.tasks.flatMap((task: StoredTask) => {
+    const result = loadResult(task.result);
+    return result ? { ...task, result } : [];
+  });
+  if (tasks.length < stored.tasks.length) return null;
   return {
     ...stored,
+    tasks,
     gradedBy: stored.gradedBy ?? UNKNOWN_GRADER,
     entrantPrint: stored.entrantPrint ?? UNKNOWN_PRINT,
     ...(version === 1 && { isTimeUnchecked: true }),

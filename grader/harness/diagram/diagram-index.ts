@@ -10,7 +10,7 @@ export interface NodeState {
   /** The node's role, and its term, ballot, view or round. */
   readonly eraRole: EraRole | undefined;
   readonly condition: 'up' | 'down' | 'paused';
-  /** Undefined if the protocol has no summaries, or an earlier release stored the diagram. */
+  /** Undefined if the diagram has no summaries. */
   readonly summary: NodeSummary | undefined;
   readonly diskSummary: NodeSummary | undefined;
   readonly tallies: readonly Tally[];

@@ -16,9 +16,9 @@ export interface RunPicture {
   readonly header: readonly string[];
   readonly rows: readonly (readonly string[])[];
   readonly legend: string;
-  /** Set if the columns are log indexes, so that a page can draw them. Older results lack it. */
+  /** Set if the columns are log indexes, so that a page can draw them. */
   readonly logs?: PictureLogs;
-  /** For each row, the values that are lists, such as a log's terms, by their column's name. Older results lack it. */
+  /** For each row, the values that are lists, such as a log's terms, by their column's name. */
   readonly lists?: readonly Readonly<Record<string, ValueList>>[];
 }
 

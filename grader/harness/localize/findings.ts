@@ -100,7 +100,7 @@ type LineProof = 'throw' | 'endless-loop' | 'timeout' | 'slip' | 'type-error';
 /** `trial`: see `Cause`. `only-call`: no other code ran. `hidden-state`: no other function changes data outside the state. */
 type CallProof = 'trial' | 'only-call' | 'hidden-state';
 
-/** Results of earlier releases have only the fields of a `CondensedEvent`. */
+/** Without a `sentence`, reports show the event's `text`. */
 export interface KeyEvent extends CondensedEvent {
   readonly sentence?: string;
   /** The lines below the sentence: fields, prints and `notes`. */

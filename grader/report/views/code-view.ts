@@ -1,6 +1,5 @@
 import { basename } from 'node:path';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
-import type { CallPath } from '../../harness/localize/recorder/call-path.ts';
 import { spansLine } from '../../harness/localize/recorder/statements.ts';
 import type { Failure, Place } from '../../harness/suite/outcome.ts';
 import type { TaskResult } from '../../results/model.ts';

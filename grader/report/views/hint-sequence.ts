@@ -8,7 +8,6 @@ import { hintSequenceId } from '../../progress/hint-level.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { identifyFailure } from '../../results/identify-failure.ts';
 import type { Diagnosis, TaskResult } from '../../results/model.ts';
-import { titleNamed } from '../../results/test-title.ts';
 import { causingTypeErrorOf } from '../../results/type-errors.ts';
 import { describeComparison } from './comparison-hint.ts';
 import { citationOf } from './headline.ts';

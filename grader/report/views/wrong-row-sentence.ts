@@ -44,7 +44,6 @@ export function wrongRowSentence(failure: Failure): WrongRowSentence {
 /** For a check that describes both values itself. Its row may name a part of the result, such as a report's metric. */
 function describedSentence({ rows, during }: Failure, got: string, expected: string): WrongRowSentence {
   const part = rows?.[0]?.name;
-  // Only results saved by older versions have a table row without a mismatch.
   if (part === undefined || part === during) return { text: 'Your code gave a wrong result.', hasValues: false };
   const values = got + expected;
   const hasValues = values.length <= DESCRIPTIONS_LENGTH_MAX && !values.includes('\n');

@@ -16,7 +16,7 @@ import { checksumOf, DOWNLOAD_INDEX, loadDownloadIndex } from '../../progress/do
 import { readFailingSeeds } from '../../progress/fuzz-seeds.ts';
 import { hintSequenceId, shownLevel } from '../../progress/hint-level.ts';
 import { readHintRecords } from '../../progress/hint-store.ts';
-import { readLastRun } from '../../progress/last-run.ts';
+import { readLastResults, readLastRun } from '../../progress/last-run.ts';
 import { readPlayedRun, readRunSetup, type PlayedRun } from '../../progress/played-run.ts';
 import { readPractice } from '../../progress/practice-store.ts';
 import { readProgress } from '../../progress/progress.ts';
@@ -76,6 +76,21 @@ describe.each(RELEASES)('release %s', (release) => {
       const stored = readJson(root, `.grade/last/${task}.json`) as { result: TaskResult };
       expect(result && essenceOf(result)).toEqual(essenceOf(stored.result));
     }
+  });
+
+  test("stored results have today's test names and complete diagrams", async () => {
+    const out = join(unpackFixture(release, 'class'), 'results');
+    const ofClass = (await readCurrent(out, await settingsIn(out))).flatMap((one) => one.tasks);
+    const results = [...(await readLastResults(root, tasks)), ...ofClass.map(({ result }) => result)];
+    for (const { task, tests, counterexample } of results) {
+      const names = tasks.find(({ id }) => id === task)?.manifest.tests.map(({ name }) => name);
+      expect(names).toEqual(
+        expect.arrayContaining([...tests.map(({ name }) => name), ...[counterexample ?? []].flat()]),
+      );
+      expect(tests.filter(({ title }) => title !== undefined)).toEqual([]);
+    }
+    const rows = results.flatMap(({ tests }) => tests.flatMap(({ diagram }) => diagram?.moments ?? []));
+    expect(new Set(rows.map(({ opening }) => typeof opening))).toEqual(new Set(['object']));
   });
 
   test('a class keeps its settings and results, and gives their points without grading', async () => {

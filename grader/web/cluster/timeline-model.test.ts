@@ -12,6 +12,7 @@ function runOf(rows: number, arrows: readonly Partial<Arrow>[]): DiagramIndex {
       at,
       node: at % 3,
       mark: 'message',
+      opening: { kind: 'arrival' },
       label: 'ping',
       lines: [],
     })),
