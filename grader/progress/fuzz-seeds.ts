@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { openTaskStore, toSaveFailure, type SaveFailure, type TaskStore } from './task-store.ts';
+import { getOwn } from './task-records.ts';
 import { isSeed, shortSeed } from '../support/seed.ts';
 
 const FILE = '.grade/fuzz.json';
@@ -13,20 +14,32 @@ function openStore(root: string): TaskStore<readonly number[]> {
 }
 
 /** A file may have both the long and the short form of a seed. */
-function distinctSeeds(stored: readonly number[]): readonly number[] {
-  return [...new Set(stored.map(shortSeed))];
+function latestSeeds(stored: readonly number[]): readonly number[] {
+  return [...new Set(stored.map(shortSeed))].slice(0, SEEDS_PER_TASK_MAX);
 }
 
 /** Returns the seeds on which `grade fuzz` has failed, latest first. */
 export async function readFailingSeeds(root: string, task: string): Promise<readonly number[]> {
-  return distinctSeeds((await openStore(root).read())[task] ?? []);
+  return latestSeeds((await openStore(root).read())[task] ?? []);
+}
+
+/** Adds an older workbook's seeds after this one's. Throws if saving fails. */
+export async function importFailingSeeds(root: string, oldRoot: string): Promise<void> {
+  const imported = Object.entries(await openStore(oldRoot).read());
+  if (imported.length === 0) return;
+  await openStore(root).update((own) => ({
+    ...own,
+    ...Object.fromEntries(
+      imported.map(([task, seeds]) => [task, latestSeeds([...(getOwn(own, task) ?? []), ...seeds])]),
+    ),
+  }));
 }
 
 export async function saveFailingSeed(root: string, task: string, seed: number): Promise<SaveFailure | null> {
   try {
     await openStore(root).update((all) => ({
       ...all,
-      [task]: distinctSeeds([seed, ...(all[task] ?? [])]).slice(0, SEEDS_PER_TASK_MAX),
+      [task]: latestSeeds([seed, ...(all[task] ?? [])]),
     }));
     return null;
   } catch (error) {
