@@ -10,6 +10,7 @@ import { withGradingVersion, withoutOutdatedLines, WORKBOOK_VERSION } from '../r
 import { hasGrade } from './merge-progress.ts';
 import { readProgress } from './progress.ts';
 import { loadResult } from './stored-result/load-result.ts';
+import { relocateResult } from './stored-result/relocate-result.ts';
 import type { ByTask } from './task-records.ts';
 import { tryParseJson } from '../support/try-parse-json.ts';
 import { writeFileWithParents } from '../support/replace-file.ts';
@@ -38,7 +39,7 @@ export interface MissingRun {
 export type LastRun = SavedRun | MissingRun;
 
 export function readLastRun(root: string, task: string): Promise<LastRun> {
-  return read(lastRunFile(root, task), task);
+  return read(root, lastRunFile(root, task), task);
 }
 
 /** Returns the saved results of those tasks that have one, as a learner may see them. */
@@ -53,7 +54,7 @@ export async function readLastResults(root: string, tasks: readonly Task[]): Pro
  */
 export async function readLastRunOf(root: string, task: Task): Promise<LastRun> {
   const { id, manifest } = task;
-  if (hasFuzzTest(manifest)) return read(fuzzFailureFile(root, id), id);
+  if (hasFuzzTest(manifest)) return read(root, fuzzFailureFile(root, id), id);
   const [last, { [id]: grade }] = await Promise.all([readLastRun(root, id), readProgress(root)]);
   const isUnsaved = last.result
     ? last.sourceHash !== undefined &&
@@ -77,7 +78,7 @@ function fuzzFailureFile(root: string, task: string): string {
   return join(root, '.grade', 'fuzz', `${task}.json`);
 }
 
-async function read(file: string, task: string): Promise<LastRun> {
+async function read(root: string, file: string, task: string): Promise<LastRun> {
   let json: string;
   let savedAtMs: number;
   try {
@@ -95,7 +96,7 @@ async function read(file: string, task: string): Promise<LastRun> {
   const result = loadResult(saved['result']);
   if (version !== VERSION || result?.task !== task) return { reason: 'damaged', file };
   return {
-    result: withGradingVersion(result, workbookVersion),
+    result: withGradingVersion(relocateResult(result, root), workbookVersion),
     savedAtMs,
     ...(typeof sourceHash === 'string' && { sourceHash }),
   };

@@ -140,6 +140,14 @@ describe.each(RELEASES_WITH_SITE)('release %s', (release) => {
     expect((await readSolved(root))({ task: FIVE, name: 'two-leaders' })).toBe(11);
   });
 
+  test('a result that was graded in another folder points at the files of this one', async () => {
+    const root = unpackFixture(release, 'workbook');
+    const tests = (await readLastRun(root, 'task-06-live-commitment')).result?.tests ?? [];
+    expect(new Set(tests.flatMap(({ failure }) => failure?.location?.file ?? []))).toEqual(
+      new Set([join(root, 'tasks/task-06-live-commitment/live-commitment.ts')]),
+    );
+  });
+
   test('a manual mark has its reason and total', async () => {
     const out = join(unpackFixture(release, 'class'), 'results');
     const [mark] = await loadManualMarks(out, await settingsIn(out), tasks);
