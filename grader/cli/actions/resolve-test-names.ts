@@ -23,12 +23,15 @@ export function resolveTestNames(task: Task, query: string | undefined): readonl
     query,
     tests.flatMap((test) => [titleOf(test), test.name]),
   );
-  const advice = suggestion === null ? '' : ` Did you mean “${titleNamed(suggestion, tests)}”?`;
+  const advice =
+    suggestion === null
+      ? `Use a part of one of these names:\n${tests.map((test) => `  ${titleOf(test)}`).join('\n')}`
+      : `Did you mean “${titleNamed(suggestion, tests)}”?`;
   const withheld = describeWithheldTests(task);
   throw new UsageError(
     withheld === null
-      ? `No test of this task is named “${query}”.${advice}`
-      : `No public test is named “${query}”.${advice} ${withheld}`,
+      ? `No test of this task is named “${query}”. ${advice}`
+      : `No public test is named “${query}”. ${withheld} ${advice}`,
   );
 }
 

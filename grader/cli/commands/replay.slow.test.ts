@@ -107,7 +107,10 @@ test("--reference ignores the learner's file", async () => {
 });
 
 test.each([
-  [['replay', '3', '--test', 'nothing of the kind'], 'No test of this task is named “nothing of the kind”.'],
+  [
+    ['replay', '3', '--test', 'nothing of the kind'],
+    'is named “nothing of the kind”. Use a part of one of these names:\n  ',
+  ],
   [['replay', '3', '--test', 'an older entry'], 'Several tests match “an older entry”:\n  '],
   [['replay', '3', '--seed', 'x'], '--seed needs a whole number'],
   [['replay', '99'], 'There is no task `99`'],
