@@ -18,7 +18,7 @@ export function jsonTask(result: TaskResult, root: string): object {
     counterexample: result.counterexample,
     diagnoses: result.diagnoses?.map(jsonDiagnosis),
     unconfirmedMistakes: result.unconfirmedMistakes?.map(jsonDiagnosis),
-    tests: result.tests.map(jsonTest),
+    tests: result.tests.map((test) => jsonTest(test, root)),
   };
 }
 
@@ -26,25 +26,27 @@ function jsonDiagnosis(diagnosis: Diagnosis): object {
   return pick(diagnosis, 'mistake', 'title');
 }
 
-function jsonTest(test: TestResult): object {
+function jsonTest(test: TestResult, root: string): object {
   return {
     ...pick(test, 'name', 'title', 'suite', 'step', 'points', 'verdict'),
-    failure: test.failure && jsonFailure(test.failure),
+    failure: test.failure && jsonFailure(test.failure, root),
     transcripts: test.told?.map(jsonTranscript),
   };
 }
 
-function jsonFailure(failure: Failure): object {
-  const { rule, place, path } = failure;
+function jsonFailure(failure: Failure, root: string): object {
+  const { rule, location, place, path } = failure;
   return {
     summary: failure.summary,
     rule: rule && pick(rule, 'id', 'name', 'source'),
     ...pick(failure, 'during', 'seed', 'scenario', 'got', 'expected'),
+    location: location && { file: pathIn(root, location.file), ...pick(location, 'line', 'column') },
     place: place && pick(place, 'kind', 'proof', 'function', 'line'),
     path: path && {
       slip: path.slip && pick(path.slip, 'kind', 'line'),
-      excerpt: path.excerpt.map(({ functions, lines }) => ({
+      excerpt: path.excerpt.map(({ functions, firstLine, lines }) => ({
         functions,
+        firstLine,
         lines: lines.map((line) => pick(line, 'line', 'text', 'notes')),
       })),
     },
