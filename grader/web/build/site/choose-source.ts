@@ -3,6 +3,7 @@ import { createStatementAdapter } from '../../../authoring/learners-pages.ts';
 import { loadHandout } from '../../../authoring/publish/load-hand-out.ts';
 import type { Task } from '../../../results/model.ts';
 import { maxPointsOf } from '../../../results/total-points.ts';
+import { requireCurrentCode } from './require-current-code.ts';
 import type { SiteSource } from './site-source.ts';
 
 /** The site of a full workbook, with the tests, solutions and walkthroughs that a hand-out with these options would have. */
@@ -30,9 +31,10 @@ export function sourceOfWorkbook(
   };
 }
 
-/** The site of the hand-out in `folder`. Throws a `UsageError` if there is none, or if it is damaged. */
+/** The site of the hand-out in `folder`. Throws a `UsageError` if there is none, or if it can't be used. */
 export async function sourceOfHandout(root: string, folder: string): Promise<SiteSource> {
   const { archive, tasks } = await loadHandout(folder);
+  await requireCurrentCode(folder, archive);
   const { designs = {}, omitsWalkthroughs = false } = archive;
   return { root, workbook: folder, tasks, hasSolutions: Object.keys(designs).length > 0, omitsWalkthroughs };
 }
