@@ -37,7 +37,7 @@ function writeMistakeFile(id: string): void {
   const text = JSON.stringify({ ...fields, hints }).slice(0, -1);
   book.write(
     `tasks/task-02-bad/mistakes/${id.toLowerCase()}.ts`,
-    `export const mistake = ${text}, "signs": [{ kind: 'test', weight: 3, says: 'seen', seen: () => true }] };`,
+    `export const mistake = ${text}, "signals": [{ kind: 'test', weight: 3, says: 'seen', seen: () => true }] };`,
   );
 }
 writeMistakeFile('X-ONE');
