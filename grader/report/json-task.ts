@@ -39,7 +39,7 @@ function jsonFailure(failure: Failure, root: string): object {
   return {
     summary: failure.summary,
     rule: rule && pick(rule, 'id', 'name', 'source'),
-    ...pick(failure, 'during', 'seed', 'scenario', 'got', 'expected'),
+    ...pick(failure, 'finding', 'during', 'seed', 'scenario', 'got', 'expected'),
     location: location && { file: pathIn(root, location.file), ...pick(location, 'line', 'column') },
     place: place && pick(place, 'kind', 'proof', 'function', 'line'),
     path: path && {
