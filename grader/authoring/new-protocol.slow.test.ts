@@ -2,6 +2,8 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
+import { readLastRun } from '../progress/last-run.ts';
+import { placeOf } from '../results/place.ts';
 import type { RunResult } from '../results/model.ts';
 import { workbookWithProtocol } from '../testing/workbook-with-protocol.ts';
 
@@ -112,7 +114,8 @@ async function gradeCode(code: string): Promise<RunResult> {
 describe('a token ring, added as one folder', () => {
   test('is simulated and explored', async () => {
     const { tasks } = await gradeCode(reference);
-    expect(tasks[0]).toMatchObject({ points: 20, tests: [{ verdict: 'pass', runs: 10 }, { verdict: 'pass' }] });
+    expect(tasks[0]).toMatchObject({ points: 20, tests: [{ verdict: 'pass' }, { verdict: 'pass' }] });
+    expect((await readLastRun(book.root, task)).result?.tests[0]?.runs).toBe(10);
   });
 
   test('has its failing runs shrunk, replayed, diagnosed and drawn', async () => {
@@ -122,7 +125,7 @@ describe('a token ring, added as one folder', () => {
       ['fail', 'ONE-TOKEN'],
       ['fail', 'ONE-TOKEN'],
     ]);
-    expect(result?.cause).toMatchObject({ function: 'onToken' });
+    expect(result && placeOf(result)).toMatchObject({ function: 'onToken' });
     const replay = await grade('replay', '77');
     expect(replay.out).toMatch(
       /S1 ──token\(turn 1\)──▶ S2\n[^]*S2 has the token[^]*S1 ──token\(turn 1\)──▶ S2\n[^]*S2 has the token/,

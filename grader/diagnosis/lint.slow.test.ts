@@ -86,7 +86,7 @@ test('a function that ends without a result in the failure is its cause', async 
     ),
   );
   expect(screen).toContain(':10: median can reach its end');
-  expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [10] });
+  expect(result.cause).toMatchObject({ function: 'quorumMatch' });
   expect(placeOf(result)).toMatchObject({ kind: 'line', proof: 'type-error', line: 10 });
 });
 

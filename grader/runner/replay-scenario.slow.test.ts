@@ -62,14 +62,14 @@ async function printedReplay(): Promise<string[]> {
 
 test('the printed command skips an earlier scenario that would fail with its seed', async () => {
   writeSolution("if (has('bad')) throw new Error('A bad command.');");
-  const { during, seed, schedule } = (await failureOf('7')) ?? {};
+  const { during, seed, summary } = (await failureOf('7')) ?? {};
   expect(during).toContain('enough seeds');
   expect(seed).toBe(3);
-  expect(await failureOf('replay', '7')).toMatchObject({ during, seed, schedule });
+  expect(await failureOf('replay', '7')).toMatchObject({ during, seed, summary });
   const args = await printedReplay();
   expect(args.slice(-2)).toEqual(['--scenario', 'enough']);
   rmSync(join(book.root, '.grade'), { recursive: true });
-  expect(await failureOf(...args)).toMatchObject({ during, seed, schedule });
+  expect(await failureOf(...args)).toMatchObject({ during, seed, summary });
   expect((await failureOf('replay', '7', '--seed', '3'))?.during).toContain('few seeds');
 });
 

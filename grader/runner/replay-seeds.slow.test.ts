@@ -72,15 +72,15 @@ test('a cancelled timer fires in no grading, replay or fuzzing', async () => {
 
 test('every command repeats a failure from its short seed, or from a long form of it', async () => {
   writeSolution('dropped');
-  const { seed, schedule } = (await failureOf('7')) ?? {};
-  expect(seed).toBe(1);
+  const { seed, summary, location } = (await failureOf('7')) ?? {};
+  expect({ seed, summary }).toEqual({ seed: 1, summary: expect.stringContaining('Observed: dropped') as string });
   for (const args of [
     ['replay', '7'],
     ['replay', '7', '--seed', '1'],
     ['replay', '7', '--seed', '20000000001'],
     ['7', '--seed', '10000000001', '--seeds', '1'],
   ])
-    expect(await failureOf(...args)).toMatchObject({ seed, schedule });
+    expect(await failureOf(...args)).toMatchObject({ seed, summary, location });
 });
 
 test('fuzzing retries a stored long seed, and reports its short form', async () => {
@@ -95,7 +95,10 @@ test('fuzzing retries a stored long seed, and reports its short form', async () 
 test('one seed gives one trace, and another seed another', async () => {
   const runsOf = async (seed: string) => {
     const { out } = await grade('replay', '7', '--reference', '--whole', '--json', '--seed', seed);
-    return (JSON.parse(out) as RunResult).tasks.flatMap(({ tests }) => tests.flatMap(({ told = [] }) => told));
+    const { tasks } = JSON.parse(out) as {
+      tasks: { tests: { transcripts?: { hash: string; lines: string[] }[] }[] }[];
+    };
+    return tasks.flatMap(({ tests }) => tests.flatMap(({ transcripts = [] }) => transcripts));
   };
   const runs = await runsOf('7');
   expect(runs[0]?.lines).toContainEqual(expect.stringMatching(/^ +#1 +\d+ ms {2}\S/));

@@ -57,8 +57,7 @@ describe.each(tasks)('the lesson of $id', (task) => {
     );
     expect(new Set(tests.map(({ step }) => step))).toEqual(new Set(steps.map((_, i) => i + 1)));
     expect(new Set(steps.flatMap(({ functions }) => functions))).toEqual(new Set(task.manifest.exports));
-    // The names of whole-raft's tests are written for learners, so they need no separate titles.
-    if (task.id !== 'whole-raft') expect(tests.filter(({ title }) => title === undefined)).toEqual([]);
+    expect(tests.filter(({ title }) => title !== undefined)).toEqual([]);
   });
 
   test('has a figure, questions, and links to a paper, the glossary and a puzzle', () => {
