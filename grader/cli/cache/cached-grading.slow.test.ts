@@ -1,7 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
@@ -16,14 +15,14 @@ const gradeTask = (...flags: string[]) => grade('3', '--seeds', '1', ...flags);
 
 test('a cached failure has the same result, progress and follow-up commands', async () => {
   book.write(`tasks/${task}/commitment.ts`, reference.replace('termAt(quorumIndex) !== currentTerm', 'false'));
-  const first = JSON.parse((await gradeTask('--json', '--seed', '5')).out) as RunResult;
-  const files = ['.grade/progress.json', `.grade/last/${task}.json`];
+  const gradeToJson = () => gradeTask('--seed', '5', '--format', 'json', '--out', 'result.json');
+  await gradeToJson();
+  const files = ['result.json', '.grade/progress.json', `.grade/last/${task}.json`];
   const saved = files.map(read);
   for (const file of files) rmSync(join(book.root, file));
-  const second = await gradeTask('--json', '--seed', '5');
+  const second = await gradeToJson();
   expect(second.code).toBe(1);
-  expect(JSON.parse(second.out)).toEqual(first);
-  expect((await gradeTask('--seed', '5')).out).toContain('(cached)');
+  expect(second.out).toContain('(cached)');
   expect(files.map(read)).toEqual(saved);
   expect((await grade('hint')).out).toContain('hint 1 of');
   // A replay defaults to the task and seed of the last failure.

@@ -26,7 +26,7 @@ test.each(Object.entries(handlers))('the tables accept a storage server that %s'
   const code = `${reference.replaceAll(/export function (onRead|onWrite)/g, 'function $1Unused')}
     export async function onRead(state, request, ctx) { ${body} }
     export async function onWrite(state, request, ctx) { ${body} }`;
-  const wanted = (testName: string): boolean => testName.includes('storage');
+  const wanted = (testName: string): boolean => /^rejects (late writes|a former holder)/.test(testName);
   const { result, cleanUp } = await runVariants(root, [{ name, task: 'lock-service', code }], { wanted });
   onTestFinished(cleanUp);
   const tests = result.tasks.flatMap((task) => task.tests).filter((one) => wanted(one.name));
