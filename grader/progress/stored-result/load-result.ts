@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { TaskResult, TestResult } from '../../results/model.ts';
 import { playableRun } from '../played-run.ts';
+import { getOwn } from '../task-records.ts';
 import { migrateResult, type StoredFailure } from './migrate-result.ts';
 
 /*
@@ -124,8 +125,11 @@ export function loadResult(saved: unknown): TaskResult | undefined {
 }
 
 function withValidParts<Whole extends object>(whole: Whole, parts: OptionalParts<Whole>): Whole {
-  const schemas = new Map<string, v.GenericSchema | undefined>(Object.entries(parts));
+  const schemas: Readonly<Record<string, v.GenericSchema | undefined>> = parts;
   return Object.fromEntries(
-    Object.entries(whole).filter(([name, value]) => v.is(schemas.get(name) ?? v.unknown(), value)),
+    Object.entries(whole).filter(([name, value]) => {
+      const schema = getOwn(schemas, name);
+      return schema === undefined || v.is(schema, value);
+    }),
   ) as Whole;
 }

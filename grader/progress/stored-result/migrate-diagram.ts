@@ -13,11 +13,17 @@ type StoredRow = Omit<DiagramRow, 'opening'> & Partial<DiagramRow>;
 export function migrateDiagram(
   diagram: Omit<Diagram, 'moments'> & { readonly moments: readonly StoredRow[] },
 ): Diagram {
-  return { ...diagram, moments: diagram.moments.map((row) => migrateRow(row, diagram.nodes)) };
+  return {
+    ...diagram,
+    moments: diagram.moments.map((row) => (isComplete(row) ? row : completeRow(row, diagram.nodes))),
+  };
 }
 
-function migrateRow(row: StoredRow, nodes: readonly DiagramNode[]): DiagramRow {
-  if (row.opening) return { ...row, opening: row.opening };
+function isComplete(row: StoredRow): row is DiagramRow {
+  return Boolean(row.opening);
+}
+
+function completeRow(row: StoredRow, nodes: readonly DiagramNode[]): DiagramRow {
   const { effect, lines, node = -1 } = row;
   const prints = lines.filter((line) => /^ {2}\w+ prints: /.test(line)).map((line) => line.trim());
   return {
