@@ -310,10 +310,7 @@ async function locateCauses(result: RunResult, { submission }: Task, last: TaskR
 
 /** Keeps the reliable causes, but refers to no lines, because a puzzle's code is minified. */
 function withoutLines(result: RunResult): RunResult {
-  const present = (test: TestResult): TestResult => {
-    if (!test.failure) return test;
-    const { stoppingLine: _line, ...failure } = withReliableCause(test.failure, undefined);
-    return { ...test, failure };
-  };
+  const present = (test: TestResult): TestResult =>
+    test.failure ? { ...test, failure: withReliableCause(test.failure, undefined) } : test;
   return { ...result, tasks: result.tasks.map((task) => ({ ...task, tests: task.tests.map(present) })) };
 }

@@ -119,15 +119,13 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
 /** Formats the path of the requested event, or else the failure's excerpt. */
 function codeLines({ file }: TaskResult, { failure }: TestResult, options: ReplayOptions): readonly string[] {
   const { event, root } = options;
-  const { path, stoppingLine, events = Infinity } = failure ?? {};
+  const { path, events = Infinity } = failure ?? {};
   if (event === undefined) {
     const pointer =
       path && events < Infinity
         ? ['', ...indented('To see the code that ran in any event, add --event <number>.', options)]
         : [];
-    return failure && (path || stoppingLine)
-      ? [...linesOf(codeBlocks(codeView({ file }, failure, root), options)), ...pointer]
-      : [];
+    return failure && path ? [...linesOf(codeBlocks(codeView({ file }, failure, root), options)), ...pointer] : [];
   }
   const say = (text: string): readonly string[] => ['', ...indented(text, options)];
   if (event > events) return say(`This run has no event #${event}. Give --event a number from 1 to ${events}.`);
