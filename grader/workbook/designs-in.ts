@@ -47,3 +47,8 @@ export function designSummary(text: string): string {
 export function realBugDesignsIn(root: string, task: string): readonly string[] {
   return globWorkbook(root, `${solutionFolder(task)}/real-bugs/*.ts`).map((file) => join(root, file));
 }
+
+/** Returns the files of all of a task's correct solutions: its designs, and those for bugs from public reports. */
+export function solutionFilesIn(root: string, task: string): readonly string[] {
+  return [...(designsIn(root, task)?.values() ?? []), ...realBugDesignsIn(root, task)];
+}

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { Task } from '../../results/model.ts';
 import { archiveKey } from '../../workbook/archive.ts';
-import { designsIn, designText, realBugDesignsIn, REFERENCE } from '../../workbook/designs-in.ts';
+import { designText, REFERENCE, solutionFilesIn } from '../../workbook/designs-in.ts';
 import { minifyModule } from './minify-module.ts';
 import { inspectSource } from '../../workbook/inspect-source.ts';
 import { solutionFolder, taskIdOf } from '../../workbook/task-folders.ts';
@@ -26,7 +26,7 @@ export async function loadKnownSolutions(root: string, task: Task): Promise<read
   const withSource = (name: string, path: string, source: string): KnownSolution => {
     return { name, path, source, codeHash: inspectSource(source).codeHash };
   };
-  const current = [...(designsIn(root, id)?.values() ?? []), ...realBugDesignsIn(root, id)].map((file) => {
+  const current = solutionFilesIn(root, id).map((file) => {
     const path = archiveKey(root, file);
     return withSource(nameOf(path), path, designText(root, file) ?? '');
   });

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { readReleasedSolutions, RELEASED_SOLUTIONS_PATH } from '../../class/uploads/released-solutions.ts';
 import type { Task } from '../../results/model.ts';
 import { archiveKey } from '../../workbook/archive.ts';
-import { designsIn, realBugDesignsIn } from '../../workbook/designs-in.ts';
+import { solutionFilesIn } from '../../workbook/designs-in.ts';
 import { inspectSource } from '../../workbook/inspect-source.ts';
 
 /** Adds the hashes of the tasks' solutions to those of earlier releases. Returns how many are new. */
 export function recordSolutions(root: string, tasks: readonly Task[]): number {
   const released = { ...readReleasedSolutions(root) };
-  const files = tasks.flatMap(({ id }) => [...(designsIn(root, id)?.values() ?? []), ...realBugDesignsIn(root, id)]);
+  const files = tasks.flatMap(({ id }) => solutionFilesIn(root, id));
   let added = 0;
   for (const file of files) {
     const path = archiveKey(root, file);
