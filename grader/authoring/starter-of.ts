@@ -14,7 +14,7 @@ export async function loadStarter(root: string, task: Task): Promise<string | nu
   const archived = loadArchive(root)?.starters[archiveKey(root, task.submission)];
   if (archived !== undefined) return archived;
   const reference = referenceIn(root, task.id);
-  // An archive also has the references of tasks that it leaves out, but they are no files.
+  // An archive also has the references of tasks that it leaves out, but not as files on disk.
   if (reference === null || !existsSync(reference)) return null;
   const contract = await readFile(join(task.folder, 'contract.ts'), 'utf8').catch(() => '');
   // Imported lazily because ts-morph takes half a second to load.

@@ -13,7 +13,7 @@ function openStore(root: string): TaskStore<readonly number[]> {
   );
 }
 
-/** A file may have both the long and the short form of a seed. */
+/** Keeps the first distinct seeds of a list that has the latest first. A long seed counts as its short form. */
 function latestSeeds(stored: readonly number[]): readonly number[] {
   return [...new Set(stored.map(shortSeed))].slice(0, SEEDS_PER_TASK_MAX);
 }

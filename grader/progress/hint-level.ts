@@ -8,13 +8,13 @@ const NO_MISTAKE = 'undiagnosed';
 
 /** A task's entry in `.grade/hints.json`. */
 export interface HintRecord {
-  /** The id of the hint sequence, or only its subject, which then stands for any sequence about it. */
+  /** The id of the hint sequence. A migrated record has only the mistake's id, and matches every sequence for it. */
   readonly mistake: string;
   /** The level shown last, from 1. It exceeds the number of hints once the learner asks for more after the last one. */
   readonly step: number;
 }
 
-/** The id of a hint sequence starts with its subject. `details` tell apart the failures with the same mistake. */
+/** The id of a hint sequence starts with the id of its mistake. `details` tell apart the failures with the same mistake. */
 export function hintSequenceId(mistake: string | undefined, details: readonly unknown[]): string {
   return `${mistake ?? NO_MISTAKE} ${JSON.stringify(details)}`;
 }

@@ -107,7 +107,7 @@ function withWeakSpot(practice: LessonPractice, result: TaskResult, now: Date): 
 function withoutWeakSpots(practice: LessonPractice, { steps = [] }: TaskResult): LessonPractice {
   const ids = Object.keys(practice.mistakes);
   if (ids.length === 0) return practice;
-  // `named` may lack some of `mistakes`. Those that any of the lesson's traps plans are not the learner's own.
+  // `named` may lack some of `mistakes`. A trap's planned mistakes are not the learner's own.
   const unplanned = ids.filter((id) => !steps.some(({ plannedMistakes }) => plannedMistakes?.includes(id)));
   return {
     ...practice,

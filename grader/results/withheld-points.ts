@@ -6,7 +6,7 @@ export function withheldPointsOf(tasks: readonly Task[]): number {
   return tasks.reduce((sum, { manifest }) => sum + (manifest.withheldPoints ?? 0), 0);
 }
 
-/** Records the task's withheld points in a result of its current tests. */
+/** Records the task's withheld points in a result, unless its total differs from that of the current tests. */
 export function withWithheldPoints(result: TaskResult, task: Task): TaskResult {
   const { withheldPoints } = task.manifest;
   return withheldPoints !== undefined && result.maxPoints === maxPointsOf([task])

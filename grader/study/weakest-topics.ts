@@ -46,7 +46,7 @@ function describeWeakness({ lesson, wrongAnswers, mistakes, forgotten }: Weaknes
 function weaknessOf(lesson: Lesson, questions: readonly Question[], history: StudyHistory): Weakness {
   const own = questions.filter((one) => one.lesson.id === lesson.id);
   const mistakes = Object.entries(practiceOf(history.practice, lesson.id).mistakes).filter(([mistake, at]) => {
-    // A mistake that any of the lesson's traps plans is no weakness.
+    // A trap's planned mistake is not a weakness.
     if (lesson.plannedMistakes.includes(mistake)) return false;
     const related = questions.filter((one) => explainsMistake(one, mistake, lesson.id));
     // Any of the lesson's questions clears a mistake that has none of its own.

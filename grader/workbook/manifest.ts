@@ -47,7 +47,7 @@ export function withOutcomes(tests: readonly ManifestTest[], text: string): read
   const value = parseJson(text);
   const outcomes = 'json' in value && isRecord(value.json) ? value.json : {};
   return tests.map((test) => {
-    // A course's title may be newer than the record.
+    // A course may have added the title after it recorded the outcomes.
     const outcome = [outcomes[titleOf(test)], outcomes[test.name]].find(isRecord);
     return outcome ? { ...test, beforeStep: outcome } : test;
   });

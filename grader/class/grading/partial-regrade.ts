@@ -6,7 +6,7 @@ import { findMarkColumn } from '../roster/gradebook-column.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { findManualMark, identifiersOf } from '../marking/manual-marks.ts';
 import { planClass } from './plan-class.ts';
-import type { ClassSettings, Member } from '../storage/settings.ts';
+import { UNKNOWN_PRINT, type ClassSettings, type Member } from '../storage/settings.ts';
 import { readStored } from '../storage/stored.ts';
 
 /* Confines a run with `--only` to the selected submissions. */
@@ -94,7 +94,7 @@ export function withEarlierFingerprints(
 ): ClassSettings {
   const fingerprints = new Map(earlier.submissions.map((id, i) => [id, earlier.entrantPrints[i]]));
   const entrantPrints = settings.submissions.map(
-    (id, i) => (only.includes(id) ? undefined : fingerprints.get(id)) ?? settings.entrantPrints[i] ?? '',
+    (id, i) => (only.includes(id) ? undefined : fingerprints.get(id)) ?? settings.entrantPrints[i] ?? UNKNOWN_PRINT,
   );
   return { ...settings, entrantPrints };
 }

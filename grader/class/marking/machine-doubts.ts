@@ -6,7 +6,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { holds, type Hold } from './holds.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 
-/** This version lacks many features that submissions use. */
+/** The oldest Node.js that has graded a stored result. It lacks many features that submissions use. */
 const OLDEST_NODE = 20;
 const MISSING_FEATURE = /is not (?:a function|defined)|Invalid regular expression/;
 

@@ -24,7 +24,7 @@ const settingsFile = v.object({
   manualMarks: v.optional(v.array(v.object({ name: v.string(), mark: v.number(), reason: v.string() }))),
 });
 
-/** Stands in for a fingerprint that neither the settings nor a result have recorded, so that the two still match. */
+/** Replaces a fingerprint that was not stored. The settings and the results use the same value, so they still match. */
 export const UNKNOWN_PRINT = '';
 
 /**

@@ -19,7 +19,7 @@ export function scenarioQueryFor(
 ): string | undefined {
   if (seed === undefined || during === undefined) return undefined;
   const last = scenarios.at(-1);
-  // Otherwise the failure is in a generated case, which every replay runs.
+  // A failure outside the last scenario is in a generated case, which every replay runs.
   const failed = last && during.startsWith(last.name) ? last : undefined;
   const needsRepetition = finding === 'G-HIDDEN-STATE' && failed !== undefined && runs > 0;
   const excluded = scenarios.filter((one) => one !== failed && (needsRepetition || !one.passedSeeds.has(seed)));

@@ -20,10 +20,10 @@ interface StoredDiagnosis extends Diagnosis {
   readonly foundIn?: string;
 }
 
-/** A long seed from here on also selected the searches among its test's scenarios. */
+/** A stored seed of at least this value belongs to a search scenario, which a replay must now select by name. */
 const SEARCH_SEED_MIN = 20_000_000_000;
 
-/** Converts a valid result of any release to today's shape. A result that has this shape stays equal. */
+/** Converts a valid result of any release to today's shape. A result that already has it is unchanged. */
 export function migrateResult(stored: TaskResult): TaskResult {
   const result = withCurrentNames(withFittingDiagnoses(stored));
   return { ...result, tests: result.tests.map(migrateTest) };
@@ -36,10 +36,7 @@ function withCurrentNames(result: TaskResult): TaskResult {
   const rename = (name: string): string => (added.has(name) ? name : (getOwn(table, name) ?? name));
   return {
     ...result,
-    tests: tests.map((test) => {
-      const [name, { title, ...untitled }] = [rename(test.name), test];
-      return name === test.name && title !== name ? test : { ...untitled, name };
-    }),
+    tests: tests.map((test) => withName(test, rename(test.name))),
     ...(counterexample !== undefined && { counterexample: rename(counterexample) }),
     ...(steps && { steps: steps.map((step) => (step.example ? { ...step, example: rename(step.example) } : step)) }),
     ...(standIns && {
@@ -48,6 +45,12 @@ function withCurrentNames(result: TaskResult): TaskResult {
       ),
     }),
   };
+}
+
+/** A reworded test was stored with its new wording as `title`. Only a course's title, which differs from the name, stays. */
+function withName(test: TestResult, name: string): TestResult {
+  const { title, ...untitled } = test;
+  return name === test.name && title !== name ? test : { ...untitled, name };
 }
 
 /** A mistake that only another test shows doesn't explain the counterexample, so it is unconfirmed. */
@@ -91,6 +94,7 @@ function withoutFrame({ frame, ...failure }: StoredFailure): Failure {
 /** 1.3.0 also named kinds of slip whose correction it had not tried. They prove no line faulty. */
 function withoutUntriedSlip(failure: Failure): Failure {
   if (!failure.path?.slip || isSlipKind(failure.path.slip.kind)) return failure;
-  const [{ place, ...rest }, { slip: _, ...path }] = [failure, failure.path];
+  const { place, ...rest } = failure;
+  const { slip: _, ...path } = failure.path;
   return { ...rest, ...(place && place.proof !== 'slip' && { place }), path };
 }

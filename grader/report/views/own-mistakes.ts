@@ -76,7 +76,7 @@ function mistakesOfTask(status: TaskStatus, result: TaskResult | undefined, sour
   const { mistakes, named = {} } = practiceOf(sources.practice, task.id);
   const openId = result && likelyMistakeId(result);
   const { steps } = standingOf(status, result);
-  // A mistake that any of the lesson's traps plans is not the learner's own.
+  // A trap's planned mistake is not the learner's own.
   const diagnosed = Object.keys(mistakes).filter((id) => !lessonOf(task).plannedMistakes.includes(id));
   return [...new Set([...(openId ? [openId] : []), ...Object.keys(named), ...diagnosed])].flatMap((id) => {
     const { title, rule } = textsOf(id, sources) ?? {};
