@@ -131,8 +131,10 @@ export interface SuiteOptions {
   readonly shrinksAll?: true;
   /** Skips unscripted scenarios and determinism reruns, to check scripts against many seeds quickly. */
   readonly onlyScripts?: true;
-  /** Skips the scenarios that have no search by phases. */
+  /** Skips the scenarios that have no `search`, and all samples. */
   readonly onlySearches?: true;
+  /** Counts the failing runs of each scenario, instead of failing the test. See `hit-counts.ts`. */
+  readonly countsHits?: true;
   /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */
   readonly validateWith?: readonly string[];
   /** Reports the scenarios' situations that these files miss. `grade dev check` passes the correct designs. */

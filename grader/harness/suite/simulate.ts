@@ -18,6 +18,7 @@ import { failWithRun, encodeTraceTail, isUnmetExpectation, laterCodeOf } from '.
 import type { CodeHost } from '../cluster/code-host.ts';
 import type { RunSetup } from '../protocol/stage.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
+import { HITS_MAX, toReach } from './hit-counts.ts';
 import type { SeedResult, Simulated } from './lookahead.ts';
 import { takeMeasurements, type Measure } from './measure.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
@@ -90,6 +91,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Ru
   const host = await session.loader.loadSubmission([0, 1, 2]);
   host.during = scenario.name;
   const simulation = new ScenarioRunner(simulated, session, host);
+  if (options.countsHits && !onRun && !session.isInGeneratedCase) return countHits(session, simulation, count);
   const counted = new CountedSeeds(session, scenario.name, count);
   await lookahead?.begin(simulated, (scenarios) => planSeeds(scenarios, session, runIndex));
   const recordPass = (seed: number, { events, reach, hash }: PassedRun): void => {
@@ -135,6 +137,17 @@ async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Ru
     session.record.suiteProblems.push(
       `the scenario “${scenario.name}” passes without reaching “${text}”. Make it wait for the events that it assumes.`,
     );
+}
+
+async function countHits(session: Session, simulation: ScenarioRunner, seeds: number): Promise<void> {
+  const count = { runs: 0, hits: 0, events: 0 };
+  while (count.runs < seeds && count.hits < HITS_MAX) {
+    const { run } = await simulation.run(simulation.firstSeed + count.runs++, false);
+    if (hasFailed(run)) count.hits++;
+    else count.events += run.handled;
+    session.reporter.progress(count.runs, seeds);
+  }
+  session.record.addReach(toReach(simulation.scenario.name, count));
 }
 
 /** Returns the configuration needed to replay a run. */

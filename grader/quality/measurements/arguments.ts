@@ -13,14 +13,14 @@ const STEPS = {
   fuzz: 'fuzzes correct designs',
   speed: 'times commands against an empty `vitest run`',
   scripts: 'runs the scripted scenarios on 10,000 seeds, which takes hours',
-  search: 'runs only the search by phases on the mutants of whole-raft',
+  hits: 'lists what each scenario costs, and the bugs that it finds',
   diagnoses: 'lists the diagnoses of generated mutants',
   'late-failures': 'lists generated mutants that pass their step but fail a later one',
 } as const;
 
 export type Step = keyof typeof STEPS;
 
-const ON_REQUEST: readonly Step[] = ['scripts', 'search', 'diagnoses', 'late-failures'];
+const ON_REQUEST: readonly Step[] = ['scripts', 'hits', 'diagnoses', 'late-failures'];
 const DEFAULT_STEPS = Object.keys(STEPS)
   .filter(isStep)
   .filter((step) => !ON_REQUEST.includes(step));

@@ -4,10 +4,10 @@ import { BUSY, IDLE, measureDesigns } from './designs.ts';
 import { tallyMutations } from './exemptions.ts';
 import { measureFuzzing } from './fuzz.ts';
 import { measureMistakePairs, measureMistakes } from './hints.ts';
+import { measureHits } from './hits.ts';
 import type { MeasurementContext, Tally } from './measurement.ts';
 import { sweepScripts } from './scripts.ts';
 import { gradeSemanticMutations, gradeStrykerMutations } from './suites.ts';
-import { measureSearch } from './search.ts';
 import { measureRealBugs } from './real-bugs.ts';
 
 interface Measurement {
@@ -34,7 +34,7 @@ export const measurements: Readonly<Record<string, Measurement>> = {
   idle: { step: 'idle', sampleTasks: 6, measure: (context) => measureDesigns(context, IDLE) },
   busy: { step: 'designs', sampleTasks: 2, measure: (context) => measureDesigns(context, BUSY) },
   fuzz: { step: 'fuzz', sampleTasks: 4, measure: measureFuzzing },
-  search: { step: 'search', measure: measureSearch },
+  hits: { step: 'hits', measure: measureHits },
   realBugs: { step: 'real-bugs', measure: measureRealBugs },
   scripts: { step: 'scripts', measure: sweepScripts },
 };

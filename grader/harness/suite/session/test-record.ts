@@ -28,6 +28,10 @@ export class TestRecord {
   addRun(events: number, reach: Reach): void {
     this.runs++;
     this.events += events;
+    this.addReach(reach);
+  }
+
+  addReach(reach: Reach): void {
     for (const [name, times] of Object.entries(reach)) this.reach[name] = (this.reach[name] ?? 0) + times;
   }
 
