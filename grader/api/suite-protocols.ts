@@ -1,7 +1,7 @@
 // The names of `#harness/suite` that belong to one protocol.
 
 // Raft
-export { raftSpace } from '../protocols/raft/space.ts';
+export { isReadResult, raftRounds, raftSpace } from '../protocols/raft/space.ts';
 export { figure7, logOf, staleFields } from '../protocols/raft/data.ts';
 export {
   allHoldEntry1,

@@ -60,7 +60,7 @@ export {
   type Dimension,
 } from '../harness/suite/fuzz/space.ts';
 export { idleRuns } from '../harness/suite/fuzz/idle-runs.ts';
-export { outlastingRuns } from '../harness/suite/fuzz/outlasting-runs.ts';
+export { changingGroups, outlastingRuns, repeatedRoles } from '../harness/suite/fuzz/search-runs.ts';
 export { LARGE_COUNTS, narrowSizes, sizedRuns, type Size, type SizeTable } from '../harness/suite/fuzz/sizes.ts';
 
 // Rows and their checks

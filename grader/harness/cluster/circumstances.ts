@@ -3,7 +3,7 @@ import { randomFor, type Random } from '../kernel/random.ts';
 import type { NetworkOptions } from '../network/network.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Scenario } from './scenario.ts';
-import { drawPhaseSeeds } from './search/phase-search.ts';
+import { drawPhaseSeeds } from './search/search.ts';
 
 export interface TimedRequest {
   readonly atMs: Milliseconds;

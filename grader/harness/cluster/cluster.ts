@@ -56,6 +56,8 @@ export class Cluster implements FleetEnvironment {
   ceiling: RunLimitExceeded | null = null;
   /** Decides whether an arriving message is delivered. */
   admits: ((envelope: Envelope) => boolean) | undefined;
+  /** Sees each message that is lost on a cut link. */
+  onCut: ((envelope: Envelope) => void) | undefined;
   readonly #options: ClusterOptions;
   readonly #queue = new EventQueue<Scheduled>();
   readonly #network: Network<Envelope>;
@@ -163,7 +165,9 @@ export class Cluster implements FleetEnvironment {
     else this.#queue.push(this.#now + afterMs, pending);
   }
 
-  #recordNetworkEvent(what: Extract<TraceEvent, { kind: 'network' }>['what'], { from, to, label }: Envelope): void {
+  #recordNetworkEvent(what: Extract<TraceEvent, { kind: 'network' }>['what'], envelope: Envelope): void {
+    const { from, to, label } = envelope;
+    if (what === 'cut') this.onCut?.(envelope);
     this.fleet.record({ kind: 'network', at: this.#now, what, from, to, message: label });
   }
 
@@ -200,10 +204,13 @@ export class Cluster implements FleetEnvironment {
     for (const envelope of envelopes) this.#queue.push(this.#now, { kind: 'envelope', envelope });
   }
 
-  /** Lets the events that were withheld so far happen, and withholds those that `selects` from now on. */
+  /** Withholds the events that `selects` from now on, and lets the others that were withheld so far happen. */
   withhold(selects: ((pending: PendingEvent) => boolean) | undefined): void {
     this.#isWithheld = selects;
-    for (const pending of this.#withheld.splice(0)) this.#queue.push(this.#now, pending);
+    for (const pending of this.#withheld.splice(0)) {
+      if (selects?.(pending)) this.#withheld.push(pending);
+      else this.#queue.push(this.#now, pending);
+    }
   }
 
   /** Cuts exactly these links and restores all others. */

@@ -25,11 +25,15 @@ export type Reaction =
   | ScriptStep
   /** Runs until `isReached`, which is called after every event, returns true. Running out of time is not a failure. */
   | { readonly do: 'await'; readonly isReached: () => boolean; readonly withinMs: Milliseconds }
-  /** Ends the run with an unmet expectation. */
-  | ({ readonly do: 'fail'; readonly rule: Rule } & Violation)
-  /** Asks `admits` about each arriving message from now on, and withholds those that it refuses. */
-  | { readonly do: 'filter'; readonly admits: ((envelope: Envelope) => boolean) | undefined }
-  /** Releases the events that were withheld so far. From now on, those that `selects` wait when they are due. */
+  /** Ends the run with an unmet expectation. The rule defaults to the protocol's liveness. */
+  | ({ readonly do: 'fail'; readonly rule?: Rule | undefined } & Violation)
+  /** Asks `admits` about each arriving message from now on, and withholds those that it refuses. `onCut` sees those of cut links. */
+  | {
+      readonly do: 'filter';
+      readonly admits: ((envelope: Envelope) => boolean) | undefined;
+      readonly onCut?: (envelope: Envelope) => void;
+    }
+  /** From now on, the events that `selects` wait when they are due. Others that were withheld are released. */
   | { readonly do: 'withhold'; readonly selects: ((pending: PendingEvent) => boolean) | undefined }
   /** Delivers a message that `admits` has seen. */
   | { readonly do: 'deliver'; readonly envelope: Envelope }

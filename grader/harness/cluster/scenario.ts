@@ -95,7 +95,7 @@ export interface Scenario {
   readonly workload?: Workload;
   /** Runs during phase 2, beside the random faults and the workload. The phase lasts until both have ended. */
   readonly reactions?: Reactions;
-  /** Searches for bugs (`search/phase-search.ts`), after the script and before any random faults. */
+  /** Searches for bugs (`search/search.ts`), after the script and before any random faults. */
   readonly search?: Search;
   /** Phase 3: all faults are healed, and a final command must reach every correct server within this time. */
   readonly settleWithinMs?: Milliseconds;

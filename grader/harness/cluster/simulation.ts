@@ -21,8 +21,8 @@ import type { ObservedRun, Reaction, Reactions } from './reactions.ts';
 import type { Schedule } from './schedule.ts';
 import type { ProtocolView, Scenario, ScriptStep } from './scenario.ts';
 import { LivenessCheck, runningServers, type LivenessCheckOptions } from './liveness-check.ts';
-import { searchByPhases } from './search/phase-search.ts';
 import { searchTiming } from './search/phase.ts';
+import { runSearch } from './search/search.ts';
 
 /**
  * The result of a run. At most one of `broken` (a rule was violated), `error` (node code failed) and `ceiling` (a limit
@@ -99,8 +99,8 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
     adversaries: scenario.adversaries ?? {},
     open,
     start: scenario.start ?? {},
-    network: { ...calmNetwork, ...circumstances.network, ...timing?.network },
-    disk: { ...fastDisk, ...scenario.disk, ...timing?.disk },
+    network: { ...calmNetwork, ...timing?.network, ...circumstances.network },
+    disk: { ...fastDisk, ...timing?.disk, ...scenario.disk },
     machine: { ...fastMachine, ...scenario.machine },
     manualTimers: scenario.manualTimers ?? [],
     doublesClients: options.protocol.doublesClients ?? false,
@@ -138,7 +138,7 @@ class Simulation {
     }
     const { faults, idle, reactions, search } = scenario;
     const { phases = [] } = this.#options.circumstances;
-    if (search && !this.#isOver()) await this.#react((run) => searchByPhases(run, search(run), phases));
+    if (search && !this.#isOver()) await this.#react((run) => runSearch(run, search(run), phases));
     if (faults || idle || reactions) await this.#runFaults((faults?.forMs ?? 0) + (idle?.busyMs ?? 0));
     if (idle && !this.#isOver()) await this.#stopClients(idle.quietMs);
     if (scenario.settleWithinMs !== undefined && !this.#isOver())
@@ -250,11 +250,12 @@ class Simulation {
       case 'await':
         return this.#cluster.run(this.#cluster.time + reaction.withinMs, reaction.isReached);
       case 'fail': {
-        const { do: _do, rule, ...violation } = reaction;
+        const { do: _do, rule = this.#options.protocol.liveness, ...violation } = reaction;
         return this.#judge.miss(rule, violation);
       }
       case 'filter':
         this.#cluster.admits = reaction.admits;
+        this.#cluster.onCut = reaction.onCut;
         return;
       case 'withhold':
         return this.#cluster.withhold(reaction.selects);

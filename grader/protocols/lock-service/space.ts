@@ -1,6 +1,6 @@
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
-import { raftSpace } from '../raft/space.ts';
+import { raftSpace, reportOfRaft } from '../raft/space.ts';
 import { increment } from './client.ts';
 import { lockInvariants } from './rules.ts';
 
@@ -10,6 +10,14 @@ const { load: _load, ...dimensions } = commonDimensions;
 export const lockSpace: ConfigurationSpace = {
   servers: [2, 4, 4, 4, 6],
   faults: [...raftSpace.faults, 'client-crash', 'retry'],
+  reportOf: reportOfRaft,
+  rounds: {
+    name: 'term',
+    endedBy: 'partition',
+    holds: [],
+    participants: (servers) => servers.slice(0, -1),
+    repeatsRequests: true,
+  },
   base: { checkers: lockInvariants, forMs: 2000, settleWithinMs: 30_000, mustAnswer: true },
   dimensions: {
     ...dimensions,

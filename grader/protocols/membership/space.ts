@@ -1,10 +1,14 @@
 import { serversOf } from '../../harness/cluster/circumstances.ts';
+import type { ObservedRun } from '../../harness/cluster/reactions.ts';
+import type { NodeId } from '../../harness/node/node.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import type { ConfigurationSpace, Level } from '../../harness/suite/fuzz/space.ts';
 import { put } from '../raft/script.ts';
 import { raftRounds, raftSpace, reportOfRaft } from '../raft/space.ts';
+import { configurationAt } from './configuration.ts';
 import { membershipInvariants } from './rules.ts';
 import { addServer, foundedBy, removeServer } from './script.ts';
+import type { ServerState } from './state.ts';
 
 /** A workload that draws each request from `kinds`. */
 function requestMix(...kinds: readonly ((server: string) => object)[]): Level {
@@ -14,11 +18,22 @@ function requestMix(...kinds: readonly ((server: string) => object)[]): Level {
   };
 }
 
+/** The members may disagree about the configuration, so they must be a majority of each one's. */
+function isQuorum(group: readonly NodeId[], run: ObservedRun): boolean {
+  const configurations = group.flatMap((server) => {
+    const state = run.state(server) as ServerState | undefined;
+    return state ? [configurationAt(state).servers] : [];
+  });
+  const isMajorityOf = (servers: readonly NodeId[]): boolean =>
+    2 * servers.filter((server) => group.includes(server)).length > servers.length;
+  return configurations.length > 0 && configurations.every(isMajorityOf);
+}
+
 export const membershipSpace: ConfigurationSpace = {
   servers: [2, 3, 4, 4, 5, 5, 6],
   faults: raftSpace.faults,
   reportOf: reportOfRaft,
-  rounds: raftRounds,
+  rounds: { ...raftRounds, isQuorum },
   base: { checkers: membershipInvariants, settleWithinMs: 30_000, mustAnswer: true, forMs: 2000 },
   dimensions: {
     ...commonDimensions,

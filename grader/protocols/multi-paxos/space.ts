@@ -38,6 +38,7 @@ export const multiPaxosSpace: ConfigurationSpace = {
     name: 'ballot',
     endedBy: 'partition',
     holds: ['write', 'incoming', 'outgoing', 'timer'],
+    directRequest: (count) => ({ command: write(count, `d${count}`) }),
     retries: { isResult, rule: multiPaxosRules.progress },
   },
   base: {

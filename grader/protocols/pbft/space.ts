@@ -1,4 +1,6 @@
 import { serversOf } from '../../harness/cluster/circumstances.ts';
+import type { ObservedRun } from '../../harness/cluster/reactions.ts';
+import type { ServerReport } from '../../harness/cluster/search/search-target.ts';
 import { shuffled, type Random } from '../../harness/kernel/random.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
@@ -19,6 +21,15 @@ const WINDOW = 2000;
 export const pbftSpace: ConfigurationSpace = {
   servers: [4, 4, 4, 4, 4, 4, 7, 7, 10],
   faults: ['pause', 'slow-disk', 'retry'],
+  reportOf: reportOfPbft,
+  rounds: {
+    name: 'request',
+    endedBy: 'retry',
+    holds: [],
+    // No other replica can become the primary.
+    isQuorum: (group, run) => isByzantineQuorum(group, run) && group.includes(currentPrimary(run)),
+    repeatsRequests: true,
+  },
   base: {
     checkers: ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'],
     faultEveryMs: 80,
@@ -80,6 +91,19 @@ export const pbftSpace: ConfigurationSpace = {
     },
   },
 };
+
+export function reportOfPbft({ view = 0, lastExecuted = 0, config }: Partial<PbftState>, server: NodeId): ServerReport {
+  const isLeader = config !== undefined && primaryOf(view, config.n) === server;
+  return { term: view, isLeader, lastApplied: lastExecuted };
+}
+
+export function isByzantineQuorum(group: readonly NodeId[], { servers }: ObservedRun): boolean {
+  return group.length >= servers.length - configFor(servers.length).f;
+}
+
+function currentPrimary(run: ObservedRun): NodeId {
+  return primaryOf(Number(run.state('S1')?.['view'] ?? 0), run.servers.length);
+}
 
 function startAll(settings: Settings, fields: Partial<PbftState>): Partial<Settings> {
   return { start: Object.fromEntries(serversOf(settings).map((id) => [id, { ...settings.start?.[id], ...fields }])) };

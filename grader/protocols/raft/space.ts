@@ -1,7 +1,8 @@
-import type { Rounds } from '../../harness/cluster/search/round-driver.ts';
 import type { ServerReport } from '../../harness/cluster/search/search-target.ts';
+import type { KvReply } from '../../harness/node/kv.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
+import type { Rounds } from '../../harness/suite/fuzz/rounds.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { put } from './script.ts';
 import type { RaftState } from './state.ts';
@@ -10,7 +11,16 @@ export const raftRounds: Rounds = {
   name: 'term',
   endedBy: 'partition',
   holds: ['write', 'incoming', 'outgoing', 'timer'],
+  directRequest: (count) => put(`d${count}`),
 };
+
+const KEY_DOES_NOT_EXIST = 20;
+
+/** Whether a key-value server has answered a read, and not refused it. */
+export function isReadResult(value: unknown): boolean {
+  const reply = value as KvReply | null | undefined;
+  return reply?.type === 'read_ok' || (reply?.type === 'error' && reply.code === KEY_DOES_NOT_EXIST);
+}
 
 export function reportOfRaft({ currentTerm = 0, role, lastApplied = 0 }: Partial<RaftState>): ServerReport {
   return { term: currentTerm, isLeader: role === 'leader', lastApplied };

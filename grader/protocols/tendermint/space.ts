@@ -1,7 +1,9 @@
 import { serversOf } from '../../harness/cluster/circumstances.ts';
+import type { ObservedRun } from '../../harness/cluster/reactions.ts';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import type { Random } from '../../harness/kernel/random.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
+import type { NodeId } from '../../harness/node/node.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import type { ConfigurationSpace, Level, Settings } from '../../harness/suite/fuzz/space.ts';
 import { restart, wait } from '../../harness/suite/script.ts';
@@ -16,8 +18,12 @@ const SETTLE_MS_PER_HEIGHT = 20_000;
 export const tendermintSpace: ConfigurationSpace = {
   servers: [2, 3, 4, 4, 4, 4, 4, 5, 6, 7],
   faults: ['pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'random-links', 'slow-disk'],
-  reportOf: ({ height = 1 }: Partial<ValidatorState>) => ({ term: height, isLeader: false, lastApplied: height - 1 }),
-  rounds: { name: 'height', endedBy: 'decision', holds: ['write', 'incoming', 'outgoing', 'timer'] },
+  reportOf: ({ height = 1, config }: Partial<ValidatorState>) => ({
+    term: height,
+    isLeader: false,
+    lastApplied: config && height > config.lastHeight ? Infinity : height - 1,
+  }),
+  rounds: { name: 'height', endedBy: 'decision', holds: ['write', 'incoming', 'outgoing', 'timer'], isQuorum },
   base: { checkers: ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'], stabilizes: true },
   dimensions: {
     links: {
@@ -55,6 +61,12 @@ export const tendermintSpace: ConfigurationSpace = {
     },
   },
 };
+
+function isQuorum(group: readonly NodeId[], run: ObservedRun): boolean {
+  const { powers } = run.disk('S1')['config'] as TendermintConfig;
+  const powerOf = (servers: readonly NodeId[]): number => servers.reduce((sum, id) => sum + (powers[id] ?? 0), 0);
+  return 3 * powerOf(group) > 2 * powerOf(run.servers);
+}
 
 function chainOf(servers: number, lastHeight: number): Partial<Settings> {
   return { start: startWith(servers, { lastHeight, gossip: true }), settleWithinMs: lastHeight * SETTLE_MS_PER_HEIGHT };

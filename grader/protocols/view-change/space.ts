@@ -4,9 +4,9 @@ import type { Behaviour } from '../../harness/node/behaviour.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import type { ConfigurationSpace, Level } from '../../harness/suite/fuzz/space.ts';
 import { drawAdversaries } from '../pbft/adversaries.ts';
-import { primaryOf } from '../pbft/assemble.ts';
 import { invoke, put } from '../pbft/script.ts';
-import { configFor, type PbftState } from '../pbft/state.ts';
+import { isByzantineQuorum, reportOfPbft } from '../pbft/space.ts';
+import { configFor } from '../pbft/state.ts';
 import { viewChangeInvariants } from './rules.ts';
 
 /** Makes f replicas faulty, starting with the primary of `view`. */
@@ -25,12 +25,14 @@ function faultyFrom(view: number, kinds: readonly Behaviour['do'][]): Level {
 export const viewChangeSpace: ConfigurationSpace = {
   servers: [4, 4, 4, 4, 4, 7],
   faults: ['pause', 'retry'],
-  reportOf: ({ view = 0, lastExecuted = 0, config }: Partial<PbftState>, server) => ({
-    term: view,
-    isLeader: config !== undefined && primaryOf(view, config.n) === server,
-    lastApplied: lastExecuted,
-  }),
-  rounds: { name: 'view', endedBy: 'pause', holds: ['incoming', 'outgoing', 'timer'] },
+  reportOf: reportOfPbft,
+  rounds: {
+    name: 'view',
+    endedBy: 'pause',
+    holds: ['incoming', 'outgoing', 'timer'],
+    isQuorum: isByzantineQuorum,
+    repeatsRequests: true,
+  },
   base: {
     checkers: viewChangeInvariants,
     command: (count) => invoke(put('x', count)),

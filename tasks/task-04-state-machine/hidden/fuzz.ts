@@ -1,7 +1,7 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
 import { canonicalText, checkFields, drawCluster, drawCounter, drawIndex, drawList, inSteps } from '#harness/suite';
-import { plainProblem, property, raftCoreSpace, raftRules, simulate, swarm, wrong } from '#harness/suite';
+import { plainProblem, property, raftCoreSpace, raftRounds, raftRules, simulate, swarm, wrong } from '#harness/suite';
 import type { ConfigurationSpace, FuzzTarget, Random, Row, RowStep } from '#harness/suite';
 import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
 import { apply, get, set, type Step } from './calls.ts';
@@ -176,7 +176,7 @@ const core: ConfigurationSpace = raftCoreSpace(['REPLIES', 'APPLY-ORDER', 'RESUL
 export const space: ConfigurationSpace = {
   ...core,
   faults: [...core.faults, 'slow-machine'],
-  rounds: { name: 'term', endedBy: 'partition', holds: ['write', 'execution', 'incoming', 'outgoing', 'timer'] },
+  rounds: { ...raftRounds, holds: [...raftRounds.holds, 'execution'] },
   dimensions: {
     ...core.dimensions,
     machines: {

@@ -1,7 +1,7 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
 import { allOf, canonicalText, drawCounter, drawList, drawOperations, drawRequests } from '#harness/suite';
-import { drawStableLeader, expectedOutcomes, property, raftRules, raftSpace } from '#harness/suite';
+import { drawStableLeader, expectedOutcomes, property, raftRounds, raftRules, raftSpace } from '#harness/suite';
 import { results, sessionDimensions, simulate, swarm, table, tagged } from '#harness/suite';
 import type { Call, CallOutcome, Check, ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import type { Command, LogEntry, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
@@ -16,7 +16,7 @@ const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'REFUSAL
 export const space: ConfigurationSpace = {
   ...raftSpace,
   faults: [...raftSpace.faults, 'slow-machine'],
-  rounds: { name: 'term', endedBy: 'partition', holds: ['write', 'execution', 'incoming', 'outgoing', 'timer'] },
+  rounds: { ...raftRounds, holds: [...raftRounds.holds, 'execution'] },
   base: { ...raftSpace.base, checkers, mustAnswer: true },
   dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
 };

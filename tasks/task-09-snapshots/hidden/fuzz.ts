@@ -1,6 +1,6 @@
 // Random calls and clusters. `grade fuzz` draws from `targets`, and the graded tests take a fixed sample.
 
-import { property, raftRules, raftSpace, sessionDimensions, swarm, table, tagged } from '#harness/suite';
+import { property, raftRounds, raftRules, raftSpace, sessionDimensions, swarm, table, tagged } from '#harness/suite';
 import type { ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import { drawAccessorsRow, drawCompactionRows, drawTrimRow } from './random-log-rows.ts';
 import { drawLateReplyRow, drawReceiverRow } from './random-transfer-rows.ts';
@@ -28,7 +28,14 @@ const checkers = [
 export const space: ConfigurationSpace = {
   ...raftSpace,
   faults: [...raftSpace.faults, 'slow-machine'],
-  rounds: { name: 'term', endedBy: 'partition', holds: ['write', 'execution', 'incoming', 'outgoing', 'timer'] },
+  rounds: {
+    ...raftRounds,
+    holds: [...raftRounds.holds, 'execution'],
+    filler: {
+      count: 14,
+      request: (count) => ({ command: { op: 'put', key: `f${count % 3}`, value: `${count}`.padEnd(100, '.') } }),
+    },
+  },
   // Enough requests for a server to miss a snapshot during one fault.
   base: { ...raftSpace.base, checkers, mustAnswer: true, everyMs: 30 },
   dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
@@ -54,7 +61,7 @@ export const anyReceiver = transferTarget(drawReceiverRow, 4);
 export const anyReply = transferTarget(drawLateReplyRow, 1);
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true, searches: true, compacts: true, outlasts: true, sizes: [sizes] }), weight: 2 },
+  { ...swarm(space, { converges: true, searches: true, outlasts: true, sizes: [sizes] }), weight: 2 },
   anyLogAccess,
   anyTrim,
   anyCompaction,

@@ -2,7 +2,16 @@
 
 import { allHoldEntry1, allOf, canonicalText, commonDimensions, drawCluster, drawCounter } from '#harness/suite';
 import { drawKvOperations, drawList, drawSimilarValue, drawStoredValue, oddKeys, property } from '#harness/suite';
-import { raftRules, raftSpace, sessionDimensions, shuffled, simulate, swarm, withFieldsReversed } from '#harness/suite';
+import {
+  isReadResult,
+  raftRules,
+  raftSpace,
+  sessionDimensions,
+  shuffled,
+  simulate,
+  swarm,
+  withFieldsReversed,
+} from '#harness/suite';
 import { ask, connect, crash, wait } from '#harness/suite';
 import type { ConfigurationSpace, FuzzTarget, Random, Row, Scenario, ScriptStep } from '#harness/suite';
 import type { Command, KvOperation, Plain } from '#tasks/task-10-linearizable-kv';
@@ -23,7 +32,11 @@ export const space: ConfigurationSpace = {
     // The solution's own client may give up, which would hide a request that can never succeed. It never uses these
     // keys.
     directRequest: (count) => fromClient(`D${count}`, 1, writeOp(`d${count}`, count)),
-    directRead: { request: (count) => fromClient(`R${count}`, 1, readOp(`d${count}`)), checker: 'CONFIRMED-WRITES' },
+    directRead: {
+      request: (write, count) => fromClient(`R${count}`, 1, readOp(`d${write}`)),
+      checker: 'CONFIRMED-WRITES',
+      isResult: isReadResult,
+    },
     directSender: 'C1',
     retries: { isResult: (reply) => asReply(reply)?.type === 'write_ok', rule: raftRules.progress },
   },

@@ -1,3 +1,4 @@
+import { isRecord } from '../../kernel/plain.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Envelope } from '../fleet-environment.ts';
@@ -12,13 +13,16 @@ interface ArchivedMessage {
 
 /** Keeps messages, so that they can arrive late or again. */
 export class MessageArchive {
-  /** By receiver, and then by type and by whether they were delivered. Otherwise nearly every draw would be a heartbeat. */
+  /** By receiver, and then by kind: the type, a reply's flags, and whether it was delivered. Otherwise nearly every draw would be a heartbeat. */
   readonly #messages = new Map<NodeId, Map<string, ArchivedMessage[]>>();
+  /** By link. */
+  readonly #latest = new Map<string, Envelope>();
 
   add(message: ArchivedMessage): void {
-    const { to, label } = message.envelope;
+    const { from, to, label, reply } = message.envelope;
+    this.#latest.set(`${from} ${to}`, message.envelope);
     const kinds = this.#messages.getOrInsertComputed(to, () => new Map());
-    const kind = `${message.isDelivered} ${label}`;
+    const kind = `${message.isDelivered} ${label} ${flagsOf(reply?.value)}`;
     const messages = kinds.getOrInsertComputed(kind, () => []);
     messages.push(message);
   }
@@ -43,7 +47,20 @@ export class MessageArchive {
       .map(({ envelope }) => envelope);
   }
 
+  lastFrom(from: NodeId | undefined, to: NodeId): Envelope | undefined {
+    return this.#latest.get(`${from} ${to}`);
+  }
+
   #kindsFor(to: NodeId): readonly (readonly ArchivedMessage[])[] {
     return [...(this.#messages.get(to)?.values() ?? [])];
   }
+}
+
+/** Tells a refusal from a success, whatever the fields are called. */
+function flagsOf(reply: unknown): string {
+  return isRecord(reply)
+    ? Object.values(reply)
+        .filter((value) => typeof value === 'boolean')
+        .join()
+    : '';
 }

@@ -1,5 +1,5 @@
 /*
- * The search's probabilities and ranges. Its weighted lists of phases and endings are in `phase-search.ts`.
+ * The search's probabilities and ranges. Its weighted lists of phases and endings are in `mixed-phases.ts`.
  */
 
 /** The probability of each event. */
@@ -71,4 +71,46 @@ export const RANGE = {
   commitsWithoutStraggler: [4, 24],
   reorderedRecoveryMessages: [4, 16],
   commitsBeforeRestart: [1, 2],
+} as const;
+
+/** The probabilities, lists and ranges of `repeat-roles.ts`. */
+export const ROLE_ODDS = {
+  roundsMax: 5,
+  /** Each stage after the election takes place. */
+  stage: 0.6,
+  favouriteRuns: 0.8,
+  formerLeaderVotes: 0.25,
+  /** Only a bare quorum takes part in an election. */
+  bareElection: { oneCandidate: 0.8, twoCandidates: 0.3 },
+  twoCandidates: 0.35,
+  /** The candidate first tries with too few servers. */
+  minorityElection: 0.3,
+  requestsAtElection: 0.5,
+  /** The requests that have no result yet come again, before a new one. */
+  resubmission: 0.3,
+  /** A leader that was replaced gets one more request, and then hears of its successor at once. */
+  requestBeforeDeposal: 0.5,
+  deposal: 0.5,
+  /** A change of followers brings back all outsiders. */
+  allReturn: 0.5,
+  lossesWhileCatchingUp: [0, 0, 0.3],
+  interruptedCatchUp: { usually: 0.2, afterFiller: 0.6 },
+  /** An outsider times out once before it returns. */
+  lostCampaign: 0.2,
+  messagesBeforeInterruption: [1, 4],
+  filler: 0.5,
+  readShares: [0, 0.5, 1],
+  requestCounts: [1, 3, 8],
+  /** A round ends at the moment of a commit. */
+  unannouncedCommit: 0.3,
+  unfinishedCounts: [1, 2, 4, 9],
+  readsAmongLastRequests: 0.4,
+  lossesOfLastMessages: [0, 0.5],
+  lastMomentsMs: [0, 0, 5, 10, 25],
+  // Without leaders.
+  tooFewServers: 0.4,
+  lossesInAttempt: [0, 0.2, 0.4],
+  hurriedClients: 0.5,
+  eventsPerMemberInAttempt: [2, 4, 8, 20],
+  probeAfterAttempt: 0.4,
 } as const;

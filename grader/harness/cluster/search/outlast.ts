@@ -2,8 +2,10 @@ import { shuffled } from '../../kernel/random.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { PendingEvent } from '../fleet-environment.ts';
 import { isExecution } from '../hosted-node.ts';
-import type { ObservedRun } from '../reactions.ts';
-import { HEARTBEAT_MS, ROUND_TRIP_MS, RoundDriver, type Held, type RoundTarget } from './round-driver.ts';
+import { awaitLeader, changeRound, settleElection } from './change-round.ts';
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type Phase } from './phase.ts';
+import { probeFormerLeaders, probeProgress } from './probes.ts';
+import type { Held } from './search-target.ts';
 import type { Steps } from './steered-cluster.ts';
 
 /*
@@ -11,85 +13,125 @@ import type { Steps } from './steered-cluster.ts';
  * (a term, ballot, view or height) then never meets the new round with it.
  *
  * A run holds one kind of event at one server, ends one or two rounds, and releases the events at a moment when they
- * can do harm.
+ * can do harm. Then a bare quorum with that server must make progress.
  */
 
-export function* outlastRounds(run: ObservedRun, target: RoundTarget, held: Held): Steps {
-  const { servers, seed, random } = run;
-  const driver = new RoundDriver(run, target);
-  const isPartitioned = target.rounds.endedBy === 'partition';
+export function* outlastRounds(phase: Phase, held: Held, seed: number): Steps {
+  const { cluster, random } = phase;
+  const isPartitioned = phase.hasLeaders && cluster.outsidersRun;
   // Four consecutive seeds have all combinations.
   const hasSecondChange = seed % 4 < 2;
   const interruptsTakeover = isPartitioned && (seed + 1) % 4 < 2;
-  let first = yield* driver.awaitLeader(0);
-  yield* driver.decide(1);
-  if (interruptsTakeover) first = yield* beginTakeover(driver);
+  let first = yield* awaitLeader(phase);
+  yield* phase.decide(1);
+  if (interruptsTakeover) first = yield* beginTakeover(phase);
   const delayedServer =
-    first !== undefined && (interruptsTakeover || random.chance(0.7)) ? first : random.pick(servers);
+    first !== undefined && (interruptsTakeover || random.chance(0.7)) ? first : random.pick(cluster.servers);
   let isFirstRound = true;
   // A disk and a state machine work in order, so whatever follows the held event waits too.
   const holdsLaterEvents = held === 'write' || held === 'execution';
-  yield {
-    do: 'withhold',
-    selects: (pending) => (holdsLaterEvents || isFirstRound) && isHeld(pending, held, delayedServer),
-  };
-  if (interruptsTakeover) yield { do: 'wait', ms: ROUND_TRIP_MS };
-  else yield* leaveWorkUnfinished(driver, isPartitioned ? first : undefined);
-  yield* driver.endRound();
+  const earlier = new Set<PendingEvent>();
+  yield* cluster.hold((pending) => {
+    if ((holdsLaterEvents || isFirstRound) && isHeld(pending, held, delayedServer)) earlier.add(pending);
+    return earlier.has(pending);
+  });
+  if (interruptsTakeover) yield* settleElection(phase);
+  else yield* leaveWorkUnfinished(phase, isPartitioned ? first : undefined);
+  yield* replaceLeader(phase, undefined, isPartitioned && random.chance(0.4));
   isFirstRound = false;
+  yield* settleElection(phase);
   // A server sends nothing while it waits for a write, so it couldn't lead again.
   const releasesEarly = !hasSecondChange || (held === 'write' && delayedServer === first);
-  yield* dependOnFormerLeader(driver, first);
-  if (releasesEarly) yield* releaseDuringWork(driver, held);
+  yield* dependOnFormerLeader(phase, first);
+  if (releasesEarly) yield* releaseDuringWork(phase, held);
   // Without the write, there may be no majority.
-  else if (held !== 'write') yield* driver.decide(random.between(1, 2));
+  else if (held !== 'write') yield* phase.decide(random.between(1, 2));
   if (hasSecondChange) {
-    yield* driver.bringBack(first);
-    yield* releasesEarly ? driver.decide(2) : releaseDuringWork(driver, held);
+    yield* bringBack(phase, first);
+    yield* releasesEarly ? phase.decide(2) : releaseDuringWork(phase, held);
   }
-  yield* driver.finish();
+  const others = [...shuffled(cluster.group, random), ...cluster.servers];
+  yield* cluster.switchTo(
+    cluster.bareQuorumOf([...new Set([delayedServer, cluster.leader ?? delayedServer, ...others])]),
+  );
+  yield* probeProgress(phase);
+}
+
+/** Ends the round. With `informsLeader`, the leader learns of the next from the election, and not from its successor's entries. */
+function* replaceLeader(phase: Phase, candidate?: NodeId, informsLeader = false): Steps {
+  const { cluster, random } = phase;
+  const others = cluster.except(cluster.leader);
+  yield* changeRound(phase, informsLeader ? cluster.servers : others, [candidate ?? random.pick(others)]);
+}
+
+/** Ends rounds until the former leader leads again. A protocol without leaders ends one. */
+function* bringBack(phase: Phase, former: NodeId | undefined): Steps {
+  const { cluster } = phase;
+  for (let left = cluster.servers.length; left > 0; left--) {
+    yield* replaceLeader(phase, former === cluster.leader ? undefined : former);
+    yield* settleElection(phase);
+    if (cluster.leader === former) return;
+    yield* leaveOut(phase, []);
+    yield { do: 'wait', ms: HEARTBEAT_MS };
+  }
+}
+
+function* leaveOut({ cluster }: Phase, absent: readonly NodeId[]): Steps {
+  yield* cluster.switchTo(cluster.except(...absent));
+  yield* cluster.wake(cluster.group);
+}
+
+/** Returns the servers that a quorum with the needed ones can do without. */
+function spareBeside({ cluster }: Phase, ...needed: readonly (NodeId | undefined)[]): readonly NodeId[] {
+  const others = cluster.except(...needed);
+  return cluster.except(...cluster.bareQuorumOf([...cluster.except(...others), ...others]));
 }
 
 /** Elects a leader that must first repair some of its peers, and returns it. */
-function* beginTakeover(driver: RoundDriver): Steps<NodeId | undefined> {
-  const leader = driver.leader();
-  const behind = driver.minorityBeside(leader);
-  yield* driver.leaveOut(behind);
-  yield* driver.decide(2);
-  yield* driver.endRound(driver.except(leader, ...behind)[0]);
-  return driver.leader();
+function* beginTakeover(phase: Phase): Steps<NodeId | undefined> {
+  const { cluster } = phase;
+  const { leader } = cluster;
+  const behind = spareBeside(phase, leader);
+  yield* leaveOut(phase, behind);
+  yield* phase.decide(2);
+  yield* replaceLeader(phase, cluster.except(leader, ...behind)[0]);
+  return cluster.leader;
 }
 
 /** Submits requests. Those of `leader` reach all of its peers, one, or none. */
-function* leaveWorkUnfinished(driver: RoundDriver, leader: NodeId | undefined): Steps {
-  const { random } = driver;
+function* leaveWorkUnfinished(phase: Phase, leader: NodeId | undefined): Steps {
+  const { cluster, random } = phase;
   if (leader !== undefined) {
-    const peers = shuffled(driver.except(leader), random);
-    const reached = peers.slice(0, random.pick([0, 0, 1, peers.length]));
-    yield { do: 'connect', groups: [[leader, ...reached], peers] };
+    const peers = shuffled(cluster.except(leader), random);
+    const missed = peers.slice(random.pick([0, 0, 1, peers.length]));
+    cluster.route = ({ from, to }) => (missed.includes(from) || missed.includes(to) ? 'lost' : 'delivered');
   }
-  yield* driver.submit(random.between(1, 4));
+  yield* phase.submit(random.between(1, 4));
   yield { do: 'wait', ms: random.pick([ROUND_TRIP_MS, HEARTBEAT_MS]) };
 }
 
-/** Lets the new leader decide other values, and then makes it need the former leader for a majority. */
-function* dependOnFormerLeader(driver: RoundDriver, former: NodeId | undefined): Steps {
-  const leader = driver.leader();
-  if (driver.random.chance(0.5)) yield* driver.decide(driver.random.between(1, 2));
-  yield* driver.leaveOut(leader === undefined || leader === former ? [] : driver.minorityBeside(leader, former));
+/** Lets the new leader decide other values, and then makes it need the former leader for a quorum. */
+function* dependOnFormerLeader(phase: Phase, former: NodeId | undefined): Steps {
+  const { cluster, random } = phase;
+  const { leader } = cluster;
+  if (random.chance(0.5)) {
+    yield* phase.decide(random.between(1, 2));
+    yield* probeFormerLeaders(phase);
+  }
+  yield* leaveOut(phase, leader === undefined || leader === former ? [] : spareBeside(phase, leader, former));
 }
 
 /** Releases the held events while new requests are under way, or right after they are decided. */
-function* releaseDuringWork(driver: RoundDriver, held: Held): Steps {
-  const { random } = driver;
+function* releaseDuringWork(phase: Phase, held: Held): Steps {
+  const { cluster, random } = phase;
   const count = random.between(1, 3);
-  if (held !== 'write' && random.chance(0.4)) yield* driver.decide(count);
+  if (held !== 'write' && random.chance(0.4)) yield* phase.decide(count);
   else {
-    yield* driver.submit(count);
+    yield* phase.submit(count);
     yield { do: 'wait', ms: random.pick([0, ROUND_TRIP_MS, HEARTBEAT_MS]) };
   }
-  yield { do: 'withhold', selects: undefined };
-  yield* driver.decide(1);
+  yield* cluster.hold();
+  yield* phase.decide(1);
 }
 
 function isHeld(pending: PendingEvent, held: Held, server: NodeId): boolean {

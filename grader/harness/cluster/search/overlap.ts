@@ -102,5 +102,6 @@ export function* lostElection(phase: Phase): Steps {
   yield* cluster.switchTo(cluster.servers.filter((server) => server !== candidate));
   yield* phase.runUntil(target.submit ? ['commit', 1] : ['step', 12]);
   yield* cluster.switchTo(cluster.servers);
-  yield* phase.requireProgress();
+  yield* cluster.stabilize();
+  yield* target.requireProgress?.(cluster.servers) ?? [];
 }

@@ -2,6 +2,7 @@ import { defined } from '../../kernel/invariant.ts';
 import { shuffled, type Random } from '../../kernel/random.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
 import type { Envelope } from '../fleet-environment.ts';
+import type { Reaction } from '../reactions.ts';
 import type { Milestone, MilestoneReader } from './milestones.ts';
 import { CHANCE, CHOICES, DERIVED_CHANCE, FEW_COMMITS, REQUEST_RATE } from './odds.ts';
 import type { SearchTarget } from './search-target.ts';
@@ -30,7 +31,7 @@ export interface SearchContext {
 /** A group runs until the `count`th milestone of this kind. */
 export type Ending = readonly [kind: Milestone['kind'], count: number];
 
-/** The delays in a search. A message can overtake a write or a batching timer. */
+/** The default delays in a search. A message can overtake a write or a batching timer. */
 export const searchTiming = {
   network: { delayMsMin: 0, delayMsMax: 1 },
   disk: { writeMsMin: 0, writeMsMax: 2 },
@@ -39,7 +40,11 @@ export const searchTiming = {
 /** Enough for a server to finish a write and for its message to arrive. */
 export const HOP_MS = searchTiming.disk.writeMsMax + searchTiming.network.delayMsMax;
 /** Enough for a typical leader to send what it has batched. */
-const HEARTBEAT_MS = 60;
+export const HEARTBEAT_MS = 60;
+/** Enough for a message and its reply on an ordinary network. */
+export const ROUND_TRIP_MS = 25;
+/** How long to wait for a result, which held events may prevent. */
+const DECISION_MS_MAX = 400;
 /** How many steps each member may take while its group waits for a commit, and for anything else. */
 const STEPS_MAX = { commit: 100, other: 30 } as const;
 /** After this many steps per member without a milestone, a leader is taken to be idle. */
@@ -67,6 +72,10 @@ export class Phase {
     this.rates = rates;
     this.random = random;
     this.#milestones = milestones;
+  }
+
+  get hasLeaders(): boolean {
+    return this.target.endedBy !== 'retry' && this.target.endedBy !== 'decision';
   }
 
   /** Prefers a majority that shares few servers with the running group. Only the shared servers have its latest commits. */
@@ -202,29 +211,31 @@ export class Phase {
     delayed.length = 0;
   }
 
-  /** A leader that has missed a commit must not serve a read, whatever old replies it gets. */
-  *readAtFormerLeader(): Steps {
+  /** Gives the cluster `count` requests, unless it needs a leader and has none. */
+  *submit(count: number): Steps {
     const { cluster, random, target } = this;
-    const { group } = cluster;
-    const applied = Math.max(...group.map((server) => cluster.reportOf(server).lastApplied));
-    const former = cluster
-      .leadersAmong(cluster.outsiders)
-      .find((server) => cluster.reportOf(server).lastApplied < applied);
-    if (!target.read || former === undefined) return;
-    yield* cluster.switchTo([former]);
-    yield* target.read(former);
-    yield { do: 'wait', ms: random.pick([HOP_MS, HEARTBEAT_MS]) };
-    yield* cluster.repeatLastMessages(former);
-    yield* cluster.switchTo(group);
+    const server = target.endedBy === 'partition' || !target.endedBy ? cluster.leader : cluster.servers[0];
+    if (server === undefined) return;
+    for (let left = count; left > 0; left--) yield* target.submit?.(server, random) ?? [];
   }
 
-  /** Ends the run: the group must make progress on a reliable network. */
-  *requireProgress(): Steps {
-    const { group } = this.cluster;
-    yield { do: 'filter', admits: undefined };
-    yield { do: 'stabilize' };
-    yield { do: 'connect', groups: [group] };
-    yield* this.target.requireProgress?.(group.toSorted()) ?? [];
+  /** Submits requests, and runs until the last has its result, or else one more entry is applied. Returns whether it has. */
+  *decide(count: number): Steps<boolean> {
+    return (this.cluster.leader !== undefined || !this.hasLeaders) && (yield* this.serve(this.submit(count)));
+  }
+
+  /** Like `decide`, for any requests. */
+  *serve(requests: Iterable<Reaction>): Steps<boolean> {
+    const { cluster, target } = this;
+    const before = cluster.lastAppliedAmong(cluster.group);
+    yield* requests;
+    const isServed = (): boolean => target.isServed?.() ?? cluster.lastAppliedAmong(cluster.group) > before;
+    yield* cluster.waitUntil(isServed, STEPS_MAX.commit, DECISION_MS_MAX);
+    return isServed();
+  }
+
+  *hurryClients(): Steps {
+    for (const node of this.target.clients ?? []) yield { do: 'timeout', node, timer: 'retry' };
   }
 
   /** May restart some members. What `lastActive` has just reported must survive that. */

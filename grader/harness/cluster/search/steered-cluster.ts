@@ -1,8 +1,8 @@
 import { shuffled, type Random } from '../../kernel/random.ts';
 import { isClient, type Milliseconds, type NodeId } from '../../node/node.ts';
 import type { EmittedEffect } from '../../trace/events.ts';
-import type { Envelope } from '../fleet-environment.ts';
-import { isSleep } from '../hosted-node.ts';
+import type { Envelope, PendingEvent } from '../fleet-environment.ts';
+import { isExecution, isSleep } from '../hosted-node.ts';
 import type { ObservedRun, Reaction } from '../reactions.ts';
 import { MessageArchive } from './message-archive.ts';
 import type { SearchTarget, ServerReport } from './search-target.ts';
@@ -16,26 +16,30 @@ export type Route = (envelope: Envelope) => 'delivered' | 'delayed' | 'lost';
 /** Longer than an election timeout that can meet a lesson's deadline. */
 export const SILENCE_MS_MAX = 5000;
 
-type SteeredTarget = Pick<SearchTarget, 'reportOf' | 'isRepeatable'>;
-
-/** A cluster in which one group of servers runs. The others are paused, and their messages are lost. */
+/** A cluster in which one group of servers works. The others are paused or cut off. */
 export class SteeredCluster {
   readonly servers: readonly NodeId[];
   readonly majority: number;
+  /** Whether the outsiders are only cut off, and not paused. */
+  readonly outsidersRun: boolean;
   readonly delayed: Envelope[] = [];
   /** Decides on the messages within the group, and on those to clients. */
   route: Route = () => 'delivered';
   readonly #run: ObservedRun;
-  readonly #target: SteeredTarget;
+  readonly #target: SearchTarget;
   readonly #archive = new MessageArchive();
   #group: readonly NodeId[];
+  #awake: readonly NodeId[];
+  #isHeld: (pending: PendingEvent) => boolean = () => false;
 
-  constructor(run: ObservedRun, target: SteeredTarget) {
-    this.servers = run.servers;
-    this.majority = (run.servers.length >> 1) + 1;
+  constructor(run: ObservedRun, target: SearchTarget, outsidersRun: boolean) {
+    this.servers = target.servers ?? run.servers;
+    this.majority = (this.servers.length >> 1) + 1;
+    this.outsidersRun = outsidersRun;
     this.#run = run;
     this.#target = target;
-    this.#group = run.servers;
+    this.#group = this.servers;
+    this.#awake = this.servers;
   }
 
   get group(): readonly NodeId[] {
@@ -85,23 +89,98 @@ export class SteeredCluster {
       .sort((a, b) => this.reportOf(b).term - this.reportOf(a).term);
   }
 
-  /** Whether a member leads the group's highest term. */
+  /** The member that leads the group's highest term. */
+  get leader(): NodeId | undefined {
+    const [leader] = this.leadersAmong(this.#group);
+    const term = leader === undefined ? -Infinity : this.reportOf(leader).term;
+    return this.#group.every((server) => this.reportOf(server).term <= term) ? leader : undefined;
+  }
+
   hasLeader(): boolean {
-    const reports = this.#group.map((server) => this.reportOf(server));
-    return reports.some(({ isLeader, term }) => isLeader && reports.every((other) => other.term <= term));
+    return this.leader !== undefined;
+  }
+
+  get highestTerm(): number {
+    return Math.max(...this.servers.map((server) => this.reportOf(server).term));
+  }
+
+  lastAppliedAmong(servers: readonly NodeId[]): number {
+    return Math.max(...servers.map((server) => this.reportOf(server).lastApplied));
+  }
+
+  except(...excluded: readonly (NodeId | undefined)[]): readonly NodeId[] {
+    return this.servers.filter((server) => !excluded.includes(server));
+  }
+
+  /** Returns the shortest prefix of `order` that is a quorum, or else all of it. */
+  bareQuorumOf(order: readonly NodeId[]): readonly NodeId[] {
+    const { isQuorum = (group) => group.length >= this.majority } = this.#target;
+    return order.map((_, i) => order.slice(0, i + 1)).find((group) => isQuorum(group)) ?? order;
+  }
+
+  *takeControl(): Steps {
+    yield { do: 'filter', admits: this.admits, onCut: (envelope) => this.#remember(envelope, false) };
+  }
+
+  /** Stops filtering and holding events. The outsiders stay paused or cut off. */
+  *releaseControl(): Steps {
+    yield { do: 'filter', admits: undefined };
+    yield { do: 'withhold', selects: undefined };
   }
 
   /** The network's filter. */
   readonly admits = (envelope: Envelope): boolean => {
-    const { from, to } = envelope;
-    if (isClient(from) && this.#target.isRepeatable?.(envelope.message))
-      this.#archive.add({ envelope, isDelivered: true, term: 0 });
-    if (isClient(from) || isClient(to)) return isClient(from) || this.route(envelope) !== 'lost';
-    const fate = this.#group.includes(from) && this.#group.includes(to) ? this.route(envelope) : 'lost';
+    const fate = this.#fateOf(envelope);
     if (fate === 'delayed') this.delayed.push(envelope);
-    this.#archive.add({ envelope, isDelivered: fate === 'delivered', term: this.reportOf(from).term });
+    this.#remember(envelope, fate === 'delivered');
     return fate === 'delivered';
   };
+
+  #fateOf(envelope: Envelope): ReturnType<Route> {
+    const { from, to } = envelope;
+    if (isClient(from) || this.#target.isLossless) return 'delivered';
+    if (isClient(to)) return this.route(envelope) === 'lost' ? 'lost' : 'delivered';
+    return this.#group.includes(from) && this.#group.includes(to) ? this.route(envelope) : 'lost';
+  }
+
+  #remember(envelope: Envelope, isDelivered: boolean): void {
+    const { from, message } = envelope;
+    if (!isClient(from)) this.#archive.add({ envelope, isDelivered, term: this.reportOf(from).term });
+    else if (this.#target.isRepeatable?.(message)) this.#archive.add({ envelope, isDelivered, term: 0 });
+  }
+
+  /** Ends all faults within the group. */
+  *stabilize(): Steps {
+    this.route = () => 'delivered';
+    this.#isHeld = () => false;
+    yield* this.wake(this.#group);
+    yield { do: 'stabilize' };
+    // Reports explain a stall by the links that are cut.
+    if (!this.outsidersRun && this.#target.endedBy !== 'retry' && !this.#target.isLossless)
+      yield { do: 'connect', groups: [this.#group] };
+  }
+
+  /** Delays the timers of all other servers, so that they don't campaign. A leader's are never late, for its lease's sake. */
+  *wake(servers: readonly NodeId[]): Steps {
+    this.#awake = servers;
+    yield { do: 'withhold', selects: this.#isWithheld };
+  }
+
+  /** Releases the events that were held so far, and holds those that `selects` from now on. */
+  *hold(selects: (pending: PendingEvent) => boolean = () => false): Steps {
+    this.#isHeld = selects;
+    yield { do: 'withhold', selects: this.#isWithheld };
+  }
+
+  readonly #isWithheld = (pending: PendingEvent): boolean =>
+    this.#isHeld(pending) ||
+    (pending.kind === 'timer' && !isExecution(pending.name) && this.#isAsleep(pending.node.id));
+
+  #isAsleep(node: NodeId): boolean {
+    return (
+      this.outsidersRun && !this.#awake.includes(node) && this.servers.includes(node) && !this.reportOf(node).isLeader
+    );
+  }
 
   /** Gives up when the events or the time run out. */
   *waitUntil(isReached: () => boolean, eventsPerMember: number, withinMs: Milliseconds = SILENCE_MS_MAX): Steps {
@@ -112,6 +191,11 @@ export class SteeredCluster {
   *switchTo(group: readonly NodeId[]): Steps {
     const previous = this.#group;
     this.#group = group;
+    if (this.outsidersRun) {
+      const isSame = group.length === previous.length && group.every((node) => previous.includes(node));
+      if (!isSame) yield { do: 'connect', groups: [group] };
+      return;
+    }
     for (const node of previous) if (!group.includes(node)) yield { do: 'pause', node };
     for (const node of group) if (!previous.includes(node)) yield { do: 'resume', node };
   }
@@ -128,7 +212,13 @@ export class SteeredCluster {
       yield { do: 'deliver', envelope };
   }
 
-  *deliverOldMessages(server: NodeId, random: Random): Steps {
-    for (const envelope of shuffled(this.#archive.draw(server, random), random)) yield { do: 'deliver', envelope };
+  /** Delivers the sender's latest message to the server, also if it was lost. */
+  *deliverLastMessage(sender: NodeId | undefined, server: NodeId): Steps {
+    const envelope = this.#archive.lastFrom(sender, server);
+    if (envelope) yield { do: 'deliver', envelope };
+  }
+
+  *deliverOldMessages(node: NodeId, random: Random): Steps {
+    for (const envelope of shuffled(this.#archive.draw(node, random), random)) yield { do: 'deliver', envelope };
   }
 }

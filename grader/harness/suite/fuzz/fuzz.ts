@@ -7,8 +7,7 @@ import type { Table } from '../table.ts';
 import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
 import { drawIdleConfiguration } from './idle-runs.ts';
 import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
-import { drawOutlastingRun } from './outlasting-runs.ts';
-import { drawSearch } from './search-runs.ts';
+import { drawChangingGroups, drawRoundsRun } from './search-runs.ts';
 import { drawSizedRun, type SizeTable } from './sizes.ts';
 
 /*
@@ -40,11 +39,11 @@ export function defineProperty(table: <State extends object>(table: Table<State>
 interface SwarmOptions {
   /** Follows each run with one that ends idle. */
   readonly converges?: boolean;
-  /** Follows each run with a search by phases. The space needs `reportOf`, and leaders that apply requests. */
+  /** Follows each run with one of `changingGroups`. The space needs `reportOf`, and leaders that apply requests. */
   readonly searches?: boolean;
-  /** Follows each run with one that holds events across a change of round. The space needs `rounds` and `reportOf`. */
+  /** Follows each run with one of `outlastingRuns` or `repeatedRoles`. The space needs `rounds` and `reportOf`. */
   readonly outlasts?: boolean;
-  /** Whether servers take snapshots, which changes the search's phases. */
+  /** Whether servers take snapshots, which changes the search's phases. A `filler` in the space's `rounds` implies it. */
   readonly compacts?: boolean;
   /** Follows each run with one at a size from one of these tables. */
   readonly sizes?: readonly SizeTable[];
@@ -54,13 +53,13 @@ interface SwarmOptions {
 export function defineSwarm(simulate: (simulated: Simulated) => Promise<void>) {
   return (
     space: ConfigurationSpace,
-    { converges, searches, outlasts, compacts = false, sizes }: SwarmOptions = {},
+    { converges, searches, outlasts, compacts, sizes }: SwarmOptions = {},
   ): FuzzTarget => ({
     weight: 1,
     check: (random) => simulate(simulationOf(space, drawConfiguration(space, random))),
     ...(converges && { followUp: (random) => simulate(simulationOf(space, drawIdleConfiguration(space, random))) }),
-    ...(searches && { search: (random) => simulate(drawSearch(space, compacts, random)) }),
-    ...(outlasts && { outlasting: (random) => simulate(drawOutlastingRun(space, random)) }),
+    ...(searches && { search: (random) => simulate(drawChangingGroups(space, compacts, random)) }),
+    ...(outlasts && { outlasting: (random) => simulate(drawRoundsRun(space, random)) }),
     ...(sizes && { sized: (random) => simulate(drawSizedRun(random.pick(sizes), random)) }),
   });
 }
@@ -68,7 +67,8 @@ export function defineSwarm(simulate: (simulated: Simulated) => Promise<void>) {
 /** Creates `sample`, which checks a property's first `count` cases. Like a table's rows, they don't vary with `--seed`. */
 export function defineSample(session: Session) {
   return async (target: FuzzTarget, count: number): Promise<void> => {
-    if (session.binding.options.onlyScripts) return;
+    const { onlyScripts, onlySearches } = session.binding.options;
+    if (onlyScripts || onlySearches) return;
     for (let seed = 1; seed <= count; seed++) {
       await new GeneratedCase(session, target, seed).check();
     }

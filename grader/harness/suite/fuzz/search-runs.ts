@@ -1,32 +1,124 @@
-import type { SearchTarget } from '../../cluster/search/search-target.ts';
+import { serversOf } from '../../cluster/circumstances.ts';
+import type { Scenario } from '../../cluster/scenario.ts';
+import type { Held, SearchTarget } from '../../cluster/search/search-target.ts';
+import { fastDisk } from '../../disk/disk.ts';
 import type { Random } from '../../kernel/random.ts';
+import { calmNetwork } from '../../network/network.ts';
 import type { Simulated } from '../simulate.ts';
-import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
+import type { Rounds } from './rounds.ts';
+import { targetOf } from './space-target.ts';
+import { drawConfiguration, simulationOf, type Configuration, type ConfigurationSpace } from './space.ts';
 
-/** A search has many more elections than an ordinary run. */
+// Each of these runs is a configuration of a space, with a search in place of its faults and its workload.
+
+/** A search has many more elections than an ordinary run, and a server may retry for as long as it is held up. */
 const MESSAGE_LIMIT_FACTOR = 8;
 
-/** Draws a configuration, and replaces its timing, faults and workload with a search by phases. Leaders get the requests directly. */
-export function drawSearch(space: ConfigurationSpace, compacts: boolean, random: Random): Simulated {
-  const { reportOf } = space;
-  if (!reportOf) throw new Error('A space needs `reportOf` to be searched by phases.');
-  const servers = random.pick([3, 3, 5]);
-  const { scenario, ...simulated } = simulationOf(space, { ...drawConfiguration(space, random), servers });
-  const { faults: _faults, network: _network, workload, ...cluster } = scenario;
-  const search = (): SearchTarget => {
-    let requestCount = 0;
-    return {
-      reportOf,
-      compacts,
-      crashes: space.faults.includes('crash'),
-      ...(workload && {
-        *submit(node, phaseRandom) {
-          for (let left = phaseRandom.pick([1, 1, 3]); left > 0; left--)
-            yield { do: 'ask', node, message: workload.command(++requestCount) };
-        },
-      }),
-    };
+const HELD_TEXTS: Readonly<Record<Held, string>> = {
+  write: "a server's write to disk is",
+  execution: "a server's call of the state machine is",
+  timer: "a server's timers are",
+  incoming: 'the messages to a server are',
+  outgoing: "a server's messages are",
+};
+
+/** Builds a scenario for each kind of event that the space's `rounds` can hold, for `simulateAll`. */
+export function outlastingRuns(
+  space: ConfigurationSpace,
+  configuration: Configuration = { servers: 3 },
+): Omit<Simulated, 'scenario'> & { readonly scenarios: readonly Scenario[] } {
+  return {
+    scenarios: roundsOf(space).holds.map((held) => roundsRun(space, configuration, held).scenario),
+    checkers: roundsRun(space, configuration, 'roles').checkers,
+    seeds: 3,
   };
-  const name = `${servers} servers run in changing groups, and get old messages`;
-  return { ...simulated, scenario: { ...cluster, name, messageLimitFactor: MESSAGE_LIMIT_FACTOR, search } };
+}
+
+/** Builds runs in which the same servers have the same roles in several rounds, for `simulate`. */
+export function repeatedRoles(space: ConfigurationSpace, configuration: Configuration, seeds: number): Simulated {
+  return { ...roundsRun(space, configuration, 'roles'), seeds };
+}
+
+/** Builds runs in which groups of servers take turns, for `simulate`. The protocol must have leaders and majorities. */
+export function changingGroups(
+  space: ConfigurationSpace,
+  configuration: Configuration,
+  seeds: number,
+  compacts = space.rounds?.filler !== undefined,
+): Simulated {
+  const rounds = space.rounds ?? { name: 'term', endedBy: 'partition', holds: [] };
+  const { scenario, checkers } = searchRun(space, rounds, configuration, (target) => ({
+    ...target,
+    compacts,
+    ...(target.submit && {
+      *submit(server, random) {
+        for (let left = random.pick([1, 1, 3]); left > 0; left--) yield* target.submit?.(server, random) ?? [];
+      },
+    }),
+  }));
+  const { network: _network, disk: _disk, ...cluster } = scenario;
+  const name = `${scenario.servers} servers run in changing groups, and get old messages`;
+  return { scenario: { ...cluster, name }, checkers, seeds };
+}
+
+/** Draws a configuration for one of the `outlastingRuns`, or for `repeatedRoles`. */
+export function drawRoundsRun(space: ConfigurationSpace, random: Random): Simulated {
+  const { holds } = roundsOf(space);
+  const focus = holds.length > 0 && random.chance(0.5) ? random.pick(holds) : 'roles';
+  // Fewer servers can't go on without their leader, and more are slow.
+  const { participants = (servers) => servers } = roundsOf(space);
+  const sizes = space.servers.filter((servers) => servers <= 5 && participants(serversOf({ servers })).length >= 3);
+  return roundsRun(space, { ...drawConfiguration(space, random), servers: random.pick(sizes) }, focus);
+}
+
+export function drawChangingGroups(
+  space: ConfigurationSpace,
+  compacts: boolean | undefined,
+  random: Random,
+): Simulated {
+  const servers = random.pick([3, 3, 5]);
+  return changingGroups(space, { ...drawConfiguration(space, random), servers }, 1, compacts);
+}
+
+/** Keeps the configuration's delays, so that requests overlap and messages overtake each other. */
+function roundsRun(space: ConfigurationSpace, configuration: Configuration, focus: Held | 'roles'): Simulated {
+  const rounds = roundsOf(space);
+  const { scenario, ...simulated } = searchRun(space, rounds, configuration, (target) => ({ ...target, focus }));
+  const story =
+    focus === 'roles'
+      ? `changing quorums serve several ${rounds.name}s, while the others are out of reach`
+      : `${HELD_TEXTS[focus]} delayed until a later ${rounds.name}`;
+  return {
+    ...simulated,
+    scenario: {
+      ...scenario,
+      name: `${scenario.servers} servers; ${story}`,
+      network: { ...calmNetwork, ...scenario.network },
+      disk: { ...fastDisk, ...scenario.disk },
+    },
+  };
+}
+
+function searchRun(
+  space: ConfigurationSpace,
+  rounds: Rounds,
+  configuration: Configuration,
+  adapt: (target: SearchTarget) => SearchTarget,
+): Simulated {
+  const { scenario, checkers } = simulationOf(space, { ...configuration, faults: [] });
+  const { faults: _faults, workload: _workload, reactions: _reactions, ...cluster } = scenario;
+  return {
+    scenario: {
+      ...cluster,
+      messageLimitFactor: MESSAGE_LIMIT_FACTOR * (scenario.messageLimitFactor ?? 1),
+      search: (run) => adapt(targetOf(space, rounds, scenario, run)),
+    },
+    checkers: rounds.directRead ? [...checkers, rounds.directRead.checker] : checkers,
+    seeds: 1,
+  };
+}
+
+function roundsOf({ rounds }: ConfigurationSpace): Rounds {
+  if (!rounds) throw new Error('A space needs `rounds` for runs that change them.');
+  return rounds;
 }

@@ -4,7 +4,7 @@ import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Milliseconds } from '../../node/node.ts';
 import type { Simulated } from '../simulate.ts';
 import { drawSubset } from './generators.ts';
-import type { Rounds } from '../../cluster/search/round-driver.ts';
+import type { Rounds } from './rounds.ts';
 import type { SearchTarget } from '../../cluster/search/search-target.ts';
 
 /** The fields of a scenario, flattened so that each can be overridden separately. */
@@ -32,9 +32,9 @@ export interface ConfigurationSpace {
   readonly faults: readonly FaultKind[];
   readonly base: Partial<Omit<Settings, 'servers' | 'faults'>>;
   readonly dimensions: Readonly<Record<string, Dimension>>;
-  /** Needed for a search by phases, and with `rounds`. */
+  /** Needed for every search. */
   readonly reportOf?: SearchTarget['reportOf'];
-  /** Needed to hold events across a change of term, ballot, view or height. */
+  /** Needed for the searches that change the term, ballot, view or height. */
   readonly rounds?: Rounds;
 }
 

@@ -1,7 +1,7 @@
 // Random clusters. `grade fuzz` draws from `targets`, and the graded tests run fixed configurations of the same spaces.
 // Each lesson step has a space, which asks for nothing that a later step adds.
 
-import { commonDimensions, heal, raftRules, raftSpace, swarm } from '#harness/suite';
+import { commonDimensions, heal, isReadResult, raftRules, raftSpace, swarm } from '#harness/suite';
 import type { ConfigurationSpace, Dimension, FuzzTarget, Random } from '#harness/suite';
 import type { KvOperation, KvReply } from '#tasks/electives/whole-raft';
 import { casOp, largeValue, readOp, writeOp } from './calls.ts';
@@ -109,19 +109,22 @@ export const recoverySpace: ConfigurationSpace = {
   },
 };
 
+const retriedRounds: typeof rounds = {
+  ...rounds,
+  directRead: {
+    request: (write, count) => ({ ...readOp(`d${write}`), clientId: `R${count}`, seq: 1 }),
+    isResult: isReadResult,
+    checker: 'CONFIRMED-WRITES',
+  },
+  retries: {
+    isResult: (reply) => (reply as KvReply | null | undefined)?.type === 'write_ok',
+    rule: raftRules.progress,
+  },
+};
+
 export const requestSpace: ConfigurationSpace = {
   ...recoverySpace,
-  rounds: {
-    ...rounds,
-    directRead: {
-      request: (count) => ({ ...readOp(`d${count}`), clientId: `R${count}`, seq: 1 }),
-      checker: 'CONFIRMED-WRITES',
-    },
-    retries: {
-      isResult: (reply) => (reply as KvReply | null | undefined)?.type === 'write_ok',
-      rule: raftRules.progress,
-    },
-  },
+  rounds: retriedRounds,
   dimensions: {
     ...recoverySpace.dimensions,
     clients: {
@@ -135,6 +138,13 @@ export const requestSpace: ConfigurationSpace = {
 
 export const snapshotSpace: ConfigurationSpace = {
   ...requestSpace,
+  rounds: {
+    ...retriedRounds,
+    filler: {
+      count: 42,
+      request: (count) => ({ ...writeOp(largeValue(count), `f${count % 3}`), clientId: `F${count}`, seq: 1 }),
+    },
+  },
   base: { ...requestSpace.base, everyMs: 30, forMs: 1600 },
   dimensions: {
     ...requestSpace.dimensions,

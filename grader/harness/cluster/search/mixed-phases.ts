@@ -1,27 +1,15 @@
-import { randomFor, shuffled, type Random } from '../../kernel/random.ts';
-import type { ObservedRun } from '../reactions.ts';
-import { MilestoneReader } from './milestones.ts';
-import { CHANCE, CHOICES, RANGE, REQUEST_RATE } from './odds.ts';
-import { HOP_MS, Phase, type Ending, type SearchContext } from './phase.ts';
-import type { SearchTarget } from './search-target.ts';
-import { SteeredCluster, type Steps } from './steered-cluster.ts';
+import { shuffled } from '../../kernel/random.ts';
 import type { NodeId } from '../../node/node.ts';
-import { lostElection, sharedDisk, sharedVoter } from './overlap.ts';
+import { CHANCE, CHOICES, RANGE, REQUEST_RATE } from './odds.ts';
+import { HOP_MS, type Ending, type Phase } from './phase.ts';
+import { probeFormerLeaders, probeProgress } from './probes.ts';
+import type { SearchTarget } from './search-target.ts';
+import type { Steps } from './steered-cluster.ts';
 
 /*
- * The search reaches situations that no script foresaw, by letting small groups of servers take turns. Scripts remain
- * where they are cheaper, or let the diagnosis name a mistake.
- *
- * A run is a series of short phases. Each lets one group of servers work, usually a bare majority, and interrupts it at
- * a milestone, when its work is half done. The others are paused, so few events are spent on waiting. No timer fires
- * early, because a correct design may rely on a lease. A phase has a seed of its own, so shrinking can remove others.
- * Each run enables only some kinds of phase and fault, because one kind can hide the effects of another.
- *
- * Some phases test a cause instead of waiting for its harm, such as by giving a former leader a read. Runs of a single
- * phase mostly test the one server that two majorities share (`overlap.ts`).
- *
- * A search is an ordinary scenario, so its failures can be shrunk, replayed and played. Runs don't learn from each
- * other, so a seed is enough to replay one.
+ * Small groups of servers take turns. Each is interrupted at a milestone, when its work is half done. The others are
+ * paused, so few events are spent on waiting. Each run enables only some kinds of phase and fault, because one kind can
+ * hide the effects of another.
  */
 
 /** Returns `stuck` if a majority should have committed an entry and has not. */
@@ -60,49 +48,24 @@ const RECOVERY_ENDINGS: readonly Ending[] = [
   ['commit', 3],
 ];
 
-const FOCUSED_PHASES = { vote: sharedVoter, disk: sharedDisk, 'lost-election': lostElection, rivals } as const;
-
 /** Every step copies a server's state, so a long history is slow. */
 const ENTRIES_MAX = 80;
 /** How many messages of the election in `rivals` arrive in any order, for each peer of a candidate. */
 const RIVAL_MESSAGES_PER_PEER = 5;
 
-/** Draws the seeds of a run's phases. */
-export function drawPhaseSeeds(random: Random): readonly number[] {
-  return Array.from({ length: random.pick(CHOICES.phasesPerRun) }, () => random.next());
-}
-
-/** Runs the phases with these seeds, and then requires progress of a bare majority. */
-export function* searchByPhases(run: ObservedRun, target: SearchTarget, seeds: readonly number[]): Steps {
-  const { random } = run;
-  const cluster = new SteeredCluster(run, target);
-  const context: SearchContext = {
-    cluster,
-    target,
-    milestones: new MilestoneReader(run.events, target.reportOf),
-    rates: {
-      restart: target.crashes ? random.pick(CHOICES.rates.restart) : 0,
-      oldMessages: random.pick(CHOICES.rates.oldMessages),
-      loss: random.pick(CHOICES.rates.loss),
-      sameLeader: random.pick(CHOICES.rates.sameLeader),
-    },
-  };
-  yield { do: 'filter', admits: cluster.admits };
-  if (target.focus) return yield* FOCUSED_PHASES[target.focus](new Phase(context, random));
+/** Gives each phase a kind, and then requires progress of a bare majority. */
+export function* mixPhases(phases: readonly Phase[], whole: Phase, seed: number): Steps {
+  const { cluster, target } = whole;
   // Consecutive seeds take turns, so that even a few runs have every mix.
-  const mixes = mixesFor(target, run.servers.length);
-  const kinds = mixes[run.seed % mixes.length] ?? [];
-  let isStuck = false;
-  for (const seed of seeds) {
-    const phase = new Phase(context, randomFor(seed, 'phase'));
-    isStuck = (yield* phase.random.pick(kinds)(phase)) === 'stuck';
+  const mixes = mixesFor(target, cluster.servers.length);
+  const kinds = mixes[seed % mixes.length] ?? [];
+  for (const phase of phases) {
     // The next change of leader could hide a stall.
-    if (isStuck) break;
-    if (cluster.servers.some((server) => cluster.reportOf(server).lastApplied > ENTRIES_MAX)) break;
+    if ((yield* phase.random.pick(kinds)(phase)) === 'stuck') return yield* probeProgress(whole);
+    if (cluster.lastAppliedAmong(cluster.servers) > ENTRIES_MAX) break;
   }
-  const last = new Phase(context, random);
-  if (!isStuck) yield* cluster.switchTo(last.drawMajority());
-  yield* last.requireProgress();
+  yield* cluster.switchTo(whole.drawMajority());
+  yield* probeProgress(whole);
 }
 
 /** A run draws its phases from one of these lists. */
@@ -130,7 +93,7 @@ function* majority(phase: Phase): ReturnType<PhaseKind> {
 function* runAndInterrupt(phase: Phase, ending: Ending): ReturnType<PhaseKind> {
   const lastActive = yield* phase.runUntil(ending);
   if (lastActive === undefined && ending[0] === 'commit') return 'stuck';
-  yield* phase.readAtFormerLeader();
+  yield* probeFormerLeaders(phase);
   yield* phase.restartSome(lastActive);
   return undefined;
 }
@@ -195,7 +158,7 @@ function* straggler(phase: Phase): ReturnType<PhaseKind> {
 }
 
 /** Two servers time out together. If one wins, it commits without the loser, and is then challenged. */
-function* rivals(phase: Phase): Steps<undefined> {
+export function* rivals(phase: Phase): Steps<undefined> {
   const { cluster, target } = phase;
   const candidates = yield* phase.awaitCandidates(2);
   yield* phase.deliverInAnyOrder(RIVAL_MESSAGES_PER_PEER * (cluster.servers.length - 1), REQUEST_RATE.never);
@@ -211,7 +174,7 @@ function* challenge(phase: Phase, leftOut: readonly NodeId[] = []): Steps<undefi
   const { outsiders } = cluster;
   yield* cluster.switchTo(cluster.servers);
   yield* phase.awaitTimeouts(outsiders, 1);
-  const term = Math.max(...cluster.servers.map((server) => cluster.reportOf(server).term));
+  const term = cluster.highestTerm;
   for (const envelope of shuffled(cluster.delayed.splice(0), random)) yield { do: 'deliver', envelope };
   cluster.route = () => 'delivered';
   // Two round trips are enough for a pre-vote and a vote.
