@@ -309,4 +309,15 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about: 'does not time the leases from a snapshot if it applies an entry before it looks for expired leases',
+    step: 3,
+    design: 'expiry-queue',
+    edits: [
+      {
+        find: 'const queue = queueOf(state, ctx)',
+        replace: "const queue = ((state.own['queue'] ?? []) as QueuedExpiry[])",
+      },
+    ],
+  },
 ];

@@ -9,11 +9,12 @@ type LockTable = typeof noLocks;
 
 /**
  * The earliest and latest time at which a lease may expire. A solution may count `ttlMs` from when it applies the
- * lease's entry, or from the first `findExpired` call after that.
+ * lease's entry, or from the first `findExpired` call after that. For a lease from a snapshot, it may count from any
+ * call up to the first `findExpired` call.
  */
 interface ExpiryWindow {
   readonly ttlMs: number;
-  earliestMs?: number;
+  readonly earliestMs: number;
   latestMs?: number;
 }
 
@@ -47,7 +48,8 @@ export function historySteps(calls: readonly Call[]): RowStep<LockState>[] {
       calls: [call],
       label: entry ? `entry ${entry.index}` : `findExpired #${++polls}`,
       check: ({ result }) => {
-        if (isOtherServer) for (const [since, { ttlMs }] of expiryWindows) expiryWindows.set(since, { ttlMs });
+        if (isOtherServer)
+          for (const [since, { ttlMs }] of expiryWindows) expiryWindows.set(since, { ttlMs, earliestMs: atMs + ttlMs });
         return entry ? checkEntry(entry, atMs, result) : checkExpiries(model, expiryWindows, atMs, result);
       },
     };
@@ -74,7 +76,6 @@ function checkExpiries(
   for (const [lock, { lease }] of Object.entries(locks)) {
     const expiryWindow = expiryWindows.get(lease?.since ?? 0);
     if (!expiryWindow) continue;
-    expiryWindow.earliestMs ??= nowMs + expiryWindow.ttlMs;
     expiryWindow.latestMs ??= nowMs + expiryWindow.ttlMs;
     const isReported = (result as Expire[]).some((command) => command.lock === lock);
     const name = `the lease on ${lock} from entry ${lease?.since}`;

@@ -73,19 +73,29 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
         startIncrement('C2'),
         untilPhase('C2', 'idle'),
       ]),
-      // The restarted replicas must know the lease, and must expire it so that C2 can finish.
-      ledByS1("all replicas restart from a snapshot that contains a crashed client's lease", [
-        startIncrement('C2'),
-        untilPhase('C2', 'idle'),
-        startIncrement('C1'),
-        untilPhase('C1', 'read'),
-        crash('C1'),
-        wait(70),
-        ...replicas.map(crash),
-        ...replicas.map(restart),
-        startIncrement('C2'),
-        untilPhase('C2', 'idle'),
-      ]),
+      // The restarted replicas must know the lease, and must expire it so that C2 can finish. The no-op and C2's three
+      // requests come first, so C1's acquire is entry 5, after which a replica takes its first snapshot.
+      {
+        ...ledByS1("all replicas restart from a snapshot that contains a crashed client's lease", [
+          startIncrement('C2'),
+          untilPhase('C2', 'idle'),
+          startIncrement('C1'),
+          untilPhase('C1', 'read'),
+          crash('C1'),
+          wait(70),
+          ...replicas.map(crash),
+          ...replicas.map(restart),
+          startIncrement('C2'),
+          untilPhase('C2', 'idle'),
+        ]),
+        situations: replicas.map((node) =>
+          inOrder(`${node} restarted from a snapshot that ends with C1's acquire`, {
+            node,
+            kind: 'restart',
+            state: { snapshot: { lastIncludedIndex: 5 }, log: { length: 0 } },
+          }),
+        ),
+      },
     ],
   });
 });

@@ -11,10 +11,13 @@ const drawLock = (random: Random): string => random.pick(['a', 'a', 'a', 'b']);
 const drawClient = (random: Random): string => random.pick(['C1', 'C2', 'C3']);
 const drawTtl = (random: Random): number => random.pick([400, 100, 2000]);
 
+const drawAcquire = (random: Random, history: LogHistory): LogHistory =>
+  history.acquire(drawClient(random), random.pick(['a', 'a', 'b', 'c']), drawTtl(random));
+
 /** Appends a random command to `history`. Most commands refer to a recent request for a lease. */
 function drawCommand(random: Random, history: LogHistory): LogHistory {
   const op = random.pick(['acquire', 'release', 'renew', 'expire', 'expire', 'retry'] as const);
-  if (op === 'acquire') return history.acquire(drawClient(random), drawLock(random), drawTtl(random));
+  if (op === 'acquire') return drawAcquire(random, history);
   const { commands } = history;
   if (op === 'retry') return history.retry(random.between(Math.max(1, commands.length - 3), commands.length));
   const entries = commands.flatMap((command, i) =>
@@ -32,10 +35,16 @@ export const anyLog = property({
   row: (random) => {
     const history = new LogHistory(drawCounter(random) % 1000).acquire('C1');
     drawList(random, 20, () => {
-      if (random.chance(0.1)) history.failOver(random.pick([0, 20_000, -20_000]));
+      if (random.chance(0.2)) {
+        history.failOver(random.pick([0, 20_000, -20_000]));
+        // A server may apply entries before it first looks for expired leases.
+        if (random.chance(0.5)) drawAcquire(random, history);
+      }
       if (random.chance(0.3)) history.wait(random.pick([50, 350, 450, 2500]));
       return random.chance(0.35) ? history.poll() : drawCommand(random, history);
     });
+    // Every lease that is still held must expire.
+    history.poll().wait(2500).poll();
     return historyRow({
       name: 'a generated log',
       tags: ['generated'],

@@ -274,8 +274,8 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
       ),
     ],
   });
-  // Random logs of three clients and two locks, with polls, pauses and changes of leader.
-  await sample(anyLog, 60);
+  // Random logs of three clients and three locks, with polls, pauses and changes of leader.
+  await sample(anyLog, 100);
 });
 
 // Step 4 ignores the tokens of reads, so no read here has a token that would matter.
@@ -400,5 +400,5 @@ test('rejects a former holder once a later one has used the value', async () => 
     ],
   });
   // Random reads, writes and restarts, with five adjacent tokens and two locks.
-  await sample(anyAccesses, 30);
+  await sample(anyAccesses, 100);
 });
