@@ -576,4 +576,8 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    mistake: 'L13-STATE-KEY',
+    edits: [{ find: 'new Set(visit.history.map(keyOf))', replace: 'visit.history.map(keyOf).sort()' }],
+  },
 ];

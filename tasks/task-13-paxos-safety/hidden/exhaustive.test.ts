@@ -207,7 +207,7 @@ test('finds protocol bugs that need three ballots', async () => {
 
 test('reports no counterexample for a correct protocol', async () => {
   // The first rows have a single possible run, so they can require the exact number of states with a chosen value. The
-  // variants of Paxos that follow break no rule, and all but the last can choose a value.
+  // protocols that follow break no rule, and all but the last can choose a value.
   await table({
     rule: paxosRules.search,
     rows: [
@@ -261,6 +261,22 @@ test('reports no counterexample for a correct protocol', async () => {
             `${majority.length - 1} out of ${acceptors} is not a majority, so "a" is chosen only when ` +
             `${majority.at(-1) ?? ''} votes.`,
         });
+      }),
+      searchRow({
+        name: 'S1 and S2 choose "a", and then repeat their votes for ever',
+        protocol: {
+          kind: 'listed',
+          acceptors: ['S1', 'S2', 'S3'],
+          steps: [
+            { from: 'start', happened: ballot1Proposal, to: 'S1 is next' },
+            { from: 'S1 is next', happened: [vote('S1', 1, 'a')], to: 'S2 is next' },
+            { from: 'S2 is next', happened: [vote('S2', 1, 'a')], to: 'S1 is next' },
+          ],
+        },
+        scope: { ...twoBallots, stepsMax: 100 },
+        truth: 'safe',
+        because:
+          'A run can repeat an event for ever. The search ends only if a repeated event leaves the key unchanged.',
       }),
       protocolRow({
         name: 'Paxos, two ballots that use the same acceptors',

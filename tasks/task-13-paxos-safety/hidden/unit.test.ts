@@ -14,14 +14,14 @@ test('detects violations of PROMISE-MONO and ONE-VALUE', async () => {
   // Histories that break one of the two rules, and valid ones that resemble them. AGREE and P2C belong to later steps.
   await checkHistories([...promiseAndValueRows, ...unusualRows], ['AGREE', 'P2C']);
   // Random histories in which an acceptor may break its promise, or a ballot may get a second value.
-  await sample(checkTraceTarget(['broken promise', 'second value'], ['AGREE', 'P2C']), 20);
+  await sample(checkTraceTarget(['broken promise', 'second value'], ['AGREE', 'P2C']), 100);
 });
 
 test('detects two chosen values, even when votes were overwritten', async () => {
   // A vote still counts after its acceptor has voted again. P2C belongs to the next step.
   await checkHistories(secondChoiceRows, ['P2C']);
   // Random histories in which a promise may omit a vote, so that a second value can be chosen.
-  await sample(checkTraceTarget(['unreported vote'], ['P2C']), 20);
+  await sample(checkTraceTarget(['unreported vote'], ['P2C']), 100);
 });
 
 test('counts votes separately for each ballot', () =>
@@ -137,7 +137,7 @@ test('detects a proposal that is not justified by a majority of promises', async
     }),
   ]);
   // Random histories in which a proposer may ignore the reported votes, or propose without a majority.
-  await sample(checkTraceTarget(['own value', 'own value', 'too few promises']), 24);
+  await sample(checkTraceTarget(['own value', 'own value', 'too few promises']), 100);
   // A promise for a higher ballot must not count either.
   await checkHistories([
     historyRow({
@@ -176,10 +176,10 @@ test('tells unusual histories from those that break a rule', async () => {
     }),
   ]);
   // Random histories of correct Paxos.
-  await sample(checkTraceTarget([undefined]), 5);
+  await sample(checkTraceTarget([undefined]), 100);
   // Random histories with the flaws of steps 1 and 2, likewise with no report ignored.
-  await sample(checkTraceTarget(['broken promise', 'second value']), 20);
-  await sample(checkTraceTarget(['unreported vote']), 20);
+  await sample(checkTraceTarget(['broken promise', 'second value']), 100);
+  await sample(checkTraceTarget(['unreported vote']), 100);
 });
 
 test('reports which acceptors forced the proposer to use each value', async () => {
@@ -330,5 +330,5 @@ test('reports which acceptors forced the proposer to use each value', async () =
     ],
   });
   // Random histories of correct Paxos, with overlapping ballots and up to eleven acceptors.
-  await sample(explainTarget, 20);
+  await sample(explainTarget, 100);
 });
