@@ -569,4 +569,14 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about: 'subtracts the committed commands, instead of the committed entries, from the submitted entries',
+    step: 4,
+    edits: [
+      {
+        find: 'beforeCrash.submitted - beforeCrash.commits.length',
+        replace: 'beforeCrash.commits.reduce((left, { commands }) => left - commands, beforeCrash.submitted)',
+      },
+    ],
+  },
 ];

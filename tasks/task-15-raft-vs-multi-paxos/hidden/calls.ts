@@ -1,6 +1,6 @@
 // The messages of both stacks, as the `sent` events of a trace.
 
-import type { Plain, Sent } from '#tasks/task-15-raft-vs-multi-paxos';
+import type { Plain, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
 
 export type Fields = Readonly<Record<string, Plain>>;
 
@@ -85,3 +85,6 @@ export const heartbeat = (n: Plain, to = 'S3', from = 'S2'): Sent =>
   sentRequest(from, to, { type: 'heartbeat', n, knownUpTo: 1 }, 50);
 
 export const catchUp = sentRequest('S3', 'S2', { type: 'catchUp', n: n2, fromSlot: 2 });
+
+export const durableFieldsOf = (stack: Stack): readonly string[] =>
+  stack === 'raft' ? ['currentTerm', 'votedFor', 'log'] : ['promised', 'accepted'];

@@ -2,7 +2,7 @@
 
 import { drawCluster, drawList, noop, type Random } from '#harness/suite';
 import type { Carried, LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
-import { command, sentReply, sentRequest, type Fields } from './calls.ts';
+import { command, durableFieldsOf, sentReply, sentRequest, type Fields } from './calls.ts';
 
 /** Builds the term or ballot that server `id` uses in election round `round`. */
 type StampFormat = (round: number, id: string) => Plain;
@@ -169,7 +169,7 @@ export function drawTrace(random: Random): RunTrace {
     spec: { stack, n: servers.length, workload, faults, tuning, seed: 1 },
     servers,
     roundTripMs: 2 * tuning.delayMs,
-    durableFields: stack === 'raft' ? ['currentTerm', 'votedFor', 'log'] : ['promised', 'accepted'],
+    durableFields: durableFieldsOf(stack),
     events,
   };
 }

@@ -2,14 +2,26 @@
 
 import { noop } from '#harness/suite';
 import type { LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
-import { accept, append, command, entry, n1, n2, sentReply, sentRequest, success, type Fields } from './calls.ts';
+import {
+  accept,
+  append,
+  command,
+  durableFieldsOf,
+  entry,
+  n1,
+  n2,
+  sentReply,
+  sentRequest,
+  success,
+  type Fields,
+} from './calls.ts';
 
-export const clientRequest = (entry: number, at: number, commands = 1): LabEvent => ({
+export const clientRequest = (entry: number, at: number): LabEvent => ({
   kind: 'asked',
   at,
   node: 'S1',
   entry,
-  commands,
+  commands: 1,
 });
 
 export const clientReply = (entry: number, at: number, ok = true): LabEvent => ({
@@ -42,8 +54,8 @@ export function traceOf(stack: Stack, events: readonly LabEvent[], batch = 1, de
     spec,
     servers: ['S1', 'S2', 'S3'],
     roundTripMs: 2 * delayMs,
-    durableFields: ['currentTerm', 'votedFor', 'log'],
-    events,
+    durableFields: durableFieldsOf(stack),
+    events: events.map((event) => (event.kind === 'asked' ? { ...event, commands: batch } : event)),
   };
 }
 
@@ -84,8 +96,8 @@ export function acknowledged(request: Sent): readonly Sent[] {
 }
 
 /** S2 commits a client's entry in 20 ms, with these requests. */
-export const commitAtS2 = (number: number, ms: number, requests: readonly Sent[], batch = 1): readonly LabEvent[] => [
-  atS2(clientRequest(number, ms, batch)),
+export const commitAtS2 = (number: number, ms: number, requests: readonly Sent[]): readonly LabEvent[] => [
+  atS2(clientRequest(number, ms)),
   ...at(ms, ...requests.flatMap(acknowledged)),
   atS2(clientReply(number, ms + 20)),
 ];
@@ -105,14 +117,14 @@ export const oneEntry = [
 export const heartbeatRound = at(150, ...exchangesWithPeers((to) => append(1, 2, [], to), success));
 
 /**
- * Returns the leader change that ends a Raft trace. As in real traces, entries are numbered without gaps and each has
- * `batch` commands, because solutions may rely on that.
+ * Returns the leader change that ends a Raft trace. As in real traces, entries are numbered without gaps, because
+ * solutions may rely on that.
  */
-export const raftEnding = (nextEntry: number, batch = 1, lastIndex = nextEntry): readonly LabEvent[] => [
+export const raftEnding = (nextEntry: number, lastIndex = nextEntry): readonly LabEvent[] => [
   ...at(900, deafened),
   ...at(950, crashed),
   ...at(990, ...winsElection('S2', 2, lastIndex)),
-  ...commitAtS2(nextEntry, 1000, [append(2, lastIndex, [entry(2, nextEntry)])], batch),
+  ...commitAtS2(nextEntry, 1000, [append(2, lastIndex, [entry(2, nextEntry)])]),
 ];
 
 /** S1 has the acknowledgements of entry 2 when it stops receiving messages, but replies only afterwards. */

@@ -105,7 +105,7 @@ test('classifies Raft messages by their purpose', async () => {
     ],
   });
   // Random requests and replies, including pre-votes.
-  await sample(classifierTarget(['kind'], ['raft']), 15);
+  await sample(classifierTarget(['kind'], ['raft']), 100);
 });
 
 test('classifies Multi-Paxos messages by their purpose', async () => {
@@ -214,7 +214,7 @@ test('classifies Multi-Paxos messages by their purpose', async () => {
     ],
   });
   // Random requests and replies, with ballots in three formats.
-  await sample(classifierTarget(['kind'], ['multi-paxos']), 15);
+  await sample(classifierTarget(['kind'], ['multi-paxos']), 100);
 });
 
 test('extracts entries and election attempts from messages', async () => {
@@ -380,7 +380,7 @@ test('extracts entries and election attempts from messages', async () => {
     ],
   });
   // Random messages of both stacks, with up to 12 entries and with ballots in three formats.
-  await sample(classifierTarget(['entries', 'attempt']), 70);
+  await sample(classifierTarget(['entries', 'attempt']), 100);
 });
 
 test('measures the cost of replication in the steady phase', async () => {
@@ -424,10 +424,10 @@ test('measures the cost of replication in the steady phase', async () => {
           'raft',
           [
             ...raftStartup,
-            clientRequest(1, 100, 4),
+            clientRequest(1, 100),
             ...at(101, ...exchangesWithPeers((to) => append(1, 1, [entry(1, 1)], to), success)),
             clientReply(1, 120),
-            ...raftEnding(2, 4),
+            ...raftEnding(2),
           ],
           4,
         ),
@@ -441,12 +441,11 @@ test('measures the cost of replication in the steady phase', async () => {
           'raft',
           [
             ...raftStartup,
-            clientRequest(1, 100, 3),
-            ...oneEntry.slice(1),
-            clientRequest(2, 200, 3),
+            ...oneEntry,
+            clientRequest(2, 200),
             ...at(200, ...exchangesWithPeers((to) => append(1, 2, [entry(1, 2)], to), success)),
             clientReply(2, 248),
-            ...raftEnding(3, 3),
+            ...raftEnding(3),
           ],
           3,
         ),
@@ -477,7 +476,7 @@ test('measures the cost of replication in the steady phase', async () => {
           ...oneEntry,
           clientRequest(2, 200),
           clientReply(2, 201, false),
-          ...raftEnding(3, 1, 2),
+          ...raftEnding(3, 2),
         ]),
         metrics: steadyMetrics,
         explains: perCommandMetrics,
@@ -903,23 +902,27 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
       metricsRow({
         name: 'Raft, with an entry that is submitted in the steady phase, and is still not committed at the crash',
-        trace: traceOf('raft', [
-          ...raftStartup,
-          ...oneEntry,
-          clientRequest(2, 198),
-          ...at(199, append(1, 2, [entry(1, 2)])),
-          ...at(200, deafened),
-          clientRequest(3, 200),
-          ...at(201, append(1, 2, [entry(1, 2), entry(1, 3)])),
-          ...at(300, crashed),
-          ...raftElection,
-          ...raftCatchUp,
-          ...raftNewEntry,
-        ]),
+        trace: traceOf(
+          'raft',
+          [
+            ...raftStartup,
+            ...oneEntry,
+            clientRequest(2, 198),
+            ...at(199, append(1, 2, [entry(1, 2)])),
+            ...at(200, deafened),
+            clientRequest(3, 200),
+            ...at(201, append(1, 2, [entry(1, 2), entry(1, 3)])),
+            ...at(300, crashed),
+            ...raftElection,
+            ...raftCatchUp,
+            ...raftNewEntry,
+          ],
+          3,
+        ),
         metrics: changeMetrics,
         explains: ['change.uncommitted'],
         because:
-          "Entries 2 and 3 both count as uncommitted. It doesn't matter how long before the crash they were submitted.",
+          'Entries 2 and 3 both count as uncommitted, however long before the crash they were submitted. Count entries, not their commands.',
       }),
     ],
   });
