@@ -1040,4 +1040,21 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about:
+      "keeps each replica's last result in state.own, so replies to the client's previous request count for the next one",
+    step: 5,
+    edits: [
+      {
+        find: `const replies = withVote(state.replies as Votes, digest, replica);
+  state.replies = replies;`,
+        replace: `const latest = (state.own['latest'] ??= {}) as Record<string, string>;
+  latest[replica] = digest;`,
+      },
+      {
+        find: 'votersFor(replies, digest).length',
+        replace: 'Object.values(latest).filter((one) => one === digest).length',
+      },
+    ],
+  },
 ];

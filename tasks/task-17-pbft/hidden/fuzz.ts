@@ -140,6 +140,7 @@ function drawClientRow(random: Random): Row<PbftClientState> {
   ]);
   const reply = (replica: NodeId, fields: Partial<PbftReply> = {}): Signed<PbftReply> =>
     signedBy(replica, { type: 'reply' as const, view: 0, timestamp, client: self, replica, result, ...fields });
+  const previous = { timestamp: timestamp - 1, result: random.pick([result, falseResult]) };
   const matching = correctIds.slice(1, f + 1).map((id) => reply(id));
   const noise = drawList(random, 6 * f, () => {
     const [byzantineId, correctId] = [random.pick(byzantineIds), random.pick(correctIds)];
@@ -148,7 +149,7 @@ function drawClientRow(random: Random): Row<PbftClientState> {
       () => reply(byzantineId, { result: falseResult, view: random.between(1, 3) }),
       () => reply(byzantineId, { result: falseResult, replica: correctId }),
       () => reply(byzantineId, { timestamp: timestamp + 1 }),
-      () => reply(correctId, { timestamp: timestamp - 1 }),
+      () => reply(correctId, previous),
       () => reply(correctId, { client: otherClient }),
       () => reply(otherClient),
       () => ({ ...reply(correctId), result: falseResult }),
@@ -156,20 +157,34 @@ function drawClientRow(random: Random): Row<PbftClientState> {
     ])();
   });
   const replies = [...shuffled([...matching, ...noise], random), reply(correctIds[0] as NodeId)];
+  const previousRepliers = random.chance(0.5) ? shuffled(correctIds, random).slice(0, f + 1) : [];
+  const previousReplies = previousRepliers.map((id) => reply(id, previous));
+  // The node sets these fields when the client starts a request.
+  const stateFor = (pending: number): Partial<PbftClientState> => ({
+    request: requestOf(self, pending),
+    timestamp: pending,
+    replies: {},
+  });
+  const messages = [...previousReplies, ...replies];
+  const firstIndex = previousReplies.length;
   return {
-    name: `generated replies from ${servers.length} replicas`,
+    name: `generated replies from ${servers.length} replicas${firstIndex > 0 ? `; the client's next request starts before call ${firstIndex + 1}` : ''}`,
     self,
     servers,
-    state: { request: requestOf(self, timestamp), timestamp },
-    calls: replies.map((message) => ({ call: 'onReply', with: message })),
+    state: stateFor(firstIndex > 0 ? previous.timestamp : timestamp),
+    calls: messages.map((message, i) => ({
+      call: 'onReply',
+      with: message,
+      ...(i > 0 && i === firstIndex && { sets: stateFor(timestamp) }),
+    })),
     check: (outcomes) => {
-      const resultIndex = outcomes.findIndex((outcome) => outcome.result !== undefined);
+      const resultIndex = outcomes.findIndex((outcome, i) => i >= firstIndex && outcome.result !== undefined);
       const actual = outcomes[resultIndex]?.result as { readonly result?: unknown } | null | undefined;
-      if (resultIndex === replies.length - 1 && canonicalText(actual?.result) === canonicalText(result))
+      if (resultIndex === messages.length - 1 && canonicalText(actual?.result) === canonicalText(result))
         return undefined;
       return plainProblem(
-        `${resultIndex < 0 ? 'it returned no result' : `call ${resultIndex + 1} returned ${canonicalText(actual)}`}; expected ${canonicalText({ result })} from the last call only`,
-        attributeToCall(resultIndex, resultIndex === replies.length - 1 ? wrong.result('result') : wrong.result()),
+        `${resultIndex < 0 ? 'it returned no result' : `call ${resultIndex + 1} returned ${canonicalText(actual)}`}; expected ${canonicalText({ result })} from the last call${firstIndex > 0 ? `, and no other result from call ${firstIndex + 1} on` : ' only'}`,
+        attributeToCall(resultIndex, resultIndex === messages.length - 1 ? wrong.result('result') : wrong.result()),
       );
     },
     because: `The client accepts a result once f + 1 = ${f + 1} different replicas have signed it for this client and timestamp.`,

@@ -1261,7 +1261,8 @@ test('makes the client wait for f + 1 matching replies', async () => {
     ],
   });
   // Random valid and false replies from up to 13 replicas. Only the last one completes f + 1 matching replies.
-  await sample(clientTarget, 20);
+  // In half of the cases, the client has completed a previous request, whose replies must no longer count.
+  await sample(clientTarget, 100);
 });
 
 test('requires 2f + 1 votes in both phases', async () => {
