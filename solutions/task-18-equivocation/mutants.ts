@@ -717,4 +717,16 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about: 'also accuses a replica whose vote embeds the conflicting vote of another replica',
+    step: 2,
+    edits: [
+      {
+        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
+        replace: `if (evidence === null) continue;
+    accuse(state, evidence, ctx);
+    if ('embeds' in message) (storeOf(state).found ??= {})[message.signer] ??= { first: message, second: ballot };`,
+      },
+    ],
+  },
 ];

@@ -102,7 +102,19 @@ export function checkOnlyValidEvidence(firstIndex: number): Check<EvidenceState>
   };
 }
 
-/** Requires the last call to return a list with evidence against each culprit. Without culprits, it must be empty. */
+/** Requires each item of a report to be valid evidence against one of `suspects`. */
+function checkOnlyAccuses(suspects: readonly NodeId[], report: readonly unknown[]): CheckResult {
+  const index = report.findIndex((evidence) => suspects.every((id) => checkEvidence(evidence, id) !== undefined));
+  return index < 0
+    ? undefined
+    : {
+        kind: 'invalid-report',
+        message: `its report has invalid evidence: ${canonicalText(report[index])}`,
+        wrong: wrong.result(index),
+      };
+}
+
+/** Requires the last call to return a list with evidence against each culprit, and nothing else. */
 export function checkReported(culprits: readonly NodeId[]): Check<EvidenceState> {
   return (outcomes) => {
     const list = resultsOf(outcomes).at(-1);
@@ -113,7 +125,8 @@ export function checkReported(culprits: readonly NodeId[]): Check<EvidenceState>
     const missing = culprits.find(
       (culprit) => !list.some((evidence) => checkEvidence(evidence, culprit) === undefined),
     );
-    return missing && plainProblem(`its report has no valid evidence against ${missing}`, wrong.result());
+    if (missing) return plainProblem(`its report has no valid evidence against ${missing}`, wrong.result());
+    return checkOnlyAccuses(culprits, list);
   };
 }
 
@@ -159,15 +172,9 @@ export function checkGeneratedReport(
   const report = outcomes.at(-1)?.result;
   if (!Array.isArray(report))
     return plainProblem(`report returned ${canonicalText(report)}; expected a list`, wrong.result());
-  const accused = report.map((evidence: Evidence) =>
-    byzantineIds.find((id) => checkEvidence(evidence, id) === undefined),
-  );
-  if (accused.includes(undefined))
-    return plainProblem(
-      `its report has invalid evidence: ${canonicalText(report[accused.indexOf(undefined)])}`,
-      wrong.result(accused.indexOf(undefined)),
-    );
-  const unreported = culprits.find((id) => !accused.includes(id));
+  const problem = checkOnlyAccuses(byzantineIds, report);
+  if (problem) return problem;
+  const unreported = culprits.find((id) => !report.some((evidence: Evidence) => evidence.first.signer === id));
   if (unreported !== undefined) return plainProblem(`its report has no evidence against ${unreported}`, wrong.result());
   const forwardedCulprits = culpritsIn(sentBy<Gossip>(outcomes).flatMap(({ message }) => ballotsIn(message)));
   const unforwarded = culprits.find((id) => !forwardedCulprits.includes(id));

@@ -51,10 +51,16 @@ interface ReportCase extends Case {
   readonly accuses: readonly NodeId[];
 }
 
-/** One of seven replicas gets the messages. Its report must then have evidence against each of `accuses`. */
+/** One of seven replicas gets the messages. Its report must then have evidence against exactly `accuses`. */
 export function reportRow({ messages, accuses, ...row }: ReportCase): Row<EvidenceState> {
   const calls = [...messages.map(deliver), { call: 'report' }];
-  return replicaRow({ ...row, servers: sevenReplicas, calls, check: checkReported(accuses) });
+  return replicaRow({
+    ...row,
+    servers: sevenReplicas,
+    calls,
+    check: checkReported(accuses),
+    reasons: { 'invalid-report': 'A report may hold only evidence: two conflicting votes of one signer.' },
+  });
 }
 
 interface ForwardingCase extends Omit<Case, 'because'> {

@@ -131,7 +131,7 @@ test('reports evidence and passes it on to all peers', async () => {
     ],
   });
   // Random votes, all sent directly. Every equivocator must be reported, and no correct replica.
-  await sample(directReportTarget, 6);
+  await sample(directReportTarget, 100);
   // One message can yield two pieces of evidence, and the replica must pass on both.
   const twoConflicts = [
     a.prePrepare(),
@@ -489,7 +489,7 @@ test('accepts valid evidence and rejects invalid evidence', async () => {
     ],
   });
   // Random pairs of both kinds, in either order.
-  await sample(verifyTarget, 40);
+  await sample(verifyTarget, 100);
   // Random votes, and also notices, gossip and embedded votes, which must not get a correct replica accused.
   await sample(reportTarget, 6);
 });
@@ -636,5 +636,5 @@ test('still requires 2f + 1 votes after a replica is accused', async () => {
     ],
   });
   // Random numbers of votes close to the quorum, with up to 13 replicas and up to f accused.
-  await sample(certificateTarget, 12);
+  await sample(certificateTarget, 100);
 });
