@@ -1376,4 +1376,19 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about: 'writes just before it enters a later round as the proposer, and sends its proposal without another write',
+    step: 7,
+    edits: [
+      {
+        find: 'state.round = round;',
+        replace: 'if (round > 0 && ctx.proposer(height, round) === ctx.id) void ctx.persist();\n  state.round = round;',
+      },
+      {
+        find: 'void ctx.persist();\n  ctx.broadcast(message);',
+        replace:
+          "if (content.type !== 'proposal' || content.round === 0) void ctx.persist();\n  ctx.broadcast(message);",
+      },
+    ],
+  },
 ];

@@ -16,7 +16,12 @@ import { crashAfterEachWrite } from './last-write-scenarios.ts';
 import { roundsAfterDecision } from './late-event-scenarios.ts';
 import { misleadingValidRounds, onlyS4Locks, proposalWhileLocked } from './lock-scenarios.ts';
 import { crashBeforePrecommitIsPersisted, crashWhileLocking, earlierRoundAfterRestart } from './restart-scenarios.ts';
-import { powerFailures, restartAfterNilPrevote, restartAfterPrecommit } from './restart-scenarios.ts';
+import {
+  crashWhileProposing,
+  powerFailures,
+  restartAfterNilPrevote,
+  restartAfterPrecommit,
+} from './restart-scenarios.ts';
 import { restartAfterPrevote, restartDuringTimeout, restartInRoundAfterLock } from './restart-scenarios.ts';
 import { restartInRoundOfLock, skipAfterRestart, validValueAfterRestart } from './restart-scenarios.ts';
 import { amongPuppets, checkers, crashAndRestart, crashes, deliver, endRoundAt, enterRound2 } from './scenarios.ts';
@@ -97,7 +102,7 @@ test('decides several heights in a row despite faulty validators', async () => {
   // No mutant needs this configuration.
   await simulate(simulationOf(tendermintSpace, { servers: 3, levels: ['a second turn for the first proposer'] }));
   // Random rounds and heights at one validator, with a check of every rule after each input.
-  await sample(validatorInputs, 10);
+  await sample(validatorInputs, 100);
   // A lock must hold against a proposal whose validRound is unproven, or older than the lock.
   await simulateAll({ scenarios: misleadingValidRounds, checkers, seeds: 2 });
   // A write, a message or a timer is delayed until a later height.
@@ -349,6 +354,8 @@ test('keeps its votes and its lock after a restart', async () => {
       ...[2, 4].map(crashWhileLocking),
       // A restarted proposer must still propose its validValue.
       validValueAfterRestart,
+      // A proposer must not return to the previous round, and then propose another value.
+      crashWhileProposing,
       // A crash cancels the precommit timeout, so the validator must start it again.
       restartDuringTimeout,
       // A decision must not rest on a precommit that a crash can erase.

@@ -5,7 +5,7 @@
 // An exploration that reaches its limit on states or runs stops there, and passes without a check of its goals.
 
 import { explore, simulate, tendermintLies, tendermintRules, test, votesOn } from '#harness/suite';
-import { commonOptions, lockedValue, otherValue, reachRound1, round1WithS4Locked } from './models.ts';
+import { commonOptions, lockedValue, otherValue, prevoteInRound1, round1WithS4Locked } from './models.ts';
 import { checkers, fourCorrectValidators } from './scenarios.ts';
 
 test('keeps its lock in every message order, despite a Byzantine proposer', async () => {
@@ -20,7 +20,7 @@ test('keeps its lock in every message order, despite a Byzantine proposer', asyn
       proposes: [votesOn(otherValue, 1), votesOn(otherValue, 1, { validRound: 0 })],
       kinds: ['prevote'],
     }),
-    goals: reachRound1('S3', 'S4'),
+    goals: prevoteInRound1('S3', 'S4'),
   });
   // The lock and the votes of S4 must survive a crash at any point of round 1.
   await explore({
@@ -41,7 +41,7 @@ test('keeps its lock in every message order, despite a Byzantine proposer', asyn
       ],
       kinds: ['prevote'],
     }),
-    goals: reachRound1('S4'),
+    goals: prevoteInRound1('S4'),
   });
   // Code that sends nothing would violate no invariant above.
   await simulate({ scenario: fourCorrectValidators, checkers, seeds: 1 });

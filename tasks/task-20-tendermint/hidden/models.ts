@@ -41,11 +41,14 @@ export const round1WithS4Locked: readonly Setup[] = [
   { do: 'deliver', among: ['S4'] },
 ];
 
-/** The goals that each of `nodes` is in round 1. */
-export const reachRound1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']> =>
+/** The goals that each of `nodes` prevotes in round 1. */
+export const prevoteInRound1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']> =>
   nodes.map((node) => ({
     node,
-    when: [{ field: 'round', is: 1 }],
-    otherwise: `${node} never reaches round 1`,
-    rule: tendermintRules.rounds,
+    when: [
+      { field: 'round', is: 1 },
+      { field: 'step', is: 'prevote' },
+    ],
+    otherwise: `${node} never prevotes in round 1`,
+    rule: tendermintRules.prevoting,
   }));

@@ -1,7 +1,7 @@
 // Scenarios in which validators crash at a chosen moment, and restart with only what they have persisted.
 
 import { inOrder, tendermintRules, timersOf, timeUp, votesOn } from '#harness/suite';
-import { crash, hold, note, release, restart, say, slowDisk } from '#harness/suite';
+import { crash, hold, note, release, restart, say, slowDisk, wait } from '#harness/suite';
 import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId, Step } from '#tasks/task-20-tendermint';
 import { aInRound0, bInRound0, bInRound1, firstValueInRound0, nil } from './calls.ts';
@@ -75,6 +75,38 @@ export const earlierRoundAfterRestart = withOnePuppet('S1', {
     settle,
     ...crashAndRestart('S2'),
     ...say('S1', ['S2'], bInRound0.proposal('S1')),
+  ],
+});
+
+const peersOfS2: readonly NodeId[] = ['S1', 'S3', 'S4'];
+
+/** S2 learns of a quorum for "A" only after the restart, so a second proposal for round 1 would have another value. */
+export const crashWhileProposing = amongPuppets('S2', {
+  name: 'S2 has a slow disk, and crashes soon after round 0 times out; then it receives a prevote quorum for round 0',
+  situations: [
+    inOrder(
+      'S2 finished a write between its precommit timeout and the crash',
+      timerFires('S2', 'precommit', 0),
+      { node: 'S2', kind: 'written' },
+      crashes('S2'),
+    ),
+  ],
+  manualTimers: timersOf(2),
+  script: [
+    ...deliver('S2', aInRound0.proposal('S1'), ...peersOfS2.map(nil(0).precommit)),
+    settle,
+    slowDisk('S2', 1000),
+    ...timeUp(['S2'], 'precommit', 0),
+    // The first write ends, and any second write is unfinished.
+    wait(1500),
+    ...crashAndRestart('S2'),
+    slowDisk('S2', 0),
+    ...deliver('S2', aInRound0.proposal('S1'), ...peersOfS2.map(aInRound0.prevote)),
+    settle,
+    ...deliver('S2', ...peersOfS2.map(nil(0).precommit)),
+    settle,
+    ...timeUp(['S2'], 'precommit', 0),
+    settle,
   ],
 });
 
