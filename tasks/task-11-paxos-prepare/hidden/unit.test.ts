@@ -47,7 +47,7 @@ test('creates higher ballots that are unique to each proposer', async () => {
     ],
   });
   // Random pairs of proposers, in rounds up to 70,000.
-  await sample(ballotTarget(moderateRound), 24);
+  await sample(ballotTarget(moderateRound), 100);
 });
 
 test('persists a new ballot and sends prepares to at least a majority', async () => {
@@ -376,7 +376,7 @@ test('persists a promise before replying', async () => {
     ],
   });
   // Random series of prepares, with votes between them.
-  await sample(acceptorTarget, 12);
+  await sample(acceptorTarget, 100);
 });
 
 test('starts phase 2 exactly once, after a majority promises the ballot', async () => {

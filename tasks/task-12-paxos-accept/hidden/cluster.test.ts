@@ -427,7 +427,7 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
   // Writes are slow and retries frequent, so whatever a handler checked before awaiting a write is soon stale.
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 8 });
   // Random series of ballots at one proposer, with late and duplicated votes for all of them.
-  await sample(learnerTarget(ballotFormats), 30);
+  await sample(learnerTarget(ballotFormats), 100);
   // A single acceptor with a slow disk reboots, while competing proposers crash, retry and propose edge values.
   // No mutant needs this configuration.
   await simulate(

@@ -161,7 +161,7 @@ test('picks the value of the highest ballot reported in the promises', async () 
     ]),
   });
   // The promises of random correct runs, in each of the three ballot formats.
-  await sample(valueChoiceTarget(ballotFormats), 60);
+  await sample(valueChoiceTarget(ballotFormats), 100);
 });
 
 test('sends the same accept request to at least a majority', () =>
@@ -461,7 +461,7 @@ test('persists an accepted value before replying', async () => {
     seeds: 1,
   });
   // Random series of accept requests, with promises between them.
-  await sample(acceptorTarget(ballotFormats), 40);
+  await sample(acceptorTarget(ballotFormats), 100);
 });
 
 test('announces any value once, when a majority has voted for it', () =>

@@ -521,7 +521,7 @@ test('knows which faults each protocol tolerates', async () => {
     ],
   });
   // Random systems of up to 40 servers, with a number of faulty ones near the bound.
-  await sample(toleranceTarget, 80);
+  await sample(toleranceTarget, 100);
 });
 
 test('sends the messages that each faulty behaviour requires', async () => {

@@ -22,7 +22,7 @@ test('computes the right bounds for every cluster of up to 13 replicas', async (
     ),
   });
   // Random clusters, in which more than three replicas may be faulty.
-  await sample(quorumRangeTarget, 80);
+  await sample(quorumRangeTarget, 100);
 });
 
 test('verifies every quorum size for clusters of up to eight replicas', () =>

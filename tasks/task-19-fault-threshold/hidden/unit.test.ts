@@ -23,7 +23,7 @@ test('computes how many faults n replicas tolerate', async () => {
     ],
   });
   // Random clusters of up to 13 replicas.
-  await sample(maxFaultsTarget, 40);
+  await sample(maxFaultsTarget, 100);
 });
 
 test('computes the range of safe and live quorum sizes', () =>
@@ -118,7 +118,7 @@ test('checks that a quorum size is safe, or gives a counterexample', async () =>
     ],
   });
   // Random clusters of up to 13 replicas, with extra weight on the quorum sizes near a bound.
-  await sample(safetyTarget, 20);
+  await sample(safetyTarget, 100);
 });
 
 test('checks that a quorum size is live, or gives a counterexample', async () => {
@@ -140,7 +140,7 @@ test('checks that a quorum size is live, or gives a counterexample', async () =>
     ],
   });
   // Random clusters of up to 13 replicas, with extra weight on the quorum sizes near a bound.
-  await sample(livenessTarget, 20);
+  await sample(livenessTarget, 100);
 });
 
 test('knows which system models require 3f + 1 replicas', () =>
