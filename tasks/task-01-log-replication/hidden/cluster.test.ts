@@ -4,8 +4,8 @@
 // index (SMS).
 
 import { allHoldEntry1, figure7Peers, figure7Start, idleRuns, inOrder, outlastingRuns } from '#harness/suite';
-import { overtakenByTerm, put, raftRules, sample, simulate, simulateAll } from '#harness/suite';
-import { simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { overtakenByTerm, put, raftRules, repeatedRoles, sample, simulate, simulateAll } from '#harness/suite';
+import { changingGroups, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
 import { ask, connect, expect, hold, note, release, timeout, wait } from '#harness/suite';
 import { leaderCalls, space } from './fuzz.ts';
 import { deposedWhileWriting, elect, entriesLostInTransit, keepsTermOfAnswer } from './scenarios.ts';
@@ -314,4 +314,9 @@ test('replicates despite message loss, duplication, delays and pauses', async ()
   await simulateAll(idleRuns(space));
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 16));
+  await simulate(repeatedRoles(space, { servers: 5 }, 4));
+  // Small groups take turns, and are interrupted by restarts and old messages.
+  await simulate(changingGroups(space, { servers: 3 }, 5));
 });

@@ -4,8 +4,8 @@
 // on disk (DUR).
 
 import { allHoldEntry1, figure7Peers, figure7Start, idleRuns, inOrder, logOf, outlastingRuns } from '#harness/suite';
-import { put, raftRules, sample, simulate, simulateAll, simulationOf } from '#harness/suite';
-import { sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { put, raftRules, repeatedRoles, sample, simulate, simulateAll, simulationOf } from '#harness/suite';
+import { changingGroups, sizedRuns, test, writesOvertaken } from '#harness/suite';
 import { ask, connect, crash, expect, note, restart, say, slowDisk, timeout, wait } from '#harness/suite';
 import { appendFromLog } from './calls.ts';
 import { receiverCalls, space } from './fuzz.ts';
@@ -246,6 +246,11 @@ test('keeps logs consistent through crashes and partitions', async () => {
   await simulateAll(idleRuns(space));
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 16));
+  await simulate(repeatedRoles(space, { servers: 5 }, 4));
+  // Small groups take turns, and are interrupted by restarts and old messages.
+  await simulate(changingGroups(space, { servers: 3 }, 5));
   // Clusters of one to seven servers, with followers whose logs differ from the leader's by up to 1,100 entries.
   await simulateAll(sizedRuns(sizes));
 });

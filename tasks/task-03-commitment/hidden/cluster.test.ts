@@ -2,8 +2,8 @@
 // the log of every later leader (LC), no two servers may apply different entries at one index (SMS), and commitIndex
 // must never decrease (COMMIT-MONO).
 
-import { allHoldEntry1, idleRuns, inOrder, outlastingRuns, put, raftRules } from '#harness/suite';
-import { sample, simulate, simulateAll, sizedRuns, test } from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, outlastingRuns, put, raftRules, repeatedRoles } from '#harness/suite';
+import { changingGroups, sample, simulate, simulateAll, sizedRuns, test } from '#harness/suite';
 import { ask, connect, crash, note, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { commits, space } from './fuzz.ts';
 import { firstEntry, s5CampaignsInTerm5, until, untilElected, upToFigure8c } from './scenarios.ts';
@@ -115,6 +115,11 @@ test('keeps committed entries through crashes and partitions', async () => {
   await simulateAll(idleRuns(space));
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 10));
+  await simulate(repeatedRoles(space, { servers: 5 }, 4));
+  // Small groups take turns, and are interrupted by restarts and old messages.
+  await simulate(changingGroups(space, { servers: 3 }, 5));
   // Clusters of one to seven servers, with up to 1,100 entries to commit.
   await simulateAll(sizedRuns(sizes));
 });

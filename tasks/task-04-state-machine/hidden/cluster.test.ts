@@ -3,7 +3,7 @@
 // (REPLICAS) must agree everywhere. A reply must have the shape that its request requires (REPLIES), and a client may
 // get only the result of its own, committed command (ANSWER).
 
-import { allHoldEntry1, idleRuns, inOrder, outlastingRuns } from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, outlastingRuns, repeatedRoles } from '#harness/suite';
 import { sample, simulate, simulateAll, sizedRuns, test } from '#harness/suite';
 import { ask, connect, crash, hold, note, release, restart, slowDisk, wait } from '#harness/suite';
 import { cas, get, logWith, set } from './calls.ts';
@@ -296,6 +296,8 @@ test('keeps all stores identical through crashes and partitions', async () => {
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow machines'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 10));
   // Clusters of one or three servers, with up to 1,100 entries to apply.
   await simulateAll(sizedRuns(sizes));
 });

@@ -3,8 +3,8 @@
 // entry (LC), and no two servers may apply different entries at one index (SMS).
 
 import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
-import { simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
-import { ask, connect, crash, expect, note, slowDisk, timeout, wait } from '#harness/suite';
+import { repeatedRoles, simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, changingGroups, connect, crash, expect, note, slowDisk, timeout, wait } from '#harness/suite';
 import { usesPreVote } from './design-checks.ts';
 import { electionCalls, space } from './fuzz.ts';
 import { duplicatedVotes, evenSplit, repliesFromOtherTerms, replyThenNewLeader } from './rival-scenarios.ts';
@@ -289,6 +289,11 @@ test('recovers from crashes and repeated partitions without data loss', async ()
   await simulateAll(idleRuns(space));
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 16));
+  await simulate(repeatedRoles(space, { servers: 5 }, 24));
+  // Small groups take turns, and are interrupted by restarts and old messages.
+  await simulate(changingGroups(space, { servers: 3 }, 5));
   // Clusters of one to seven servers, in which a candidate whose log is out of date by up to 1,100 entries must lose.
   await simulateAll(sizedRuns(sizes));
 });

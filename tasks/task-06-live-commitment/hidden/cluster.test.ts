@@ -4,6 +4,7 @@
 // Completeness (LC) and State Machine Safety (SMS) must hold.
 
 import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
+import { changingGroups, repeatedRoles } from '#harness/suite';
 import { simulate, simulateAll, simulationOf, sizedRuns, table, test, writesOvertaken } from '#harness/suite';
 import { ask, connect, crash, expect, hold, note, release, restart, slowDisk, stepsWithin, wait } from '#harness/suite';
 import type { ScriptStep } from '#harness/suite';
@@ -580,6 +581,11 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
   await simulateAll(idleRuns(space));
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 20));
+  await simulate(repeatedRoles(space, { servers: 5 }, 4));
+  // Small groups take turns, and are interrupted by restarts and old messages.
+  await simulate(changingGroups(space, { servers: 3 }, 5));
   // Clusters of one to seven servers, with up to 1,100 entries to commit, and bursts of up to 130 commands.
   await simulateAll(sizedRuns(sizes));
 });

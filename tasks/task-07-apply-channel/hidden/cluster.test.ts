@@ -3,8 +3,8 @@
 // must get its original result (RESULT), servers at the same lastApplied must have equal machines and sessions
 // (REPLICAS), a successful reply must be true (ANSWER), and commitIndex must never decrease (COMMIT-MONO).
 
-import { allHoldEntry1, idleRuns, inOrder, outlastingRuns, raftRules, sample } from '#harness/suite';
-import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, outlastingRuns, raftRules, repeatedRoles, sample } from '#harness/suite';
+import { changingGroups, simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
 import { ask, connect, crash, expect, note, restart, wait } from '#harness/suite';
 import type { ScriptStep } from '#harness/suite';
 import { cas, fromClient, get, requestWithRetries, retriedRequests, set } from './calls.ts';
@@ -431,6 +431,10 @@ test('keeps state and sessions identical through crashes and partitions', async 
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow state machines'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 20));
+  // Small groups take turns, and are interrupted by restarts and old messages.
+  await simulate(changingGroups(space, { servers: 3 }, 5));
   // Clusters of one and three servers, with bursts of up to 130 commands, and up to 1,100 entries before a retry.
   await simulateAll(sizedRuns(sizes));
 });

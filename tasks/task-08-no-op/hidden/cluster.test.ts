@@ -4,7 +4,7 @@
 // properties of the earlier tasks still hold.
 
 import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
-import { simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { repeatedRoles, simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
 import { ask, connect, crash, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { readRequest } from './calls.ts';
 import { safetyCheckers } from './checks.ts';
@@ -334,6 +334,8 @@ test('keeps commits and reads correct through crashes and partitions', async () 
   await simulateAll(idleRuns(space));
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 16));
   // Clusters of one, two, three or five servers, with up to 130 old entries to commit, or 1,100 on a single server. The
   // leader must then not refuse a read.
   await simulateAll(sizedRuns(sizes));

@@ -4,7 +4,8 @@
 // sessions (REPLICAS), and give a retry its original result (RESULT). The rest are Raft's safety properties.
 
 import { idleRuns, inOrder, outlastingRuns, overtakenByTerm, put, raftRules, simulate } from '#harness/suite';
-import { simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { changingGroups } from '#harness/suite';
+import { repeatedRoles, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
 import { ask, connect, crash, expect, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { clientCas, initialPut, MANY_COMMANDS, requestOfClient } from './calls.ts';
 import { allCheckers } from './checks.ts';
@@ -393,4 +394,9 @@ test('does not execute a retried request again after a snapshot', async () => {
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['slow disks'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(space, { servers: 3 }, 16));
+  await simulate(repeatedRoles(space, { servers: 5 }, 14));
+  // Small groups take turns, and are interrupted by restarts and old messages.
+  await simulate(changingGroups(space, { servers: 3 }, 3));
 });

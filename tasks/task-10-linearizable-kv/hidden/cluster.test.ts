@@ -3,7 +3,7 @@
 // error must never take effect (DEFINITE), and a client may report only what it knows (OUTCOME). The remaining
 // `checkers` are the invariants of tasks 1 to 9.
 
-import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns } from '#harness/suite';
+import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, repeatedRoles } from '#harness/suite';
 import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
 import { ask, connect, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import type { Scenario } from '#harness/suite';
@@ -739,8 +739,11 @@ test('stays linearizable despite crashes, partitions and message loss', async ()
   await simulate(simulationOf(space, { servers: 2, faults: ['isolate'], levels: ['one client'] }));
   // Every server must catch up, although no further request arrives.
   await simulateAll(idleRuns(space, { servers: 3, levels: ['one client'] }));
-  // A write, a call of the state machine or a message is delayed until a later term, or a former leader leads again.
+  // A write, a call of the state machine or a message is delayed until a later term.
   await simulateAll({ ...outlastingRuns(space), seeds: 2 });
+  // The same servers lead several terms. A former leader gets reads, and bare majorities must answer retries.
+  await simulate(repeatedRoles(space, { servers: 3, levels: ['one client'] }, 24));
+  await simulate(repeatedRoles(space, { servers: 5, levels: ['one client'] }, 2));
   // Clusters of one to seven servers, with up to 130 requests and 130 entries that the leader has yet to apply.
   await simulateAll(sizedRuns(sizes));
 });

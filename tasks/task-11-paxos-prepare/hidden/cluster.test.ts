@@ -3,7 +3,7 @@
 // (ONE-VALUE) that a majority's promises allow (P2C), and only one value may be chosen (AGREE).
 
 import { inOrder, learns, onlyHears, outlastingRuns, paxosSpace, propose, simulate } from '#harness/suite';
-import { simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { repeatedRoles, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
 import { ask, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import type { Scenario } from '#harness/suite';
 import { threeAcceptors } from './calls.ts';
@@ -438,4 +438,7 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
   );
   // A write or a message is delayed until a later ballot.
   await simulateAll(outlastingRuns(paxosSpace));
+  // Proposers try again and again with changing acceptors, and must succeed with a bare majority.
+  await simulate(repeatedRoles(paxosSpace, { servers: 3 }, 30));
+  await simulate(repeatedRoles(paxosSpace, { servers: 5 }, 10));
 });

@@ -3,7 +3,7 @@
 // promises allow (P2C). Only one value may be chosen, and no other learned (AGREE).
 
 import { inOrder, learns, onlyHears, outlastingRuns, paxosRules, paxosSpace, propose, sample } from '#harness/suite';
-import { simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { repeatedRoles, simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
 import { ask, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import type { Scenario } from '#harness/suite';
 import type { Plain } from '#tasks/task-12-paxos-accept';
@@ -439,4 +439,7 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
   );
   // A write or a message is delayed until a later ballot.
   await simulateAll(outlastingRuns(paxosSpace));
+  // Proposers try again and again with changing acceptors, and must succeed with a bare majority.
+  await simulate(repeatedRoles(paxosSpace, { servers: 3 }, 30));
+  await simulate(repeatedRoles(paxosSpace, { servers: 5 }, 10));
 });

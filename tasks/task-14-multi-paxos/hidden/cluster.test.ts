@@ -4,8 +4,9 @@
 // client must get its own command's result, and only once that command is chosen (ANSWER).
 
 import { idleRuns, inOrder, multiPaxosSpace, noop, outlastingRuns, read, roundOf, sample } from '#harness/suite';
+import { changingGroups } from '#harness/suite';
 import { simulate, simulateAll, simulationOf, sizedRuns, swap, test, write, writesOvertaken } from '#harness/suite';
-import { ask, connect, crash, heal, hold, note, release, restart, timeout, wait } from '#harness/suite';
+import { ask, connect, crash, heal, hold, note, release, repeatedRoles, restart, timeout, wait } from '#harness/suite';
 import type { Scenario } from '#harness/suite';
 import { commandIn, fiveServers, oldBallot, threeServers } from './calls.ts';
 import { leaderTarget } from './fuzz.ts';
@@ -437,6 +438,11 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
   });
   // A write, a message or a timer is delayed until a later ballot.
   await simulateAll(outlastingRuns(multiPaxosSpace));
+  // The same servers have the same roles in several ballots, and bare majorities must make progress.
+  await simulate(repeatedRoles(multiPaxosSpace, { servers: 3 }, 20));
+  await simulate(repeatedRoles(multiPaxosSpace, { servers: 5 }, 5));
+  // Small groups take turns, and are interrupted by restarts and old messages.
+  await simulate(changingGroups(multiPaxosSpace, { servers: 3 }, 5));
   // During a takeover, a server crashes right after one of its writes, and the chosen values must survive. The runs try
   // each write in turn.
   await crashAfterEachWrite();

@@ -3,7 +3,7 @@
 // execute (BFT-AGREE) the same request at each sequence number, in order and once (EXECUTION). A client may accept only
 // a result that a correct replica has computed (BFT-RESULT).
 
-import { inOrder, invoke, pbftRules, pbftSpace, putOp, signedBy } from '#harness/suite';
+import { inOrder, invoke, pbftRules, pbftSpace, putOp, repeatedRoles, signedBy } from '#harness/suite';
 import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
 import { ask, expect, hold, note, release, say, slowDisk, wait } from '#harness/suite';
 import type { Simulated } from '#harness/suite';
@@ -299,6 +299,8 @@ test('executes in the same order on all replicas despite late messages', async (
     checkers,
     seeds: 2,
   });
+  // Replicas are paused in turn, old messages arrive again, and any 2f + 1 replicas must serve the clients.
+  await simulate(repeatedRoles(pbftSpace, { servers: 4, levels: ['reads and writes'] }, 10));
   // Four or seven replicas, up to ten clients at once, and a backup that is up to 40 sequence numbers behind.
   await simulateAll(sizedRuns(sizes));
 });

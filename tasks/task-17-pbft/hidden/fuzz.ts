@@ -200,4 +200,8 @@ export const replicaTarget = property({
 export const fourReplicaTarget = property({ rule: pbftRules.normalCase, row: (random) => drawReplicaRow(random, 1) });
 export const clientTarget = property({ rule: pbftRules.replies, row: drawClientRow, weight: 4 });
 
-export const targets: readonly FuzzTarget[] = [swarm(pbftSpace, { sizes: [sizes] }), replicaTarget, clientTarget];
+export const targets: readonly FuzzTarget[] = [
+  swarm(pbftSpace, { outlasts: true, sizes: [sizes] }),
+  replicaTarget,
+  clientTarget,
+];

@@ -3,17 +3,17 @@
 // don't contradict themselves (NO-EQUIV), agree on what they prepare and execute (PREP-AGREE, BFT-AGREE), and execute
 // in order and once (EXECUTION), and clients accept only correct results (BFT-RESULT).
 
-import { inOrder, invoke, pbftMessages, pbftRules, putOp, replicasOf } from '#harness/suite';
+import { inOrder, invoke, pbftMessages, pbftRules, putOp, repeatedRoles, replicasOf, simulate } from '#harness/suite';
 import { requestOf, sample, simulateAll, test } from '#harness/suite';
 import { ask, hold, release, say, wait } from '#harness/suite';
-import { detectionTarget } from './fuzz.ts';
+import { detectionTarget, space } from './fuzz.ts';
 import { checkers, equivocatesAgain, equivocatingPrimary, evidenceSpreads, falseEvidence } from './scenarios.ts';
 import { faultyScenario, framingScenario, gossipOf, mustComplete, opX, opY, puppetScenario } from './scenarios.ts';
 import { realEquivocation, relayedForgeries, requestX, requestY, submitBoth } from './scenarios.ts';
 import { swappedSignatures, underLoad, until, untilEvidence, x, y, y2 } from './scenarios.ts';
 
-test('accuses no replica unless one equivocates', () =>
-  simulateAll({
+test('accuses no replica unless one equivocates', async () => {
+  await simulateAll({
     scenarios: [
       // Duplicated and reordered votes must not count as conflicts.
       { ...underLoad, ...mustComplete, name: 'four replicas, two clients', servers: 4 },
@@ -30,7 +30,10 @@ test('accuses no replica unless one equivocates', () =>
     ],
     checkers,
     seeds: 2,
-  }));
+  });
+  // Replicas are paused in turn, old messages arrive again, and any 2f + 1 replicas must serve the clients.
+  await simulate(repeatedRoles(space, { servers: 4 }, 2));
+});
 
 test('detects a primary that sends conflicting pre-prepares to the backups', async () => {
   await simulateAll({

@@ -3,7 +3,7 @@
 import { attributeToCall, canonicalText, drawList, inSteps, pbftMessages, pbftRules } from '#harness/suite';
 import { pbftSpace, plainProblem, primaryOf, property, replicasOf, requestOf } from '#harness/suite';
 import { say, shuffled, signedBy, simulate, swarm, wait, wrong } from '#harness/suite';
-import type { Call, CallOutcome, CheckResult, FuzzTarget, Random, Row } from '#harness/suite';
+import type { Call, CallOutcome, CheckResult, ConfigurationSpace, FuzzTarget, Random, Row } from '#harness/suite';
 import type { Candidate, EvidenceState, NodeId } from '#tasks/task-18-equivocation';
 import { deliver, reordered, type Ballot } from './calls.ts';
 import { checkEvidence, checkGeneratedReport, conflictsIn, culpritsIn, keyOf } from './checks.ts';
@@ -268,10 +268,10 @@ export const certificateTarget = property({ rule: pbftRules.certificate, row: dr
 export const detectionTarget: FuzzTarget = { weight: 3, check: simulateDetection };
 
 /** Gossiping every vote takes n³ messages per request, so clusters stay small. */
-const clusterTarget = swarm({ ...pbftSpace, servers: [4, 4, 4, 7], base: { ...pbftSpace.base, checkers } });
+export const space: ConfigurationSpace = { ...pbftSpace, servers: [4, 4, 4, 7], base: { ...pbftSpace.base, checkers } };
 
 export const targets: readonly FuzzTarget[] = [
-  clusterTarget,
+  swarm(space, { outlasts: true }),
   detectionTarget,
   observeTarget,
   verifyTarget,

@@ -4,7 +4,7 @@
 // puppet is a Byzantine validator that sends only the script's messages.
 
 import { inOrder, outlastingRuns, sample, simulate, simulateAll, simulationOf, sizedRuns } from '#harness/suite';
-import { tendermintRules, tendermintSpace, test, timersOf, timeUp, votesOn } from '#harness/suite';
+import { repeatedRoles, tendermintRules, tendermintSpace, test, timersOf, timeUp, votesOn } from '#harness/suite';
 import { crash, heal, hold, note, release, restart, say, slowDisk, wait } from '#harness/suite';
 import type { Simulated } from '#harness/suite';
 import { aInRound0, bInRound1, bWithUnprovenValidRound, firstValueInRound0 } from './calls.ts';
@@ -107,6 +107,8 @@ test('decides several heights in a row despite faulty validators', async () => {
   await simulateAll({ scenarios: misleadingValidRounds, checkers, seeds: 2 });
   // A write, a message or a timer is delayed until a later height.
   await simulateAll(outlastingRuns(tendermintSpace, { servers: 4 }));
+  // Changing groups of validators run for a moment each, and a bare quorum must decide the next height.
+  await simulate(repeatedRoles(tendermintSpace, { servers: 4, levels: ['a long chain'] }, 8));
 });
 
 test('decides a value after the network becomes stable again', async () => {

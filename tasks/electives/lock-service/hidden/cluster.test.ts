@@ -2,7 +2,7 @@
 // must follow from the log (LOCK-RESULTS), no lease may end early (FULL-LEASE), the storage server must reject outdated
 // tokens (FENCING), and no increment may be lost (NO-LOST-UPDATE). `lockInvariants` lists these four.
 
-import { inOrder, lockInvariants, lockSpace, simulate } from '#harness/suite';
+import { inOrder, lockInvariants, lockSpace, repeatedRoles, simulate } from '#harness/suite';
 import { simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
 import { crash, hold, note, release, restart, wait } from '#harness/suite';
 import type { ScriptStep } from '#harness/suite';
@@ -127,6 +127,8 @@ test('keeps the lock service correct under random faults', async () => {
     }),
     seeds: 3,
   });
+  // The same replicas lead several terms, and clients must finish with a bare majority of them.
+  await simulate(repeatedRoles(lockSpace, { servers: 4 }, 4));
   // A retry after up to 1,100 other requests, and up to 130 leases that must end although no client sends anything.
   await simulateAll(sizedRuns(sizes));
 });

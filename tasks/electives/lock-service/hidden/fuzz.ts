@@ -76,4 +76,8 @@ export const anyAccesses = property({
   },
 });
 
-export const targets: readonly FuzzTarget[] = [swarm(lockSpace, { sizes: [sizes] }), anyLog, anyAccesses];
+export const targets: readonly FuzzTarget[] = [
+  swarm(lockSpace, { outlasts: true, sizes: [sizes] }),
+  anyLog,
+  anyAccesses,
+];

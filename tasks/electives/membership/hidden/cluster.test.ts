@@ -3,7 +3,7 @@
 // leader (LC), and no two servers may apply different entries at one index (SMS).
 
 import { addServer, foundedBy, idleRuns, inOrder, membershipInvariants, membershipRules } from '#harness/suite';
-import { membershipSpace, outlastingRuns, put, removeServer, sample } from '#harness/suite';
+import { membershipSpace, outlastingRuns, put, removeServer, repeatedRoles, sample } from '#harness/suite';
 import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
 import { ask, connect, crash, expect, heal, note, restart, timeout, wait } from '#harness/suite';
 import { ids } from './calls.ts';
@@ -225,6 +225,8 @@ test('stays correct under random membership changes and faults', async () => {
   await sample(anyChanges, 12);
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(membershipSpace, { servers: 4 }));
+  // The same servers have the same roles in several terms, and bare majorities must make progress.
+  await simulate(repeatedRoles(membershipSpace, { servers: 4 }, 12));
   // Each kind of change in clusters of one to seven members, after up to 130 entries, also with a minority down.
   await simulateAll(sizedRuns(sizes));
 });

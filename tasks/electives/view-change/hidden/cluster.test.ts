@@ -4,7 +4,7 @@
 
 import { inOrder, invoke, outlastingRuns, pbftMessages, putOp, simulate, simulateAll } from '#harness/suite';
 import { simulationOf, sizedRuns, test, viewChangeInvariants, viewChangeRules, viewChangeSpace } from '#harness/suite';
-import { ask, connect, expect, heal, note, say, wait } from '#harness/suite';
+import { ask, connect, expect, heal, note, repeatedRoles, say, wait } from '#harness/suite';
 import { A, B, four } from './calls.ts';
 import { mustComplete, untilExecuted, viewTimeouts, withTwoRequests } from './scenarios.ts';
 import { sizes } from './sizes.ts';
@@ -194,6 +194,8 @@ test('keeps agreement despite random delays and Byzantine replicas', async () =>
   });
   // A message or a timer is delayed until a later view.
   await simulateAll(outlastingRuns(viewChangeSpace, { servers: 4 }));
+  // The primary is paused in several views, and 2f + 1 replicas must serve the clients without the others.
+  await simulate(repeatedRoles(viewChangeSpace, { servers: 4 }, 5));
   // Four and seven replicas, of which one lags by up to 130 views, with up to four clients that never retry.
   await simulateAll(sizedRuns(sizes));
 });

@@ -2,7 +2,7 @@
 // position in every later view (OPERATION-KEPT), and the cluster must then serve requests again. The random runs also
 // forbid a recovering replica to take part in the protocol (RECOVER-FIRST).
 
-import { idleRuns, inOrder, outlastingRuns, put, simulate, simulateAll } from '#harness/suite';
+import { idleRuns, inOrder, outlastingRuns, put, repeatedRoles, simulate, simulateAll } from '#harness/suite';
 import { simulationOf, sizedRuns, test, vrSpace } from '#harness/suite';
 import { ask, connect, crash, timeout, wait } from '#harness/suite';
 import type { Configuration } from '#harness/suite';
@@ -113,6 +113,9 @@ test('stays correct under random crashes and partitions', async () => {
   await simulateAll(idleRuns(vrSpace));
   // A message or a timer is delayed until a later view.
   await simulateAll(outlastingRuns(vrSpace));
+  // The same servers have the same roles in several views, and bare majorities must make progress.
+  await simulate(repeatedRoles(vrSpace, { servers: 3 }, 16));
+  await simulate(repeatedRoles(vrSpace, { servers: 5 }, 10));
   // Clusters of three, five and seven replicas, with up to 1,100 operations.
   await simulateAll(sizedRuns(sizes));
 });

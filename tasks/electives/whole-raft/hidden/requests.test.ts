@@ -2,7 +2,8 @@
 // a former leader must not misreport a pending write (step 2). A retried request must take effect once, and get its
 // original reply (step 4).
 
-import { connect, hold, outlastingRuns, release, simulateAll, sizedRuns, test, wait } from '#harness/suite';
+import { connect, hold, outlastingRuns, release, simulate, simulateAll, sizedRuns, test, wait } from '#harness/suite';
+import { repeatedRoles } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { casOp, readOp, writeOp } from './calls.ts';
 import { clientOf, lostReplies, pendingAtFormerLeader, withClientPerServer } from './client-scenarios.ts';
@@ -185,6 +186,9 @@ test('stays linearizable with retries under crashes and partitions', async () =>
   await runSearches('retries', [3], 3);
   // A write or a message is delayed until a later term, this time with reads and retries.
   await simulateAll({ ...outlastingRuns(requestSpace), seeds: 2 });
+  // The same servers lead several terms. A former leader gets reads, and bare majorities must answer retries.
+  await simulate(repeatedRoles(requestSpace, { servers: 3 }, 30));
+  await simulate(repeatedRoles(requestSpace, { servers: 5 }, 4));
   // Up to 1,100 writes come between a request and its retry, before and after a restart.
   await simulateAll(sizedRuns(retrySizes));
 });

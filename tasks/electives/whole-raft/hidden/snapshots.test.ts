@@ -2,7 +2,7 @@
 // and catch up from a snapshot, and the earlier rules still hold. A wrong snapshot often shows as an entry whose result
 // differs between servers (SAME-RESULT), or as a history that is not linearizable (LIN).
 
-import { connect, heal, note, simulateAll, sizedRuns, test, wait } from '#harness/suite';
+import { connect, heal, note, repeatedRoles, simulate, simulateAll, sizedRuns, test, wait } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { casOp, largeValue, readOp, writeOp, WRITES_PER_SNAPSHOT } from './calls.ts';
 import { requireSmallDisks } from './checks.ts';
@@ -189,6 +189,9 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
   await runAll(2, changingMajorities(3), unevenFollowers(3));
   // Generated runs in changing groups, with large values, old messages and restarts.
   await runSearches('snapshots', [3], 2);
+  // The same servers lead and lag in several terms, and transfers of snapshots are interrupted.
+  await simulate(repeatedRoles(snapshotSpace, { servers: 3 }, 14));
+  await simulate(repeatedRoles(snapshotSpace, { servers: 5 }, 4));
   // Measures the figures of the lesson's scorecard, which earn no points.
   await measureScorecard();
 });
