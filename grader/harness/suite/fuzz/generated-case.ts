@@ -19,9 +19,9 @@ export interface FuzzTarget {
   readonly weight: number;
   /** Checks a second case of the same seed when fuzzing, once the first has passed. Each is shrunk by itself. */
   readonly followUp?: FuzzTarget['check'];
-  /** Likewise checks a third case, with a search by phases. */
+  /** Likewise checks a third case, in which groups of servers take turns. */
   readonly search?: FuzzTarget['check'];
-  /** Likewise checks a fourth case, in which events outlast their round. */
+  /** Likewise checks a fourth case, in which events or private data outlast their round. */
   readonly outlasting?: FuzzTarget['check'];
   /** Likewise checks a fifth case, from a table of sizes. */
   readonly sized?: FuzzTarget['check'];
