@@ -1324,4 +1324,25 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about: 'keeps its own tally of votes when a heartbeat ends its candidacy',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'state.currentTerm += 1;',
+        replace: "if (state.role === 'candidate') state.own['tally'] = [];\nstate.currentTerm += 1;",
+      },
+      {
+        find: 'state.votesGranted = [ctx.id];',
+        replace: "state.votesGranted = [...new Set([ctx.id, ...((state.own['tally'] ?? []) as string[])])];",
+      },
+      {
+        find: "if (state.votesGranted.length * 2 > clusterSize) state.role = 'leader';",
+        replace:
+          "if (state.votesGranted.length * 2 > clusterSize) state.role = 'leader';\nstate.own['tally'] = state.role === 'leader' ? [] : [...state.votesGranted];",
+      },
+      { find: "state.role = 'follower';", replace: "state.role = 'follower';\nstate.own['tally'] = [];" },
+    ],
+  },
 ];

@@ -83,6 +83,11 @@ export class ElectionScript {
       if (this.#random.chance(0.2)) this.receiveReplies();
       this.#receiveReply(election, from);
     }
+    // The node ends this candidacy without a call, so the solution still has the votes when it campaigns again.
+    if (state.role === 'candidate' && election.replies.size > 0 && this.#random.chance(0.6)) {
+      this.followLeader();
+      this.startElection();
+    }
   }
 
   /** Delivers up to three replies, which may be duplicates or belong to earlier elections. */
@@ -92,18 +97,33 @@ export class ElectionScript {
     drawList(random, 3, () => this.#receiveReply(random.pick(this.#elections), random.pick(this.#setup.peers)));
   }
 
-  /** A leader with a higher term changes this server's log, and then sends no more messages. */
+  /**
+   * A leader changes this server's log, and then sends no more messages. It has a higher term, or has won the election
+   * in which this server is a candidate.
+   */
   followLeader(): void {
     const [random, state] = [this.#random, this.#state];
-    this.#adopt(drawLaterTerm(random, state.currentTerm));
+    const rivalVoters = state.role === 'candidate' && random.chance(0.5) ? this.#loseElection() : undefined;
+    if (!rivalVoters) this.#adopt(drawLaterTerm(random, state.currentTerm));
     const entries = drawEntries(random, state.currentTerm, 12);
     const kept = drawIndex(random, state.commitIndex, state.log.length);
     // Often keeps the log from growing, so that the entries can change while the length stays the same.
     const lengthMax = kept < state.log.length && random.chance(0.5) ? state.log.length : Infinity;
     if (entries.length > 0) state.log = [...state.log.slice(0, kept), ...entries].slice(0, lengthMax);
-    state.leaderId = random.pick(this.#setup.peers);
+    state.leaderId = random.pick(rivalVoters ?? this.#setup.peers);
     this.#sets = { ...state, heardAtMs: this.#nowMs };
     this.#nowMs += random.pick([TIMEOUT_MS, 160]);
+  }
+
+  /** Lets the peers that have not voted for this server elect a rival. Returns them, or undefined if they are too few. */
+  #loseElection(): readonly NodeId[] | undefined {
+    const { peers } = this.#setup;
+    const { request, replies } = this.#elections[0] as Election;
+    const voters = peers.filter((peer) => !replies.get(peer)?.voteGranted);
+    if (2 * voters.length <= peers.length + 1) return undefined;
+    for (const voter of voters) replies.set(voter, { term: request.term, voteGranted: false });
+    this.#state.role = 'follower';
+    return voters;
   }
 
   #drawRequest(): RequestVote {

@@ -33,26 +33,22 @@ test('votes only for a candidate whose log is at least as up-to-date', () =>
       // Every server of Fig. 7 asks every other for its vote.
       ...figure7Names.flatMap((candidate) => figure7Names.map((voter) => figure7Row(candidate, voter))),
       // In Fig. 8, S5 can win until entry 3 of term 4 is on a majority.
-      ...['S2', 'S3'].map((voter) =>
-        voteRow({
-          name: `S5 with log [1 3] requests a vote from ${voter} with log [1 2] (Raft Fig. 8d)`,
-          state: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2) },
-          message: voteRequest('S5', 5, logOf(1, 3)),
-          voteGranted: true,
-          because:
-            "S5's last term 3 is higher than the voter's last term 2, so S5 gets the vote. The voter can't know that its own entry 2 is stored on three servers.",
-        }),
-      ),
-      ...['S2', 'S3'].map((voter) =>
-        voteRow({
-          name: `S5 with log [1 3] requests a vote from ${voter} with log [1 2 4] (Raft Fig. 8e)`,
-          state: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 4) },
-          message: voteRequest('S5', 5, logOf(1, 3)),
-          voteGranted: false,
-          because:
-            "The voter's last term 4 is higher than S5's last term 3, so S5 gets no vote. As leader, S5 could overwrite committed entries.",
-        }),
-      ),
+      voteRow({
+        name: 'S5 with log [1 3] requests a vote from S2 with log [1 2] (Raft Fig. 8d)',
+        state: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2) },
+        message: voteRequest('S5', 5, logOf(1, 3)),
+        voteGranted: true,
+        because:
+          "S5's last term 3 is higher than the voter's last term 2, so S5 gets the vote. The voter can't know that its own entry 2 is stored on three servers.",
+      }),
+      voteRow({
+        name: 'S5 with log [1 3] requests a vote from S2 with log [1 2 4] (Raft Fig. 8e)',
+        state: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 4) },
+        message: voteRequest('S5', 5, logOf(1, 3)),
+        voteGranted: false,
+        because:
+          "The voter's last term 4 is higher than S5's last term 3, so S5 gets no vote. As leader, S5 could overwrite committed entries.",
+      }),
       voteRow({
         name: 'S5 with log [1 3] requests a vote from S4 with log [1] (Raft Fig. 8e)',
         state: { currentTerm: 3, votedFor: 'S5', log: logOf(1) },
