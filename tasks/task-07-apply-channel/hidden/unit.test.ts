@@ -171,13 +171,13 @@ test('executes a request once even if the log contains duplicates', async () => 
         log: [
           fromClient('c1', 7, set('x', 7)),
           fromClient('c1', 9, set('x', 9)),
-          // The seq alone makes this a retry, so it gets the result of the request above.
-          fromClient('c1', 9, get('x')),
-          fromClient('c1', 12, cas('x', 9, 12)),
-          fromClient('c1', 12, cas('x', 9, 12)),
+          set('x', 0),
+          fromClient('c1', 9, set('x', 9)),
+          fromClient('c1', 12, cas('x', 0, 12)),
+          fromClient('c1', 12, cas('x', 0, 12)),
           get('x'),
         ],
-        results: [okNull, okNull, okNull, okNull, okNull, found(12)],
+        results: [okNull, okNull, okNull, okNull, okNull, okNull, found(12)],
         because: 'Any higher seq is a new request, even after a gap. The same seq is a retry.',
       }),
       ...followerAndLeaderRows({
