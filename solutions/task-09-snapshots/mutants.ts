@@ -1187,4 +1187,24 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about: 'raises matchIndex after a rejected last chunk of a large snapshot',
+    step: 7,
+    design: 'chunks',
+    firstSuite: 'cluster',
+    edits: [
+      { find: 'CHUNK_LENGTH = 260', replace: 'CHUNK_LENGTH = 600' },
+      { find: 'request.done && nextOffset === end && end > 0', replace: 'request.done' },
+    ],
+  },
+  {
+    about: 'installs a large snapshot at its last chunk, although earlier ones are missing',
+    step: 7,
+    design: 'chunks',
+    firstSuite: 'cluster',
+    edits: [
+      { find: 'CHUNK_LENGTH = 260', replace: 'CHUNK_LENGTH = 600' },
+      { find: '!done || text.length !== offset + chunk.length', replace: '!done' },
+    ],
+  },
 ];

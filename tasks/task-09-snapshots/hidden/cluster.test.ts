@@ -10,7 +10,7 @@ import { ask, connect, crash, expect, hold, note, release, restart, slowDisk, ti
 import { clientCas, initialPut, MANY_COMMANDS, requestOfClient } from './calls.ts';
 import { allCheckers } from './checks.ts';
 import { space } from './fuzz.ts';
-import { crashesWithLongerLog } from './interrupted-install-scenarios.ts';
+import { crashBeforeLastChunk, crashesWithLongerLog } from './interrupted-install-scenarios.ts';
 import { absences, campaignInTurn, crashWhileCompacting, crashWhileInstalling, elect } from './scenarios.ts';
 import { expectBoundedLogs, keepsTermOfAnswer, laggingFollower, leaveS3Behind, restartAll } from './scenarios.ts';
 import { s3HasTwoEntries, sendPuts, servers, simultaneousSnapshots } from './scenarios.ts';
@@ -266,6 +266,8 @@ test('never persists a compacted log without its snapshot', async () => {
   // A follower crashes at different points while it receives a snapshot, and must still catch up.
   for (const afterEffects of [0, 1, 2, 3, 4, 5])
     await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: allCheckers, seeds: 1 });
+  // A follower that has lost the earlier chunks must reject the last one, and the leader must notice that.
+  await simulate({ scenario: crashBeforeLastChunk, checkers: allCheckers, seeds: 1 });
   // A follower with a matching, longer, short or conflicting log crashes after each of the first three writes that
   // change its log or snapshot.
   await simulateAll(sizedRuns(interruptedInstalls));
@@ -319,8 +321,8 @@ test('takes consistent snapshots while entries are being applied', async () => {
 });
 
 test('does not execute a retried request again after a snapshot', async () => {
-  // S3 catches up from a snapshot, and must answer a retry with the original result (ANSWER). The solution chooses
-  // where its snapshot ends, so the request may be in the snapshot or in the entries after it.
+  // S3 catches up from a snapshot, and must answer a retry with the original result (ANSWER). So many commands
+  // follow the request that every solution has discarded its entry.
   await simulate({
     scenario: {
       ...threeServers,
@@ -337,18 +339,19 @@ test('does not execute a retried request again after a snapshot', async () => {
         s3HasTwoEntries,
         connect(['S1', 'S2']),
         ask('S1', initialPut),
-        ...Array.from({ length: MANY_COMMANDS }, (_, i) => [wait(8), ask('S1', clientCas(i + 1))]).flat(),
-        untilCompacted('S1', 3),
+        ...[1, 2].flatMap((seq) => [wait(8), ask('S1', clientCas(seq))]),
+        ...sendPuts('S1', MANY_COMMANDS, 8),
+        untilCompacted('S1', 5),
         connect(servers),
-        untilApplied(servers, 3 + MANY_COMMANDS),
+        untilApplied(servers, 5 + MANY_COMMANDS),
         crash('S1'),
         ...elect('S3', 3),
         note('the client has not heard of its last two requests, and repeats them'),
-        ask('S3', clientCas(MANY_COMMANDS)),
+        ask('S3', clientCas(2)),
         wait(30),
-        ask('S3', clientCas(MANY_COMMANDS - 1)),
+        ask('S3', clientCas(1)),
         wait(30),
-        ask('S3', clientCas(MANY_COMMANDS + 1)),
+        ask('S3', clientCas(3)),
         wait(300),
         note('everybody who is left restarts, and it repeats the last one'),
         crash('S3'),
@@ -356,7 +359,7 @@ test('does not execute a retried request again after a snapshot', async () => {
         restart('S2'),
         restart('S3'),
         ...elect('S2', 4),
-        ask('S2', clientCas(MANY_COMMANDS + 1)),
+        ask('S2', clientCas(3)),
         wait(300),
       ],
     },

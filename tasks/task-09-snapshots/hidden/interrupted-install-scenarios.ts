@@ -1,13 +1,15 @@
-// A snapshot reaches a follower whose log goes on beyond it, and the follower crashes after each of its next writes.
+// Runs in which a follower crashes while it receives a snapshot.
+//
+// In `crashesWithLongerLog`, its log goes on beyond the snapshot, and it crashes after each of its next writes.
 // The sizes don't reach this, because their leader's snapshot soon covers the follower's whole log. And the leader's
 // next AppendEntries would hide a wrong log, so the follower restarts in isolation.
 
 import { allHoldEntry1, logOf, put, raftRules, wrong } from '#harness/suite';
 import { ask, connect, crash, heal, hold, note, release, restart, wait } from '#harness/suite';
 import type { Scenario, ScriptStep } from '#harness/suite';
-import type { Index, RaftState, Term } from '#tasks/task-09-snapshots';
-import { RETAINED_MAX } from './calls.ts';
-import { elect, until } from './scenarios.ts';
+import type { Index, InstallSnapshot, RaftState, Term } from '#tasks/task-09-snapshots';
+import { MANY_COMMANDS, RETAINED_MAX } from './calls.ts';
+import { elect, leaveS3Behind, threeServers, until, untilApplied } from './scenarios.ts';
 
 type Reactions = NonNullable<Scenario['reactions']>;
 type ObservedRun = Parameters<Reactions>[0];
@@ -144,3 +146,35 @@ export const crashesWithLongerLog: readonly Scenario[] = WRITES.flatMap((write) 
   conflictingLog(3, write),
   matchingLog(write),
 ]);
+
+/** Long enough for a transfer in very small chunks. */
+const TRANSFER_MS = 60_000;
+
+function sendsLastOfSeveralChunks(event: TraceEvent): boolean {
+  if (event.kind !== 'leave' || event.departure.kind !== 'send') return false;
+  const { type, offset = 0, done = false } = event.departure.message as Partial<InstallSnapshot>;
+  return type === 'InstallSnapshot' && offset > 0 && done;
+}
+
+/** The snapshot has a value of 2,000 characters. If it is sent in one message, S3 just catches up. */
+export const crashBeforeLastChunk: Scenario = {
+  ...threeServers,
+  name: 'S3 needs a large snapshot, and restarts if the last of several chunks is on its way',
+  script: [
+    ...leaveS3Behind([connect(['S1', 'S2']), ask('S1', { command: { op: 'put', key: 'k', value: '.'.repeat(2000) } })]),
+    heal,
+  ],
+  *reactions(run) {
+    const hasCaughtUp = (): boolean => (run.state('S3') as unknown as RaftState).lastApplied >= 3 + MANY_COMMANDS;
+    let [next, isLastChunkSent] = [run.events.length, false];
+    const isDue = (): boolean => {
+      for (let event = run.events[next]; event; event = run.events[++next])
+        isLastChunkSent ||= sendsLastOfSeveralChunks(event);
+      return isLastChunkSent || hasCaughtUp();
+    };
+    yield { do: 'await', isReached: isDue, withinMs: TRANSFER_MS };
+    if (isLastChunkSent) yield* [crash('S3'), restart('S3')];
+    yield { do: 'await', isReached: hasCaughtUp, withinMs: TRANSFER_MS };
+    yield untilApplied(['S3'], 3 + MANY_COMMANDS);
+  },
+};
