@@ -120,7 +120,7 @@ test("converts a command's outcome into the client's reply", async () => {
         name: 'a cas found a different value',
         operation: casOp('x', 1, 2),
         outcome: failed('another value'),
-        replies: errorReply(22, { orCode: 20 }),
+        replies: errorReply(22),
         because: 'The state machine executed the cas, and it failed because the key did not hold the expected value.',
       }),
       replyRow({
@@ -199,7 +199,7 @@ test('returns a definite error only when the outcome is certain', () =>
         name: 'the state machine rejected a cas',
         operation: casOp('x', 1, 2),
         outcome: failed('another value'),
-        replies: errorReply(22, { orCode: 20 }),
+        replies: errorReply(22),
         because: 'This cas was executed and changed nothing, so its error is definite.',
       }),
     ],
