@@ -1493,4 +1493,46 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about: 'gives a snapshot the term of the next entry',
+    step: 5,
+    edits: [
+      {
+        find: 'const lastIncludedTerm = termAt(state, state.lastApplied) as number;',
+        replace:
+          'const lastIncludedTerm = (termAt(state, state.lastApplied + 1) ?? termAt(state, state.lastApplied)) as number;',
+      },
+      {
+        find: 'const hasLastEntry = ',
+        replace: 'const hasLastEntry = lastIncludedIndex === state.lastApplied || ',
+      },
+    ],
+  },
+  {
+    about: 'skips a snapshot if 100 entries are committed at once',
+    step: 5,
+    edits: [
+      { find: 'ENTRIES_PER_MESSAGE = 10', replace: 'ENTRIES_PER_MESSAGE = 500' },
+      {
+        find: 'if (state.lastApplied - state.snapshot.lastIncludedIndex >= SNAPSHOT_EVERY) takeSnapshot(state, ctx);',
+        replace:
+          'if (count > 0 && count < 100 && state.lastApplied - state.snapshot.lastIncludedIndex >= SNAPSHOT_EVERY) takeSnapshot(state, ctx);',
+      },
+      {
+        find: 'state.commitIndex = Math.max(state.commitIndex, index);',
+        replace: 'const count = index - state.commitIndex;\nstate.commitIndex = Math.max(state.commitIndex, index);',
+      },
+    ],
+  },
+  {
+    about: 'does not save the entries of a message that begins inside its snapshot',
+    step: 5,
+    edits: [
+      {
+        find: 'state.log.push(...entries.slice(firstNew));\n    void ctx.persist();',
+        replace:
+          'state.log.push(...entries.slice(firstNew));\nif (prevLogIndex >= lastIncludedIndex) void ctx.persist();',
+      },
+    ],
+  },
 ];

@@ -3,7 +3,8 @@
 import { ask, connect, heal, isResultCode, note, raftRules, shuffled, wait, wrong } from '#harness/suite';
 import type { Scenario } from '#harness/suite';
 import type { KvOperation, KvReply, KvRequest, NodeId } from '#tasks/electives/whole-raft';
-import { casOp, readOp, writeOp } from './calls.ts';
+import { casOp, largeValue, readOp, writeOp } from './calls.ts';
+import { requireSmallDisks } from './checks.ts';
 import { CLIENT_TIMEOUT_MS, Driver, ELECTION_MS, MS_PER_REQUEST, type Steps } from './driver-scenarios.ts';
 import { ANSWER_MS, fastCluster, scripted } from './scenarios.ts';
 import { orderByDuty } from './stall-checks.ts';
@@ -55,13 +56,18 @@ class BulkLoad {
   }
 
   /** Makes the group commit `count` writes to z, from `clientCount` clients that each have one request at a time. */
-  *fill(group: readonly NodeId[], count: number, clientCount: number): Steps {
+  *fill(
+    group: readonly NodeId[],
+    count: number,
+    clientCount: number,
+    valueOf = (n: number): number | string => n,
+  ): Steps {
     const burstSize = Math.min(clientCount, BURST_MAX);
     for (let first = 0; first < count; first += burstSize) {
       const leader = yield* this.#driver.requireLeader(group);
       const requests = Array.from({ length: Math.min(burstSize, count - first) }, (_, i) => {
         const number = this.#requestCount + i + 1;
-        return { ...writeOp(number, 'z'), clientId: `W${((first + i) % clientCount) + 1}`, seq: number };
+        return { ...writeOp(valueOf(number), 'z'), clientId: `W${((first + i) % clientCount) + 1}`, seq: number };
       });
       const losesMessages = requests.length > SMALL_BURST;
       if (losesMessages) yield connect();
@@ -249,6 +255,13 @@ function* replicateUnevenly(d: Driver, load: BulkLoad): Steps {
     yield* load.requireCaughtUp();
   }
 }
+
+/** A design without a limit on its batches commits the whole burst at once. No later write prompts a snapshot. */
+export const largeBurst = bulkScenario(`${BURST_MAX} large writes arrive at once`, 2, function* (d, load) {
+  yield* d.requireCommit(d.servers, 0);
+  yield* load.fill(d.servers, BURST_MAX, BURST_MAX, largeValue);
+  yield* requireSmallDisks(d, d.servers);
+});
 
 /** One request is retried at the running cluster, and another after all servers have restarted. */
 export function distantRetry({ servers, writes, clients }: LoadSize & { readonly writes: number }): Scenario {

@@ -16,8 +16,8 @@ export const checkers = [
 ] as const;
 
 /**
- * Also requires a committed entry to be on a majority of the disks. From step 3 on, the random configurations and the
- * searches use these. `runAll` and the size tables don't, so they notice an unsaved entry only if a crash loses it.
+ * Also requires a committed entry to be on a majority of the disks. The tests use these from step 3 on, which asks for
+ * a durable log.
  */
 export const checkersWithDisks = checkers.flatMap((name) =>
   name === 'REPORTED-COMMIT' ? (['REPORTED-DISKS', 'REPORTED-STORED'] as const) : name,

@@ -182,6 +182,45 @@ export const snapshotOfEarlierTerm = scripted(
   },
 );
 
+type Roles = Readonly<Record<'first' | 'third' | 'voter' | 'empty', NodeId>>;
+
+/**
+ * Of five servers, `third` takes a snapshot of the first leader's entries under a second leader, and then leads. It
+ * sends the snapshot to `empty`. With `hasLaterEntry`, the first leader's term has one more entry after the snapshot.
+ */
+function* spreadSnapshotOfEarlierTerm(d: Driver, hasLaterEntry: boolean): Steps<Roles | undefined> {
+  const [empty, ...group] = d.servers as [NodeId, ...NodeId[]];
+  yield* d.inject('pause', [empty]);
+  yield connect(group);
+  const first = yield* commitMarker(d, group);
+  const [second, third, voter] = d.except(empty, first) as [NodeId, NodeId, NodeId];
+  const gate = new Gate();
+  yield* commitAheadOfFollower(d, gate, first, third);
+  yield connect([first, second, voter]);
+  yield* d.inject('pause', [third]);
+  yield* gate.admit(() => true);
+  yield* d.requireCaughtUp([first, second, voter]);
+  const snapshotIndex = d.status(first).lastApplied;
+  if (hasLaterEntry) {
+    yield note(`${first} commits one more entry, and nobody learns of that`);
+    yield* d.submit(first);
+    yield* d.waitForApply(first, CONTACT_MS);
+  }
+  yield connect();
+  yield* d.inject('pause', [first, voter]);
+  if (!d.assume('a second leader was elected', yield* d.elect(second, [third, empty]))) return undefined;
+  yield connect([second, third]);
+  yield* d.inject('pause', [empty]);
+  yield* d.waitFor(() => d.status(third).lastApplied >= snapshotIndex, CONTACT_MS);
+  yield wait(ANSWER_MS);
+  yield* d.inject('pause', [second]);
+  if (!d.assume('a third leader was elected', yield* d.elect(third, [voter, empty]))) return undefined;
+  yield connect([third, empty]);
+  const hasInstalled = yield* d.waitFor(() => d.status(empty).lastApplied >= snapshotIndex, ELECTION_MS);
+  d.assume('the outdated server installed a snapshot', hasInstalled);
+  return { first, third, voter, empty };
+}
+
 /**
  * A snapshot stands for its last entry in an election. If it claims a later term than that entry's, a server that has
  * installed it can beat one that has the next entry.
@@ -190,36 +229,22 @@ export const snapshotInLaterTerm = scripted(
   "a follower takes a snapshot of an earlier term's entries, leads, and sends it to a server that then runs for leader",
   { ...fastCluster, servers: 5, tags: ['vote-after-snapshot'] },
   function* (d) {
-    const [empty, ...group] = d.servers as [NodeId, ...NodeId[]];
-    yield* d.inject('pause', [empty]);
-    yield connect(group);
-    const first = yield* commitMarker(d, group);
-    const [second, third, voter] = d.except(empty, first) as [NodeId, NodeId, NodeId];
-    const gate = new Gate();
-    yield* commitAheadOfFollower(d, gate, first, third);
-    yield connect([first, second, voter]);
-    yield* d.inject('pause', [third]);
-    yield* gate.admit(() => true);
-    yield* d.requireCaughtUp([first, second, voter]);
-    const snapshotIndex = d.status(first).lastApplied;
-    yield note(`${first} commits one more entry, and nobody learns of that`);
-    yield* d.submit(first);
-    yield* d.waitForApply(first, CONTACT_MS);
-    yield connect();
-    yield* d.inject('pause', [first, voter]);
-    if (!d.assume('a second leader was elected', yield* d.elect(second, [third, empty]))) return;
-    yield connect([second, third]);
-    yield* d.inject('pause', [empty]);
-    yield* d.waitFor(() => d.status(third).lastApplied >= snapshotIndex, CONTACT_MS);
-    yield wait(ANSWER_MS);
-    yield* d.inject('pause', [second]);
-    if (!d.assume('a third leader was elected', yield* d.elect(third, [voter, empty]))) return;
-    yield connect([third, empty]);
-    const hasInstalled = yield* d.waitFor(() => d.status(empty).lastApplied >= snapshotIndex, ELECTION_MS);
-    d.assume('the outdated server installed a snapshot', hasInstalled);
+    const roles = yield* spreadSnapshotOfEarlierTerm(d, true);
+    if (!roles) return;
+    const { first, third, voter, empty } = roles;
     yield connect();
     yield* d.inject('pause', [third]);
     if (yield* d.elect(empty, [first, voter], 4 * CONTACT_MS)) yield* requireCommitIn(d, [empty, first, voter]);
+  },
+);
+
+/** The voter's log ends with the snapshot's last entry, so it rejects AppendEntries that give that entry another term. */
+export const snapshotAtEndOfTerm = scripted(
+  "a follower's snapshot ends with the last entry of a term; it leads, and another server's log ends with that entry",
+  { ...fastCluster, servers: 5 },
+  function* (d) {
+    const roles = yield* spreadSnapshotOfEarlierTerm(d, false);
+    if (roles) yield* requireCommitIn(d, [roles.third, roles.voter, roles.empty]);
   },
 );
 

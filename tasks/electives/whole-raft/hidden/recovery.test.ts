@@ -8,13 +8,13 @@ import { casOp, readOp, writeOp } from './calls.ts';
 import { LEADER_FAULTS, recoverySpace, SENDER_REBOOTS } from './fuzz.ts';
 import { keptVotes } from './kept-vote-scenarios.ts';
 import { outlastedAcknowledgement } from './late-reply-scenarios.ts';
-import { runAll, runConfigurations, scripted, withoutRetries } from './scenarios.ts';
+import { runConfigurations, runWithDisks, scripted, withoutRetries } from './scenarios.ts';
 import { runFocusedSearch, runSearches } from './search-scenarios.ts';
 import { recoverySizes } from './sizes.ts';
 import { twoCandidates, voterKnowsTerm, waitForWin } from './vote-scenarios.ts';
 
 test('recovers its data after a restart', async () => {
-  await runAll(
+  await runWithDisks(
     1,
     // Nothing but the disks survives, so the read shows whether the data was saved and applied again.
     ...[3, 1].map((servers) => {
@@ -45,7 +45,7 @@ test('recovers its data after a restart', async () => {
 });
 
 test('remembers its term and its vote', async () => {
-  await runAll(
+  await runWithDisks(
     10,
     // The vote must be on disk, or the restarted voter gives a second one.
     twoCandidates(
@@ -64,8 +64,8 @@ test('remembers its term and its vote', async () => {
     }),
   );
   // A server that writes only when its term changes would lose this vote.
-  await runAll(8, voterKnowsTerm);
-  await runAll(
+  await runWithDisks(8, voterKnowsTerm);
+  await runWithDisks(
     2,
     // A follower that has forgotten its term would accept the former leader's entries.
     scripted(
@@ -90,7 +90,7 @@ test('remembers its term and its vote', async () => {
       },
     ),
   );
-  await runAll(
+  await runWithDisks(
     8,
     // A candidate's vote for itself must be on disk, too.
     twoCandidates(
@@ -105,11 +105,11 @@ test('remembers its term and its vote', async () => {
     ),
   );
   // The voters restart while they lag behind, so that only their saved votes keep them from electing the rival.
-  await runAll(2, keptVotes('restart'), keptVotes('restart', 'hear from the winner', 'restart'));
+  await runWithDisks(2, keptVotes('restart'), keptVotes('restart', 'hear from the winner', 'restart'));
 });
 
 test('keeps every entry that it has acknowledged', async () => {
-  await runAll(
+  await runWithDisks(
     2,
     // An entry is committed on two of three servers. Both crash, and only the one with the slow disk returns.
     ...(['follower', 'leader'] as const).map((role) => {
@@ -156,7 +156,7 @@ test('keeps every entry that it has acknowledged', async () => {
     ),
   );
   // An acknowledgement waits for a write or a timer until a later term, and must not count there.
-  await runAll(1, outlastedAcknowledgement('write'), outlastedAcknowledgement('timer'));
+  await runWithDisks(1, outlastedAcknowledgement('write'), outlastedAcknowledgement('timer'));
   // In clusters of one to seven, a server with a matching, short, longer or conflicting log crashes after its writes.
   await simulateAll(sizedRuns(recoverySizes));
 });

@@ -8,14 +8,22 @@ import type { NodeId } from '#tasks/electives/whole-raft';
 import { casOp, readOp, writeOp } from './calls.ts';
 import { clientOf, lostReplies, pendingAtFormerLeader, withClientPerServer } from './client-scenarios.ts';
 import { LEADER_FAULTS, requestSpace } from './fuzz.ts';
-import { clientsWith, finalPhase, runAll, runConfigurations, scripted, withRetries } from './scenarios.ts';
+import {
+  clientsWith,
+  finalPhase,
+  runAll,
+  runConfigurations,
+  runWithDisks,
+  scripted,
+  withRetries,
+} from './scenarios.ts';
 import { runFollowerReadSearch, runSearches } from './search-scenarios.ts';
 import { retrySizes } from './sizes.ts';
 import { readAtReplacedLeader, readsAfterElection, readsAroundWrite } from './stale-read-scenarios.ts';
 import { readsAtLaggingFollower, readsInMinority } from './stale-read-scenarios.ts';
 
 test('executes a retried request only once', () =>
-  runAll(
+  runWithDisks(
     1,
     // Another client changes the key before each retry, so a second execution would show.
     lostReplies('at the same leader', 'retry', function* () {

@@ -4,7 +4,7 @@ import { ask, simulate, simulateAll, simulationOf, wait } from '#harness/suite';
 import type { Configuration, ConfigurationSpace, Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { casOp, largeValue } from './calls.ts';
-import { checkers } from './checks.ts';
+import { checkers, checkersWithDisks } from './checks.ts';
 import { driven, Driver, PROGRESS_MS, type Reaction, type Steps, type TraceEvent } from './driver-scenarios.ts';
 
 /** Settings of the workbook's client (grader/protocols/whole-raft/client.ts). */
@@ -64,6 +64,11 @@ export function scripted(name: string, options: Partial<Scenario>, script: (driv
 /** Runs each scenario with this many seeds, under all of `checkers`. */
 export function runAll(seeds: number, ...scenarios: readonly Scenario[]): Promise<void> {
   return simulateAll({ scenarios, checkers, seeds });
+}
+
+/** Like `runAll`, but under `checkersWithDisks`. */
+export function runWithDisks(seeds: number, ...scenarios: readonly Scenario[]): Promise<void> {
+  return simulateAll({ scenarios, checkers: checkersWithDisks, seeds });
 }
 
 /** Runs each configuration with this many seeds, under the space's checkers. */

@@ -7,14 +7,14 @@
 
 import { LARGE_COUNTS, narrowSizes, type SizeTable } from '#harness/suite';
 import { BURST_MAX, distantRetry, laggingMinority } from './backlog-scenarios.ts';
-import { checkers } from './checks.ts';
+import { checkers, checkersWithDisks } from './checks.ts';
 import { crashAfterEachKindOfWrite, LOG_SHAPES } from './last-write-scenarios.ts';
 
 const CLUSTER_SIZES = [1, 2, 3, 4, 5, 6, 7] as const;
 const CLIENT_KINDS = ['many', 'one'] as const;
 
 /** Results mostly differ after a faulty snapshot, which an earlier step should not be blamed for. */
-const earlyCheckers = checkers.filter((name) => name !== 'SAME-RESULT');
+const isEarlyChecker = (name: string): boolean => name !== 'SAME-RESULT';
 
 const replicationAxes = {
   servers: CLUSTER_SIZES,
@@ -26,7 +26,7 @@ const replicationAxes = {
 
 export const replicationSizes: SizeTable<typeof replicationAxes> = {
   axes: replicationAxes,
-  checkers: earlyCheckers,
+  checkers: checkers.filter(isEarlyChecker),
   isPossible: ({ servers, lag, clients, traffic }) => {
     const isCheap = clients === 'many' && traffic === 'none';
     return lag > BURST_MAX ? isCheap && servers === 3 : isCheap || servers <= 3 || lag < BURST_MAX;
@@ -39,7 +39,7 @@ const crashAxes = { servers: CLUSTER_SIZES, log: LOG_SHAPES, values: ['small', '
 
 const crashSizes: SizeTable<typeof crashAxes> = {
   axes: crashAxes,
-  checkers: earlyCheckers,
+  checkers: checkersWithDisks.filter(isEarlyChecker),
   // In the other shapes, a majority goes on without the server.
   isPossible: ({ servers, log }) => log === 'matching' || servers >= 3,
   scenarioAt: crashAfterEachKindOfWrite,
@@ -65,6 +65,6 @@ export const retrySizes: SizeTable<typeof retryAxes> = {
 
 /** A server saves a snapshot alike in a cluster of any size. */
 export const snapshotSizes = narrowSizes(
-  { ...crashSizes, checkers },
+  { ...crashSizes, checkers: checkersWithDisks },
   { servers: [1, 3], log: ['matching', 'short', 'conflicting'], values: ['large'] },
 );

@@ -4,15 +4,16 @@
 
 import { connect, heal, note, repeatedRoles, simulate, simulateAll, sizedRuns, test, wait } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
+import { largeBurst } from './backlog-scenarios.ts';
 import { casOp, largeValue, readOp, writeOp, WRITES_PER_SNAPSHOT } from './calls.ts';
 import { requireSmallDisks } from './checks.ts';
 import { lostReplies } from './client-scenarios.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './fuzz.ts';
 import { keptVotes } from './kept-vote-scenarios.ts';
 import { lateSnapshot, snapshotBehindLog, snapshotInLaterTerm } from './late-snapshot-scenarios.ts';
-import { snapshotOfEarlierTerm } from './late-snapshot-scenarios.ts';
+import { snapshotAtEndOfTerm, snapshotOfEarlierTerm } from './late-snapshot-scenarios.ts';
 import { changingMajorities, unevenFollowers } from './random-fault-scenarios.ts';
-import { ANSWER_MS, runAll, runConfigurations, scripted, withRetries } from './scenarios.ts';
+import { ANSWER_MS, runConfigurations, runWithDisks, scripted, withRetries } from './scenarios.ts';
 import { measureScorecard } from './scorecard-scenarios.ts';
 import { runSearches } from './search-scenarios.ts';
 import { snapshotSizes } from './sizes.ts';
@@ -21,7 +22,7 @@ import { repeatedTransfer, requireLargeWrites, restartAtSingleServer } from './s
 import { retryAtSingleServer } from './snapshot-scenarios.ts';
 
 test('keeps its durable state small', () =>
-  runAll(
+  runWithDisks(
     1,
     // The others must not keep their logs for S3, which must then catch up without them.
     scripted('many large writes, at first with a server down', withRetries, function* (d) {
@@ -33,10 +34,11 @@ test('keeps its durable state small', () =>
       yield* requireLargeWrites(d);
       yield* requireSmallDisks(d, d.servers);
     }),
+    largeBurst,
   ));
 
 test('recovers and catches up from snapshots', async () => {
-  await runAll(
+  await runWithDisks(
     1,
     // The first value of y is only in the snapshots, and its later values are in the logs after them.
     scripted(
@@ -154,18 +156,19 @@ test('recovers and catches up from snapshots', async () => {
   );
   // One server, or one of three, crashes after each kind of write, up to those of a snapshot.
   await simulateAll(sizedRuns(snapshotSizes));
-  await runAll(
+  await runWithDisks(
     1,
     // Only the follower's log shows that the snapshot is outdated.
     snapshotBehindLog(1),
     snapshotBehindLog(2),
     // A leader must ignore a snapshot from an earlier term.
     snapshotOfEarlierTerm,
-    // A snapshot must have the term of its last entry, not the term in which it was taken.
+    // A snapshot must have the term of its last entry, not the term in which it was taken, nor that of the next entry.
     snapshotInLaterTerm,
+    snapshotAtEndOfTerm,
   );
   // For a design that sends a snapshot in chunks: the first one arrives twice, or is the only one to arrive.
-  await runAll(1, duplicatedTransfer, interruptedTransfer('loses its leader', ANSWER_MS));
+  await runWithDisks(1, duplicatedTransfer, interruptedTransfer('loses its leader', ANSWER_MS));
 });
 
 test('stays linearizable with snapshots under crashes and partitions', async () => {
@@ -186,7 +189,7 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
     { servers: 3, levels: [LEADER_FAULTS, 'unreliable links', 'five clients'] },
   ]);
   // Bare majorities must make progress, so no third server hides a follower that is stuck on a snapshot.
-  await runAll(2, changingMajorities(3), unevenFollowers(3));
+  await runWithDisks(2, changingMajorities(3), unevenFollowers(3));
   // Generated runs in changing groups, with large values, old messages and restarts.
   await runSearches('snapshots', [3], 2);
   // The same servers lead and lag in several terms, and transfers of snapshots are interrupted.

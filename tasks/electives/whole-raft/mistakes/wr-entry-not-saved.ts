@@ -17,10 +17,10 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 3,
-      says: 'a committed entry was lost in a crash, although replication works without crashes',
+      says: 'a committed entry was on too few disks or lost in a crash, although replication works without crashes',
       seen: ({ broke, failedScenario, passed }) =>
         ['follower-returns', 'leader-returns', 'crash-after-truncation'].some(failedScenario) &&
-        broke('SMS') &&
+        (broke('SMS') || broke('COMMIT')) &&
         passed('repairs the logs of servers that were cut off') &&
         passed('elects only a server that has every committed entry') &&
         passed('is not misled by late and duplicated messages'),
