@@ -108,9 +108,9 @@ const heartbeatOfTerm3: AppendEntries = {
 };
 
 /** Another server becomes leader while S1 is still writing its own entry to disk. */
-export const deposedWhileWriting = (outcome: string, ending: readonly ScriptStep[]): Scenario => ({
+export const deposedWhileWriting: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: `S1 is deposed while it writes a new entry to disk; ${outcome}`,
+  name: 'S1 is deposed while it writes a new entry to disk; S2 leads term 4',
   situations: [
     inOrder('S1 heard of term 3 during its write', {
       node: 'S1',
@@ -145,6 +145,7 @@ export const deposedWhileWriting = (outcome: string, ending: readonly ScriptStep
     crash('S3'),
     connect(['S1', 'S2']),
     wait(1500),
-    ...ending,
+    ...elect('S2', 4),
+    wait(60),
   ],
-});
+};

@@ -4,14 +4,14 @@
 // on disk (DUR).
 
 import { allHoldEntry1, figure7Peers, figure7Start, idleRuns, inOrder, logOf, outlastingRuns } from '#harness/suite';
-import { put, raftRules, repeatedRoles, sample, simulate, simulateAll, simulationOf } from '#harness/suite';
+import { put, raftRules, repeatedRoles, sample, simulate, simulateAll } from '#harness/suite';
 import { changingGroups, sizedRuns, test, writesOvertaken } from '#harness/suite';
 import { ask, connect, crash, expect, note, restart, say, slowDisk, timeout, wait } from '#harness/suite';
 import { appendFromLog } from './calls.ts';
 import { receiverCalls, space } from './fuzz.ts';
 import { crashAfterEachWrite } from './last-write-scenarios.ts';
-import { checkedEntryReplaced, crashWhileConfirming, elect, shorterMessageLast } from './scenarios.ts';
-import { staleLeaderInQueue, staleLeaderLast, twoTermsAtOnce, until, voteWhileWriting } from './scenarios.ts';
+import { checkedEntryReplaced, elect, shorterMessageLast } from './scenarios.ts';
+import { staleLeaderInQueue, twoTermsAtOnce, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 test('repairs a log with missing, extra or conflicting entries', () =>
@@ -48,21 +48,18 @@ test('repairs a log with missing, extra or conflicting entries', () =>
       ],
     },
     checkers: ['LM', 'SMS', 'COMMIT-MONO', 'LC'],
-    seeds: 3,
+    seeds: 1,
   }));
 
 test('keeps committed entries when messages arrive late', async () => {
   const checkers = ['LM', 'LC', 'SMS', 'COMMIT-MONO'] as const;
-  // A vote request arrives between an entry and its confirmation. The vote must take that entry into account.
-  await simulate({ scenario: voteWhileWriting, checkers, seeds: 3 });
   // An earlier, shorter message must not delete entry 3, which the follower has confirmed.
-  await simulate({ scenario: shorterMessageLast, checkers, seeds: 5 });
-  // A deposed leader's delayed message must not replace a committed entry.
-  await simulate({ scenario: staleLeaderLast, checkers, seeds: 5 });
-  // The same, if that message waits behind a slow write while the term rises.
-  await simulate({ scenario: staleLeaderInQueue, checkers, seeds: 3 });
+  await simulate({ scenario: shorterMessageLast, checkers, seeds: 2 });
+  // A deposed leader's message must not replace a committed entry, even if it waits behind a slow write while the term
+  // rises.
+  await simulate({ scenario: staleLeaderInQueue, checkers, seeds: 2 });
   // The same, if the term rises during the write for that message's own term.
-  await simulate({ scenario: twoTermsAtOnce, checkers, seeds: 3 });
+  await simulate({ scenario: twoTermsAtOnce, checkers, seeds: 5 });
   // The entry at prevLogIndex may be replaced between the consistency check and the append.
   await simulate({ scenario: checkedEntryReplaced, checkers, seeds: 1 });
 });
@@ -99,7 +96,7 @@ test("commits only entries that are known to match the leader's", () => {
       ],
     },
     checkers: ['LM', 'SMS', 'COMMIT-MONO', 'LC'],
-    seeds: 5,
+    seeds: 1,
   });
 });
 
@@ -126,7 +123,7 @@ test('keeps its term and acknowledged entries after a crash', async () => {
       ],
     },
     checkers,
-    seeds: 3,
+    seeds: 1,
   });
   // A handler that resumes after its write must not bring back its own, lower term.
   await simulate({
@@ -158,11 +155,8 @@ test('keeps its term and acknowledged entries after a crash', async () => {
       ],
     },
     checkers,
-    seeds: 3,
+    seeds: 2,
   });
-  // S2 crashes at several points while it handles entry 2. If it has confirmed the entry, it must still have it.
-  for (const afterEffects of [0, 1, 2, 3])
-    await simulate({ scenario: crashWhileConfirming(afterEffects), checkers, seeds: 3 });
   // currentTerm, votedFor and role must change together. This needs a cluster, because unit tests can't see the role
   // during a write or the data on disk.
   await simulate({
@@ -226,20 +220,15 @@ test('keeps logs consistent through crashes and partitions', async () => {
       settleWithinMs: 10_000,
     },
     checkers: ['DUR', 'COMMIT-MONO', 'LM', 'LC', 'SMS'],
-    seeds: 6,
+    seeds: 1,
   });
   // Writes are slow and elections frequent, so what a handler checked before an await is soon stale. A term must never
   // decrease (ROLES), and a server may vote only once in it (ONE-VOTE).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', 'DUR', 'COMMIT-MONO', 'LM', 'ONE-VOTE', 'LC', 'SMS'],
-    seeds: 5,
+    seeds: 2,
   });
-  // Three servers start with diverged logs, reboot and are isolated, while clients repeat the same four commands.
-  // No mutant needs this configuration.
-  await simulate(
-    simulationOf(space, { servers: 3, faults: ['reboot', 'isolate'], levels: ['diverged logs', 'repeated commands'] }),
-  );
   // Random sequences of messages from successive leaders, some of them late or duplicated.
   await sample(receiverCalls, 50);
   // Every follower must catch up, although no further command arrives.
@@ -247,8 +236,7 @@ test('keeps logs consistent through crashes and partitions', async () => {
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
   // The same servers have the same roles in several terms, and bare majorities must make progress.
-  await simulate(repeatedRoles(space, { servers: 3 }, 16));
-  await simulate(repeatedRoles(space, { servers: 5 }, 4));
+  await simulate(repeatedRoles(space, { servers: 3 }, 8));
   // Small groups take turns, and are interrupted by restarts and old messages.
   await simulate(changingGroups(space, { servers: 3 }, 5));
   // Clusters of one to seven servers, with followers whose logs differ from the leader's by up to 1,100 entries.

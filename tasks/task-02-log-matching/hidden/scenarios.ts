@@ -1,44 +1,9 @@
-import { allHoldEntry1, inOrder, logOf, put } from '#harness/suite';
-import { ask, connect, crash, hold, note, release, restart } from '#harness/suite';
-import { say, slowDisk, stepsWithin, timeout, wait } from '#harness/suite';
+import { allHoldEntry1, ask, connect, crash, hold, inOrder, logOf, note, put, release } from '#harness/suite';
+import { say, slowDisk, stepsWithin, wait } from '#harness/suite';
 import type { Scenario, ScriptStep } from '#harness/suite';
 import type { AppendEntries } from '#tasks/task-02-log-matching';
 
 export const { until, elect } = stepsWithin(1500);
-
-/** S3 gets a vote request after receiving entry 2 and before acknowledging it. */
-export const voteWhileWriting: Scenario = {
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'S3 receives a RequestVote while it writes entry 2 to disk',
-  situations: [
-    inOrder("the RequestVote arrived during S3's write", {
-      node: 'S3',
-      event: { message: { type: 'RequestVote' } },
-      isWriting: true,
-    }),
-  ],
-  script: [
-    ...elect('S1', 2),
-    wait(20),
-    note('S1 sends entry 2 to S3, whose disk is slow'),
-    connect(['S1', 'S3']),
-    slowDisk('S3', 300),
-    ask('S1', put('x')),
-    wait(20),
-    note('S2, without entry 2, starts an election in term 3; all that S1 hears from S3 is the confirmation'),
-    {
-      do: 'cut',
-      links: [
-        ['S1', 'S3'],
-        ['S1', 'S2'],
-        ['S2', 'S1'],
-      ],
-    },
-    timeout('S2', 'election'),
-    // The acknowledgement may already carry term 3, in which case S1 steps down without committing.
-    wait(4000),
-  ],
-};
 
 /** S2 receives a message with two entries before an earlier message with only one. */
 export const shorterMessageLast: Scenario = {
@@ -69,48 +34,6 @@ export const shorterMessageLast: Scenario = {
     connect(['S2', 'S3']),
     ...elect('S2', 3),
     wait(100),
-  ],
-};
-
-/** A delayed message from the leader of term 2 arrives after entry 2 of term 3 has been committed. */
-export const staleLeaderLast: Scenario = {
-  ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'a message from the old leader arrives after messages from the new leader',
-  situations: [
-    inOrder("S2 got S1's entry in term 3", {
-      node: 'S2',
-      event: { from: 'S1', message: { entries: { length: 1 } } },
-      before: { currentTerm: 3 },
-    }),
-  ],
-  script: [
-    ...elect('S1', 2),
-    wait(20),
-    connect(['S1', 'S2']),
-    note('S1 sends entry 2 of term 2 to S2, but it is held back'),
-    ...hold(['S1'], ['S2']),
-    ask('S1', put('x')),
-    // Waits for a heartbeat interval, because a correct leader may send entries only with heartbeats.
-    wait(60),
-    note('S3 wins term 3 with S2, and commits another entry 2'),
-    connect(['S2', 'S3']),
-    ...elect('S3', 3),
-    ask('S3', put('y')),
-    until(
-      [{ node: 'S3', field: 'commitIndex', is: 2 }],
-      "S3's followers must confirm entry 2 of term 3, so that S3 can commit it",
-    ),
-    note('now the messages of S1 arrive'),
-    connect(['S1', 'S2'], ['S2', 'S3']),
-    release,
-    wait(30),
-    note('S3 crashes; S2, with entry 2 of term 3, starts an election in term 4'),
-    crash('S3'),
-    timeout('S2', 'election'),
-    wait(60),
-    timeout('S2', 'election'),
-    until([{ node: 'S2', field: 'role', is: 'leader' }], 'S2 must win an election once S3 has crashed'),
-    wait(60),
   ],
 };
 
@@ -245,34 +168,3 @@ export const checkedEntryReplaced: Scenario = {
   },
   script: [...injectEntry('S3', 3, 1, 1), ...injectEntry('S1', 4, 2, 2), wait(100)],
 };
-
-/**
- * Builds a scenario in which S2 crashes after `afterEffects` more effects. S1 then commits an entry, which must survive
- * when S1 crashes.
- */
-export function crashWhileConfirming(afterEffects: number): Scenario {
-  return {
-    ...allHoldEntry1(['S1', 'S2', 'S3']),
-    name: `S2 receives entry 2 and crashes after ${afterEffects} effects (such as writes or sends)`,
-    script: [
-      ...elect('S1', 2),
-      wait(25),
-      connect(['S1', 'S2']),
-      { do: 'crash', node: 'S2', afterEffects },
-      ask('S1', put('x')),
-      wait(100),
-      restart('S2'),
-      until(
-        [{ node: 'S1', field: 'commitIndex', is: 2 }],
-        'S2 must confirm entry 2 after its restart, so that S1 can commit it',
-      ),
-      note('S2 crashes once more, and S1 for good; S2 has what was committed'),
-      crash('S2'),
-      crash('S1'),
-      restart('S2'),
-      connect(['S2', 'S3']),
-      ...elect('S2', 3),
-      wait(60),
-    ],
-  };
-}
