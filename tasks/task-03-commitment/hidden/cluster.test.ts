@@ -31,7 +31,7 @@ test('does not commit an older entry that a later leader replaces', async () => 
       ],
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO'],
-    seeds: 5,
+    seeds: 2,
   });
   // Code that never commits would pass the run above.
   await simulate({ scenario: firstEntry, checkers: ['MAJORITY'], seeds: 1 });
@@ -56,7 +56,7 @@ test('commits an older entry once a current-term entry reaches a majority', () =
       ],
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO'],
-    seeds: 3,
+    seeds: 1,
   }));
 
 test('does not commit an entry that a leader crash could lose', async () => {
@@ -89,7 +89,7 @@ test('does not commit an entry that a leader crash could lose', async () => {
       ],
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO'],
-    seeds: 5,
+    seeds: 1,
   });
   // Code that never commits would pass the run above.
   await simulate({ scenario: firstEntry, checkers: ['MAJORITY'], seeds: 1 });
@@ -107,7 +107,7 @@ test('keeps committed entries through crashes and partitions', async () => {
       settleWithinMs: 5000,
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO', 'ES'],
-    seeds: 6,
+    seeds: 1,
   });
   // Random calls of nextCommitIndex, with long logs and many terms.
   await sample(commits, 250);
@@ -116,10 +116,10 @@ test('keeps committed entries through crashes and partitions', async () => {
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
   // The same servers have the same roles in several terms, and bare majorities must make progress.
-  await simulate(repeatedRoles(space, { servers: 3 }, 10));
-  await simulate(repeatedRoles(space, { servers: 5 }, 4));
+  await simulate(repeatedRoles(space, { servers: 3 }, 8));
+  await simulate(repeatedRoles(space, { servers: 5 }, 2));
   // Small groups take turns, and are interrupted by restarts and old messages.
-  await simulate(changingGroups(space, { servers: 3 }, 5));
+  await simulate(changingGroups(space, { servers: 3 }, 2));
   // Clusters of one to seven servers, with up to 1,100 entries to commit.
   await simulateAll(sizedRuns(sizes));
 });

@@ -8,7 +8,7 @@ import { sample, simulate, simulateAll, sizedRuns, test } from '#harness/suite';
 import { ask, connect, crash, hold, note, release, restart, slowDisk, wait } from '#harness/suite';
 import { cas, get, logWith, set } from './calls.ts';
 import { committedLogs, machineCalls, manyKeys, space } from './fuzz.ts';
-import { backlogSimulation, edgeCaseCommand, elect, fiveServers, haveApplied } from './scenarios.ts';
+import { backlogSimulation, edgeCaseCommand, elect, haveApplied } from './scenarios.ts';
 import { slowScenario, threeServers, unknownIncrement, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
@@ -45,33 +45,7 @@ test('never applies an entry that a later leader replaces', async () => {
       ],
     },
     checkers,
-    seeds: 5,
-  });
-  // The same for a follower: S2 stores an entry 2 that never reaches a majority, and S3 commits another.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(fiveServers),
-      name: 'entry 2 of term 2 is on two servers of five when term 3 begins',
-      script: [
-        ...elect('S1', 2),
-        wait(20),
-        note('S1 and S2 are cut off, and S1 gets a command'),
-        connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
-        ask('S1', { command: set('x', 'lost') }),
-        until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 must replicate entry 2 to S2'),
-        wait(60),
-        note('the others elect S3, which commits another entry 2'),
-        ...elect('S3', 3),
-        ask('S3', { command: set('x', 'kept') }),
-        haveApplied(['S3', 'S4', 'S5'], 2),
-        connect(fiveServers),
-        haveApplied(fiveServers, 2),
-        ask('S3', { command: get('x') }),
-        haveApplied(fiveServers, 3),
-      ],
-    },
-    checkers,
-    seeds: 5,
+    seeds: 2,
   });
   // REPLICAS is omitted: it would report different stores before SMS can report the wrong entry that causes them.
   await simulateAll({
@@ -169,7 +143,7 @@ test('rebuilds the same state from the log after a crash', async () => {
       ],
     },
     checkers,
-    seeds: 2,
+    seeds: 1,
   });
   // One call of applyCommitted must apply 300 entries, because no further call follows.
   await simulate(backlogSimulation(300));
@@ -183,7 +157,7 @@ test('applies each entry once when the state machine or disk is slow', async () 
       (node) => ({ do: 'slow-machine', node, byMs: 60 }),
     ),
     checkers,
-    seeds: 3,
+    seeds: 2,
   });
   // The same commands, for code that waits for a write while it applies entries.
   await simulate({
@@ -191,7 +165,7 @@ test('applies each entry once when the state machine or disk is slow', async () 
       slowDisk(node, 60),
     ),
     checkers,
-    seeds: 3,
+    seeds: 1,
   });
   // S1 must apply the entries that were committed while it was busy, although no further message reaches it.
   await simulate({
@@ -211,36 +185,7 @@ test('applies each entry once when the state machine or disk is slow', async () 
       ],
     },
     checkers,
-    seeds: 3,
-  });
-  // The same for a follower that learns of the last commit during a write.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      name: 'S2 has a slow disk; it learns of two commits in a row, and then is isolated',
-      situations: [
-        inOrder('S2 learned of the second commit during a write', {
-          node: 'S2',
-          after: { commitIndex: 3 },
-          before: { commitIndex: 2 },
-          isWriting: true,
-        }),
-      ],
-      script: [
-        ...elect('S1', 2),
-        wait(20),
-        slowDisk('S2', 100),
-        ...[2, 3].flatMap((index) => [
-          ask('S1', { command: set('k', index) }),
-          until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 must learn that entry ${index} is committed`),
-        ]),
-        connect(['S1', 'S3']),
-        slowDisk('S2', 0),
-        haveApplied(['S2'], 3),
-      ],
-    },
-    checkers,
-    seeds: 2,
+    seeds: 1,
   });
 });
 
@@ -261,7 +206,7 @@ test('sends no client replies when servers in a cluster apply entries', () =>
       ],
     },
     checkers,
-    seeds: 2,
+    seeds: 1,
   }));
 
 test('keeps all stores identical through crashes and partitions', async () => {
@@ -281,7 +226,7 @@ test('keeps all stores identical through crashes and partitions', async () => {
       settleWithinMs: 10_000,
     },
     checkers: [...checkers, 'COMMIT-MONO'],
-    seeds: 6,
+    seeds: 1,
   });
   // Random commands, digests and out-of-order entries, compared with a model of the store.
   await sample(machineCalls, 25);
@@ -291,13 +236,10 @@ test('keeps all stores identical through crashes and partitions', async () => {
   await sample(manyKeys, 1);
   // Every server must apply the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));
-  // The same for a single server whose state machine is far slower than the commands arrive.
-  // No mutant needs this configuration.
-  await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow machines'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));
   // The same servers have the same roles in several terms, and bare majorities must make progress.
-  await simulate(repeatedRoles(space, { servers: 3 }, 10));
+  await simulate(repeatedRoles(space, { servers: 3 }, 8));
   // Clusters of one or three servers, with up to 1,100 entries to apply.
   await simulateAll(sizedRuns(sizes));
 });

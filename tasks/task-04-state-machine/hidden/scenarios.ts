@@ -6,7 +6,6 @@ import { cas, get, set } from './calls.ts';
 export const { until, elect } = stepsWithin(1500);
 
 export const threeServers = ['S1', 'S2', 'S3'];
-export const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
 /** Waits until lastApplied equals `index` on all of `nodes`. */
 export const haveApplied = (nodes: readonly string[], index: Index): ScriptStep =>
