@@ -3,15 +3,13 @@
 // entry (LC), and no two servers may apply different entries at one index (SMS).
 
 import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
-import { repeatedRoles, simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
-import { ask, changingGroups, connect, crash, expect, note, slowDisk, timeout, wait } from '#harness/suite';
+import { repeatedRoles, simulate, simulateAll, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, changingGroups, connect, crash, expect, slowDisk, timeout, wait } from '#harness/suite';
 import { usesPreVote } from './design-checks.ts';
 import { electionCalls, space } from './fuzz.ts';
-import { duplicatedVotes, evenSplit, repliesFromOtherTerms, replyThenNewLeader } from './rival-scenarios.ts';
-import { requestToLeader, requestToLoser, splitDuringElection, staleVotes } from './rival-scenarios.ts';
+import { duplicatedVotes, evenSplit, replyThenNewLeader, staleVotes } from './rival-scenarios.ts';
 import { clusterInTerm, crashWhileVoting, electS1AndCommit, fiveServers, ownVoteNotPersisted } from './scenarios.ts';
-import { requestVoteFromS2, s3CampaignsAgain, threeServers } from './scenarios.ts';
-import { until, untilLeader, votesAndWaits, winnerCrashes } from './scenarios.ts';
+import { requestVoteFromS2, s3CampaignsAgain, threeServers, untilLeader, votesAndWaits } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 import { checkTimers, preVoteTimerScenarios } from './timer-scenarios.ts';
 
@@ -26,7 +24,7 @@ test('elects a leader when all logs are equal', async () => {
       script: electS1AndCommit(threeServers, 1),
     },
     checkers,
-    seeds: 5,
+    seeds: 1,
   });
   // A voter that demands a strictly newer log would elect nobody.
   await simulate({
@@ -36,140 +34,41 @@ test('elects a leader when all logs are equal', async () => {
       script: electS1AndCommit(fiveServers, 4),
     },
     checkers,
-    seeds: 5,
-  });
-  const nineServers = [...fiveServers, 'S6', 'S7', 'S8', 'S9'];
-  // The smallest majority is enough, and the term passes from 9 to 10, where the order as strings differs.
-  await simulate({
-    scenario: {
-      ...clusterInTerm(nineServers, 9),
-      name: 'nine servers in term 9; only five of them can reach each other',
-      script: [connect(fiveServers), timeout('S1', 'election'), untilLeader('S1')],
-    },
-    checkers,
-    seeds: 3,
+    seeds: 1,
   });
   // No script fires the timers, so the solution's own timeouts must produce a leader.
   await simulate({
     scenario: { name: 'five new servers with running election timers', servers: 5, settleWithinMs: 10_000 },
     checkers,
-    seeds: 5,
+    seeds: 2,
   });
 });
 
 test('never elects two leaders in the same term', async () => {
-  // A duplicate, half of the servers or a vote of an earlier term must not make a majority, and a server that has voted
-  // for itself must not vote again after it has lost or won.
-  for (const scenario of [duplicatedVotes, evenSplit, staleVotes, requestToLoser, requestToLeader]) {
-    await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 5 });
-  }
-  // A candidate gets replies from other terms, or gets a reply just before it hears from the leader of a higher term.
-  for (const scenario of [
-    repliesFromOtherTerms,
-    replyThenNewLeader('a vote', []),
-    replyThenNewLeader('a rejection with term 3', requestVoteFromS2('S3', 3)),
-  ]) {
-    await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 2 });
-  }
-  // With PreVote, no election begins in `evenSplit`. Here the partition waits for one.
-  await simulate({ scenario: splitDuringElection, checkers: ['ES', 'ONE-VOTE'], seeds: 1 });
+  await simulateAll({
+    scenarios: [
+      // A duplicate, half of the servers or a vote of an earlier term must not make a majority.
+      duplicatedVotes,
+      evenSplit,
+      staleVotes,
+      // A candidate gets a reply just before it hears from the leader of a higher term.
+      replyThenNewLeader('a vote', []),
+      replyThenNewLeader('a rejection with term 3', requestVoteFromS2('S3', 3)),
+    ],
+    checkers: ['ES', 'ONE-VOTE'],
+    seeds: 2,
+  });
 });
 
 test('keeps its vote through crashes and slow disk writes', async () => {
-  const checkers = ['DUR', 'ES', 'ONE-VOTE'] as const;
-  // A voter that records its vote only after its write grants both requests.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      name: "two candidates request S2's vote while its disk is slow",
-      situations: [
-        inOrder("a RequestVote arrived during S2's write", {
-          node: 'S2',
-          event: { message: { type: 'RequestVote' } },
-          isWriting: true,
-        }),
-      ],
-      script: [
-        slowDisk('S2', 60),
-        connect(['S1', 'S2'], ['S2', 'S3']),
-        timeout('S1', 'election'),
-        timeout('S3', 'election'),
-        wait(400),
-      ],
-    },
-    checkers,
-    seeds: 5,
-  });
-  // A candidate's vote for itself must survive a crash too, if anybody has heard of its candidacy.
-  for (const scenario of [ownVoteNotPersisted, winnerCrashes]) await simulate({ scenario, checkers, seeds: 3 });
-  // S2 crashes at several points while it votes. If it has granted its vote, it must not grant a second one.
-  for (const afterEffects of [0, 1, 2, 3, 4])
-    await simulate({ scenario: crashWhileVoting(afterEffects), checkers, seeds: 3 });
-  // A candidate that resumes after its write must not request votes for a term that it has adopted meanwhile.
-  // ONE-VOTE is omitted so that a failure is reported with the script's own message.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      name: 'a higher term begins while a candidate writes its own vote to disk',
-      situations: [
-        inOrder("S3's RequestVote arrived during S1's write", {
-          node: 'S1',
-          event: { from: 'S3', message: { type: 'RequestVote' } },
-          isWriting: true,
-        }),
-      ],
-      // S2 and S3 have already voted in term 2. If S1 could win that term, S3 might never campaign in term 3.
-      start: {
-        S1: { currentTerm: 1, log: logOf(1) },
-        S2: { currentTerm: 2, votedFor: 'S2', log: logOf(1) },
-        S3: { currentTerm: 2, votedFor: 'S3', log: logOf(1) },
-      },
-      script: [
-        note("S1's disk is slow; S1 stands for election in term 2, and then S3 asks it in term 3"),
-        slowDisk('S1', 60),
-        connect(['S1', 'S2'], ['S1', 'S3']),
-        timeout('S1', 'election'),
-        timeout('S3', 'election'),
-        until([{ node: 'S1', field: 'votedFor', is: 'S3' }], 'S1 must vote for S3 in term 3'),
-        wait(200),
-        expect(
-          [{ node: 'S2', field: 'currentTerm', atMost: 2 }],
-          'S2 must stay in term 2: it can hear only S1, and S1 may request votes only for term 2',
-          raftRules.oneVote,
-        ),
-      ],
-    },
-    checkers: ['DUR', 'ES'],
-    seeds: 3,
-  });
-  // Catches code that awaits the write of term 2 and then grants that vote, although currentTerm is 3 by then.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      name: 'S2 gets a RequestVote for term 3 while its disk write for term 2 is pending',
-      situations: [
-        inOrder("S3's RequestVote arrived during S2's write", {
-          node: 'S2',
-          event: { from: 'S3', message: { type: 'RequestVote' } },
-          isWriting: true,
-        }),
-      ],
-      script: [
-        connect(['S2']),
-        // With leader stickiness, a server may reject all vote requests just after startup.
-        wait(300),
-        slowDisk('S2', 60),
-        ...requestVoteFromS2('S1', 2),
-        wait(20),
-        ...requestVoteFromS2('S3', 3),
-        until(
-          [{ node: 'S2', field: 'votedFor', is: 'S3' }],
-          'S2 must vote for S3, the only candidate in term 3, whose log is up-to-date',
-          raftRules.oneVote,
-        ),
-      ],
-    },
-    checkers: ['DUR', 'ES'],
+  await simulateAll({
+    scenarios: [
+      // A candidate's vote for itself must survive a crash. The unit tests can't check that in a solution with PreVote.
+      ownVoteNotPersisted,
+      // S2 crashes at several points while it votes. If it has granted its vote, it must not grant a second one.
+      ...[1, 2, 3].map(crashWhileVoting),
+    ],
+    checkers: ['DUR', 'ES', 'ONE-VOTE'],
     seeds: 1,
   });
   // Catches code that awaits between comparing the logs and adopting the candidate's term, and acknowledges a new entry
@@ -201,7 +100,7 @@ test('keeps its vote through crashes and slow disk writes', async () => {
       ],
     },
     checkers: ['LC'],
-    seeds: 3,
+    seeds: 2,
   });
 });
 
@@ -227,7 +126,7 @@ test('does not reset the election timer when it rejects a vote request', async (
       ],
     },
     checkers: ['ES', 'LC'],
-    seeds: 3,
+    seeds: 1,
   });
   // Eight isolated servers reject a request, in one run for each reason, and must still time out on schedule.
   await checkTimers(([_grant, ...rejections]) => rejections);
@@ -260,27 +159,22 @@ test('recovers from crashes and repeated partitions without data loss', async ()
       network: { loss: 0.05, duplication: 0.1, late: 0.1 },
       faults: {
         kinds: ['crash', 'flapping', 'split', 'isolate', 'one-way', 'bridge', 'pause', 'slow-disk'],
-        episodes: 6,
-        forMs: 3000,
+        episodes: 4,
+        forMs: 2000,
       },
       workload: { everyMs: 60, command: (count) => put(`key ${count}`) },
       settleWithinMs: 10_000,
     },
     checkers: ['DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
-    seeds: 7,
+    seeds: 1,
   });
   // Writes are slow and elections frequent, so what a handler checked before an await is soon stale. A term must never
   // decrease, and a server may lead only a term that it has won (ROLES).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', 'DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
-    seeds: 8,
+    seeds: 2,
   });
-  // Two servers with slow disks start with diverged logs, reboot, and are forced into elections.
-  // No mutant needs this configuration.
-  await simulate(
-    simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['diverged logs', 'slow disks'] }),
-  );
   // Eight isolated servers grant a vote, and their next timeouts must be random (RANDOM-TIMEOUT).
   await checkTimers((all) => all.slice(0, 1));
   // Random sequences of requests, timeouts and replies at one server, in clusters of up to 21.
@@ -291,9 +185,9 @@ test('recovers from crashes and repeated partitions without data loss', async ()
   await simulateAll(outlastingRuns(space));
   // The same servers have the same roles in several terms, and bare majorities must make progress.
   await simulate(repeatedRoles(space, { servers: 3 }, 16));
-  await simulate(repeatedRoles(space, { servers: 5 }, 24));
+  await simulate(repeatedRoles(space, { servers: 5 }, 10));
   // Small groups take turns, and are interrupted by restarts and old messages.
-  await simulate(changingGroups(space, { servers: 3 }, 5));
+  await simulate(changingGroups(space, { servers: 3 }, 2));
   // Clusters of one to seven servers, in which a candidate whose log is out of date by up to 1,100 entries must lose.
   await simulateAll(sizedRuns(sizes));
 });

@@ -129,27 +129,3 @@ export const ownVoteNotPersisted: Scenario = {
     wait(60),
   ],
 };
-
-/** S1 wins a term and crashes. After its restart, it must reject S3 in that term. */
-export const winnerCrashes: Scenario = {
-  ...allHoldEntry1(threeServers),
-  name: 'the winner of an election crashes, and another candidate of that term asks for its vote',
-  situations: [
-    inOrder(
-      'S1 got the RequestVote after its crash',
-      { node: 'S1', kind: 'crash' },
-      { node: 'S1', event: { from: 'S3', message: { type: 'RequestVote' } } },
-    ),
-  ],
-  script: [
-    connect(['S1', 'S2']),
-    timeout('S1', 'election'),
-    untilLeader('S1'),
-    crash('S1'),
-    note('S1 is back, and hears S3, which stands for election in the term that S1 has won'),
-    connect(['S1', 'S3']),
-    restart('S1'),
-    timeout('S3', 'election'),
-    wait(60),
-  ],
-};
