@@ -1345,4 +1345,20 @@ export const mutants: Mutants = [
       { find: "state.role = 'follower';", replace: "state.role = 'follower';\nstate.own['tally'] = [];" },
     ],
   },
+  {
+    about: 'ignores a server that has refused it a pre-vote, until the term changes',
+    step: 6,
+    design: 'pre-vote',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (!reply.voteGranted) return;',
+        replace: `const refusers = (state.own['refusers'] ?? []) as NodeId[];
+  if (refusers.includes(from)) return;
+  if (request.preVote === true && !reply.voteGranted) state.own['refusers'] = [...refusers, from];
+  if (!reply.voteGranted) return;`,
+      },
+      { find: 'state.currentTerm = term;', replace: "state.currentTerm = term;\n  delete state.own['refusers'];" },
+    ],
+  },
 ];
