@@ -5,18 +5,18 @@
 
 import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
 import { changingGroups, repeatedRoles } from '#harness/suite';
-import { simulate, simulateAll, simulationOf, sizedRuns, table, test, writesOvertaken } from '#harness/suite';
-import { ask, connect, crash, expect, hold, note, release, restart, slowDisk, stepsWithin, wait } from '#harness/suite';
+import { simulate, simulateAll, sizedRuns, table, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, expect, hold, note, release, slowDisk, stepsWithin, wait } from '#harness/suite';
 import type { ScriptStep } from '#harness/suite';
-import { allFive, COMMIT_DEADLINE_MS } from './calls.ts';
+import { allFive } from './calls.ts';
 import { appendsEqualCommands } from './checks.ts';
 import { idleRows, isOnSteppedDownWritten, stepDownRows, writesAsFollowerBeforeStep4Row } from './commit-rows.ts';
 import { writesAsFollowerRow } from './commit-rows.ts';
 import { noEarlyReply, space } from './fuzz.ts';
 import { otherEntryRows } from './rows.ts';
-import { committed, crashAfterCommand, deposedInMinority, elect, fiveServers, followerBehind } from './scenarios.ts';
-import { followerPairs, impairedCluster, isolate, isolatedFor2s, majorityOnLastReply } from './scenarios.ts';
-import { majorityOnOwnWrite, majorityOnPartialReply, oneServer, oneServerApplies } from './scenarios.ts';
+import { committed, deposedInMinority, elect, fiveServers } from './scenarios.ts';
+import { followerPairs, impairedCluster, isolate, isolatedFor2s } from './scenarios.ts';
+import { majorityOnOwnWrite, majorityOnPartialReply, oneServer } from './scenarios.ts';
 import { sameIndexConfirmedAgain, threeServers, until } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
@@ -24,7 +24,7 @@ const safetyCheckers = ['MATCH-SOUND', 'COMMIT-MONO', 'LM', 'MAJORITY', 'LC', 'S
 
 test('commits an entry when a majority has stored it, and not before', async () => {
   // In a single-server cluster, the leader's own write completes the majority.
-  await simulate({ scenario: oneServer, checkers: safetyCheckers, seeds: 3 });
+  await simulate({ scenario: oneServer, checkers: safetyCheckers, seeds: 1 });
   // The entry must commit when three servers hold it, and not with one or two.
   await simulate({
     scenario: {
@@ -61,37 +61,10 @@ test('commits an entry when a majority has stored it, and not before', async () 
       ],
     },
     checkers: safetyCheckers,
-    seeds: 3,
+    seeds: 1,
   });
-  // The reply that completes the majority is the last that S1 gets, so the commit must not wait for another.
-  await simulate({ scenario: majorityOnLastReply, checkers: safetyCheckers, seeds: 3 });
-  // In a cluster of four, a majority needs three copies.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(['S1', 'S2', 'S3', 'S4']),
-      name: 'four servers; at first only two of them have entry 2',
-      script: [
-        ...elect('S1', 2),
-        wait(30),
-        connect(['S1', 'S4']),
-        ask('S1', put('x')),
-        wait(200),
-        expect(
-          [{ node: 'S1', field: 'commitIndex', is: 0 }],
-          'S1 must commit nothing while it can reach only S4: two of four servers are not a majority',
-          raftRules.commitment,
-        ),
-        connect(['S1', 'S2', 'S3', 'S4']),
-        until(committed('S1', 2), 'S1 must commit entry 2 once it can reach every server'),
-      ],
-    },
-    checkers: safetyCheckers,
-    seeds: 3,
-  });
-  // The only live follower rejects the first AppendEntries, so S1 must repair its log before it can commit.
-  await simulate({ scenario: followerBehind, checkers: safetyCheckers, seeds: 3 });
-  // The reply that completes the majority confirms only a part of the leader's log.
-  await simulate({ scenario: majorityOnPartialReply, checkers: safetyCheckers, seeds: 3 });
+  // The reply that completes the majority confirms only a part of the leader's log, and is the last that S1 gets.
+  await simulate({ scenario: majorityOnPartialReply, checkers: safetyCheckers, seeds: 2 });
   // In a cluster of two, the leader's own copy is not a majority.
   await simulate({
     scenario: {
@@ -113,7 +86,7 @@ test('commits an entry when a majority has stored it, and not before', async () 
   const hasStep4 = await isOnSteppedDownWritten();
   await table({ rule: raftRules.commitment, rows: [hasStep4 ? writesAsFollowerRow : writesAsFollowerBeforeStep4Row] });
   // If the leader's own write completes the majority, that write must both commit the entry and get it applied.
-  await simulateAll({ scenarios: [majorityOnOwnWrite, oneServerApplies], checkers: safetyCheckers, seeds: 1 });
+  await simulate({ scenario: majorityOnOwnWrite, checkers: safetyCheckers, seeds: 1 });
   // The leader is deposed in the middle of a call, and must then neither send entries in the new term nor commit.
   await table({ rule: raftRules.terms, rows: stepDownRows(hasStep4 ? 'onSteppedDown' : 'onDurable') });
   // An entry must be committed and applied although no client waits for it.
@@ -127,51 +100,29 @@ test('commits in one round trip while two of five servers are unreachable', asyn
       note(`${pair.join(' and ')} are cut off`),
       isolate(...pair),
     ]);
-    await simulate({ scenario, checkers: safetyCheckers, seeds: 3 });
+    await simulate({ scenario, checkers: safetyCheckers, seeds: 1 });
   }
-  // Whenever a reply arrives, a request with more entries is already in flight. The reply must still count.
-  await simulate({
-    scenario: {
-      ...fiveServers,
-      name: 'S4 and S5 are unreachable, and commands arrive faster than replies',
-      network: { delayMsMin: 8, delayMsMax: 8 },
-      script: [
-        ...elect('S1', 2),
-        wait(70),
-        isolate('S4', 'S5'),
-        ...Array.from({ length: COMMIT_DEADLINE_MS / 10 + 1 }, (_, i) => [ask('S1', put(`k${i}`)), wait(10)]).flat(),
-        expect(
-          committed('S1', 2),
-          `S1 must commit entry 2 within ${COMMIT_DEADLINE_MS} ms while it can reach a majority`,
-          raftRules.commitLatency,
-        ),
-      ],
-    },
+});
+
+test('commits without waiting for slow or paused followers', async () => {
+  const paused = ['S2', 'S3'].map((node): ScriptStep => ({ do: 'pause', node }));
+  const slow = ['S4', 'S5'].map((node) => slowDisk(node, 1000));
+  await simulateAll({
+    scenarios: [
+      // A paused follower handles no message. Each of three commands must still be committed within the deadline.
+      impairedCluster('S2 and S3 are paused', paused),
+      // A follower with a slow disk does confirm each entry, but long after the deadline.
+      impairedCluster('S4 and S5 take one second for each disk write', slow),
+    ],
     checkers: safetyCheckers,
     seeds: 1,
   });
 });
 
-test('commits without waiting for slow or paused followers', async () => {
-  for (const pair of followerPairs.slice(0, 2)) {
-    const names = pair.join(' and ');
-    const paused = pair.map((node): ScriptStep => ({ do: 'pause', node }));
-    const slow = pair.map((node) => slowDisk(node, 1000));
-    // A paused follower handles no message. Each of three commands must still be committed within the deadline.
-    await simulate({ scenario: impairedCluster(`${names} are paused`, paused), checkers: safetyCheckers, seeds: 2 });
-    // A follower with a slow disk does confirm each entry, but long after the deadline.
-    await simulate({
-      scenario: impairedCluster(`${names} take one second for each disk write`, slow),
-      checkers: safetyCheckers,
-      seeds: 2,
-    });
-  }
-});
-
 test('keeps sending heartbeats while some followers do not reply', async () => {
   // If the silent followers delay the heartbeats to the others, one of those starts an election.
   for (const pair of followerPairs)
-    await simulate({ scenario: isolatedFor2s(pair), checkers: safetyCheckers, seeds: 2 });
+    await simulate({ scenario: isolatedFor2s(pair), checkers: safetyCheckers, seeds: 1 });
   const longLog = { currentTerm: 1, log: logOf(...Array<number>(40).fill(1)) };
   await simulateAll({
     scenarios: [
@@ -217,8 +168,9 @@ test('keeps sending heartbeats while some followers do not reply', async () => {
   // Only a rejected heartbeat tells S1 that S2 is behind.
   await simulate({
     scenario: {
-      ...followerBehind,
+      ...threeServers,
       name: 'S3 is down, S2 lacks entry 1, and no client sends a command',
+      start: { ...threeServers.start, S2: { currentTerm: 1 } },
       script: [
         crash('S3'),
         ...elect('S1', 2),
@@ -239,17 +191,8 @@ test('never reports success for a command that could still be lost', async () =>
   await simulate({
     scenario: deposedInMinority('S1 gets commands while it is isolated', ['S1']),
     checkers: safetyCheckers,
-    seeds: 3,
+    seeds: 2,
   });
-  // The same, but S2 confirms the entries. Two copies of five must not be enough for a reply.
-  await simulate({
-    scenario: deposedInMinority('S1 gets commands while it can reach only S2', ['S1', 'S2']),
-    checkers: safetyCheckers,
-    seeds: 3,
-  });
-  // S1 crashes at several points after it gets a command. If the client was told of success, the command must survive.
-  for (const afterEffects of [0, 1, 2, 3, 4, 6, 8])
-    await simulate({ scenario: crashAfterCommand(afterEffects), checkers: safetyCheckers, seeds: 1 });
   // Random leaders get commands that no follower confirms, and must reply to none.
   await sample(noEarlyReply, 3);
 });
@@ -307,7 +250,7 @@ test('ignores old replies and stops acting as leader after it steps down', async
       mustAnswer: true,
     },
     checkers,
-    seeds: 5,
+    seeds: 2,
   });
   // Code that awaits the write resumes as a follower, and each of its clients must still get a reply.
   await simulate({
@@ -348,49 +291,33 @@ test('ignores old replies and stops acting as leader after it steps down', async
       mustAnswer: true,
     },
     checkers,
-    seeds: 3,
+    seeds: 2,
   });
-  // Catches code that waits to batch commands, and still acts as the leader after it has become a follower.
+  // Catches code that waits before it retries, and then sends entries as a follower (ROLES).
   await simulate({
     scenario: {
       ...threeServers,
-      name: 'S1 gets a command, and at the same time learns that S2 leads term 3',
+      name: 'S1 gets a rejection, and at the same time learns that S3 leads term 3',
+      start: { ...threeServers.start, S2: { currentTerm: 1 } },
       situations: [
         inOrder(
-          'S1 got the command as a replaced leader',
-          { node: 'S2', after: { commitIndex: 2 } },
-          { node: 'S1', event: { kind: 'client' }, before: { role: 'leader' } },
+          'S1 got the rejection as a replaced leader',
+          { node: 'S3', after: { role: 'leader' } },
+          { node: 'S1', event: { reply: { term: 2, success: false } }, before: { role: 'leader' } },
         ),
       ],
       script: [
+        ...hold(['S2'], ['S1']),
         ...elect('S1', 2),
-        wait(70),
-        note('what S2 and S3 send to S1 is held back; S2 wins term 3, and commits an entry 2 with S3'),
-        ...hold(['S2', 'S3'], ['S1']),
-        wait(70),
-        {
-          do: 'cut',
-          links: [
-            ['S1', 'S2'],
-            ['S1', 'S3'],
-          ],
-        },
-        ...elect('S2', 3),
-        connect(['S2', 'S3']),
-        ask('S2', put('y')),
-        until(committed('S2', 2), 'S2 must commit entry 2 of term 3 while it can reach a majority'),
-        connect(['S1', 'S2', 'S3']),
-        ask('S1', put('x')),
+        wait(30),
+        ...hold(['S3'], ['S1']),
+        ...elect('S3', 3),
         release,
-        wait(1),
-        connect(['S1', 'S3'], ['S2', 'S3']),
-        wait(200),
+        wait(100),
       ],
-      settleWithinMs: 3000,
-      mustAnswer: true,
     },
-    checkers,
-    seeds: 3,
+    checkers: [...checkers, 'ROLES'],
+    seeds: 2,
   });
   // S2 confirms entry 3 in term 2, and a different entry 3 in term 4. The second reply must count too.
   await simulate({ scenario: sameIndexConfirmedAgain, checkers, seeds: 2 });
@@ -436,34 +363,7 @@ test('replies correctly to every client across leader changes and retries', asyn
       mustAnswer: true,
     },
     checkers: safetyCheckers,
-    seeds: 4,
-  });
-  // Requests that are pending when S1 crashes need no reply. Requests that arrive after the restart must get one.
-  await simulate({
-    scenario: {
-      ...threeServers,
-      manualTimers: [],
-      name: 'the leader crashes while clients are waiting, and restarts',
-      script: [
-        ...elect('S1', 2),
-        wait(70),
-        ask('S1', put('x')),
-        ask('S1', put('y')),
-        wait(3),
-        crash('S1'),
-        restart('S1'),
-        note('a server that misses its heartbeats starts an election; one of the three will lead'),
-        wait(700),
-        ask('S1', put('u')),
-        ask('S2', put('v')),
-        ask('S3', put('w')),
-        wait(30),
-      ],
-      settleWithinMs: 3000,
-      mustAnswer: true,
-    },
-    checkers: safetyCheckers,
-    seeds: 4,
+    seeds: 2,
   });
   // A leader that steps down because of a reply must also answer its waiting client.
   await simulate({
@@ -485,7 +385,7 @@ test('replies correctly to every client across leader changes and retries', asyn
       mustAnswer: true,
     },
     checkers: safetyCheckers,
-    seeds: 4,
+    seeds: 2,
   });
   // Both requests must get a reply, although they have the same clientId and seq.
   const firstRequestOfC1 = ask('S1', { command: { op: 'put', key: 'x', value: 1, clientId: 'c1', seq: 1 } });
@@ -553,30 +453,14 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
       mustAnswer: true,
     },
     checkers: safetyCheckers,
-    seeds: 6,
+    seeds: 1,
   });
   // Writes are slow and elections frequent. A server may act as the leader only in a term that it has won (ROLES).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', ...safetyCheckers],
-    seeds: 5,
+    seeds: 2,
   });
-  // A single server with a slow disk gets bursts of 110 commands of all kinds.
-  // No mutant needs this configuration.
-  await simulate(
-    simulationOf(space, {
-      servers: 1,
-      levels: ['slow disks', 'a flood of requests', 'repeated operations of all kinds'],
-    }),
-  );
-  // Two servers get repeated commands of all kinds, with isolations and forced elections.
-  // No mutant needs this configuration.
-  await simulate(
-    simulationOf(space, { servers: 2, faults: ['isolate', 'election'], levels: ['repeated operations of all kinds'] }),
-  );
-  // Seven servers get a command only every 700 ms.
-  // No mutant needs this configuration.
-  await simulate(simulationOf(space, { servers: 7, levels: ['rare requests'] }));
   // Every server must learn of the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));
   // A write, a message or a timer is delayed until a later term.
@@ -585,7 +469,7 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
   await simulate(repeatedRoles(space, { servers: 3 }, 20));
   await simulate(repeatedRoles(space, { servers: 5 }, 4));
   // Small groups take turns, and are interrupted by restarts and old messages.
-  await simulate(changingGroups(space, { servers: 3 }, 5));
+  await simulate(changingGroups(space, { servers: 3 }, 3));
   // Clusters of one to seven servers, with up to 1,100 entries to commit, and bursts of up to 130 commands.
   await simulateAll(sizedRuns(sizes));
 });

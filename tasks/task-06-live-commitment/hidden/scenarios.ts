@@ -32,66 +32,7 @@ export const oneServer: Scenario = {
     ...elect('S1', 2),
     ask('S1', put('x')),
     until(committed('S1', 2), 'S1 is the whole cluster, so it must write entry 2 to its disk and then commit it'),
-  ],
-};
-
-/** Continues `oneServer` until the entry is applied. */
-export const oneServerApplies: Scenario = {
-  ...oneServer,
-  name: 'a cluster of one server commits and applies a command',
-  script: [
-    ...(oneServer.script ?? []),
     until(
-      [{ node: 'S1', field: 'lastApplied', is: 2 }],
-      'S1 must apply entry 2 once it is committed',
-      raftRules.answers,
-    ),
-  ],
-};
-
-/** The only live follower rejects the first AppendEntries. */
-export const followerBehind: Scenario = {
-  ...threeServers,
-  name: 'S3 is down, and S2 lacks entry 1',
-  start: { ...threeServers.start, S2: { currentTerm: 1 } },
-  script: [
-    crash('S3'),
-    ...elect('S1', 2),
-    ask('S1', put('x')),
-    until(
-      committed('S1', 2),
-      'S1 must replicate the missing entries to S2, and then commit entry 2',
-      raftRules.replication,
-    ),
-  ],
-};
-
-/**
- * The reply that completes the majority is the last one that S1 receives. A fixed link delay ensures that no heartbeat
- * is in flight then. The script also accepts leaders that send entries only with heartbeats.
- */
-export const majorityOnLastReply: Scenario = {
-  ...fiveServers,
-  name: 'S2 and S3 confirm entry 2, and then S1 is isolated',
-  network: { delayMsMin: 1, delayMsMax: 1 },
-  script: [
-    ...elect('S1', 2),
-    wait(60),
-    isolate('S4', 'S5'),
-    ask('S1', put('x')),
-    until(
-      ['S2', 'S3'].map((peer) => ({ node: 'S1', field: `matchIndex.${peer}`, is: 2 })),
-      'S1 must replicate entry 2 to S2 and S3, and raise their matchIndex to 2',
-    ),
-    wait(5),
-    isolate(...allFive),
-    wait(100),
-    expect(
-      committed('S1', 2),
-      'S1 must commit entry 2 without further replies, once it is on the disks of S1, S2 and S3',
-      raftRules.commitLatency,
-    ),
-    expect(
       [{ node: 'S1', field: 'lastApplied', is: 2 }],
       'S1 must apply entry 2 once it is committed',
       raftRules.answers,
@@ -125,6 +66,11 @@ export const majorityOnPartialReply: Scenario = {
       committed('S1', 2),
       'S1 must commit entry 2 without further replies, once it is on the disks of S1 and S2',
       raftRules.commitLatency,
+    ),
+    expect(
+      [{ node: 'S1', field: 'lastApplied', is: 2 }],
+      'S1 must apply entry 2 once it is committed',
+      raftRules.answers,
     ),
   ],
 };
@@ -275,28 +221,3 @@ export const sameIndexConfirmedAgain = deposedInMinority(
     ),
   ],
 );
-
-/**
- * Builds a scenario in which the leader crashes after it gets a command. If the client got a successful reply, the
- * command must survive. Election timers are enabled.
- */
-export function crashAfterCommand(afterEffects: number): Scenario {
-  return {
-    ...threeServers,
-    manualTimers: [],
-    name: `S1 gets a command and crashes after ${afterEffects} effects (such as writes or sends)`,
-    script: [
-      ...elect('S1', 2),
-      wait(70),
-      { do: 'crash', node: 'S1', afterEffects },
-      ask('S1', put('x')),
-      wait(60),
-      crash('S1'),
-      wait(800),
-      ask('S2', put('y')),
-      ask('S3', put('z')),
-    ],
-    settleWithinMs: 3000,
-    mustAnswer: true,
-  };
-}

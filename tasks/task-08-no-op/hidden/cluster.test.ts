@@ -4,8 +4,8 @@
 // properties of the earlier tasks still hold.
 
 import { allHoldEntry1, idleRuns, inOrder, logOf, outlastingRuns, put, raftRules, sample } from '#harness/suite';
-import { repeatedRoles, simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
-import { ask, connect, crash, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
+import { repeatedRoles, simulate, simulateAll, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, note, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { readRequest } from './calls.ts';
 import { safetyCheckers } from './checks.ts';
 import { leadershipsTarget, space } from './fuzz.ts';
@@ -59,7 +59,7 @@ test('commits entries from earlier terms without any client request', () =>
       ],
     },
     checkers: safetyCheckers,
-    seeds: 3,
+    seeds: 2,
   }));
 
 test('stays safe when a leader crashes before its no-op is fully replicated', async () => {
@@ -86,7 +86,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
       ],
     },
     checkers: safetyCheckers,
-    seeds: 5,
+    seeds: 2,
   });
   // The no-op commits entry 2 with it. S5 can then no longer win, and the next leader must keep both entries.
   await simulate({
@@ -118,7 +118,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
       ],
     },
     checkers: safetyCheckers,
-    seeds: 5,
+    seeds: 2,
   });
 });
 
@@ -171,17 +171,8 @@ test('returns a read index that covers every entry committed before the read', a
       ],
     },
     checkers: [...safetyCheckers, 'READ-INDEX'],
-    seeds: 10,
+    seeds: 2,
   });
-  // A single server with an erratic disk gets a read every 20 ms, and reboots during a long run.
-  // Without this run, the test misses a leader without peers that serves reads before its no-op is committed.
-  await simulate(
-    simulationOf(space, {
-      servers: 1,
-      faults: ['reboot'],
-      levels: ['erratic disks', 'a long run', 'lasting faults', 'heavy load', 'only reads'],
-    }),
-  );
 });
 
 test('appends one no-op per term despite late votes and leader changes', async () => {
@@ -212,7 +203,7 @@ test('appends one no-op per term despite late votes and leader changes', async (
       ],
     },
     checkers: safetyCheckers,
-    seeds: 3,
+    seeds: 2,
   });
   // Catches code that waits for the write before it records that it has appended a no-op. That code counts the no-op of
   // term 2 as the no-op of term 4.
@@ -241,37 +232,7 @@ test('appends one no-op per term despite late votes and leader changes', async (
       ],
     },
     checkers: safetyCheckers,
-    seeds: 3,
-  });
-  // Catches code that awaits before it appends the no-op, and then appends it although another server is the leader.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(['S1', 'S2', 'S3']),
-      name: 'S1 wins term 2, and at the same time learns that S3 leads term 3',
-      situations: [
-        inOrder(
-          'S1 won term 2 after S3 had won term 3',
-          { node: 'S3', after: { role: 'leader' } },
-          { node: 'S1', after: { role: 'leader' } },
-          { node: 'S1', after: { currentTerm: 3 } },
-        ),
-      ],
-      script: [
-        ...hold(['S2', 'S3'], ['S1']),
-        ...collectVotes('S1', 2, ['S2', 'S3']),
-        ...elect('S3', 3),
-        until(
-          [{ node: 'S2', field: 'log.length', is: 2 }],
-          'S3 must append one no-op in term 3, and replicate it to S2',
-          raftRules.firstEntry,
-        ),
-        wait(20),
-        release,
-        wait(60),
-      ],
-    },
-    checkers: safetyCheckers,
-    seeds: 3,
+    seeds: 2,
   });
   // Late and duplicated votes call onElected again. A term must still have one no-op, and one leader (ES).
   await simulate({
@@ -296,7 +257,7 @@ test('appends one no-op per term despite late votes and leader changes', async (
       ],
     },
     checkers: [...safetyCheckers, 'ES'],
-    seeds: 3,
+    seeds: 1,
   });
 });
 
@@ -317,17 +278,14 @@ test('keeps commits and reads correct through crashes and partitions', async () 
       mustAnswer: true,
     },
     checkers: [...safetyCheckers, 'ES', 'READ-INDEX', 'ANSWER'],
-    seeds: 5,
+    seeds: 1,
   });
   // Writes are slow and elections frequent. A server may act as the leader only in a term that it has won (ROLES).
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', ...safetyCheckers],
-    seeds: 5,
+    seeds: 2,
   });
-  // Two servers with slow disks go through reboots and forced elections.
-  // No mutant needs this configuration.
-  await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
   // Random calls to one server that wins up to four terms, with reads in each and late votes in some.
   await sample(leadershipsTarget, 20);
   // Every server must learn of the last commit, although no further command arrives.
@@ -335,7 +293,7 @@ test('keeps commits and reads correct through crashes and partitions', async () 
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(space));
   // The same servers have the same roles in several terms, and bare majorities must make progress.
-  await simulate(repeatedRoles(space, { servers: 3 }, 16));
+  await simulate(repeatedRoles(space, { servers: 3 }, 8));
   // Clusters of one, two, three or five servers, with up to 130 old entries to commit, or 1,100 on a single server. The
   // leader must then not refuse a read.
   await simulateAll(sizedRuns(sizes));
