@@ -81,7 +81,7 @@ export function crashWhilePromising(afterEffects: number): Scenario {
 }
 
 /** Two prepares reach S2 while its disk is busy. The second may have the lower ballot. */
-export function preparesDuringWrite(first: NodeId, second: NodeId, apartMs: number): Scenario {
+export function preparesDuringWrite(first: NodeId, second: NodeId): Scenario {
   return {
     ...manualRetries,
     name: `${first} and then ${second} get a value to propose; at first they reach only S2, whose disk is slow`,
@@ -96,7 +96,7 @@ export function preparesDuringWrite(first: NodeId, second: NodeId, apartMs: numb
       slowDisk('S2', 100),
       ...hold(['C1', 'C2'], ['S1', 'S3']),
       ask(first, propose('a')),
-      wait(apartMs),
+      wait(20),
       ask(second, propose('b')),
       wait(300),
       release,
@@ -133,44 +133,9 @@ export const duplicatePromise: Scenario = {
   ],
 };
 
-/** Likewise, with promises from S4 and S5. */
-export const duplicatePromisesOfFive: Scenario = {
-  ...duplicatePromise,
-  name: 'every message is duplicated, and at first C2 reaches only two of five acceptors',
-  servers: 5,
-  script: [
-    onlyHears([...threeAcceptors, 'S4', 'S5'], { C1: ['S1', 'S2', 'S3'] }),
-    ask('C1', propose('a')),
-    learns('C1', 'a'),
-    ...hold(['C2'], ['S1', 'S2', 'S3']),
-    ask('C2', propose('b')),
-    wait(40),
-    release,
-    wait(40),
-    timeout('C2', 'retry'),
-    wait(40),
-  ],
-};
-
 /** C1 gets no reply at all, so it must retry without a nack. */
 export const initiallyIsolated: Scenario = {
   ...automaticRetries,
   name: 'C1 reaches no acceptor at first, and then the partition heals',
   script: [onlyHears(threeAcceptors, { C1: [] }), ask('C1', propose('a')), wait(700), heal, learns('C1', 'a')],
-};
-
-/** C1 must find a ballot above the many ballots that the acceptors promised to C2 before C2 crashed. */
-export const competitorCrashed: Scenario = {
-  ...automaticRetries,
-  name: 'C2 is told to retry many times, and crashes; then C1 proposes',
-  script: [
-    note('the acceptors promise one ballot after the other to C2, and none of the promises arrives'),
-    ...hold(threeAcceptors, ['C2']),
-    ask('C2', propose('b')),
-    wait(20),
-    ...Array.from({ length: 12 }, () => [timeout('C2', 'retry'), wait(20)]).flat(),
-    crash('C2'),
-    ask('C1', propose('a')),
-    learns('C1', 'a'),
-  ],
 };

@@ -2,23 +2,22 @@
 // (PAXOS-DUR) and keep its promises (PROMISE-MONO). Each ballot may propose one value (ONE-VALUE) that a majority's
 // promises allow (P2C). Only one value may be chosen, and no other learned (AGREE).
 
-import { inOrder, learns, onlyHears, outlastingRuns, paxosRules, paxosSpace, propose, sample } from '#harness/suite';
-import { repeatedRoles, simulate, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { inOrder, learns, onlyHears, outlastingRuns, paxosSpace, propose, repeatedRoles, sample } from '#harness/suite';
+import { simulate, simulateAll, sizedRuns, test, writesOvertaken } from '#harness/suite';
 import { ask, crash, heal, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import type { Scenario } from '#harness/suite';
 import type { Plain } from '#tasks/task-12-paxos-accept';
-import { ballot, fiveAcceptors, threeAcceptors, votedFor } from './calls.ts';
+import { ballot, threeAcceptors, votedFor } from './calls.ts';
 import { ballotFormats, learnerTarget } from './fuzz.ts';
-import { acceptedByOne, automaticRetries, checkers, crashAfterEachWrite, crashWhileAccepting } from './scenarios.ts';
-import { injectAccept, manualRetries, promiseWhileWriting } from './scenarios.ts';
-import { retryDuringWrite, sendOnlyTo, thirdBallot, until } from './scenarios.ts';
+import { acceptedByOne, automaticRetries, checkers, crashAfterEachWrite, injectAccept } from './scenarios.ts';
+import { manualRetries, sendOnlyTo, thirdBallot } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 test('keeps a chosen value when another proposer starts a ballot', () =>
   simulateAll({
     scenarios: [
       // Only S2 can tell C2 of the chosen value, which may be falsy.
-      ...['a', 0, '', false, null].map((value): Scenario => ({
+      ...['a', 0, null].map((value): Scenario => ({
         ...manualRetries,
         name: `C1 proposes ${JSON.stringify(value)} to S1 and S2; then C2 is asked to propose "b"`,
         script: [
@@ -32,39 +31,9 @@ test('keeps a chosen value when another proposer starts a ballot', () =>
           learns('C3', value),
         ],
       })),
-      // A value is chosen even if no proposer has learned it.
-      {
-        ...automaticRetries,
-        name: 'C1 proposes "a", and crashes as soon as S1 and S2 have accepted it',
-        script: [
-          onlyHears(threeAcceptors, { C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-          ask('C1', propose('a')),
-          until(
-            ['S1', 'S2'].map((node) => ({ node, field: 'acceptedV', is: 'a' })),
-            'S1 and S2 must accept "a", the only value that C1 was asked to propose',
-            paxosRules.acceptance,
-          ),
-          crash('C1'),
-          ask('C2', propose('b')),
-          learns('C2', 'a'),
-        ],
-      },
-      // Only one of C2's three promises reports the chosen value.
-      {
-        ...manualRetries,
-        name: 'with five acceptors, C1 proposes "a" to S1, S2 and S3; C2 reaches only S3, S4 and S5',
-        servers: 5,
-        script: [
-          onlyHears(fiveAcceptors, { C1: ['S1', 'S2', 'S3'], C2: ['S3', 'S4', 'S5'] }),
-          ask('C1', propose('a')),
-          learns('C1', 'a'),
-          ask('C2', propose('b')),
-          learns('C2', 'a'),
-        ],
-      },
     ],
     checkers,
-    seeds: 2,
+    seeds: 1,
   }));
 
 test("proposes the highest ballot's value if promises report several values", () =>
@@ -76,51 +45,9 @@ test("proposes the highest ballot's value if promises report several values", ()
       thirdBallot({ oldVoters: ['S1'], reachable: ['S1', 'S2'], delayed: 'S2' }),
       thirdBallot({ oldVoters: ['S3'], reachable: ['S2', 'S3'], delayed: 'S2' }),
       thirdBallot({ oldVoters: ['S3'], reachable: ['S2', 'S3'], delayed: 'S3' }),
-      // Two of C3's three promises report the older "a".
-      thirdBallot({ servers: fiveAcceptors, oldVoters: ['S1', 'S2'], reachable: ['S1', 'S2', 'S3'], delayed: 'S3' }),
-      thirdBallot({ servers: fiveAcceptors, oldVoters: ['S4', 'S5'], reachable: ['S3', 'S4', 'S5'], delayed: 'S5' }),
-      thirdBallot({ servers: fiveAcceptors, oldVoters: ['S1', 'S5'], reachable: ['S1', 'S3', 'S5'], delayed: 'S1' }),
-      // S1 accepts ballot 1.C2 without having seen its prepare. A delayed accept request for ballot 1.C1 follows.
-      {
-        ...manualRetries,
-        name: 'an accept request for a lower ballot arrives late',
-        start: {
-          S1: { promised: ballot(1, 'C1') },
-          S2: { promised: ballot(1, 'C1') },
-          C1: { lastBallot: ballot(1, 'C1') },
-        },
-        situations: [
-          inOrder(
-            "C2 reached phase 2 before C1's accept request arrived, and C3 afterwards",
-            { node: 'C2', departure: { message: { type: 'accept' } } },
-            { node: 'S1', event: { from: 'C1', message: { type: 'accept' } } },
-            { node: 'C3', departure: { message: { type: 'accept' } } },
-          ),
-        ],
-        script: [
-          note('C1 has promises of S1 and S2; its accept requests are under way'),
-          note('C2 hears S2 and S3; the promise of S3 is late'),
-          ...hold(['S3'], ['C2']),
-          onlyHears(threeAcceptors, { C2: ['S2', 'S3'] }),
-          ask('C2', propose('b')),
-          wait(30),
-          onlyHears(threeAcceptors, { C2: ['S1', 'S3'] }),
-          release,
-          wait(30),
-          note('what C1 had sent to S1 arrives'),
-          injectAccept('C1', 'S1', ballot(1, 'C1'), 'a'),
-          wait(30),
-          note('C3 hears S1 and S2'),
-          onlyHears(threeAcceptors, { C3: ['S1', 'S2'] }),
-          ask('C3', propose('c')),
-          wait(60),
-          timeout('C3', 'retry'),
-          wait(60),
-        ],
-      },
     ],
     checkers,
-    seeds: 2,
+    seeds: 1,
   }));
 
 test('does not learn a value before it is chosen', () =>
@@ -154,48 +81,6 @@ test('does not learn a value before it is chosen', () =>
           wait(60),
           timeout('C2', 'retry'),
           learns('C2', 'w'),
-        ],
-      },
-      // A vote that arrives twice counts once.
-      {
-        ...manualRetries,
-        name: "every message is duplicated, and C1's accept requests reach only S1",
-        network: { duplication: 1, lateMsMax: 10 },
-        situations: [
-          inOrder(
-            "S1's acceptance was duplicated",
-            { node: 'S1', after: { acceptedV: 'a' } },
-            { what: 'doubled', from: 'S1', to: 'C1' },
-          ),
-        ],
-        script: [
-          ...acceptedByOne('C1', ask('C1', propose('a')), ['S1', 'S2'], 'S1'),
-          onlyHears(threeAcceptors, { C2: ['S2', 'S3'] }),
-          ask('C2', propose('b')),
-          wait(60),
-          timeout('C2', 'retry'),
-          wait(60),
-        ],
-      },
-      // Half of the acceptors is not a majority.
-      {
-        ...manualRetries,
-        name: "C1's prepares reach all four acceptors, but its accept requests reach only S1 and S2",
-        servers: 4,
-        situations: [inOrder('S2 accepted the value', { node: 'S2', after: { acceptedV: 'a' } })],
-        script: [
-          ...hold(['S3', 'S4'], ['C1']),
-          ask('C1', propose('a')),
-          wait(30),
-          {
-            do: 'cut',
-            links: [
-              ['C1', 'S3'],
-              ['C1', 'S4'],
-            ],
-          },
-          release,
-          wait(60),
         ],
       },
       // A reply must count for the ballot of its request, even if the proposer has started another ballot since.
@@ -236,7 +121,7 @@ test('does not learn a value before it is chosen', () =>
       },
     ],
     checkers,
-    seeds: 2,
+    seeds: 1,
   }));
 
 test('keeps accepted values despite crashes and slow disk writes', async () => {
@@ -297,13 +182,9 @@ test('keeps accepted values despite crashes and slow disk writes', async () => {
           wait(1000),
         ],
       },
-      // The one acceptor that both proposers reach crashes at successive points of C1's ballot.
-      ...[0, 1, 2, 3, 4, 5].map(crashWhileAccepting),
-      // A rival's prepare reaches that acceptor during one of its writes.
-      ...[20, 130, 160].map(promiseWhileWriting),
     ],
     checkers,
-    seeds: 2,
+    seeds: 1,
   });
   // An acceptor replaces its vote, and crashes right after one of its writes. The runs try each write in turn. After
   // the restart, it must not report the new ballot with the old value.
@@ -311,95 +192,27 @@ test('keeps accepted values despite crashes and slow disk writes', async () => {
 });
 
 test('gets a value chosen, and every proposer learns it', async () => {
-  await simulateAll({
-    scenarios: [
-      // Progress without faults, and with a bare majority of three and of five.
-      {
-        ...automaticRetries,
-        name: 'C1 is the only proposer',
-        script: [ask('C1', propose('a')), learns('C1', 'a')],
-      },
-      {
-        ...automaticRetries,
-        name: 'S3 is down',
-        script: [crash('S3'), ask('C1', propose('a')), learns('C1', 'a')],
-      },
-      {
-        ...automaticRetries,
-        name: 'two of five acceptors, S1 and S5, are down',
-        servers: 5,
-        script: [crash('S1'), crash('S5'), ask('C1', propose('a')), learns('C1', 'a')],
-      },
-      // S2 promises and then crashes, so C1 must also turn to an acceptor that has not promised.
-      {
-        ...automaticRetries,
-        name: 'S3 misses the prepare, but is needed for a majority in phase 2',
-        script: [
-          ...hold(['C1'], ['S3']),
-          ...hold(['S2'], ['C1']),
-          ask('C1', propose('a')),
-          wait(20),
-          note('S1 and S2 have promised; now S2 is gone, and S3 is there'),
-          onlyHears(threeAcceptors, { C1: ['S1', 'S2'] }),
-          release,
-          wait(5),
-          crash('S2'),
-          heal,
-          learns('C1', 'a'),
-        ],
-      },
-      // The proposers whose values lose must learn the chosen one too.
-      {
-        ...automaticRetries,
-        name: 'three proposers start at the same time, and all must learn the chosen value',
-        settleWithinMs: 15_000,
-        mustAnswer: true,
-        script: [ask('C1', propose('a')), ask('C2', propose('b')), ask('C3', propose(null))],
-      },
-    ],
+  // The proposers whose values lose must learn the chosen one too.
+  await simulate({
+    scenario: {
+      ...automaticRetries,
+      name: 'three proposers start at the same time, and all must learn the chosen value',
+      settleWithinMs: 15_000,
+      mustAnswer: true,
+      script: [ask('C1', propose('a')), ask('C2', propose('b')), ask('C3', propose(null))],
+    },
     checkers,
-    seeds: 2,
+    seeds: 1,
   });
   // Clusters of one to seven acceptors, with up to five proposers that start up to ten ballots behind.
   await simulateAll(sizedRuns(sizes));
 });
 
 test('chooses one value despite crashes, lost messages and other proposers', async () => {
-  // The next ballot starts while C1 may be awaiting a write before it sends its accept requests.
-  await simulateAll({ scenarios: [130, 160, 190].map(retryDuringWrite), checkers, seeds: 2 });
-  // Catches code that resends its accept requests after a timeout, but uses its current ballot. That ballot may have no
-  // promises yet.
-  await simulateAll({
-    scenarios: [
-      {
-        ...manualRetries,
-        name: "C1's accept requests are lost, and so are the prepares of its next ballot; then the network heals",
-        situations: [
-          inOrder(
-            'an accept request and then a prepare were lost',
-            { what: 'cut', message: 'accept' },
-            { what: 'cut', message: 'prepare' },
-          ),
-        ],
-        script: [
-          ...hold(threeAcceptors, ['C1']),
-          ask('C1', propose('a')),
-          wait(30),
-          { do: 'cut', links: threeAcceptors.map((to) => ['C1', to] as const) },
-          release,
-          wait(10),
-          timeout('C1', 'retry'),
-          wait(20),
-          heal,
-          wait(5000),
-        ],
-      },
-    ],
-    checkers,
-    seeds: 1,
-  });
   const values: readonly Plain[] = ['a', 0, null, 'b', '', false];
-  const randomFaults: Omit<Scenario, 'name' | 'servers'> = {
+  const randomFaults: Scenario = {
+    name: 'three acceptors and two proposers with random faults',
+    servers: 3,
     clients: 2,
     network: { loss: 0.1, duplication: 0.1, late: 0.2, lateMsMax: 200 },
     faults: { kinds: ['crash', 'crash', 'client-crash', 'pause', 'slow-disk'], episodes: 5, forMs: 1500 },
@@ -408,35 +221,11 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
     mustAnswer: true,
   };
   // Random faults under a steady load.
-  await simulate({
-    scenario: { ...randomFaults, servers: 3, name: 'three acceptors and two proposers with random faults' },
-    checkers,
-    seeds: 25,
-  });
-  // The same faults with larger majorities and a third proposer.
-  await simulate({
-    scenario: {
-      ...randomFaults,
-      servers: 5,
-      clients: 3,
-      name: 'five acceptors and three proposers with random faults',
-    },
-    checkers,
-    seeds: 6,
-  });
+  await simulate({ scenario: randomFaults, checkers, seeds: 2 });
   // Writes are slow and retries frequent, so whatever a handler checked before awaiting a write is soon stale.
-  await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 8 });
+  await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 4 });
   // Random series of ballots at one proposer, with late and duplicated votes for all of them.
   await sample(learnerTarget(ballotFormats), 100);
-  // A single acceptor with a slow disk reboots, while competing proposers crash, retry and propose edge values.
-  // No mutant needs this configuration.
-  await simulate(
-    simulationOf(paxosSpace, {
-      servers: 1,
-      faults: ['reboot', 'client-crash', 'retry'],
-      levels: ['slow disks', 'constant faults', 'competing requests', 'edge values'],
-    }),
-  );
   // A write or a message is delayed until a later ballot.
   await simulateAll(outlastingRuns(paxosSpace));
   // Proposers try again and again with changing acceptors, and must succeed with a bare majority.

@@ -1,5 +1,5 @@
-import { crashesAfterWrites, inOrder, learns, onlyHears, propose, simulateAll, traces } from '#harness/suite';
-import { ask, crash, hold, note, release, restart, slowDisk, stepsWithin, timeout, wait } from '#harness/suite';
+import { crashesAfterWrites, learns, onlyHears, propose, simulateAll, traces } from '#harness/suite';
+import { ask, crash, hold, note, release, wait } from '#harness/suite';
 import type { Scenario, ScriptStep, Simulated } from '#harness/suite';
 import type { Accept, Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
 import { ballot, threeAcceptors, votedFor } from './calls.ts';
@@ -20,21 +20,15 @@ export const checkers = [
   'AGREE',
 ] as const satisfies Simulated['checkers'];
 
-export const { until } = stepsWithin(5000);
-
 /** Three acceptors, and three proposers whose retry timers fire by themselves. */
 export const automaticRetries = { servers: 3, clients: 3 } as const;
 /** Likewise, but only the script fires a retry timer. */
 export const manualRetries = { ...automaticRetries, manualTimers: ['retry'] } as const;
 
 /** Cuts the proposer's outgoing links to all acceptors but one. Incoming links are open. */
-export const sendOnlyTo = (
-  from: NodeId,
-  recipient: NodeId,
-  acceptors: readonly NodeId[] = threeAcceptors,
-): ScriptStep => ({
+export const sendOnlyTo = (from: NodeId, recipient: NodeId): ScriptStep => ({
   do: 'cut',
-  links: acceptors.filter((to) => to !== recipient).map((to) => [from, to] as const),
+  links: threeAcceptors.filter((to) => to !== recipient).map((to) => [from, to] as const),
 });
 
 /** Delivers an accept request that the proposer `from` sent before the run began. */
@@ -76,7 +70,6 @@ export const loneAcceptorScenario = (name: string, script: readonly ScriptStep[]
 });
 
 interface ThirdBallot {
-  readonly servers?: readonly NodeId[];
   readonly oldVoters: readonly NodeId[];
   readonly reachable: readonly NodeId[];
   readonly delayed: NodeId;
@@ -86,7 +79,7 @@ interface ThirdBallot {
  * The acceptors in `oldVoters` accepted "a" in ballot 1, and the others chose "b" in ballot 2. C3 gets promises
  * from `reachable`. The promise from `delayed` arrives last.
  */
-export function thirdBallot({ servers = threeAcceptors, oldVoters, reachable, delayed }: ThirdBallot): Scenario {
+export function thirdBallot({ oldVoters, reachable, delayed }: ThirdBallot): Scenario {
   const [lower, higher] = [ballot(1, 'C1'), ballot(2, 'C2')];
   const acceptorState = (id: NodeId): Record<string, unknown> =>
     oldVoters.includes(id) ? votedFor(lower, 'a') : votedFor(higher, 'b');
@@ -95,10 +88,12 @@ export function thirdBallot({ servers = threeAcceptors, oldVoters, reachable, de
     name:
       `${oldVoters.join(' and ')} accepted "a" under ballot 1, and the others accepted "b" under ballot 2; C3 reaches ` +
       `${reachable.join(', ')}, and the promise from ${delayed} arrives last`,
-    servers: servers.length,
-    start: { ...Object.fromEntries(servers.map((id) => [id, acceptorState(id)])), C3: { lastBallot: ballot(2, 'C2') } },
+    start: {
+      ...Object.fromEntries(threeAcceptors.map((id) => [id, acceptorState(id)])),
+      C3: { lastBallot: ballot(2, 'C2') },
+    },
     script: [
-      onlyHears(servers, { C3: reachable }),
+      onlyHears(threeAcceptors, { C3: reachable }),
       ...hold([delayed], ['C3']),
       ask('C3', propose('c')),
       wait(30),
@@ -107,68 +102,6 @@ export function thirdBallot({ servers = threeAcceptors, oldVoters, reachable, de
     ],
   };
 }
-
-/** S2 crashes `afterEffects` effects after C1 starts. C2 then proposes to S2 and S3. */
-export function crashWhileAccepting(afterEffects: number): Scenario {
-  return {
-    ...manualRetries,
-    name: `S2 crashes ${afterEffects} effects after C1 starts its ballot`,
-    script: [
-      onlyHears(threeAcceptors, { C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-      { do: 'crash', node: 'S2', afterEffects },
-      ask('C1', propose('a')),
-      wait(60),
-      crash('S2'),
-      restart('S2'),
-      ask('C2', propose('b')),
-      wait(60),
-      timeout('C2', 'retry'),
-      wait(60),
-      timeout('C1', 'retry'),
-      wait(60),
-    ],
-  };
-}
-
-/** S2 receives a prepare while it is writing an accepted value. */
-export const promiseWhileWriting = (afterMs: number): Scenario => ({
-  ...manualRetries,
-  name: `S2 has a slow disk, and C2 sends it a prepare ${afterMs} ms after C1 starts`,
-  situations: [
-    inOrder("C2's prepare arrived during S2's write", {
-      node: 'S2',
-      event: { from: 'C2', message: { type: 'prepare' } },
-      isWriting: true,
-    }),
-  ],
-  script: [
-    onlyHears(threeAcceptors, { C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-    slowDisk('S2', 100),
-    ask('C1', propose('a')),
-    wait(afterMs),
-    ask('C2', propose('b')),
-    wait(600),
-    timeout('C2', 'retry'),
-    wait(600),
-    timeout('C2', 'retry'),
-    wait(600),
-  ],
-});
-
-/** Catches code that awaits a write before sending accept requests, while the next ballot starts. */
-export const retryDuringWrite = (afterMs: number): Scenario => ({
-  ...manualRetries,
-  name: `C1 has a slow disk, and starts a new ballot ${afterMs} ms after its first`,
-  script: [
-    slowDisk('C1', 100),
-    ask('C1', propose('a')),
-    wait(afterMs),
-    timeout('C1', 'retry'),
-    wait(600),
-    timeout('C1', 'retry'),
-    learns('C1', 'a'),
-  ],
-});
 
 /**
  * S2 replaces its vote for "a", which was never chosen. A write that pairs the new ballot with the old value would make
