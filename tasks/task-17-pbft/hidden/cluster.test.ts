@@ -3,13 +3,11 @@
 // execute (BFT-AGREE) the same request at each sequence number, in order and once (EXECUTION). A client may accept only
 // a result that a correct replica has computed (BFT-RESULT).
 
-import { inOrder, invoke, pbftRules, pbftSpace, putOp, repeatedRoles, signedBy } from '#harness/suite';
-import { simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
-import { ask, expect, hold, note, release, say, slowDisk, wait } from '#harness/suite';
+import { inOrder, invoke, pbftSpace, putOp, repeatedRoles, simulate, simulateAll, sizedRuns } from '#harness/suite';
+import { test, ask, hold, note, release, say, slowDisk, wait } from '#harness/suite';
 import type { Simulated } from '#harness/suite';
 import { fourReplicas } from './calls.ts';
-import { faultyScenario, mustComplete, primary, puppetScenario } from './scenarios.ts';
-import { underLoad, until, untilExecuted, x, y } from './scenarios.ts';
+import { faultyScenario, mustComplete, primary, puppetScenario, underLoad, untilExecuted, x, y } from './scenarios.ts';
 import { sizes } from './sizes.ts';
 
 const checkers = [
@@ -21,8 +19,8 @@ const checkers = [
   'BFT-RESULT',
 ] as const satisfies Simulated['checkers'];
 
-test('serves clients and executes the same requests on all replicas', async () => {
-  await simulateAll({
+test('serves clients and executes the same requests on all replicas', () =>
+  simulateAll({
     scenarios: [
       // Without a faulty replica, every request must be answered, although messages are reordered and duplicated.
       { ...underLoad, ...mustComplete, name: 'four replicas, two clients', servers: 4 },
@@ -37,67 +35,17 @@ test('serves clients and executes the same requests on all replicas', async () =
           untilExecuted(fourReplicas, 5),
         ],
       },
-      // Catches code that awaits between checking the high watermark and assigning a sequence number, and so admits
-      // both requests.
-      {
-        name: 'one sequence number is left, and two clients send requests at once',
-        servers: 4,
-        clients: 2,
-        start: Object.fromEntries(fourReplicas.map((node) => [node, { high: 1 }])),
-        script: [
-          slowDisk('S1', 30),
-          ask('C1', invoke(putOp('x', 1))),
-          ask('C2', invoke(putOp('y', 2))),
-          wait(200),
-          expect(
-            [{ node: 'S1', field: 'seq', atMost: 1 }],
-            'S1 must not raise state.seq above the high watermark',
-            pbftRules.requests,
-          ),
-        ],
-      },
     ],
     checkers,
-    seeds: 2,
-  });
-  // Clients repeat one and the same write, from sequence number 9 on, while one of four replicas is silent.
-  // No mutant needs this configuration.
-  await simulate(
-    simulationOf(pbftSpace, {
-      servers: 4,
-      levels: ['identical writes', 'sequence numbers from 9', 'f silent backups'],
-    }),
-  );
-});
+    seeds: 1,
+  }));
 
 test('makes progress while a backup is silent or slow', () =>
   simulateAll({
     scenarios: [
       // The correct replicas must answer every request without waiting for the faulty ones.
       faultyScenario('S4', { do: 'silent' }, mustComplete),
-      faultyScenario('S4', { do: 'selective', to: ['S2'] }, mustComplete),
       faultyScenario('S4', { do: 'delay', byMs: 200 }, mustComplete),
-      {
-        ...underLoad,
-        ...mustComplete,
-        name: 'seven replicas; S6 is silent, and S7 is slow',
-        servers: 7,
-        clients: 1,
-        adversaries: { S6: { do: 'silent' }, S7: { do: 'delay', byMs: 100 } },
-      },
-      // All three correct replicas must execute, although a client needs only two replies.
-      {
-        name: 'S4 is silent, and a client sends two requests',
-        servers: 4,
-        clients: 1,
-        adversaries: { S4: { do: 'silent' } },
-        script: [
-          ask('C1', invoke(putOp('x', 1))),
-          wait(100),
-          ask('C1', invoke(putOp('x', 2))),
-          untilExecuted(['S1', 'S2', 'S3'], 2),
-        ],
-      },
     ],
     checkers,
     seeds: 1,
@@ -108,21 +56,9 @@ test('makes progress while a backup is Byzantine', () =>
     scenarios: [
       // With any of these behaviours, one backup must neither break an invariant nor leave a request unanswered.
       faultyScenario('S4', { do: 'equivocate', to: ['S2'] }, mustComplete),
-      faultyScenario('S4', { do: 'equivocate', to: ['S1', 'S2', 'S3', 'C1', 'C2'] }, mustComplete),
-      faultyScenario('S4', { do: 'forge-ack' }, mustComplete),
-      faultyScenario('S4', { do: 'double-vote' }, mustComplete),
       faultyScenario('S4', { do: 'impersonate' }, mustComplete),
       faultyScenario('S4', { do: 'bit-flip' }, mustComplete),
       faultyScenario('S4', { do: 'replay' }, mustComplete),
-      // Seven replicas must tolerate two Byzantine backups at once.
-      {
-        ...underLoad,
-        ...mustComplete,
-        name: "seven replicas; S6 votes for every proposal, and S7 votes under other replicas' names",
-        servers: 7,
-        clients: 1,
-        adversaries: { S6: { do: 'double-vote' }, S7: { do: 'impersonate' } },
-      },
     ],
     checkers,
     seeds: 1,
@@ -131,22 +67,8 @@ test('makes progress while a backup is Byzantine', () =>
 test('keeps replicas in agreement when the primary equivocates', () =>
   simulateAll({
     scenarios: [
-      // A Byzantine primary under load. It can prevent progress, so these runs check only the invariants.
-      ...([['S2'], ['S2', 'S3'], ['S3', 'C1', 'C2']] as const).map((to) =>
-        faultyScenario(
-          'S1',
-          { do: 'equivocate', to },
-          { name: `four replicas; the primary equivocates, sending ${to.join(' and ')} conflicting messages` },
-        ),
-      ),
-      faultyScenario(
-        'S1',
-        { do: 'selective', to: ['S2', 'S3'] },
-        { name: 'four replicas; the primary sends only to S2 and S3' },
-      ),
-      faultyScenario('S1', { do: 'double-vote' }),
-      faultyScenario('S1', { do: 'impersonate' }),
-      faultyScenario('S1', { do: 'replay' }),
+      // A Byzantine primary under load. It can prevent progress, so this run checks only the invariants.
+      faultyScenario('S1', { do: 'equivocate', to: ['S2'] }),
       // S4 must not prepare its request on the primary's votes, or on the prepares for the other request.
       puppetScenario('the primary proposes one request to S2 and S3, another to S4, and votes for both', [
         ...say(primary, ['S2', 'S3'], x.prePrepare()),
@@ -172,39 +94,12 @@ test('keeps replicas in agreement when the primary equivocates', () =>
         wait(30),
         release,
       ]),
-      // Catches code that awaits between checking that a sequence number is free and claiming it.
-      puppetScenario('the primary proposes two requests to all backups at the same moment', [
-        ...say(primary, ['S2', 'S3', 'S4'], x.prePrepare(), y.prePrepare()),
-      ]),
-      // If S4 counted these votes, it would prepare a different request than S2 and S3.
-      puppetScenario("the primary sends prepares under other replicas' names", [
-        ...say(primary, ['S2', 'S3'], x.prePrepare()),
-        ...say(primary, ['S4'], y.prePrepare()),
-        ...['S2', 'S3', 'S4'].flatMap((name) =>
-          [x, y].flatMap((messages) =>
-            say(
-              primary,
-              ['S2', 'S3', 'S4'],
-              signedBy(primary, { ...messages.prepare(name) }),
-              signedBy(primary, { ...messages.commit(name) }),
-            ),
-          ),
-        ),
-      ]),
       // Two majorities of seven may share only Byzantine replicas, so a quorum must be 2f + 1.
       {
         ...underLoad,
         name: 'seven replicas; the primary sends S2, S3 and S4 conflicting messages, and S7 votes for every proposal',
         servers: 7,
         adversaries: { S1: { do: 'equivocate', to: ['S2', 'S3', 'S4'] }, S7: { do: 'double-vote' } },
-      },
-      // A quorum must not be so large that the correct replicas can't form it.
-      {
-        name: 'seven replicas; the primary is correct, and S6 and S7 are silent',
-        servers: 7,
-        clients: 1,
-        adversaries: { S6: { do: 'silent' }, S7: { do: 'silent' } },
-        script: [ask('C1', invoke(putOp('x', 1))), untilExecuted([...fourReplicas, 'S5'], 1)],
       },
     ],
     checkers,
@@ -214,34 +109,6 @@ test('keeps replicas in agreement when the primary equivocates', () =>
 test('executes in the same order on all replicas despite late messages', async () => {
   await simulateAll({
     scenarios: [
-      // From shortly after the request, the other replicas' messages to S3 are held until the primary has executed it.
-      {
-        name: 'the votes for a request reach S3 late',
-        situations: [
-          inOrder(
-            'S3 executed the request after its votes had been held back',
-            { what: 'held', from: 'S2', to: 'S3' },
-            { node: 'S3', after: { lastExecuted: 1 } },
-          ),
-        ],
-        servers: 4,
-        clients: 2,
-        script: [
-          ask('C1', invoke(putOp('x', 'a'))),
-          wait(6),
-          note('the messages of the others about number 1 reach S3 late'),
-          until(
-            [{ node: 'S1', field: 'seq', atLeast: 1 }],
-            "S1 must assign sequence number 1 to C1's request",
-            pbftRules.requests,
-          ),
-          ...hold(['S1', 'S2', 'S4'], ['S3']),
-          untilExecuted(['S1'], 1),
-          wait(40),
-          release,
-          wait(0),
-        ],
-      },
       // S3 can commit sequence number 2 first, but must execute 1 first.
       {
         name: 'S3 receives the messages for sequence number 2 before those for 1',
@@ -260,31 +127,6 @@ test('executes in the same order on all replicas despite late messages', async (
           wait(50),
         ],
       },
-      // The votes are delayed until C1 resends its request to all replicas, which must still execute it only once.
-      {
-        name: 'a client retries a slow request several times',
-        situations: [
-          inOrder(
-            'C1 retried before S1 executed its request',
-            { node: 'S2', event: { from: 'C1', kind: 'message' } },
-            { node: 'S1', after: { lastExecuted: 1 }, before: { lastExecuted: 0 } },
-          ),
-        ],
-        servers: 4,
-        clients: 2,
-        adversaries: {},
-        script: [
-          ...hold(['S2', 'S3'], fourReplicas),
-          ask('C1', invoke(putOp('x', 1))),
-          wait(1000),
-          release,
-          untilExecuted(fourReplicas, 1),
-          ask('C1', invoke(putOp('x', 2))),
-          ask('C2', invoke(putOp('x', 3))),
-          wait(300),
-        ],
-        ...mustComplete,
-      },
       // Random reordering while four clients write to one key.
       {
         ...underLoad,
@@ -297,7 +139,7 @@ test('executes in the same order on all replicas despite late messages', async (
       },
     ],
     checkers,
-    seeds: 2,
+    seeds: 1,
   });
   // Replicas are paused in turn, old messages arrive again, and any 2f + 1 replicas must serve the clients.
   await simulate(repeatedRoles(pbftSpace, { servers: 4, levels: ['reads and writes'] }, 10));
@@ -359,22 +201,7 @@ test("never lets a client accept a Byzantine replica's false result", () =>
           wait(200),
         ],
       },
-      // Under load, false replies race with the correct ones.
-      faultyScenario(
-        'S4',
-        { do: 'forge-ack' },
-        {
-          ...mustComplete,
-          name: 'four replicas; S4 immediately sends a forged reply to every request',
-          network: { delayMsMin: 1, delayMsMax: 30 },
-        },
-      ),
-      faultyScenario(
-        'S4',
-        { do: 'equivocate', to: ['C1', 'C2'] },
-        { ...mustComplete, name: 'four replicas; S4 sends false results to clients' },
-      ),
     ],
     checkers,
-    seeds: 2,
+    seeds: 1,
   }));

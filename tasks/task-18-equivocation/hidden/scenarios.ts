@@ -49,8 +49,6 @@ export const [x, y] = [pbftMessages(requestX), pbftMessages(requestY)];
 /** Builders of their votes at sequence number 2. */
 export const [x2, y2] = [pbftMessages(requestX, { seq: 2 }), pbftMessages(requestY, { seq: 2 })];
 
-export const submitBoth = [ask('C1', invoke(opX)), ask('C2', invoke(opY)), wait(20)] as const;
-
 /**
  * Builds a scenario in which `node` sends only scripted messages. The requests are signed in advance, so no client has
  * to submit them.
