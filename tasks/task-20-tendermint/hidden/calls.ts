@@ -16,7 +16,6 @@ export const [aInRound0, bInRound0] = [votesOn('A', 0), votesOn('B', 0)];
 export const bInRound1 = votesOn('B', 1);
 export const bWithUnprovenValidRound = votesOn('B', 1, { validRound: 0 });
 export const firstValueInRound0 = votesOn(valueOfS1, 0);
-export const firstValueInRound1 = votesOn(valueOfS1, 1);
 export const aAtHeight2 = votesOn('A', 0, { height: 2 });
 
 /** The state of a validator that goes on to height 2 after its first decision. */

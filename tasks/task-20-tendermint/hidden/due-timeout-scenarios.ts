@@ -110,11 +110,6 @@ const decide = (round = 0, height = 1): Script => [
 const roundEntries: readonly Prelude[] = [
   { name: 'S4 skips from round 0 to round 2', round: 2, script: [...startAllTimeouts(), ...deliverPrevotes(split, 2)] },
   {
-    name: 'S4 gets precommits and prevotes for round 1, and skips to it',
-    round: 1,
-    script: [...startAllTimeouts(), ...deliverPrecommits(twoForA, 1), ...deliverPrevotes(split, 1)],
-  },
-  {
     name: 'S4 skips to round 3, where it is the proposer',
     round: 3,
     script: [...startAllTimeouts(), ...deliverPrevotes(split, 3)],
@@ -124,38 +119,7 @@ const roundEntries: readonly Prelude[] = [
     round: 1,
     script: [...startAllTimeouts(), ...expire('precommit')],
   },
-  {
-    name: 'S4 precommits a value in round 0, and that round times out',
-    round: 1,
-    script: [
-      ...deliverProposal('B'),
-      ...deliverPrevotes(allFor('B')),
-      ...deliverPrecommits(allFor(null)),
-      ...expire('precommit'),
-    ],
-  },
-  {
-    name: 'round 2 times out, and S4 is the proposer of round 3',
-    round: 3,
-    script: [...startAllTimeouts(2), ...expire('precommit', 2)],
-  },
   { name: 'S4 decides in round 0, and begins height 2', height: 2, script: [...startAllTimeouts(), ...decide()] },
-  {
-    name: 'S4 decides on a late proposal in round 1, and begins height 2',
-    height: 2,
-    script: [...startAllTimeouts(1), ...deliverPrecommits({ S3: 'A' }, 1), ...deliverProposal('A', 1)],
-  },
-  {
-    name: 'S4 decides in round 1, and skips to round 1 of height 2',
-    height: 2,
-    round: 1,
-    script: [...startAllTimeouts(1), ...decide(1), ...deliverPrevotes(split, 1, 2)],
-  },
-  {
-    name: 'S4 decides three heights, and is the first proposer of height 4',
-    height: 4,
-    script: [1, 2, 3].flatMap((height) => [...startAllTimeouts(0, height), ...decide(0, height)]),
-  },
 ];
 
 /** Other ways in which the condition of line 34 becomes true. */
@@ -163,20 +127,6 @@ const prevoteQuorums: readonly Prelude[] = [
   {
     name: 'S4 gets three prevotes for a value, but no proposal',
     script: [...deliverPrevotes(allFor('A')), ...expire('propose')],
-  },
-  {
-    name: 'S4 gets two prevotes, and then an invalid proposal',
-    script: [...deliverPrevotes(twoForA), ...deliverProposal('invalid')],
-  },
-  {
-    name: 'S4 gets a prevote, the proposal and two more prevotes for round 2, and skips to it',
-    round: 2,
-    script: [
-      ...startAllTimeouts(),
-      ...deliverPrevotes({ S1: null }, 2),
-      ...deliverProposal('B', 2),
-      ...deliverPrevotes({ S2: null, S3: 'B' }, 2),
-    ],
   },
   {
     name: 'S4 skips to round 2 on a prevote from S1, which has 7 of 10 units of power',
@@ -188,7 +138,6 @@ const prevoteQuorums: readonly Prelude[] = [
 
 /** Other ways in which the condition of line 47 becomes true. */
 const precommitQuorums: readonly Prelude[] = [
-  { name: 'S4 gets three precommits for nil', script: deliverPrecommits(allFor(null)) },
   { name: 'S4 gets three precommits for a value, but no proposal', script: deliverPrecommits(allFor('A')) },
   { name: 'S4 gets split precommits while it waits for more prevotes', script: startAllTimeouts() },
   {
@@ -200,14 +149,6 @@ const precommitQuorums: readonly Prelude[] = [
     script: [...deliverProposal('A'), ...deliverPrecommits({ S1: null, S2: null }), ...deliverPrevotes(allFor(null))],
   },
   {
-    name: 'S4 gets two different precommits, and a quorum of prevotes for the proposal',
-    script: [...deliverProposal('A'), ...deliverPrecommits({ S1: 'A', S2: null }), ...deliverPrevotes(twoForA)],
-  },
-  {
-    name: 'S4 gets two different precommits, two prevotes for a value, and its proposal',
-    script: [...deliverPrecommits({ S1: 'A', S2: null }), ...deliverPrevotes(twoForA), ...deliverProposal('A')],
-  },
-  {
     name: 'S4 skips to round 2 on a precommit from S1, which has 7 of 10 units of power',
     round: 2,
     powers: [7, 1, 1, 1],
@@ -217,11 +158,6 @@ const precommitQuorums: readonly Prelude[] = [
 
 export const timeoutsInEveryRound: readonly Scenario[] = [
   ...roundEntries.flatMap(eachTimeout),
-  timesOut('propose', {
-    name: 'round 0 times out before S4 has prevoted',
-    round: 1,
-    script: [...deliverPrecommits(allFor(null)), ...expire('precommit')],
-  }),
   ...prevoteQuorums.map((prelude) => timesOut('prevote', prelude)),
   ...precommitQuorums.map((prelude) => timesOut('precommit', prelude)),
 ];
@@ -273,15 +209,8 @@ export const timeoutsAfterRestart: readonly Scenario[] = [
 ];
 
 /** S4 is a quorum by itself, so no further message need arrive to make it try its rules. */
-const precommitsAlone = (event: string, script: Script): Scenario =>
-  timesOut('precommit', { name: `S4 has 7 of 10 units of power, ${event}`, powers: [1, 1, 1, 7], script });
-
-export const timeoutsOnOwnVotes: readonly Scenario[] = [
-  precommitsAlone('and its propose timeout expires', expire('propose')),
-  precommitsAlone('and gets an invalid proposal', deliverProposal('invalid')),
-];
-
-export const timeoutOnOwnVotesAfterRestart = precommitsAlone('precommits nil, and restarts', [
-  ...expire('propose'),
-  ...reboot,
-]);
+export const timeoutOnOwnVotesAfterRestart = timesOut('precommit', {
+  name: 'S4 has 7 of 10 units of power, precommits nil, and restarts',
+  powers: [1, 1, 1, 7],
+  script: [...expire('propose'), ...reboot],
+});

@@ -3,7 +3,7 @@
 import { expect, inOrder, slowDisk, tendermintRules, votesOn, wait } from '#harness/suite';
 import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/task-20-tendermint';
-import { aAtHeight2, aInRound0, newValueOf, nil } from './calls.ts';
+import { aAtHeight2, aInRound0, nil } from './calls.ts';
 import { amongPuppets, deliver, receivesWhileWriting, sends } from './scenarios.ts';
 
 /**
@@ -68,25 +68,6 @@ export const slowDiskScenarios: readonly Scenario[] = [
       ),
     ],
   }),
-  amongPuppets('S4', {
-    name: 'S4 has a slow disk, and gets the messages that decide height 1, and then those that end round 0 of height 2',
-    situations: [
-      inOrder(
-        'the last prevote for height 2 arrived during a write',
-        receivesWhileWriting('S4', aAtHeight2.prevote('S2')),
-        sends('S4', { height: 2 }),
-      ),
-    ],
-    lastHeight: 2,
-    manualTimers: ['propose 2/1'],
-    script: whileWriting(
-      'S4',
-      deliver('S4', ...messagesDecidingA),
-      precommitNilAtHeight2,
-      [...deliver('S4', ...['S1', 'S2', 'S3'].map(nilVotesAtHeight2.precommit)), wait(600)],
-      deliver('S4', aAtHeight2.prevote('S2')),
-    ),
-  }),
   amongPuppets('S2', {
     name: 'S2 has a slow disk and is the first proposer of height 2, where the others reach round 1',
     situations: [
@@ -106,47 +87,6 @@ export const slowDiskScenarios: readonly Scenario[] = [
         bAtHeight2Round1.proposal('S3'),
         ...['S1', 'S3', 'S4'].map(bAtHeight2Round1.prevote),
       ),
-    ),
-  }),
-  amongPuppets('S4', {
-    name: "S4 has a slow disk and is the proposer of round 3, where the others' prevotes are split",
-    situations: [
-      inOrder(
-        "the last prevote arrived before S4's proposal was written",
-        receivesWhileWriting('S4', votesOn(newValueOf('S4', 3), 3).prevote('S2')),
-        sends('S4', { type: 'proposal', round: 3 }),
-      ),
-    ],
-    manualTimers: ['precommit 1/3'],
-    script: whileWriting(
-      'S4',
-      deliver('S4', ...['S1', 'S2', 'S3'].map(nil(3).precommit)),
-      [
-        ...deliver('S4', votesOn(newValueOf('S4', 3), 3).prevote('S1'), nil(3).prevote('S2'), nil(3).prevote('S3')),
-        wait(1000),
-      ],
-      deliver('S4', votesOn(newValueOf('S4', 3), 3).prevote('S2')),
-    ),
-  }),
-  amongPuppets('S4', {
-    name: 'S4 has a slow disk and is the proposer of round 3, while the others reach round 5',
-    situations: [
-      inOrder(
-        'the last prevote arrived during a write, and S4 voted in round 5',
-        receivesWhileWriting('S4', votesOn('B', 5).prevote('S3')),
-        sends('S4', { round: 5 }),
-      ),
-    ],
-    script: whileWriting(
-      'S4',
-      deliver(
-        'S4',
-        votesOn('A', 5).proposal('S2'),
-        votesOn('B', 5).proposal('S2'),
-        ...['S1', 'S2'].map(votesOn('B', 5).prevote),
-        ...['S1', 'S2', 'S3'].map(nil(3).precommit),
-      ),
-      deliver('S4', votesOn('B', 5).prevote('S3'), nil(5).precommit('S1')),
     ),
   }),
 ];

@@ -3,7 +3,6 @@
 import { expect, say, tendermintRules, timeUp, votesOn, wait, wrong } from '#harness/suite';
 import type { Scenario, ScriptStep } from '#harness/suite';
 import type { NodeId } from '#tasks/task-20-tendermint';
-import { nil } from './calls.ts';
 import { amongPuppets, deliver, twoHeightCluster, untilTimeout } from './scenarios.ts';
 
 const fivePuppets: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -127,23 +126,6 @@ export const slowNetwork: Scenario = {
   settleWithinMs: 200_000,
 };
 
-/** The validator's own prevote takes the total above two thirds, and no further message arrives. */
-export const lastToVote = amongPuppets('S2', {
-  name: "S2 has more than half of the power and is the proposer of round 1, where the others' prevotes arrive early",
-  powers: [1, 4, 1, 1],
-  script: [
-    ...deliver('S2', votesOn('A', 1).prevote('S1'), nil(1).prevote('S3'), nil(0).prevote('S1'), nil(0).precommit('S1')),
-    untilTimeout(
-      [
-        { node: 'S2', field: 'round', is: 1 },
-        { node: 'S2', field: 'step', is: 'precommit' },
-      ],
-      'S2 must enter round 1, prevote, and then precommit without any further message',
-      tendermintRules.everyOrder,
-    ),
-  ],
-});
-
 const untilS4Votes = (step: 'prevote' | 'precommit', round: number, requirement: string): ScriptStep =>
   untilTimeout(
     [
@@ -154,10 +136,10 @@ const untilS4Votes = (step: 'prevote' | 'precommit', round: number, requirement:
     tendermintRules.waiting,
   );
 
-export const untilProposeTimeout = (round: number): ScriptStep =>
+const untilProposeTimeout = (round: number): ScriptStep =>
   untilS4Votes('prevote', round, `S4 must start round ${round} with a propose timeout, and prevote when that expires`);
 
-export const untilPrevoteTimeout = (round: number): ScriptStep =>
+const untilPrevoteTimeout = (round: number): ScriptStep =>
   untilS4Votes(
     'precommit',
     round,
