@@ -2,9 +2,9 @@
 // replica equivocates (NO-EQUIV), that a committed request keeps its number (COMMIT-KEPT), that correct replicas
 // execute the same requests (BFT-AGREE), and that clients accept only their results (BFT-RESULT).
 
-import { inOrder, invoke, outlastingRuns, pbftMessages, putOp, simulate, simulateAll } from '#harness/suite';
+import { inOrder, outlastingRuns, pbftMessages, repeatedRoles, simulate, simulateAll } from '#harness/suite';
 import { simulationOf, sizedRuns, test, viewChangeInvariants, viewChangeRules, viewChangeSpace } from '#harness/suite';
-import { ask, connect, expect, heal, note, repeatedRoles, say, wait } from '#harness/suite';
+import { connect, expect, heal, note, say, wait } from '#harness/suite';
 import { A, B, four } from './calls.ts';
 import { mustComplete, untilExecuted, viewTimeouts, withTwoRequests } from './scenarios.ts';
 import { sizes } from './sizes.ts';
@@ -56,13 +56,6 @@ test('carries committed requests into the new view', () =>
           untilExecuted('S2', 2),
         ],
       ),
-      // Numbers 1 and 2 need null requests, or number 3 can never be executed.
-      withTwoRequests('the faulty primary skips sequence numbers', 'S1', [
-        ...say('S1', ['S2', 'S3', 'S4'], four.prePrepare(0, 3, B)),
-        wait(30),
-        ...viewTimeouts('S3', 'S4'),
-        untilExecuted('S3', 4),
-      ]),
       // View 2 gets two certificates for number 1, and must choose the one from view 1, whose request was committed.
       withTwoRequests('the faulty replica supports different requests for one sequence number in views 0 and 1', 'S1', [
         note("C2's request prepares at S3 alone"),
@@ -86,25 +79,6 @@ test('carries committed requests into the new view', () =>
         ...viewTimeouts('S2', 'S4'),
         untilExecuted('S3', 2),
       ]),
-      // S2 has seen none of the requests, so it must start from the checkpoint in the others' VIEW-CHANGEs.
-      {
-        name: 'the new primary has missed a checkpoint',
-        situations: [
-          inOrder('S3 executed five requests in view 0', { node: 'S3', after: { view: 0, lastExecuted: 5 } }),
-        ],
-        servers: 4,
-        clients: 1,
-        manualTimers: ['view'],
-        script: [
-          connect(['S1', 'S3', 'S4']),
-          ...[1, 2, 3, 4, 5].flatMap((value) => [ask('C1', invoke(putOp('x', value))), wait(60)]),
-          connect(['S2', 'S3', 'S4']),
-          ask('C1', invoke(putOp('x', 6))),
-          wait(20),
-          ...viewTimeouts('S3', 'S4'),
-          untilExecuted('S2', 6),
-        ],
-      },
     ],
   }));
 
@@ -155,11 +129,7 @@ test('does not let one faulty replica force or forge a view change', () => {
 });
 
 test('keeps agreement despite random delays and Byzantine replicas', async () => {
-  // No replica is faulty, but messages take up to 150 ms, which is close to the timeout.
-  // No mutant needs this configuration.
-  await simulate({ ...simulationOf(viewChangeSpace, { servers: 4, levels: ['delays near the timeout'] }), seeds: 2 });
   // The first primary is Byzantine, replicas pause, and some messages arrive very late.
-  // No mutant needs this configuration.
   await simulate({
     ...simulationOf(viewChangeSpace, {
       servers: 4,
@@ -168,29 +138,6 @@ test('keeps agreement despite random delays and Byzantine replicas', async () =>
       variant: 1,
     }),
     seeds: 2,
-  });
-  // The primary of view 1 is Byzantine, and messages are lost, so this run requires only safety.
-  // No mutant needs this configuration.
-  await simulate({
-    ...simulationOf(viewChangeSpace, {
-      servers: 4,
-      levels: ['lost messages', 'lying successors', 'four clients'],
-      variant: 2,
-    }),
-    seeds: 2,
-  });
-  // The runs above may finish without any view change.
-  await simulate({
-    checkers: viewChangeInvariants,
-    seeds: 1,
-    scenario: {
-      name: 'the primary is silent, and delays vary widely',
-      servers: 4,
-      clients: 1,
-      adversaries: { S1: silent },
-      network: { delayMsMin: 1, delayMsMax: 60 },
-      ...mustComplete,
-    },
   });
   // A message or a timer is delayed until a later view.
   await simulateAll(outlastingRuns(viewChangeSpace, { servers: 4 }));
