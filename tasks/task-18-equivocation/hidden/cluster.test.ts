@@ -123,6 +123,7 @@ test('keeps agreement and makes progress while a replica equivocates', () =>
     scenarios: [
       // Every request must be answered although a backup equivocates.
       faultyScenario('S4 sends false messages to all replicas', { S4: { do: 'equivocate', to: ['S1', 'S2', 'S3'] } }),
+      faultyScenario('S4 votes for every proposal', { S4: { do: 'double-vote' } }),
       // A Byzantine primary can prevent progress, so this scenario requires only the invariants.
       faultyScenario(
         'the primary equivocates, sending S2 conflicting messages',

@@ -73,9 +73,10 @@ test('decides several heights in a row despite faulty validators', async () => {
       // Two heights without a faulty validator, on a network that reorders and duplicates.
       { ...twoHeightCluster(), ...mustComplete, name: 'four validators' },
       { ...twoHeightCluster(4, [1, 5, 1, 5]), ...mustComplete, name: 'four validators with different voting power' },
-      // Two heights with a Byzantine validator. S1 is the first proposer of height 1.
+      // Two heights with a Byzantine validator. S1 is the first proposer of height 1, and S2 of height 2.
       withFaultyValidator('S1', { do: 'silent' }),
       withFaultyValidator('S1', { do: 'equivocate', to: ['S2'] }),
+      withFaultyValidator('S2', { do: 'double-vote' }),
       withFaultyValidator('S1', { do: 'bit-flip' }),
       withFaultyValidator('S3', { do: 'replay' }),
     ],
