@@ -15,12 +15,12 @@ interface ArchivedMessage {
 export class MessageArchive {
   /** By receiver, and then by kind: the type, a reply's flags, and whether it was delivered. Otherwise nearly every draw would be a heartbeat. */
   readonly #messages = new Map<NodeId, Map<string, ArchivedMessage[]>>();
-  /** By link. */
-  readonly #latest = new Map<string, Envelope>();
+  /** By link, in order. */
+  readonly #lost = new Map<string, ArchivedMessage[]>();
 
   add(message: ArchivedMessage): void {
     const { from, to, label, reply } = message.envelope;
-    this.#latest.set(`${from} ${to}`, message.envelope);
+    if (!message.isDelivered) this.#lost.getOrInsertComputed(`${from} ${to}`, () => []).push(message);
     const kinds = this.#messages.getOrInsertComputed(to, () => new Map());
     const kind = `${message.isDelivered} ${label} ${flagsOf(reply?.value)}`;
     const messages = kinds.getOrInsertComputed(kind, () => []);
@@ -47,8 +47,10 @@ export class MessageArchive {
       .map(({ envelope }) => envelope);
   }
 
-  lastFrom(from: NodeId | undefined, to: NodeId): Envelope | undefined {
-    return this.#latest.get(`${from} ${to}`);
+  /** Returns the messages of the sender's term that the link has lost, in order. */
+  lostIn(term: number, from: NodeId, to: NodeId): readonly Envelope[] {
+    const lost = this.#lost.get(`${from} ${to}`) ?? [];
+    return lost.filter((message) => message.term === term).map(({ envelope }) => envelope);
   }
 
   #kindsFor(to: NodeId): readonly (readonly ArchivedMessage[])[] {

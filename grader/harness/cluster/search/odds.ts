@@ -90,7 +90,11 @@ export const ROLE_ODDS = {
   resubmission: 0.3,
   /** A leader that was replaced gets one more request, and then hears of its successor at once. */
   requestBeforeDeposal: 0.5,
-  deposal: 0.5,
+  deposal: 0.7,
+  /** The round ends before that leader hears any more. */
+  endAtDeposal: 0.5,
+  /** The round ends with its leader's first messages, of which many are lost. */
+  endAtElection: 0.15,
   /** A change of followers brings back all outsiders. */
   allReturn: 0.5,
   lossesWhileCatchingUp: [0, 0, 0.3],
@@ -105,8 +109,10 @@ export const ROLE_ODDS = {
   unannouncedCommit: 0.3,
   unfinishedCounts: [1, 2, 4, 9],
   readsAmongLastRequests: 0.4,
-  lossesOfLastMessages: [0, 0.5],
-  lastMomentsMs: [0, 0, 5, 10, 25],
+  lastMomentsMs: [0, 0, 5, 10],
+  /** Each follower gets other parts of the leader's last few writes. */
+  scatteredWrites: 0.4,
+  lossOfLastMessages: 0.5,
   // Without leaders.
   tooFewServers: 0.4,
   lossesInAttempt: [0, 0.2, 0.4],

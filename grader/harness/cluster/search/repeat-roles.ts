@@ -37,6 +37,8 @@ function drawQuorum({ cluster, random }: Phase, first: readonly NodeId[], avoide
 
 function* leadRound(phase: Phase, favourite: NodeId): Steps {
   yield* takeOver(phase, favourite);
+  if (phase.random.chance(ROLE_ODDS.endAtElection)) return yield* loseLastMessages(phase);
+  yield* settleElection(phase);
   for (const stage of [serveBesideFormerLeaders, ...LATER_STAGES]) {
     if (stage !== serveBesideFormerLeaders && !phase.random.chance(ROLE_ODDS.stage)) continue;
     const outcome = yield* stage(phase);
@@ -72,23 +74,24 @@ function* takeOver(phase: Phase, favourite: NodeId): Steps {
     yield* target.read?.(leader) ?? [];
     if (random.chance(ROLE_ODDS.resubmission)) yield* target.resubmit?.(leader) ?? [];
   }
-  yield* settleElection(phase);
 }
 
 /** The new leader commits a write, and those that don't know of it get requests. */
 function* serveBesideFormerLeaders(phase: Phase): ReturnType<Stage> {
   const { cluster, random } = phase;
-  if (cluster.leader === undefined) return 'stuck';
+  const { leader } = cluster;
+  if (leader === undefined) return 'stuck';
   if (cluster.leadersAmong(cluster.outsiders).length === 0) return undefined;
   if (!(yield* phase.decide(1))) return 'stuck';
   yield* probeFormerLeaders(phase);
   if (!cluster.outsidersRun || !random.chance(ROLE_ODDS.requestBeforeDeposal)) return undefined;
   // A leader learns of its successor in the instant after a request, before any timer can flush a batch.
+  const isDeposed = random.chance(ROLE_ODDS.deposal);
   for (const former of cluster.leadersAmong(cluster.outsiders)) {
     yield* request(phase, former, ROLE_ODDS.readsAmongLastRequests);
-    if (random.chance(ROLE_ODDS.deposal)) yield* cluster.deliverLastMessage(cluster.leader, former);
+    if (isDeposed) yield* cluster.deliverFirstLostMessages(leader, former, random);
   }
-  return undefined;
+  return isDeposed && random.chance(ROLE_ODDS.endAtDeposal) ? 'interrupted' : undefined;
 }
 
 /** Gives the leader other followers, and lets them catch up. That may suffer losses, or end with the round. */
@@ -110,14 +113,20 @@ function* regroup(phase: Phase, interruption: number = ROLE_ODDS.interruptedCatc
   yield* cluster.switchTo(
     outsiders.length > 0 && random.chance(ROLE_ODDS.allReturn) ? order : cluster.bareQuorumOf(order),
   );
-  const [goal, firstHeartbeatMs] = [cluster.reportOf(leader).lastApplied, cluster.now + HEARTBEAT_MS];
-  const hasCaughtUp = (): boolean =>
-    cluster.now >= firstHeartbeatMs && cluster.group.every((server) => cluster.reportOf(server).lastApplied >= goal);
-  yield* cluster.waitUntil(() => messagesLeft <= 0 || hasCaughtUp(), EVENTS_PER_MEMBER_MAX, CATCH_UP_MS_MAX);
+  const hasCaughtUp = yield* awaitCatchUp(phase, leader, () => messagesLeft <= 0);
   cluster.route = () => 'delivered';
   if (messagesLeft <= 0) return 'interrupted';
   yield* cluster.wake(cluster.group);
-  return loss > 0 || hasCaughtUp() ? undefined : 'stuck';
+  return loss > 0 || hasCaughtUp ? undefined : 'stuck';
+}
+
+/** Runs for at least a heartbeat, until the members have applied what the leader has. Returns whether they have. */
+function* awaitCatchUp({ cluster }: Phase, leader: NodeId, isInterrupted = (): boolean => false): Steps<boolean> {
+  const [goal, firstHeartbeatMs] = [cluster.reportOf(leader).lastApplied, cluster.now + HEARTBEAT_MS];
+  const hasCaughtUp = (): boolean =>
+    cluster.now >= firstHeartbeatMs && cluster.group.every((server) => cluster.reportOf(server).lastApplied >= goal);
+  yield* cluster.waitUntil(() => isInterrupted() || hasCaughtUp(), EVENTS_PER_MEMBER_MAX, CATCH_UP_MS_MAX);
+  return hasCaughtUp();
 }
 
 function* campaignUnheard({ cluster }: Phase, outsider: NodeId): Steps {
@@ -154,14 +163,27 @@ function* leaveWorkUnfinished(phase: Phase): ReturnType<Stage> {
   const { leader } = cluster;
   if (leader === undefined) return undefined;
   if (random.chance(ROLE_ODDS.unannouncedCommit)) return (yield* phase.decide(1)) ? undefined : 'stuck';
-  const loss = random.pick(ROLE_ODDS.lossesOfLastMessages);
-  cluster.route = () => (random.chance(loss) ? 'lost' : 'delivered');
-  if (loss > 0)
-    yield* cluster.switchTo([...cluster.group, ...cluster.outsiders.filter((one) => !cluster.reportOf(one).isLeader)]);
+  if (random.chance(ROLE_ODDS.scatteredWrites)) return yield* scatterWrites(phase, leader);
   for (let left = random.pick(ROLE_ODDS.unfinishedCounts); left > 0; left--)
     yield* request(phase, leader, ROLE_ODDS.readsAmongLastRequests);
   yield { do: 'wait', ms: random.pick(ROLE_ODDS.lastMomentsMs) };
   return undefined;
+}
+
+/** All servers catch up. Then each gets other parts of the leader's last writes. */
+function* scatterWrites(phase: Phase, leader: NodeId): ReturnType<Stage> {
+  const { cluster, random } = phase;
+  yield* cluster.switchTo(cluster.servers);
+  yield* awaitCatchUp(phase, leader);
+  yield* phase.submit(random.between(2, 3));
+  yield* loseLastMessages(phase);
+  return undefined;
+}
+
+/** Loses about half of the messages that are on their way, and lets the others arrive. */
+function* loseLastMessages({ cluster, random }: Phase): Steps {
+  cluster.route = () => (random.chance(ROLE_ODDS.lossOfLastMessages) ? 'lost' : 'delivered');
+  yield { do: 'wait', ms: ROUND_TRIP_MS >> 1 };
 }
 
 function* request({ random, target }: Phase, server: NodeId, readShare: number): Steps {

@@ -212,10 +212,11 @@ export class SteeredCluster {
       yield { do: 'deliver', envelope };
   }
 
-  /** Delivers the sender's latest message to the server, also if it was lost. */
-  *deliverLastMessage(sender: NodeId | undefined, server: NodeId): Steps {
-    const envelope = this.#archive.lastFrom(sender, server);
-    if (envelope) yield { do: 'deliver', envelope };
+  /** Delivers the first few messages of the sender's term that the link has lost, as if it had only been slow. */
+  *deliverFirstLostMessages(sender: NodeId, server: NodeId, random: Random): Steps {
+    const lost = this.#archive.lostIn(this.reportOf(sender).term, sender, server);
+    for (const envelope of lost.slice(0, random.between(1, Math.max(1, lost.length))))
+      yield { do: 'deliver', envelope };
   }
 
   *deliverOldMessages(node: NodeId, random: Random): Steps {
