@@ -1035,50 +1035,50 @@ export const mutants: Mutants = [
     ],
   },
   {
-    'about': 'reads the log before a write in compact, and so loses the entries appended meanwhile',
-    'step': 3,
-    'edits': [
-      { 'find': 'export function compact(', 'replace': 'export async function compact(' },
+    about: 'reads the log before a write in compact, and so loses the entries appended meanwhile',
+    step: 3,
+    edits: [
+      { find: 'export function compact(', replace: 'export async function compact(' },
       {
-        'find': 'ctx: RaftContext): void {\n  if (state.lastApplied -',
-        'replace':
+        find: 'ctx: RaftContext): void {\n  if (state.lastApplied -',
+        replace:
           "ctx: RaftContext): Promise<void> {\n  if (state.own['isCompacting'] === true) return;\n  if (state.lastApplied -",
       },
       {
-        'find': '  saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
-        'replace':
+        find: '  saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
           "  const snapshot = takeSnapshot(state, ctx);\n  const entries = state.log;\n  state.own['isCompacting'] = true;\n  await ctx.persist();\n  state.own['isCompacting'] = false;\n  state.log = entries;\n  saveSnapshot(state, snapshot, ctx);",
       },
     ],
   },
   {
-    'about': 'reads matchIndex before a write, and so lowers it afterwards',
-    'step': 5,
-    'edits': [
-      { 'find': 'export function onInstallSnapshotReply(', 'replace': 'export async function onInstallSnapshotReply(' },
-      { 'find': '  ctx: RaftContext,\n): void {', 'replace': '  ctx: RaftContext,\n): Promise<void> {' },
+    about: 'reads matchIndex before a write, and so lowers it afterwards',
+    step: 5,
+    edits: [
+      { find: 'export function onInstallSnapshotReply(', replace: 'export async function onInstallSnapshotReply(' },
+      { find: '  ctx: RaftContext,\n): void {', replace: '  ctx: RaftContext,\n): Promise<void> {' },
       {
-        'find': '  state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0,',
-        'replace':
+        find: '  state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0,',
+        replace:
           '  const matchIndex = state.matchIndex[from] ?? 0;\n  await ctx.persist();\n  state.matchIndex[from] = Math.max(matchIndex,',
       },
     ],
   },
   {
-    'about': 'never empties its log when it installs a snapshot',
-    'step': 6,
-    'edits': [
-      { 'find': 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', 'replace': '' },
+    about: 'never empties its log when it installs a snapshot',
+    step: 6,
+    edits: [
+      { find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', replace: '' },
     ],
-    'checkpointEdits': [{ 'find': 'state.log = [];', 'replace': '' }],
+    'checkpointEdits': [{ find: 'state.log = [];', replace: '' }],
   },
   {
-    'about': "keeps the entries after a conflicting entry of a higher term than the snapshot's",
-    'step': 7,
-    'edits': [
+    about: "keeps the entries after a conflicting entry of a higher term than the snapshot's",
+    step: 7,
+    edits: [
       {
-        'find': 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm',
-        'replace': '(ctx.log.termAt(state, lastIncludedIndex) ?? 0) < lastIncludedTerm',
+        find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm',
+        replace: '(ctx.log.termAt(state, lastIncludedIndex) ?? 0) < lastIncludedTerm',
       },
     ],
   },
@@ -1103,19 +1103,19 @@ export const mutants: Mutants = [
     ],
   },
   {
-    'about':
+    about:
       'writes a received snapshot before the shorter log, and after a crash keeps a long log that conflicts with it',
-    'design': 'two-writes',
-    'firstSuite': 'cluster',
-    'edits': [
+    design: 'two-writes',
+    firstSuite: 'cluster',
+    edits: [
       {
-        'find': '    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    restore(state, ctx);',
-        'replace':
+        find: '    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    restore(state, ctx);',
+        replace:
           '    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    void ctx.persist();\n    discardCovered(state, ctx);\n    restore(state, ctx);',
       },
       {
-        'find': '  if (state.snapshot === null) return;\n  discardCovered(state, ctx);',
-        'replace':
+        find: '  if (state.snapshot === null) return;\n  discardCovered(state, ctx);',
+        replace:
           '  if (state.snapshot === null) return;\n  if (ctx.log.lastIndex(state) < state.snapshot.lastIncludedIndex) discardCovered(state, ctx);',
       },
     ],
@@ -1205,6 +1205,19 @@ export const mutants: Mutants = [
     edits: [
       { find: 'CHUNK_LENGTH = 260', replace: 'CHUNK_LENGTH = 600' },
       { find: '!done || text.length !== offset + chunk.length', replace: '!done' },
+    ],
+  },
+  {
+    about: 'lets an unfinished transfer of an earlier term block a snapshot that is no newer',
+    step: 7,
+    design: 'chunks',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: "const prefix = arrived?.of === of ? arrived.text : '';",
+        replace:
+          "if (arrived && arrived.of !== of && Number(arrived.of.split(' ').at(-1)) >= lastIncludedIndex) return '';\nconst prefix = arrived?.of === of ? arrived.text : '';",
+      },
     ],
   },
 ];

@@ -1535,4 +1535,24 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    about: 'confirms the highest round of reads that it has seen, even if that round is from an earlier term',
+    design: 'follower-reads',
+    killedBy: ['stays linearizable with retries under crashes and partitions'],
+    edits: [
+      {
+        find: "if (rpc.type === 'confirm') return { term: state.term, ok: true };",
+        replace:
+          "if (rpc.type === 'confirm') {\nstate.round = Math.max(state.round, rpc.round);\nreturn { term: state.term, ok: true, position: state.round };\n}",
+      },
+      {
+        find: 'Math.max(progress.round, rpc.round)',
+        replace: 'Math.max(progress.round, reply.position ?? 0)',
+      },
+      {
+        find: 'state.noOpIndex = lastIndex(state) + 1;',
+        replace: 'state.noOpIndex = lastIndex(state) + 1;\nstate.round = 0;',
+      },
+    ],
+  },
 ];
