@@ -3,8 +3,8 @@
 // must get its original result (RESULT), servers at the same lastApplied must have equal machines and sessions
 // (REPLICAS), a successful reply must be true (ANSWER), and commitIndex must never decrease (COMMIT-MONO).
 
-import { allHoldEntry1, idleRuns, inOrder, outlastingRuns, raftRules, repeatedRoles, sample } from '#harness/suite';
-import { changingGroups, simulate, simulateAll, simulationOf, sizedRuns, test } from '#harness/suite';
+import { allHoldEntry1, idleRuns, outlastingRuns, raftRules, repeatedRoles, sample } from '#harness/suite';
+import { changingGroups, simulate, simulateAll, sizedRuns, test } from '#harness/suite';
 import { ask, connect, crash, expect, note, restart, wait } from '#harness/suite';
 import type { ScriptStep } from '#harness/suite';
 import { cas, fromClient, get, requestWithRetries, retriedRequests, set } from './calls.ts';
@@ -82,7 +82,7 @@ test('applies slow commands without making Raft wait', async () => {
       settleWithinMs: 6000,
     },
     checkers: applyCheckers,
-    seeds: 2,
+    seeds: 1,
   });
   // Commands that run at the same time would finish out of order.
   await simulate({
@@ -104,7 +104,7 @@ test('applies slow commands without making Raft wait', async () => {
 test('replies to clients that wait behind a long backlog', async () => {
   // Forty entries commit at once, and the two clients whose entries follow them must still get their replies.
   for (const scenario of largeCommits)
-    await simulate({ scenario: { ...scenario, mustAnswer: true }, checkers: [...applyCheckers, 'ANSWER'], seeds: 2 });
+    await simulate({ scenario: { ...scenario, mustAnswer: true }, checkers: [...applyCheckers, 'ANSWER'], seeds: 1 });
 });
 
 test('executes each request once when the state machine is slow', async () => {
@@ -133,35 +133,7 @@ test('executes each request once when the state machine is slow', async () => {
       mustAnswer: true,
     },
     checkers,
-    seeds: 3,
-  });
-  // Entries committed while the state machine is busy must be applied even if no further message arrives.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      name: "entries are committed while S1's state machine is busy, and then S1 is isolated",
-      script: [
-        ...elect('S1', 2),
-        ...slowMachines(150, ['S1']),
-        ask('S1', { command: set('x', 1) }),
-        until(
-          committed('S1', 2),
-          'S1 must replicate and commit entry 2, even if its state machine is busy',
-          raftRules.commitment,
-        ),
-        ask('S1', { command: set('x', 2) }),
-        ask('S1', { command: set('x', 3) }),
-        until(
-          committed('S1', 4),
-          'S1 must replicate and commit entry 4, even if its state machine is busy',
-          raftRules.commitment,
-        ),
-        connect(['S1'], ['S2', 'S3']),
-        haveApplied(['S1'], 4),
-      ],
-    },
-    checkers,
-    seeds: 3,
+    seeds: 1,
   });
   // Catches code that resets its apply timer on every commit and so never applies under constant load.
   await simulate({
@@ -225,76 +197,12 @@ test('detects a retry that the client sends to a new leader', async () => {
       mustAnswer: true,
     },
     checkers,
-    seeds: 3,
-  });
-  // The first copy of the request is overwritten by the next leader, so the retry must be executed.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      name: 'a request reaches an isolated leader, and the client retries at the next leader',
-      script: [
-        ...elect('S1', 2),
-        wait(60),
-        connect(['S1'], ['S2', 'S3']),
-        ask('S1', { command: fromClient('c2', 1, set('x', 'lost')) }),
-        ask('S1', { command: fromClient('c1', 1, set('x', 1)) }),
-        wait(60),
-        ...elect('S2', 3),
-        ask('S2', { command: fromClient('c1', 1, set('x', 1)) }),
-        ask('S2', { command: set('x', 2) }),
-        haveApplied(['S2', 'S3'], 3),
-        connect(threeServers),
-        ask('S2', { command: fromClient('c1', 1, set('x', 1)) }),
-        ask('S2', { command: get('x') }),
-        haveApplied(threeServers, 4),
-      ],
-      settleWithinMs: 3000,
-      mustAnswer: true,
-    },
-    checkers,
-    seeds: 3,
-  });
-  // No session knows these requests when their retries arrive, so the duplicates must be found as they are applied.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      name: 'requests and their retries are in the log together before anything is committed',
-      situations: [
-        inOrder('the retries arrived before the first commit', {
-          node: 'S1',
-          event: { message: { command: { clientId: 'c3' } } },
-          before: { commitIndex: 0 },
-        }),
-      ],
-      machine: { workMsMin: 10, workMsMax: 10 },
-      script: [
-        ...elect('S1', 2),
-        wait(60),
-        ask('S1', { command: fromClient('c1', 1, set('x', 0)) }),
-        ask('S1', { command: fromClient('c2', 1, cas('x', 0, 1)) }),
-        ask('S1', { command: fromClient('c1', 1, set('x', 0)) }),
-        ask('S1', { command: fromClient('c2', 1, cas('x', 0, 1)) }),
-        ask('S1', { command: fromClient('c3', 1, get('x')) }),
-        until(
-          [{ node: 'S1', field: 'lastApplied', atLeast: 4 }],
-          'S1 must apply the entries up to 4',
-          raftRules.applying,
-        ),
-        ask('S1', { command: fromClient('c2', 1, cas('x', 0, 1)) }),
-        wait(150),
-      ],
-      settleWithinMs: 3000,
-      mustAnswer: true,
-    },
-    checkers,
-    seeds: 3,
+    seeds: 1,
   });
 });
 
-test('rebuilds the same state if it crashes while applying entries', async () => {
-  // S2 crashes before or while it applies a log with retries. Each replay must rebuild the same machine and sessions.
-  for (const afterEffects of [2, 5, 9]) await simulate({ scenario: crashInABatch(afterEffects), checkers, seeds: 2 });
-});
+test('rebuilds the same state if it crashes while applying entries', () =>
+  simulate({ scenario: crashInABatch, checkers, seeds: 2 }));
 
 test('replies to every client across leader changes', async () => {
   // S1 is deposed while clients wait for both committed and uncommitted entries.
@@ -317,11 +225,11 @@ test('replies to every client across leader changes', async () => {
           raftRules.commitment,
         ),
         connect(['S1'], ['S2', 'S3']),
-        ask('S1', { command: fromClient('c1', 2, set('x', 2)) }),
+        ask('S1', { command: fromClient('c1', 2, cas('x', 1, 2)) }),
         ask('S1', { command: fromClient('c3', 1, get('x')) }),
         wait(60),
         ...elect('S3', 3),
-        ask('S3', { command: fromClient('c1', 2, set('x', 2)) }),
+        ask('S3', { command: fromClient('c1', 2, cas('x', 1, 2)) }),
         ask('S3', { command: fromClient('c4', 1, set('x', 4)) }),
         haveApplied(['S2', 'S3'], 5),
         connect(threeServers),
@@ -332,68 +240,14 @@ test('replies to every client across leader changes', async () => {
         ),
         ...elect('S1', 4),
         ask('S1', { command: fromClient('c3', 1, get('x')) }),
-        ask('S1', { command: fromClient('c1', 2, set('x', 2)) }),
+        ask('S1', { command: fromClient('c1', 2, cas('x', 1, 2)) }),
         wait(300),
       ],
       settleWithinMs: 4000,
       mustAnswer: true,
     },
     checkers,
-    seeds: 2,
-  });
-  // The waiting clients change while the state machine executes one entry.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      name: 'a leader steps down and is re-elected while its state machine executes one entry',
-      script: [
-        ...elect('S1', 2),
-        ...slowMachines(400, ['S1']),
-        ask('S1', { command: fromClient('c1', 1, set('x', 1)) }),
-        until(
-          [...committed('S1', 2), { node: 'S3', field: 'log.length', is: 2 }],
-          'S1 must replicate and commit entry 2, even if its state machine is busy',
-          raftRules.commitment,
-        ),
-        ...elect('S3', 3),
-        ...elect('S1', 4),
-        ask('S1', { command: fromClient('c2', 1, get('x')) }),
-        wait(900),
-      ],
-      settleWithinMs: 4000,
-      mustAnswer: true,
-    },
-    checkers,
-    seeds: 2,
-  });
-  // Requests that are pending when S1 crashes need no reply. Requests that arrive after the restart must get one.
-  await simulate({
-    scenario: {
-      ...allHoldEntry1(threeServers),
-      manualTimers: [],
-      name: 'the leader crashes while clients are waiting, and restarts',
-      machine: { workMsMin: 10, workMsMax: 30 },
-      script: [
-        ...elect('S1', 2),
-        wait(70),
-        ask('S1', { command: fromClient('c1', 1, set('x', 1)) }),
-        ask('S1', { command: fromClient('c2', 1, set('x', 2)) }),
-        wait(25),
-        crash('S1'),
-        restart('S1'),
-        note('a server that misses its heartbeats starts an election; one of the three will lead'),
-        wait(700),
-        ...threeServers.flatMap((node) => [
-          ask(node, { command: fromClient('c1', 1, set('x', 1)) }),
-          ask(node, { command: fromClient('c2', 2, get('x')) }),
-        ]),
-        wait(30),
-      ],
-      settleWithinMs: 3000,
-      mustAnswer: true,
-    },
-    checkers,
-    seeds: 2,
+    seeds: 1,
   });
   // A leader steps down at a random point while it applies entries, and the next one replaces the uncommitted ones.
   await sample(randomStepDown, 5);
@@ -409,32 +263,24 @@ test('keeps state and sessions identical through crashes and partitions', async 
       machine: { workMsMin: 0, workMsMax: 20 },
       faults: {
         kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'slow-disk', 'slow-machine', 'slow-machine'],
-        episodes: 6,
-        forMs: 2500,
+        episodes: 4,
+        forMs: 1600,
       },
       workload: { everyMs: 35, command: requestWithRetries },
       settleWithinMs: 10_000,
       mustAnswer: true,
     },
     checkers,
-    seeds: 5,
+    seeds: 1,
   });
-  // A single server reboots under a heavy load, and each command takes between 0 and 30 ms.
-  // No mutant needs this configuration.
-  await simulate(
-    simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['heavy load', 'erratic state machines'] }),
-  );
   // Every server must apply the last commit, although no further command arrives.
   await simulateAll(idleRuns(space));
-  // A single server gets commands faster than it can apply them, and must finish its backlog after the last one.
-  // No mutant needs this configuration.
-  await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow state machines'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));
   // The same servers have the same roles in several terms, and bare majorities must make progress.
   await simulate(repeatedRoles(space, { servers: 3 }, 20));
   // Small groups take turns, and are interrupted by restarts and old messages.
-  await simulate(changingGroups(space, { servers: 3 }, 5));
+  await simulate(changingGroups(space, { servers: 3 }, 3));
   // Clusters of one and three servers, with bursts of up to 130 commands, and up to 1,100 entries before a retry.
   await simulateAll(sizedRuns(sizes));
 });

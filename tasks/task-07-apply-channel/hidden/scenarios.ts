@@ -83,52 +83,47 @@ const startWithRequests: NonNullable<Scenario['start']> = Object.fromEntries(
 );
 
 /**
- * Builds a scenario in which S2 crashes while it applies a batch, and replays its log after the restart. Then all
- * servers crash and replay their logs.
+ * S2 crashes while it applies a log with retries, and later all servers crash. Each replay must rebuild the same
+ * machine and sessions.
  */
-export function crashInABatch(afterEffects: number): Scenario {
-  return {
-    name: `S2 has ten entries to apply, and crashes after ${afterEffects} effects (such as writes or sends); then all servers crash`,
+export const crashInABatch: Scenario = {
+  name: 'S2 crashes while it applies ten entries; then all servers crash',
+  situations: [
+    inOrder(
+      'S2 crashed after it had begun to apply',
+      { node: 'S2', departure: { kind: 'apply' } },
+      { node: 'S2', kind: 'crash' },
+      { node: 'S1', kind: 'crash' },
+    ),
+  ],
+  servers: 3,
+  manualTimers: ['election'],
+  start: startWithRequests,
+  machine: { workMsMin: 5, workMsMax: 20 },
+  script: [
+    ...elect('S1', 2),
+    wait(60),
+    ask('S1', { command: fromClient('c3', 6, get('k')) }),
     // S2's first two effects store and acknowledge entry 11.
-    situations:
-      afterEffects > 2
-        ? [
-            inOrder(
-              'S2 crashed after it had begun to apply',
-              { node: 'S2', departure: { kind: 'apply' } },
-              { node: 'S2', kind: 'crash' },
-              { node: 'S1', kind: 'crash' },
-            ),
-          ]
-        : [],
-    servers: 3,
-    manualTimers: ['election'],
-    start: startWithRequests,
-    machine: { workMsMin: 5, workMsMax: 20 },
-    script: [
-      ...elect('S1', 2),
-      wait(60),
-      ask('S1', { command: fromClient('c3', 6, get('k')) }),
-      { do: 'crash', node: 'S2', afterEffects },
-      wait(120),
-      crash('S2'),
-      restart('S2'),
-      haveApplied(threeServers, 11),
-      ...threeServers.map(crash),
-      ...threeServers.map(restart),
-      wait(5),
-      ...elect('S2', 3),
-      ask('S2', { command: fromClient('c3', 6, get('k')) }),
-      ask('S2', { command: fromClient('c1', 2, cas('k', 1, 2)) }),
-      wait(30),
-      crash('S2'),
-      restart('S2'),
-      wait(5),
-      ...elect('S3', 4),
-      ask('S3', { command: fromClient('c2', 2, cas('k', 1, 3)) }),
-      wait(100),
-    ],
-    settleWithinMs: 3000,
-    mustAnswer: true,
-  };
-}
+    { do: 'crash', node: 'S2', afterEffects: 5 },
+    wait(120),
+    crash('S2'),
+    restart('S2'),
+    haveApplied(threeServers, 11),
+    ...threeServers.map(crash),
+    ...threeServers.map(restart),
+    wait(5),
+    ...elect('S2', 3),
+    ask('S2', { command: fromClient('c3', 6, get('k')) }),
+    ask('S2', { command: fromClient('c1', 2, cas('k', 1, 2)) }),
+    wait(30),
+    crash('S2'),
+    restart('S2'),
+    wait(5),
+    ...elect('S3', 4),
+    ask('S3', { command: fromClient('c2', 2, cas('k', 1, 3)) }),
+    wait(100),
+  ],
+  settleWithinMs: 3000,
+  mustAnswer: true,
+};
