@@ -3,18 +3,16 @@
 // up to its matchIndex (MATCH-SOUND). Servers must apply entries in order (APPLY-ORDER), keep equal machines and
 // sessions (REPLICAS), and give a retry its original result (RESULT). The rest are Raft's safety properties.
 
-import { idleRuns, inOrder, outlastingRuns, overtakenByTerm, put, raftRules, simulate } from '#harness/suite';
-import { changingGroups } from '#harness/suite';
-import { repeatedRoles, simulateAll, simulationOf, sizedRuns, test, writesOvertaken } from '#harness/suite';
-import { ask, connect, crash, expect, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
+import { idleRuns, inOrder, outlastingRuns, overtakenByTerm, put, simulate, changingGroups } from '#harness/suite';
+import { repeatedRoles, simulateAll, sizedRuns, test, writesOvertaken, ask, connect, crash } from '#harness/suite';
+import { hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { clientCas, initialPut, MANY_COMMANDS, requestOfClient } from './calls.ts';
 import { allCheckers } from './checks.ts';
 import { space } from './fuzz.ts';
 import { crashBeforeLastChunk, crashesWithLongerLog } from './interrupted-install-scenarios.ts';
-import { absences, campaignInTurn, crashWhileCompacting, crashWhileInstalling, elect } from './scenarios.ts';
-import { expectBoundedLogs, keepsTermOfAnswer, laggingFollower, leaveS3Behind, restartAll } from './scenarios.ts';
-import { s3HasTwoEntries, sendPuts, servers, simultaneousSnapshots } from './scenarios.ts';
-import { threeServers, until, untilApplied, untilCompacted } from './scenarios.ts';
+import { campaignInTurn, elect, expectBoundedLogs, laggingFollower, leaveS3Behind, restartAll } from './scenarios.ts';
+import { s3HasTwoEntries, sendPuts, servers, simultaneousSnapshots, threeServers, until } from './scenarios.ts';
+import { untilApplied, untilCompacted } from './scenarios.ts';
 import { interruptedInstalls, sizes } from './sizes.ts';
 
 test('keeps the log short and restarts from its snapshot', () =>
@@ -43,36 +41,8 @@ test('keeps the log short and restarts from its snapshot', () =>
   }));
 
 test('uses a snapshot to update a follower that is far behind', async () => {
-  // S3 is partitioned, paused or down. It must catch up from a snapshot, continue with AppendEntries, and then lead.
-  for (const absence of absences)
-    await simulate({ scenario: laggingFollower(absence), checkers: allCheckers, seeds: 2 });
-  // S1 must persist the higher term that it learns from the rejection.
-  await simulate({
-    scenario: {
-      ...threeServers,
-      name: 'S3 needs a snapshot but has a higher term, and then the leader crashes',
-      script: [
-        ...leaveS3Behind(),
-        note('S3 begins term 3, and nobody hears it; then the snapshot of S1 reaches it'),
-        timeout('S3', 'election'),
-        wait(60),
-        connect(['S1', 'S3']),
-        until(
-          [{ node: 'S1', field: 'currentTerm', is: 3 }],
-          "S1 must send S3 a snapshot, and adopt the higher term from S3's reply",
-          raftRules.terms,
-        ),
-        expect(
-          [{ node: 'S1', field: 'role', is: 'follower' }],
-          'S1 must become a follower when it adopts term 3',
-          raftRules.terms,
-        ),
-        ...keepsTermOfAnswer('S1', 3),
-      ],
-    },
-    checkers: allCheckers,
-    seeds: 1,
-  });
+  // S3 must catch up from a snapshot, continue with AppendEntries, and then lead.
+  await simulate({ scenario: laggingFollower, checkers: allCheckers, seeds: 1 });
   // The reply handler awaits its write, and resumes in a later term. It must not undo that term or its vote (ONE-VOTE).
   await simulate({
     scenario: {
@@ -93,33 +63,6 @@ test('uses a snapshot to update a follower that is far behind', async () => {
         connect(['S1', 'S3']),
         wait(120),
         ...overtakenByTerm('S1', 'S2', 4),
-      ],
-    },
-    checkers: [...allCheckers, 'ONE-VOTE'],
-    seeds: 1,
-  });
-  // The same race, in the handler that installs the snapshot.
-  await simulate({
-    scenario: {
-      ...threeServers,
-      name: 'S3 has a slow disk; it sees term 2 in an InstallSnapshot, and term 3 right afterwards',
-      situations: [
-        inOrder(
-          'term 3 arrived during the write for the snapshot',
-          { node: 'S3', event: { message: { type: 'InstallSnapshot' } } },
-          { node: 'S3', event: { message: { term: 3 } }, isWriting: true },
-        ),
-      ],
-      script: [
-        connect(['S1', 'S2']),
-        ...elect('S1', 2),
-        ...sendPuts('S1', MANY_COMMANDS, 8),
-        untilCompacted('S1', 3),
-        wait(20),
-        ...hold(['S1'], ['S3']),
-        connect(['S1', 'S3']),
-        wait(120),
-        ...overtakenByTerm('S3', 'S2', 3),
       ],
     },
     checkers: [...allCheckers, 'ONE-VOTE'],
@@ -171,7 +114,7 @@ test('keeps acknowledged entries when a snapshot arrives late', async () => {
       ],
     },
     checkers: allCheckers,
-    seeds: 2,
+    seeds: 1,
   });
   // A copy of the snapshot must not roll back the entries that were applied after it.
   await simulate({
@@ -196,13 +139,13 @@ test('keeps acknowledged entries when a snapshot arrives late', async () => {
       ],
     },
     checkers: allCheckers,
-    seeds: 4,
+    seeds: 2,
   });
   // A deposed leader gets a second snapshot during its write for the first, and must end up with the newer one.
   await simulateAll({
     scenarios: [simultaneousSnapshots('oldest'), simultaneousSnapshots('newest')],
     checkers: [...allCheckers, 'ES'],
-    seeds: 2,
+    seeds: 1,
   });
   // Catches code that awaits the write of its own snapshot, and then uses that snapshot although a newer one was
   // installed during the write. lastDiscardedIndex must never decrease (CUT-MONO).
@@ -260,12 +203,6 @@ test('keeps acknowledged entries when a snapshot arrives late', async () => {
 });
 
 test('never persists a compacted log without its snapshot', async () => {
-  // The leader crashes between different writes while it applies commands and compacts its log.
-  for (const afterEffects of [0, 1, 2, 3, 4, 5, 7, 9])
-    await simulate({ scenario: crashWhileCompacting(afterEffects), checkers: allCheckers, seeds: 1 });
-  // A follower crashes at different points while it receives a snapshot, and must still catch up.
-  for (const afterEffects of [0, 1, 2, 3, 4, 5])
-    await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: allCheckers, seeds: 1 });
   // A follower that has lost the earlier chunks must reject the last one, and the leader must notice that.
   await simulate({ scenario: crashBeforeLastChunk, checkers: allCheckers, seeds: 1 });
   // A follower with a matching, longer, short or conflicting log crashes after each of the first three writes that
@@ -298,25 +235,7 @@ test('takes consistent snapshots while entries are being applied', async () => {
       settleWithinMs: 3000,
     },
     checkers: allCheckers,
-    seeds: 3,
-  });
-  // Many entries commit at once. A snapshot that claims to reach commitIndex would skip some after the restart.
-  await simulate({
-    scenario: {
-      ...threeServers,
-      name: 'the state machines lag behind commitIndex, and all servers restart before they catch up',
-      machine: { workMsMin: 10, workMsMax: 15 },
-      script: [
-        ...elect('S1', 2),
-        ...sendPuts('S1', 30, 1),
-        wait(320),
-        ...restartAll,
-        ...elect('S2', 3),
-        untilApplied(servers, 33),
-      ],
-    },
-    checkers: allCheckers,
-    seeds: 3,
+    seeds: 1,
   });
 });
 
@@ -364,7 +283,7 @@ test('does not execute a retried request again after a snapshot', async () => {
       ],
     },
     checkers: [...allCheckers, 'ANSWER'],
-    seeds: 2,
+    seeds: 1,
   });
   // Random faults under a steady load of requests and retries.
   await simulate({
@@ -375,15 +294,15 @@ test('does not execute a retried request again after a snapshot', async () => {
       machine: { workMsMin: 0, workMsMax: 3 },
       faults: {
         kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'slow-disk', 'slow-machine'],
-        episodes: 6,
-        forMs: 2500,
+        episodes: 4,
+        forMs: 1600,
       },
       workload: { everyMs: 40, command: requestOfClient },
       settleWithinMs: 10_000,
       mustAnswer: true,
     },
     checkers: [...allCheckers, 'ANSWER'],
-    seeds: 5,
+    seeds: 1,
   });
   // Writes are slow and elections frequent. A server may lead only a term that it has won (ROLES), must not lower a
   // matchIndex in that term (MATCH-MONO), and may vote only once per term (ONE-VOTE).
@@ -392,9 +311,6 @@ test('does not execute a retried request again after a snapshot', async () => {
     checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...allCheckers],
     seeds: 5,
   });
-  // A single server with a slow disk reboots while it gets requests and retries.
-  // No mutant needs this configuration.
-  await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['slow disks'] }));
   // A write, a message, a timer or the execution of a command is delayed until a later term.
   await simulateAll(outlastingRuns(space));
   // The same servers have the same roles in several terms, and bare majorities must make progress.

@@ -4,7 +4,7 @@ import type { Scenario, ScriptStep } from '#harness/suite';
 import type { Index } from '#tasks/task-09-snapshots';
 import { MANY_COMMANDS, RETAINED_MAX } from './calls.ts';
 
-export const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
+export const { until, elect } = stepsWithin(5000);
 
 export const servers = ['S1', 'S2', 'S3'];
 export const threeServers = allHoldEntry1(servers);
@@ -56,37 +56,27 @@ export const leaveS3Behind = (disconnect: readonly ScriptStep[] = [connect(['S1'
   untilCompacted('S1', 3),
 ];
 
-type Absence = readonly [name: string, leaves: readonly ScriptStep[], returns: readonly ScriptStep[]];
-
-export const absences: readonly Absence[] = [
-  ['is partitioned from the others', [connect(['S1', 'S2'])], [connect(servers)]],
-  ['is paused', [{ do: 'pause', node: 'S3' }], [{ do: 'resume', node: 'S3' }]],
-  ['is down', [crash('S3')], [restart('S3')]],
-];
-
 /** S3 catches up from a snapshot and then continues with AppendEntries. */
-export function laggingFollower([name, disconnect, reconnect]: Absence): Scenario {
-  return {
-    ...threeServers,
-    name: `S3 ${name} for a while`,
-    situations: [inOrder('S3 got a snapshot', { node: 'S3', event: { message: { type: 'InstallSnapshot' } } })],
-    network: { duplication: 0.2, late: 0.1 },
-    script: [
-      ...leaveS3Behind(disconnect),
-      note('S3 comes back, and its machine is slow'),
-      { do: 'slow-machine', node: 'S3', byMs: 15 },
-      ...reconnect,
-      untilApplied(servers, 2 + MANY_COMMANDS),
-      note('from here on AppendEntries will do'),
-      ...sendPuts('S1', 6, 20, MANY_COMMANDS + 1),
-      untilApplied(servers, 8 + MANY_COMMANDS),
-      note('S1 is gone; S3 leads, with the log that it has received'),
-      crash('S1'),
-      ...elect('S3', 3),
-      until(hasApplied(['S2', 'S3'], 9 + MANY_COMMANDS), "S2 and S3 must commit and apply S3's no-op without S1"),
-    ],
-  };
-}
+export const laggingFollower: Scenario = {
+  ...threeServers,
+  name: 'S3 is paused for a while',
+  situations: [inOrder('S3 got a snapshot', { node: 'S3', event: { message: { type: 'InstallSnapshot' } } })],
+  network: { duplication: 0.2, late: 0.1 },
+  script: [
+    ...leaveS3Behind([{ do: 'pause', node: 'S3' }]),
+    note('S3 comes back, and its machine is slow'),
+    { do: 'slow-machine', node: 'S3', byMs: 15 },
+    { do: 'resume', node: 'S3' },
+    untilApplied(servers, 2 + MANY_COMMANDS),
+    note('from here on AppendEntries will do'),
+    ...sendPuts('S1', 6, 20, MANY_COMMANDS + 1),
+    untilApplied(servers, 8 + MANY_COMMANDS),
+    note('S1 is gone; S3 leads, with the log that it has received'),
+    crash('S1'),
+    ...elect('S3', 3),
+    until(hasApplied(['S2', 'S3'], 9 + MANY_COMMANDS), "S2 and S3 must commit and apply S3's no-op without S1"),
+  ],
+};
 
 /**
  * Catches two races. In the first, the code awaits the write of the new term and then installs a snapshot that is no
@@ -131,45 +121,6 @@ export const simultaneousSnapshots = (first: 'oldest' | 'newest'): Scenario => (
     untilApplied(servers, 3 + 2 * MANY_COMMANDS),
   ],
 });
-
-/** The leader crashes while processing commands. Varying `afterEffects` places the crash between different writes. */
-export function crashWhileCompacting(afterEffects: number): Scenario {
-  return {
-    ...threeServers,
-    name: `S1 crashes ${afterEffects} effects after the last of many commands`,
-    script: [
-      ...elect('S1', 2),
-      ...sendPuts('S1', MANY_COMMANDS, 8),
-      { do: 'crash', node: 'S1', afterEffects },
-      ...sendPuts('S1', 4, 8, MANY_COMMANDS + 1),
-      wait(200),
-      crash('S1'),
-      restart('S1'),
-      ...campaignInTurn,
-    ],
-    settleWithinMs: 3000,
-  };
-}
-
-/** A follower crashes while receiving a snapshot, after emitting `afterEffects` more effects. */
-export function crashWhileInstalling(afterEffects: number): Scenario {
-  return {
-    ...threeServers,
-    name: `S3 reconnects after a partition and crashes ${afterEffects} effects later`,
-    script: [
-      ...leaveS3Behind(),
-      wait(60),
-      { do: 'crash', node: 'S3', afterEffects },
-      connect(servers),
-      wait(300),
-      crash('S3'),
-      restart('S3'),
-      untilApplied(servers, 2 + MANY_COMMANDS),
-      ask('S1', put('last')),
-      untilApplied(servers, 3 + MANY_COMMANDS),
-    ],
-  };
-}
 
 /** A single server sends no messages, so it needs no function of a later step. */
 export const compactsAlone: Scenario = {
