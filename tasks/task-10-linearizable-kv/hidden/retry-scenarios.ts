@@ -23,6 +23,9 @@ const ledByS1: Omit<Scenario, 'name'> = {
   script: [wait(LEASE_EXPIRY_MS), ...elect('S1', 2)],
 };
 
+/** Once the faults have healed, the clients must find the new leader, and get results. */
+const withFinalOperations = { ...ledByS1, settleWithinMs: 20_000, mustAnswer: true };
+
 /** Submits the operation and waits for the event. Submits it again if the client gives up before that. */
 function* submitUntil(run: ObservedRun, client: NodeId, message: KvOperation, isAwaited: EventTest): Steps {
   const start = run.events.length;
@@ -68,7 +71,7 @@ function* deposeAfterAppend(run: ObservedRun, operation: KvOperation): Steps {
 const electS3: readonly ScriptStep[] = [...takeOver('S3'), ...takeOver('S3')];
 
 export const deposedThenLeaderless: Scenario = {
-  ...ledByS1,
+  ...withFinalOperations,
   name: 'the leader steps down right after it appends a write; the next leader commits it once the client has given up',
   situations: [
     inOrder(
@@ -84,11 +87,12 @@ export const deposedThenLeaderless: Scenario = {
     yield* deposeAfterAppend(run, writeOp('x', 1));
     yield* finish(run, 'C1');
     yield* electS3;
+    yield { do: 'free-timers' };
   },
 };
 
 export const deposedThenRetried: Scenario = {
-  ...ledByS1,
+  ...withFinalOperations,
   name: 'the leader steps down right after it appends a cas; the next leader commits it before the client retries',
   situations: [
     inOrder(
@@ -107,17 +111,18 @@ export const deposedThenRetried: Scenario = {
     yield* electS3;
     yield { do: 'resume', node: 'C1' };
     yield* finish(run, 'C1');
+    yield { do: 'free-timers' };
   },
 };
 
 /** C2 overwrites x between C1's lost result and its retry, so a second execution would be visible. */
-export const overwrittenBeforeRetry = (operation: KvOperation): Scenario => ({
+export const overwrittenBeforeRetry: Scenario = {
   ...ledByS1,
-  name: `the result of a ${operation.type} is lost, and its client is paused while another client reads and writes`,
+  name: 'the result of a cas is lost, and its client is paused while another client reads and writes',
   situations: [
     inOrder(
       'C2 overwrote the value between the lost result and the retry, and then read it',
-      successFor('C1', operation),
+      successFor('C1', casOp('x', 0, 1)),
       undelivered('C1'),
       successFor('C2', writeOp('x', 2)),
       sends('C1'),
@@ -126,7 +131,7 @@ export const overwrittenBeforeRetry = (operation: KvOperation): Scenario => ({
     ),
   ],
   *reactions(run) {
-    yield* loseResult(run, operation);
+    yield* loseResult(run, casOp('x', 0, 1));
     yield { do: 'pause', node: 'C1' };
     yield heal;
     yield* complete(run, 'C2', readOp('x'));
@@ -135,7 +140,7 @@ export const overwrittenBeforeRetry = (operation: KvOperation): Scenario => ({
     yield* finish(run, 'C1');
     yield* complete(run, 'C2', readOp('x'));
   },
-});
+};
 
 export const duplicatedResult: Scenario = {
   ...ledByS1,
@@ -187,7 +192,7 @@ export const twoResultsAtOnce: Scenario = {
 };
 
 export const resultLostThenRejected: Scenario = {
-  ...ledByS1,
+  ...withFinalOperations,
   name: 'the result of a write is lost; all servers restart, and reject the retries',
   situations: [
     inOrder(
@@ -204,6 +209,8 @@ export const resultLostThenRejected: Scenario = {
     yield* serverIds.map(restart);
     yield heal;
     yield* finish(run, 'C1');
+    yield* takeOver('S2');
+    yield { do: 'free-timers' };
   },
 };
 
