@@ -3,9 +3,9 @@
 // up to its matchIndex (MATCH-SOUND). Servers must apply entries in order (APPLY-ORDER), keep equal machines and
 // sessions (REPLICAS), and give a retry its original result (RESULT). The rest are Raft's safety properties.
 
-import { idleRuns, inOrder, outlastingRuns, overtakenByTerm, put, simulate, changingGroups } from '#harness/suite';
-import { repeatedRoles, simulateAll, sizedRuns, test, writesOvertaken, ask, connect, crash } from '#harness/suite';
-import { hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
+import { changingGroups, idleRuns, inOrder, outlastingRuns, overtakenByTerm, put, repeatedRoles } from '#harness/suite';
+import { simulate, simulateAll, sizedRuns, test, writesOvertaken } from '#harness/suite';
+import { ask, connect, crash, hold, note, release, restart, slowDisk, timeout, wait } from '#harness/suite';
 import { clientCas, initialPut, MANY_COMMANDS, requestOfClient } from './calls.ts';
 import { allCheckers } from './checks.ts';
 import { space } from './fuzz.ts';
