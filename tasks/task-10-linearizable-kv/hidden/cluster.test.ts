@@ -166,7 +166,7 @@ test('executes an operation once, even if the client retries', async () => {
       ],
     },
     checkers: clientCheckers,
-    seeds: 1,
+    seeds: 2,
   });
   await simulateAll({
     scenarios: [
@@ -300,7 +300,7 @@ test('stays linearizable despite crashes, partitions and message loss', async ()
       mustAnswer: true,
     },
     checkers,
-    seeds: 1,
+    seeds: 2,
   });
   // Every server must catch up, although no further request arrives.
   await simulateAll(idleRuns(space, { servers: 3, levels: ['one client'] }));
