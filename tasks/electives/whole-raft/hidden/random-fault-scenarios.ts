@@ -116,7 +116,7 @@ const quorumOf = (d: Driver): number => (d.servers.length >> 1) + 1;
  */
 export function changingMajorities(servers: number): Scenario {
   const name = `one bare majority of ${servers} servers after another, and very old messages, with crashes and snapshots`;
-  // The search by phases does the same, but reaches few snapshots.
+  // The search does the same, but reaches few snapshots.
   return scripted(name, { ...finalPhase, servers }, function* (d) {
     const { random } = d.run;
     const load = new CheckedLoad(d, 'large');

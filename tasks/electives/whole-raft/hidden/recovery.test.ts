@@ -5,10 +5,10 @@
 import { connect, idleRuns, note, outlastingRuns, simulateAll, sizedRuns, slowDisk, test, wait } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { casOp, readOp, writeOp } from './calls.ts';
-import { LEADER_FAULTS, recoverySpace, SENDER_REBOOTS } from './fuzz.ts';
+import { recoverySpace } from './fuzz.ts';
 import { keptVotes } from './kept-vote-scenarios.ts';
 import { outlastedAcknowledgement } from './late-reply-scenarios.ts';
-import { runConfigurations, runWithDisks, scripted, withoutRetries } from './scenarios.ts';
+import { runWithDisks, scripted, withoutRetries } from './scenarios.ts';
 import { runFocusedSearch, runSearches } from './search-scenarios.ts';
 import { recoverySizes } from './sizes.ts';
 import { twoCandidates, voterKnowsTerm, waitForWin } from './vote-scenarios.ts';
@@ -162,15 +162,6 @@ test('keeps every entry that it has acknowledged', async () => {
 });
 
 test('applies the same entries everywhere under crashes and partitions', async () => {
-  const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
-  // Frequent random crashes, faults aimed at each new leader, and restarts just after a send, mostly with slow disks.
-  // No mutant in mutants.ts needs these configurations.
-  await runConfigurations(recoverySpace, 1, [
-    { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
-    { servers: 3, levels: [LEADER_FAULTS, 'slow disks'] },
-    { servers: 3, faults: ['isolate'], levels: [SENDER_REBOOTS, 'slow disks'] },
-    { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
-  ]);
   // Generated runs of three servers in changing groups, with old messages and restarts.
   await runSearches('crashes', [3], 9);
   // Generated runs in which a majority restarts after a commit, and another takes over.

@@ -382,12 +382,9 @@ test('is not misled by late and duplicated messages', async () => {
 });
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {
-  const faults = ['split', 'isolate', 'one-way', 'bridge', 'pause'] as const;
-  // Random partitions and pauses with very late messages, then faults aimed at each leader of three and five servers.
-  // Without the second, the test misses the mutant that reports a definite error when it steps down. Without the third,
-  // it misses one that keeps matchIndex from an earlier term. No mutant in mutants.ts needs the first.
+  // Faults aimed at each leader of three and five servers. Without the first, the test misses the mutant that reports a
+  // definite error when it steps down. Without the second, it misses one that keeps matchIndex from an earlier term.
   await runConfigurations(replicationSpace, 1, [
-    { servers: 3, faults, levels: ['very late messages'] },
     { servers: 3, levels: [LEADER_FAULTS] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);

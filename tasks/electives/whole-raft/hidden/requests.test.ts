@@ -195,7 +195,7 @@ test('stays linearizable with retries under crashes and partitions', async () =>
   // A write or a message is delayed until a later term, this time with reads and retries.
   await simulateAll({ ...outlastingRuns(requestSpace), seeds: 2 });
   // The same servers lead several terms. A former leader gets reads, and bare majorities must answer retries.
-  await simulate(repeatedRoles(requestSpace, { servers: 3 }, 30));
+  await simulate(repeatedRoles(requestSpace, { servers: 3 }, 60));
   await simulate(repeatedRoles(requestSpace, { servers: 5 }, 4));
   // Up to 1,100 writes come between a request and its retry, before and after a restart.
   await simulateAll(sizedRuns(retrySizes));

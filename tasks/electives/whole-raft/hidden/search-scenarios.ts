@@ -1,4 +1,4 @@
-// Connects the harness's search by phases to a server of any design.
+// Connects the harness's search to a server of any design.
 
 import { simulateAll, type Random, type Scenario } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';

@@ -193,7 +193,7 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
   // Generated runs in changing groups, with large values, old messages and restarts.
   await runSearches('snapshots', [3], 2);
   // The same servers lead and lag in several terms, and transfers of snapshots are interrupted.
-  await simulate(repeatedRoles(snapshotSpace, { servers: 3 }, 14));
+  await simulate(repeatedRoles(snapshotSpace, { servers: 3 }, 12));
   await simulate(repeatedRoles(snapshotSpace, { servers: 5 }, 4));
   // Measures the figures of the lesson's scorecard, which earn no points.
   await measureScorecard();
