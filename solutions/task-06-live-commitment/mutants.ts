@@ -1309,4 +1309,16 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    about: 'replies not-leader to its waiting clients when a reply has a higher term',
+    step: 5,
+    edits: [
+      {
+        find: 'const { from } = answer;',
+        replace: `const { from } = answer;
+  if (answer.reply.term > state.currentTerm)
+    for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'not-leader' }, request);`,
+      },
+    ],
+  },
 ];

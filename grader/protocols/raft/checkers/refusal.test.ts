@@ -19,3 +19,30 @@ test.each([
     .answer('S1', { command }, reply);
   expect(trace.violation(justifiedRejections) !== undefined).toBe(isViolation);
 });
+
+const notLeader = { ok: false, error: 'not-leader' };
+const request = { kind: 'client', message: { command: put } } as const;
+const appended = { log: [{ term: 1, command: put }] };
+
+test('reports a command that is committed before or after its only request got not-leader', () => {
+  const start = () => new TraceBuilder({ S1: { log: [] } }).step('S1', appended, { event: request });
+  const denied = () => start().answer('S1', request.message, notLeader);
+  expect(denied().violation(justifiedRejections)).toBeUndefined();
+  for (const trace of [
+    denied().step('S1', { commitIndex: 1 }),
+    start().step('S1', { commitIndex: 1 }).answer('S1', request.message, notLeader),
+  ])
+    expect(trace.violation(justifiedRejections)?.summary).toContain('S1 replied not-leader');
+});
+
+test('allows not-leader if another request, or the initial log, has the same command', () => {
+  const retried = new TraceBuilder({ S1: { log: [] }, S2: { log: [] } })
+    .step('S2', {}, { event: request })
+    .answer('S2', request.message, notLeader)
+    .step('S1', appended, { event: request });
+  const inherited = new TraceBuilder({ S1: appended })
+    .step('S1', {}, { event: request })
+    .answer('S1', request.message, notLeader);
+  for (const trace of [retried, inherited])
+    expect(trace.step('S1', { commitIndex: 1 }).violation(justifiedRejections)).toBeUndefined();
+});
