@@ -304,7 +304,7 @@ test('stays linearizable despite crashes, partitions and message loss', async ()
   });
   // Every server must catch up, although no further request arrives.
   await simulateAll(idleRuns(space, { servers: 3, levels: ['one client'] }));
-  // A write, a call of the state machine or a message is delayed until a later term.
+  // A write, a call of the state machine or a message is delayed until a later term, or a former leader leads again.
   await simulateAll({ ...outlastingRuns(space), seeds: 2 });
   // The same servers lead several terms. A former leader gets reads, and bare majorities must answer retries.
   await simulate(repeatedRoles(space, { servers: 3, levels: ['one client'] }, 24));

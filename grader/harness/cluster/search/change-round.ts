@@ -74,3 +74,36 @@ export function* awaitLeader(phase: Phase): Steps<NodeId | undefined> {
   if (phase.hasLeaders) yield* cluster.waitUntil(() => cluster.leader !== undefined, EVENTS_PER_MEMBER_MAX);
   return cluster.leader;
 }
+
+/** Ends the round. With `informsLeader`, the leader learns of the next from the election, and not from its successor's entries. */
+export function* replaceLeader(phase: Phase, candidate?: NodeId, informsLeader = false): Steps {
+  const { cluster, random } = phase;
+  const others = cluster.except(cluster.leader);
+  yield* changeRound(phase, informsLeader ? cluster.servers : others, [candidate ?? random.pick(others)]);
+}
+
+/** Ends rounds until the former leader leads again. A protocol without leaders ends one. */
+export function* bringBack(phase: Phase, former: NodeId | undefined): Steps {
+  const { cluster } = phase;
+  for (let left = cluster.servers.length; left > 0; left--) {
+    yield* replaceLeader(phase, former === cluster.leader ? undefined : former);
+    // It doesn't know yet what its successor has committed.
+    if (former !== undefined && cluster.leader === former) yield* phase.target.read?.(former) ?? [];
+    yield* settleElection(phase);
+    if (cluster.leader === former) return;
+    yield* leaveOut(phase, []);
+    yield { do: 'wait', ms: HEARTBEAT_MS };
+  }
+}
+
+/** Lets all other servers run, with their timers. */
+export function* leaveOut({ cluster }: Phase, absent: readonly NodeId[]): Steps {
+  yield* cluster.switchTo(cluster.except(...absent));
+  yield* cluster.wake(cluster.group);
+}
+
+/** Returns the servers that a quorum with the needed ones can do without. */
+export function spareBeside({ cluster }: Phase, ...needed: readonly (NodeId | undefined)[]): readonly NodeId[] {
+  const others = cluster.except(...needed);
+  return cluster.except(...cluster.bareQuorumOf([...cluster.except(...others), ...others]));
+}

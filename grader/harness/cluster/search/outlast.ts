@@ -2,7 +2,7 @@ import { shuffled } from '../../kernel/random.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { PendingEvent } from '../fleet-environment.ts';
 import { isExecution } from '../hosted-node.ts';
-import { awaitLeader, changeRound, settleElection } from './change-round.ts';
+import { awaitLeader, bringBack, leaveOut, replaceLeader, settleElection, spareBeside } from './change-round.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS, type Phase } from './phase.ts';
 import { probeFormerLeaders, probeProgress } from './probes.ts';
 import type { Held } from './search-target.ts';
@@ -55,36 +55,6 @@ export function* outlastRounds(phase: Phase, held: Held, seed: number): Steps {
     cluster.bareQuorumOf([...new Set([delayedServer, cluster.leader ?? delayedServer, ...others])]),
   );
   yield* probeProgress(phase);
-}
-
-/** Ends the round. With `informsLeader`, the leader learns of the next from the election, and not from its successor's entries. */
-function* replaceLeader(phase: Phase, candidate?: NodeId, informsLeader = false): Steps {
-  const { cluster, random } = phase;
-  const others = cluster.except(cluster.leader);
-  yield* changeRound(phase, informsLeader ? cluster.servers : others, [candidate ?? random.pick(others)]);
-}
-
-/** Ends rounds until the former leader leads again. A protocol without leaders ends one. */
-function* bringBack(phase: Phase, former: NodeId | undefined): Steps {
-  const { cluster } = phase;
-  for (let left = cluster.servers.length; left > 0; left--) {
-    yield* replaceLeader(phase, former === cluster.leader ? undefined : former);
-    yield* settleElection(phase);
-    if (cluster.leader === former) return;
-    yield* leaveOut(phase, []);
-    yield { do: 'wait', ms: HEARTBEAT_MS };
-  }
-}
-
-function* leaveOut({ cluster }: Phase, absent: readonly NodeId[]): Steps {
-  yield* cluster.switchTo(cluster.except(...absent));
-  yield* cluster.wake(cluster.group);
-}
-
-/** Returns the servers that a quorum with the needed ones can do without. */
-function spareBeside({ cluster }: Phase, ...needed: readonly (NodeId | undefined)[]): readonly NodeId[] {
-  const others = cluster.except(...needed);
-  return cluster.except(...cluster.bareQuorumOf([...cluster.except(...others), ...others]));
 }
 
 /** Elects a leader that must first repair some of its peers, and returns it. */

@@ -24,10 +24,11 @@ export type SinglePhase = 'vote' | 'disk' | 'lost-election' | 'rivals';
 /** All that the search knows about a task. The search always delays and duplicates messages between servers, and pauses servers. */
 export interface SearchTarget {
   /**
-   * Selects the run. With `roles`, the same servers have the same roles in several rounds. With a kind of event, such
-   * events are held across a change of round. By default, groups of servers take turns, which needs leaders and majorities.
+   * Selects the run. With `roles`, the same servers have the same roles in several rounds. With `return`, a
+   * leader loses its requests and leads again. With a kind of event, such events are held across a change of round. By
+   * default, groups of servers take turns, which needs leaders and majorities.
    */
-  readonly focus?: SinglePhase | 'roles' | Held;
+  readonly focus?: SinglePhase | 'roles' | 'return' | Held;
   readonly reportOf: (state: StateCopy, server: NodeId) => ServerReport;
 
   /** Whether the task's fault model also has crashes. */

@@ -1,5 +1,6 @@
 import { randomFor, type Random } from '../../kernel/random.ts';
 import type { ObservedRun } from '../reactions.ts';
+import { leadAgain } from './lead-again.ts';
 import { MilestoneReader } from './milestones.ts';
 import { mixPhases, rivals } from './mixed-phases.ts';
 import { CHOICES } from './odds.ts';
@@ -61,6 +62,7 @@ export function* runSearch(run: ObservedRun, target: SearchTarget, seeds: readon
   yield* cluster.takeControl();
   if (focus === undefined) yield* mixPhases(phases, whole, run.seed);
   else if (focus === 'roles') yield* repeatRoles(phases, whole);
+  else if (focus === 'return') yield* leadAgain(whole, run.seed);
   else if (isSinglePhase(focus)) yield* SINGLE_PHASES[focus](whole);
   else yield* outlastRounds(whole, focus, run.seed);
   yield* cluster.releaseControl();

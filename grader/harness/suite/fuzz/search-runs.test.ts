@@ -12,8 +12,9 @@ import { outlastingRuns, repeatedRoles } from './search-runs.ts';
 const SEEDS = [1, 2, 3, 4, 5, 6];
 
 function runsWith(overrides: Partial<Rounds>, seeds = SEEDS, servers = 3) {
-  const space = { ...raftSpace, rounds: { ...(raftSpace.rounds as Rounds), holds: [], ...overrides } };
-  const [scenario = repeatedRoles(space, { servers }, 1).scenario] = outlastingRuns(space).scenarios;
+  const space = { ...raftSpace, rounds: { ...(raftSpace.rounds as Rounds), ...overrides } };
+  const [outlasting = expect.fail()] = outlastingRuns(space).scenarios;
+  const scenario = overrides.holds ? outlasting : repeatedRoles(space, { servers }, 1).scenario;
   const options = { open: openWith(raftNode()), protocol: raftView, checkers: [] };
   return Promise.all(seeds.map((seed) => runScenario({ ...options, scenario, seed })));
 }
@@ -50,6 +51,19 @@ test('a request that never gets a result fails the run', async () => {
     rule,
     violation: { summary: expect.stringContaining('kept retrying') as string },
   });
+});
+
+test('a leader returns with a shorter log, and without knowing of the last commit', async () => {
+  for (const { trace, broken } of await runsWith({ holds: [] })) {
+    const steps = trace.events.filter((event) => event.kind === 'step');
+    const [first, ...later] = steps.filter(isElection);
+    const again = later.find(({ node }) => node === first?.node) ?? expect.fail('The leader did not return.');
+    const [state, earlier] = [again.after, steps.slice(0, steps.indexOf(again)).map(({ after }) => after)];
+    const lengthOf = (one: typeof state) => (one['log'] as unknown[]).length;
+    expect(lengthOf(state)).toBeLessThan(Math.max(...earlier.map(lengthOf)));
+    expect(state['commitIndex']).toBeLessThan(Math.max(...earlier.map((one) => Number(one['commitIndex']))));
+    expect(broken).toBeFalsy();
+  }
 });
 
 test('in most runs, a server leads again after another, without a crash', async () => {

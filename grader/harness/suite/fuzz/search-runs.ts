@@ -14,21 +14,25 @@ import { drawConfiguration, simulationOf, type Configuration, type Configuration
 /** A search has many more elections than an ordinary run, and a server may retry for as long as it is held up. */
 const MESSAGE_LIMIT_FACTOR = 8;
 
-const HELD_TEXTS: Readonly<Record<Held, string>> = {
-  write: "a server's write to disk is",
-  execution: "a server's call of the state machine is",
-  timer: "a server's timers are",
-  incoming: 'the messages to a server are',
-  outgoing: "a server's messages are",
+type RoundsFocus = Held | 'return' | 'roles';
+
+const STORIES: Readonly<Record<RoundsFocus, (round: Rounds['name']) => string>> = {
+  write: (round) => `a server's write to disk is delayed until a later ${round}`,
+  execution: (round) => `a server's call of the state machine is delayed until a later ${round}`,
+  timer: (round) => `a server's timers are delayed until a later ${round}`,
+  incoming: (round) => `the messages to a server are delayed until a later ${round}`,
+  outgoing: (round) => `a server's messages are delayed until a later ${round}`,
+  return: (round) => `a leader is cut off, and may lead again in a later ${round}`,
+  roles: (round) => `changing quorums serve several ${round}s, while the others are out of reach`,
 };
 
-/** Builds a scenario for each kind of event that the space's `rounds` can hold, for `simulateAll`. */
+/** Builds a scenario for each kind of event that the space's `rounds` can hold, and one in which a leader returns, for `simulateAll`. */
 export function outlastingRuns(
   space: ConfigurationSpace,
   configuration: Configuration = { servers: 3 },
 ): Omit<Simulated, 'scenario'> & { readonly scenarios: readonly Scenario[] } {
   return {
-    scenarios: roundsOf(space).holds.map((held) => roundsRun(space, configuration, held).scenario),
+    scenarios: outlastingKindsIn(space).map((kind) => roundsRun(space, configuration, kind).scenario),
     checkers: roundsRun(space, configuration, 'roles').checkers,
     seeds: 3,
   };
@@ -63,8 +67,8 @@ export function changingGroups(
 
 /** Draws a configuration for one of the `outlastingRuns`, or for `repeatedRoles`. */
 export function drawRoundsRun(space: ConfigurationSpace, random: Random): Simulated {
-  const { holds } = roundsOf(space);
-  const focus = holds.length > 0 && random.chance(0.5) ? random.pick(holds) : 'roles';
+  const kinds = outlastingKindsIn(space);
+  const focus = kinds.length > 0 && random.chance(0.5) ? random.pick(kinds) : 'roles';
   // Fewer servers can't go on without their leader, and more are slow.
   const { participants = (servers) => servers } = roundsOf(space);
   const sizes = space.servers.filter((servers) => servers <= 5 && participants(serversOf({ servers })).length >= 3);
@@ -81,18 +85,14 @@ export function drawChangingGroups(
 }
 
 /** Keeps the configuration's delays, so that requests overlap and messages overtake each other. */
-function roundsRun(space: ConfigurationSpace, configuration: Configuration, focus: Held | 'roles'): Simulated {
+function roundsRun(space: ConfigurationSpace, configuration: Configuration, focus: RoundsFocus): Simulated {
   const rounds = roundsOf(space);
   const { scenario, ...simulated } = searchRun(space, rounds, configuration, (target) => ({ ...target, focus }));
-  const story =
-    focus === 'roles'
-      ? `changing quorums serve several ${rounds.name}s, while the others are out of reach`
-      : `${HELD_TEXTS[focus]} delayed until a later ${rounds.name}`;
   return {
     ...simulated,
     scenario: {
       ...scenario,
-      name: `${scenario.servers} servers; ${story}`,
+      name: `${scenario.servers} servers; ${STORIES[focus](rounds.name)}`,
       network: { ...calmNetwork, ...scenario.network },
       disk: { ...fastDisk, ...scenario.disk },
     },
@@ -116,6 +116,11 @@ function searchRun(
     checkers: rounds.directRead ? [...checkers, rounds.directRead.checker] : checkers,
     seeds: 1,
   };
+}
+
+function outlastingKindsIn(space: ConfigurationSpace): readonly RoundsFocus[] {
+  const { holds, endedBy } = roundsOf(space);
+  return endedBy === 'partition' ? [...holds, 'return'] : holds;
 }
 
 function roundsOf({ rounds }: ConfigurationSpace): Rounds {

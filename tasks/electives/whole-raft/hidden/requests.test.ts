@@ -8,15 +8,8 @@ import type { NodeId } from '#tasks/electives/whole-raft';
 import { casOp, readOp, writeOp } from './calls.ts';
 import { clientOf, lostReplies, pendingAtFormerLeader, withClientPerServer } from './client-scenarios.ts';
 import { LEADER_FAULTS, requestSpace } from './fuzz.ts';
-import {
-  clientsWith,
-  finalPhase,
-  runAll,
-  runConfigurations,
-  runWithDisks,
-  scripted,
-  withRetries,
-} from './scenarios.ts';
+import { clientsWith, finalPhase, runAll } from './scenarios.ts';
+import { runConfigurations, runWithDisks, scripted, withRetries } from './scenarios.ts';
 import { runFollowerReadSearch, runSearches } from './search-scenarios.ts';
 import { retrySizes } from './sizes.ts';
 import { readAtReplacedLeader, readsAfterElection, readsAroundWrite } from './stale-read-scenarios.ts';
