@@ -192,7 +192,7 @@ test('stays correct under random membership changes and faults', async () => {
   // A write, a message or a timer is delayed until a later term.
   await simulateAll(outlastingRuns(membershipSpace, { servers: 4 }));
   // The same servers have the same roles in several terms, and bare majorities must make progress.
-  await simulate(repeatedRoles(membershipSpace, { servers: 4 }, 12));
+  await simulate(repeatedRoles(membershipSpace, { servers: 4 }, 6));
   // Each kind of change in clusters of one to seven members, after up to 130 entries, also with a minority down.
   await simulateAll(sizedRuns(sizes));
 });

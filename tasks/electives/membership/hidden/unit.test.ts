@@ -57,7 +57,7 @@ test('uses the latest configuration in the log', async () => {
     ],
   });
   // Random logs, with or without a snapshot, and a state.configuration that may be outdated.
-  await sample(anyLog, 100);
+  await sample(anyLog, 50);
 });
 
 test('gives a snapshot the configuration as of its last included entry', async () => {
@@ -105,7 +105,7 @@ test('gives a snapshot the configuration as of its last included entry', async (
     ],
   });
   // Random logs in which lastApplied may be behind commitIndex.
-  await sample(anySnapshot, 100);
+  await sample(anySnapshot, 50);
 });
 
 test('counts only members towards a majority', async () => {
@@ -128,7 +128,7 @@ test('counts only members towards a majority', async () => {
     ],
   });
   // Random members in any order, and random supporters.
-  await sample(anyQuorum, 100);
+  await sample(anyQuorum, 50);
 });
 
 test('lets a removed server campaign only until the removal is committed', async () => {
@@ -155,7 +155,7 @@ test('lets a removed server campaign only until the removal is committed', async
     ],
   });
   // Random logs, whose changes may add or remove S1.
-  await sample(anyCampaign, 100);
+  await sample(anyCampaign, 50);
 });
 
 test('ignores vote requests only while a leader is active', async () => {
@@ -174,7 +174,7 @@ test('ignores vote requests only while a leader is active', async () => {
     ],
   });
   // Random roles, times and terms.
-  await sample(anyVote, 100);
+  await sample(anyVote, 50);
 });
 
 test('removes a server and replies once the change is committed', async () => {

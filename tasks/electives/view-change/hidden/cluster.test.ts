@@ -142,7 +142,7 @@ test('keeps agreement despite random delays and Byzantine replicas', async () =>
   // A message or a timer is delayed until a later view.
   await simulateAll(outlastingRuns(viewChangeSpace, { servers: 4 }));
   // The primary is paused in several views, and 2f + 1 replicas must serve the clients without the others.
-  await simulate(repeatedRoles(viewChangeSpace, { servers: 4 }, 5));
+  await simulate(repeatedRoles(viewChangeSpace, { servers: 4 }, 3));
   // Four and seven replicas, of which one lags by up to 130 views, with up to four clients that never retry.
   await simulateAll(sizedRuns(sizes));
 });

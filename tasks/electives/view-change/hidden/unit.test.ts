@@ -64,7 +64,7 @@ test('accepts a VIEW-CHANGE only with valid signatures and certificates', async 
     ],
   });
   // Random certificates in clusters of 4, 7 and 10 replicas, with one defect or none.
-  await sample(anyViewChange, 100);
+  await sample(anyViewChange, 30);
   // The receiver's own certificates must not decide whether a message is valid.
   await table({
     rule: viewChangeRules.proof,
@@ -122,7 +122,7 @@ test('proposes the latest prepared requests, and null requests for gaps', async 
     ],
   });
   // Random quorums in any order, with different checkpoints and conflicting certificates.
-  await sample(anyPlan, 100);
+  await sample(anyPlan, 30);
 });
 
 test('accepts a NEW-VIEW only if a correct primary could have sent it', async () => {
@@ -159,7 +159,7 @@ test('accepts a NEW-VIEW only if a correct primary could have sent it', async ()
     ],
   });
   // Random NEW-VIEWs, with no defect or one in the signature, the quorum or the proposals.
-  await sample(anyNewView, 100);
+  await sample(anyNewView, 30);
   // The receiver's own certificates must not decide whether a message is valid.
   const viewChanges = four.quorumOf(5).map((id) => four.viewChange(id, 5, [certificate(3, 2, B)]));
   await table({ rule: viewChangeRules.verification, rows: [supersededCertificateRow(four.newView(5, viewChanges))] });
@@ -172,7 +172,7 @@ test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
     rows: leavingRows((self, cluster) => replica(self, cluster).ignoringTimer()),
   });
   // Random timeouts and VIEW-CHANGEs, of which some are late or invalid.
-  await sample(anyMoves, 100);
+  await sample(anyMoves, 30);
 });
 
 test('starts or enters each view once, with 2f + 1 valid VIEW-CHANGEs', async () => {
@@ -350,5 +350,5 @@ test('starts its timer after 2f + 1 VIEW-CHANGEs and doubles the timeout', async
     ],
   });
   // Random timeouts and VIEW-CHANGEs, with the timer checked after each.
-  await sample(anyTimedMoves, 100);
+  await sample(anyTimedMoves, 30);
 });

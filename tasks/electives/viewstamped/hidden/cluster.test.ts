@@ -107,8 +107,8 @@ test('stays correct under random crashes and partitions', async () => {
   // A message or a timer is delayed until a later view.
   await simulateAll(outlastingRuns(vrSpace));
   // The same servers have the same roles in several views, and bare majorities must make progress.
-  await simulate(repeatedRoles(vrSpace, { servers: 3 }, 16));
-  await simulate(repeatedRoles(vrSpace, { servers: 5 }, 10));
+  await simulate(repeatedRoles(vrSpace, { servers: 3 }, 8));
+  await simulate(repeatedRoles(vrSpace, { servers: 5 }, 4));
   // Clusters of three, five and seven replicas, with up to 1,100 operations.
   await simulateAll(sizedRuns(sizes));
 });

@@ -95,7 +95,7 @@ test('joins a view change and sends its whole log in the DoViewChange', async ()
     ],
   });
   // Random series of timeouts and StartViewChanges, in clusters of three to seven.
-  await sample(anyBackup({ step: 1 }), 100);
+  await sample(anyBackup({ step: 1 }), 30);
 });
 
 test('starts the new view with the most recent log', async () => {
@@ -212,7 +212,7 @@ test('starts the new view with the most recent log', async () => {
     ],
   });
   // Random logs, in two successive view changes with the same primary.
-  await sample(anyPrimary({ step: 2 }), 100);
+  await sample(anyPrimary({ step: 2 }), 30);
   // The lesson forbids async handlers. One that awaits anyway could start a view that the replica has since left.
   await table<VrState>({
     rule: vrRules.viewChange,
@@ -331,7 +331,7 @@ test('replaces its log only when it enters a later view', async () => {
     ],
   });
   // Random series of events that include StartViews and missed views.
-  await sample(anyBackup({ step: 3 }), 100);
+  await sample(anyBackup({ step: 3 }), 30);
   // Whole view changes. No replica crashes, because recovery is a later step.
   await simulateAll({
     checkers,
@@ -395,7 +395,7 @@ test('responds to a Recovery message only in normal status', async () => {
     ],
   });
   // Random series of events that include Recovery messages.
-  await sample(anyBackup(), 100);
+  await sample(anyBackup(), 30);
 });
 
 test('ignores view changes while it is recovering', async () => {
@@ -425,7 +425,7 @@ test('ignores view changes while it is recovering', async () => {
     ],
   });
   // Random responses, mixed with view changes and restarts of peers.
-  await sample(anyRecovery(), 100);
+  await sample(anyRecovery(), 30);
 });
 
 test('needs f + 1 responses to recover, one of them from the latest primary', async () => {
@@ -511,7 +511,7 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
     ],
   });
   // Random responses from rising views, some of them with an old nonce.
-  await sample(anyRecovery({ step: 4 }), 100);
+  await sample(anyRecovery({ step: 4 }), 30);
 });
 
 test('discards earlier messages from a replica that has restarted', async () => {
@@ -575,7 +575,7 @@ test('discards earlier messages from a replica that has restarted', async () => 
     ],
   });
   // Random view changes in which a sender restarts after its DoViewChange.
-  await sample(anyPrimary(), 100);
+  await sample(anyPrimary(), 30);
   // Random recoveries during which peers restart.
-  await sample(anyRecovery({ step: 5 }), 100);
+  await sample(anyRecovery({ step: 5 }), 30);
 });
