@@ -87,7 +87,13 @@ export function drawChangingGroups(
 /** Keeps the configuration's delays, so that requests overlap and messages overtake each other. */
 function roundsRun(space: ConfigurationSpace, configuration: Configuration, focus: RoundsFocus): Simulated {
   const rounds = roundsOf(space);
-  const { scenario, ...simulated } = searchRun(space, rounds, configuration, (target) => ({ ...target, focus }));
+  // A server without a disk needs more than a bare quorum to recover from a restart.
+  const hasDisks = rounds.holds.includes('write');
+  const { scenario, ...simulated } = searchRun(space, rounds, configuration, (target) => ({
+    ...target,
+    focus,
+    crashes: target.crashes && hasDisks,
+  }));
   return {
     ...simulated,
     scenario: {
