@@ -9,6 +9,8 @@ import type { Envelope, PendingEvent } from './fleet-environment.ts';
 export interface ObservedRun {
   readonly seed: number;
   readonly servers: readonly NodeId[];
+  /** The scenario's `start`, which no node can change. */
+  readonly start: Readonly<Record<NodeId, StateCopy>>;
   /** The trace so far. It grows as the run continues. */
   readonly events: readonly TraceEvent[];
   /** A stream of its own, derived from the run's seed. */

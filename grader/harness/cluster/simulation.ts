@@ -236,6 +236,7 @@ class Simulation {
     return {
       seed: this.#options.seed,
       servers: this.#servers,
+      start: this.#options.scenario.start ?? {},
       events: this.#judge.trace.events,
       random: randomFor(this.#options.seed, 'reactions'),
       now: () => this.#cluster.time,

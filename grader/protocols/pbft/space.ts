@@ -27,7 +27,8 @@ export const pbftSpace: ConfigurationSpace = {
     endedBy: 'retry',
     holds: [],
     // No other replica can become the primary.
-    isQuorum: (group, run) => isByzantineQuorum(group, run) && group.includes(currentPrimary(run)),
+    isQuorum: (group, run) =>
+      isByzantineQuorum(group, run) && group.includes(primaryIn({ start: run.start, servers: run.servers.length })),
     repeatsRequests: true,
   },
   base: {
@@ -101,10 +102,6 @@ export function isByzantineQuorum(group: readonly NodeId[], { servers }: Observe
   return group.length >= servers.length - configFor(servers.length).f;
 }
 
-function currentPrimary(run: ObservedRun): NodeId {
-  return primaryOf(Number(run.state('S1')?.['view'] ?? 0), run.servers.length);
-}
-
 function startAll(settings: Settings, fields: Partial<PbftState>): Partial<Settings> {
   return { start: Object.fromEntries(serversOf(settings).map((id) => [id, { ...settings.start?.[id], ...fields }])) };
 }
@@ -114,7 +111,7 @@ function startAfter(seq: number): Level {
   return (settings) => startAll(settings, { seq, low: seq, lastExecuted: seq, high: seq + WINDOW });
 }
 
-function primaryIn({ start, servers }: Settings): NodeId {
+function primaryIn({ start, servers }: Pick<Settings, 'start' | 'servers'>): NodeId {
   return primaryOf(Number(start?.['S1']?.['view'] ?? 0), servers);
 }
 

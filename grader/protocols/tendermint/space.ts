@@ -63,7 +63,7 @@ export const tendermintSpace: ConfigurationSpace = {
 };
 
 function isQuorum(group: readonly NodeId[], run: ObservedRun): boolean {
-  const { powers } = run.disk('S1')['config'] as TendermintConfig;
+  const { powers } = configIn(run);
   const powerOf = (servers: readonly NodeId[]): number => servers.reduce((sum, id) => sum + (powers[id] ?? 0), 0);
   return 3 * powerOf(group) > 2 * powerOf(run.servers);
 }
@@ -72,7 +72,7 @@ function chainOf(servers: number, lastHeight: number): Partial<Settings> {
   return { start: startWith(servers, { lastHeight, gossip: true }), settleWithinMs: lastHeight * SETTLE_MS_PER_HEIGHT };
 }
 
-function configIn({ start }: Settings): TendermintConfig {
+function configIn({ start }: Pick<Settings, 'start'>): TendermintConfig {
   return start?.['S1']?.['config'] as TendermintConfig;
 }
 
