@@ -17,7 +17,13 @@ export const paxosSpace: ConfigurationSpace = {
     isLeader: false,
     lastApplied: parseBallot(acceptedN)?.[0] ?? 0,
   }),
-  rounds: { name: 'ballot', endedBy: 'retry', holds: ['write', 'incoming', 'outgoing'], repeatsRequests: true },
+  rounds: {
+    name: 'ballot',
+    endedBy: 'retry',
+    holds: ['write', 'incoming', 'outgoing'],
+    isQuorum: (group, { servers }) => 2 * group.length > servers.length,
+    repeatsRequests: true,
+  },
   base: {
     checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
     // Without nacks, a proposer needs one attempt for each round that it is behind.

@@ -11,7 +11,7 @@ export interface Rounds {
   readonly holds: readonly Held[];
   /** Selects the servers that run the protocol. Defaults to all. */
   readonly participants?: (servers: readonly NodeId[]) => readonly NodeId[];
-  /** Whether these correct servers can make progress by themselves. Defaults to a majority. */
+  /** Whether these correct servers can make progress by themselves. Defaults to a majority if rounds end by `partition`, and otherwise to all. */
   readonly isQuorum?: (group: readonly NodeId[], run: ObservedRun) => boolean;
   /** Set if a client node's message may arrive again much later. */
   readonly repeatsRequests?: boolean;

@@ -22,9 +22,10 @@ export function targetOf(
   if (!reportOf) throw new Error('A space needs `reportOf` to be searched.');
   const { settleWithinMs, adversaries = {} } = scenario;
   const servers = rounds.participants?.(run.servers) ?? run.servers;
+  const quorumSize = rounds.endedBy === 'partition' ? (servers.length >> 1) + 1 : servers.length;
   const isQuorum = (group: readonly NodeId[]): boolean => {
     const correct = group.filter((server) => !(server in adversaries));
-    return rounds.isQuorum?.(correct, run) ?? 2 * correct.length > servers.length;
+    return rounds.isQuorum?.(correct, run) ?? correct.length >= quorumSize;
   };
   const reportOfServer = (server: NodeId): ServerReport => {
     const state = run.state(server);
