@@ -118,7 +118,9 @@ export class SteeredCluster {
     return order.map((_, i) => order.slice(0, i + 1)).find((group) => isQuorum(group)) ?? order;
   }
 
+  /** Restarts the servers that a script has left down, because any of them may be needed for a quorum. */
   *takeControl(): Steps {
+    for (const node of this.servers) if (!this.#run.state(node)) yield { do: 'restart', node };
     yield { do: 'filter', admits: this.admits, onCut: (envelope) => this.#remember(envelope, false) };
   }
 

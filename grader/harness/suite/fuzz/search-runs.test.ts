@@ -100,6 +100,14 @@ test('a leader that is cut off gets a read after its successor has committed an 
   expect(runs.filter(({ trace }) => hasStaleRead(trace.events)).length).toBeGreaterThan(SEEDS.length / 2);
 });
 
+test('a server that a script has crashed is back before a quorum needs it', async () => {
+  const space = { ...raftSpace, base: { ...raftSpace.base, script: [{ do: 'crash', node: 'S1' } as const] } };
+  const { scenario } = repeatedRoles(space, { servers: 3 }, 1);
+  const run = await runScenario({ open: openWith(raftNode()), protocol: raftView, checkers: [], scenario, seed: 1 });
+  expect(run.broken).toBeUndefined();
+  expect(run.trace.events.find(({ kind }) => kind === 'restart')?.at).toBe(0);
+});
+
 test('a server campaigns with too few voters', async () => {
   const campaignsInMinority = (events: readonly TraceEvent[]) =>
     events.some(
