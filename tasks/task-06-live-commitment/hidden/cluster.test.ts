@@ -250,7 +250,7 @@ test('ignores old replies and stops acting as leader after it steps down', async
       mustAnswer: true,
     },
     checkers,
-    seeds: 2,
+    seeds: 5,
   });
   // Code that awaits the write resumes as a follower, and each of its clients must still get a reply.
   await simulate({

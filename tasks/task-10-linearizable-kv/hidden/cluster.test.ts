@@ -8,7 +8,7 @@ import { ask, crash, heal, note, restart, sizedRuns, test, wait } from '#harness
 import { casOp, mixedOperation, readOp, serverIds, writeOp } from './calls.ts';
 import { deposedDuringRound, leaseScenarios, outdatedConfirmation } from './direct-read-scenarios.ts';
 import { readsAfterRestart, readWithBareMajority, rejectedConfirmation } from './direct-read-scenarios.ts';
-import { requestInMinority, simulateDirectly } from './direct-read-scenarios.ts';
+import { requestInMinority, simulateDirectly, slowLeaderClockRates } from './direct-read-scenarios.ts';
 import { becomes, begins, crashes, receives, sends, successFor, undelivered } from './event-checks.ts';
 import { changesOfLeader, laggingServers, leaseAtFollower } from './every-server-scenarios.ts';
 import { space } from './fuzz.ts';
@@ -78,6 +78,12 @@ test('confirms its leadership with a majority before it serves a read', async ()
   await simulateDirectly(readWithBareMajority);
   // Reads reach a follower of the new leader, a follower of the old one, and a single server that has restarted.
   await simulateDirectly(...changesOfLeader);
+  // Code that answers nothing would pass the runs above.
+  await simulate({
+    scenario: { ...timedCluster, name: 'clients read and write without faults', script: startWithC1 },
+    checkers,
+    seeds: 1,
+  });
 });
 
 test("serves no stale read when the servers' clocks run at different speeds", async () => {
@@ -85,6 +91,13 @@ test("serves no stale read when the servers' clocks run at different speeds", as
   await simulateDirectly(...leaseScenarios);
   // Likewise, but the reads go to a follower of the old leader.
   await simulateDirectly(leaseAtFollower);
+  // Code that answers nothing would pass the runs above.
+  const name = "clients read and write while the leader's clock is slow";
+  await simulate({
+    scenario: { ...timedCluster, name, clockRates: slowLeaderClockRates, script: startWithC1 },
+    checkers,
+    seeds: 1,
+  });
 });
 
 test('does not report failure for a command that may still commit', async () => {

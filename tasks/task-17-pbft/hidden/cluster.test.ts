@@ -101,6 +101,14 @@ test('keeps replicas in agreement when the primary equivocates', () =>
         servers: 7,
         adversaries: { S1: { do: 'equivocate', to: ['S2', 'S3', 'S4'] }, S7: { do: 'double-vote' } },
       },
+      // A quorum must not be so large that the correct replicas can't form it.
+      {
+        name: 'seven replicas; the primary is correct, and S6 and S7 are silent',
+        servers: 7,
+        clients: 1,
+        adversaries: { S6: { do: 'silent' }, S7: { do: 'silent' } },
+        script: [ask('C1', invoke(putOp('x', 1))), untilExecuted([...fourReplicas, 'S5'], 1)],
+      },
     ],
     checkers,
     seeds: 2,
