@@ -98,7 +98,7 @@ test("a search's seeds give the same runs in the sandbox", async () => {
   const options = { firstSeed: 1, seeds: 5, onlySearches: true } as const;
   const wanted = (name: string) => name === WITH_CRASHES;
   const { result } = await gradeCode('whole-raft', sourceOf(), { options, wanted });
-  expect(result.tests.find(({ name }) => wanted(name))).toMatchObject({ verdict: 'pass', runs: 15 });
+  expect(result.tests.find(({ name }) => wanted(name))).toMatchObject({ verdict: 'pass', runs: 35 });
   const isolated = await gradeCode('whole-raft', sourceOf(), { options, wanted, ...(sandbox && { host: sandbox }) });
   expect(isolated.result.tests.find(({ name }) => wanted(name))).toEqual(result.tests.find(({ name }) => wanted(name)));
 });

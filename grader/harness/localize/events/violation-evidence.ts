@@ -105,14 +105,15 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
   };
 }
 
-/** Says who has the subject at the witness. If that only stores it, the copies matter when the last event applies it. */
+/** Says who has the subject at the witness. If that only stores or precedes it, the copies matter when the last event applies it. */
 function copiesAtClaim(timeline: Timeline, subject: Subject, witness: TraceEvent): readonly Evidence[] {
   const last = timeline.events.at(-1) as TraceEvent;
   const lastStep = timeline.ownerOf(last);
   const has = (state: StateCopy): boolean => readSubject(subject, state) !== undefined;
   const isStore = witness.kind === 'step' && !has(witness.before) && has(witness.after);
   const isApply = last.kind === 'leave' && last.departure.kind === 'apply';
-  const event = isStore && isApply && lastStep.kind === 'step' && has(lastStep.after) ? last : witness;
+  const isEarly = isStore || describeCopies(timeline, subject, witness) === undefined;
+  const event = isEarly && isApply && lastStep.kind === 'step' && has(lastStep.after) ? last : witness;
   const note = describeCopies(timeline, subject, event);
   return note === undefined ? [] : [{ event, note }];
 }

@@ -28,7 +28,7 @@ export function explainBySnapshot(trace: readonly TraceEvent[]): readonly NotedE
   const last = applies.at(-1);
   if (!last || last.event !== events.at(-1)) return snapshotBehindReply(events, applies);
   const first = applies.find(({ index }) => index === last.index) ?? last;
-  if (first === last) return [];
+  if (first === last) return snapshotBehindAcknowledgement(events, last, applies);
   const [ofLast = [], ofFirst = []] = [last, first].map((apply) => {
     const earlier = events.slice(0, events.indexOf(apply.event) + 1);
     return isEqual(first.entry, last.entry)
@@ -52,15 +52,32 @@ function snapshotBehindEntry(events: readonly Event[], apply: Apply, applies: re
   const isShifted = request && applies.some((other) => other.index !== index && isEqual(other.entry, entry));
   const name = request ? `the entry with ${formatValue(request)}` : `the entry ${formatValue(entry)}`;
   const install = installsAt(events, node).at(-1);
-  const steps = events.filter((event) => event.kind === 'step');
-  const fields = isShifted ? findSnapshotFields(steps, applies) : [];
-  const isCompaction = (step: Step): boolean => step.node === node && fields.some((one) => step.changed.includes(one));
   if (install && isKeptBy(install.step)) {
     const note = `${describeInstall(install)}, and it keeps ${name}`;
     return [{ event: install.step, note, ...(isShifted && { isSuspect: true }) }];
   }
   if (install && isShifted) return [{ event: install.step, note: describeInstall(install) }];
-  const compaction = steps.findLast(isCompaction);
+  return isShifted ? lastCompactionAt(events, node, applies) : [];
+}
+
+/** A server may acknowledge an entry that it lacks even in memory, if its snapshot has shifted its log. */
+function snapshotBehindAcknowledgement(
+  events: readonly Event[],
+  apply: Apply,
+  applies: readonly Apply[],
+): readonly NotedEvent[] {
+  const steps = events.filter((event) => event.kind === 'step');
+  const trigger = steps.findLast(({ node }) => node === apply.node)?.event;
+  const peer = trigger && 'from' in trigger ? steps.findLast(({ node }) => node === trigger.from) : undefined;
+  const request = requestIn(apply.entry);
+  if (!peer || !request || copiesOf(request).read(peer.after)) return [];
+  return lastCompactionAt(events, peer.node, applies);
+}
+
+function lastCompactionAt(events: readonly Event[], node: NodeId, applies: readonly Apply[]): readonly NotedEvent[] {
+  const steps = events.filter((event) => event.kind === 'step');
+  const fields = findSnapshotFields(steps, applies);
+  const compaction = steps.findLast((step) => step.node === node && fields.some((one) => step.changed.includes(one)));
   return compaction ? [{ event: compaction, note: `${node} changes its ${fields.join(' and ')}` }] : [];
 }
 
