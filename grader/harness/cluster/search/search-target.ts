@@ -70,3 +70,9 @@ export interface SearchTarget {
  * the scenario says otherwise. It never fires a server's timer early.
  */
 export type Search = (run: ObservedRun) => SearchTarget;
+
+/** Returns what a server reports now. One that is down leads nothing, and has applied nothing. */
+export function currentReport(run: ObservedRun, reportOf: SearchTarget['reportOf'], server: NodeId): ServerReport {
+  const state = run.state(server);
+  return state ? reportOf(state, server) : { term: 0, isLeader: false, lastApplied: 0 };
+}

@@ -5,7 +5,7 @@ import type { Envelope, PendingEvent } from '../fleet-environment.ts';
 import { isExecution, isSleep } from '../hosted-node.ts';
 import type { ObservedRun, Reaction } from '../reactions.ts';
 import { MessageArchive } from './message-archive.ts';
-import type { SearchTarget, ServerReport } from './search-target.ts';
+import { currentReport, type SearchTarget, type ServerReport } from './search-target.ts';
 
 /** A piece of a search. Run it with `yield*`. */
 export type Steps<Result = void> = Generator<Reaction, Result, undefined>;
@@ -65,8 +65,7 @@ export class SteeredCluster {
   }
 
   reportOf(server: NodeId): ServerReport {
-    const state = this.#run.state(server);
-    return state ? this.#target.reportOf(state, server) : { term: 0, isLeader: false, lastApplied: 0 };
+    return currentReport(this.#run, this.#target.reportOf, server);
   }
 
   /** If the server's latest event is an effect, returns its kind. */
@@ -118,9 +117,10 @@ export class SteeredCluster {
     return order.map((_, i) => order.slice(0, i + 1)).find((group) => isQuorum(group)) ?? order;
   }
 
-  /** Restarts the servers that a script has left down, because any of them may be needed for a quorum. */
+  /** Starts to filter the messages. */
   *takeControl(): Steps {
-    for (const node of this.servers) if (!this.#run.state(node)) yield { do: 'restart', node };
+    // The scenario's script may have crashed a server that a quorum needs.
+    yield { do: 'restart', node: 'crashed' };
     yield { do: 'filter', admits: this.admits, onCut: (envelope) => this.#remember(envelope, false) };
   }
 

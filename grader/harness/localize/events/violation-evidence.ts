@@ -105,16 +105,20 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
   };
 }
 
-/** Says who has the subject at the witness. If that only stores or precedes it, the copies matter when the last event applies it. */
+/**
+ * Says which servers have the subject at the witness. If the witness only stores the subject, or nobody has it yet, and
+ * the last event applies it, says which servers have it at the last event.
+ */
 function copiesAtClaim(timeline: Timeline, subject: Subject, witness: TraceEvent): readonly Evidence[] {
   const last = timeline.events.at(-1) as TraceEvent;
   const lastStep = timeline.ownerOf(last);
   const has = (state: StateCopy): boolean => readSubject(subject, state) !== undefined;
   const isStore = witness.kind === 'step' && !has(witness.before) && has(witness.after);
   const isApply = last.kind === 'leave' && last.departure.kind === 'apply';
-  const isEarly = isStore || describeCopies(timeline, subject, witness) === undefined;
-  const event = isEarly && isApply && lastStep.kind === 'step' && has(lastStep.after) ? last : witness;
-  const note = describeCopies(timeline, subject, event);
+  const atWitness = describeCopies(timeline, subject, witness);
+  const usesLastEvent =
+    (isStore || atWitness === undefined) && isApply && lastStep.kind === 'step' && has(lastStep.after);
+  const [event, note] = usesLastEvent ? [last, describeCopies(timeline, subject, last)] : [witness, atWitness];
   return note === undefined ? [] : [{ event, note }];
 }
 

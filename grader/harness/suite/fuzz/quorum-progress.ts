@@ -2,7 +2,7 @@ import type { ObservedRun, Reaction } from '../../cluster/reactions.ts';
 import type { DirectRequest } from '../../cluster/search/request-log.ts';
 import type { ServerReport } from '../../cluster/search/search-target.ts';
 import type { Steps } from '../../cluster/search/steered-cluster.ts';
-import { isClient, type Milliseconds, type NodeId } from '../../node/node.ts';
+import type { Milliseconds, NodeId } from '../../node/node.ts';
 import type { Rule } from '../../trace/checker.ts';
 import { wrong } from '../../trace/wrong-fact.ts';
 import type { SearchLoad } from './search-load.ts';
@@ -64,7 +64,7 @@ class QuorumProbe {
   #operationOf(client: NodeId): string {
     const step = this.#terms.run.events
       .filter((event) => event.kind === 'step')
-      .findLast(({ node, event }) => node === client && isClient(node) && event.kind === 'client');
+      .findLast(({ node, event }) => node === client && event.kind === 'client');
     return JSON.stringify(step?.event.kind === 'client' ? step.event.message : undefined);
   }
 

@@ -1,6 +1,6 @@
 import type { ObservedRun } from '../../cluster/reactions.ts';
 import type { Scenario } from '../../cluster/scenario.ts';
-import type { SearchTarget, ServerReport } from '../../cluster/search/search-target.ts';
+import { currentReport, type SearchTarget, type ServerReport } from '../../cluster/search/search-target.ts';
 import type { FaultKind } from '../../fault-injection/fault-schedule.ts';
 import type { NodeId } from '../../node/node.ts';
 import { requireQuorumProgress } from './quorum-progress.ts';
@@ -27,10 +27,7 @@ export function targetOf(
     const correct = group.filter((server) => !(server in adversaries));
     return rounds.isQuorum?.(correct, run) ?? correct.length >= quorumSize;
   };
-  const reportOfServer = (server: NodeId): ServerReport => {
-    const state = run.state(server);
-    return state ? reportOf(state, server) : { term: 0, isLeader: false, lastApplied: 0 };
-  };
+  const reportOfServer = (server: NodeId): ServerReport => currentReport(run, reportOf, server);
   const load = new SearchLoad(run, rounds, scenario);
   const terms = { run, load, reportOf: reportOfServer, isQuorum, retryRule: rounds.retries?.rule };
   return {

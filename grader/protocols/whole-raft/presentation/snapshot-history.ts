@@ -60,7 +60,10 @@ function snapshotBehindEntry(events: readonly Event[], apply: Apply, applies: re
   return isShifted ? lastCompactionAt(events, node, applies) : [];
 }
 
-/** A server may acknowledge an entry that it lacks even in memory, if its snapshot has shifted its log. */
+/**
+ * If the peer whose message led to the apply lacks the entry even in memory, finds that peer's last compaction, which
+ * may have shifted its log.
+ */
 function snapshotBehindAcknowledgement(
   events: readonly Event[],
   apply: Apply,
