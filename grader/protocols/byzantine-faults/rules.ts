@@ -31,7 +31,7 @@ export const faultsRules = {
   // A "shell" is the wrapper that tampers with a Byzantine node's messages.
   shells: {
     id: 'SHELLS',
-    name: 'A Byzantine node sends well-formed messages under its own name',
+    name: "A faulty node misbehaves only as its behaviour specifies, and can't forge another node's signature",
     source: 'Lamport, Shostak & Pease 1982, §1, §2',
   },
   attacks: {

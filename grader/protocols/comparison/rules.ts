@@ -5,8 +5,13 @@ export const comparisonRules = {
   // How messages are classified.
   reading: {
     id: 'READING',
-    name: "A message's kind depends on what it carries, not on its name",
+    name: "Both stacks' messages are classified by their purpose: election, replication or heartbeat",
     source: 'Raft §5.3; Paxos Made Simple §3',
+  },
+  contents: {
+    id: 'READING',
+    name: 'Messages, entries and election attempts are counted in the same way for both stacks',
+    source: 'Raft §5.2, §5.3; Paxos Made Simple §3',
   },
   fairness: {
     id: 'FAIR-RUNS',

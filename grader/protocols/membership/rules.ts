@@ -30,7 +30,7 @@ export const membershipRules = {
   },
   removedServer: {
     id: 'REMOVED-SERVER',
-    name: 'A removed server may lead until its removal is committed',
+    name: 'A removed server may campaign and lead until its removal is committed',
     source: 'Raft thesis §4.2.2',
   },
   disruption: {

@@ -21,6 +21,11 @@ export const multiPaxosRules = {
     name: 'In each slot, a new leader proposes the reported value with the highest ballot',
     source: 'Paxos Made Simple §2.2 (P2c), §3',
   },
+  oneValuePerSlot: {
+    id: 'SLOT-CHOICE',
+    name: 'A leader proposes one value per slot under its ballot, and no other value where one is chosen',
+    source: 'Paxos Made Simple §2.2 (P2b), §3',
+  },
   holes: {
     id: 'HOLES',
     name: 'A new leader fills the gaps between reported values with no-ops',

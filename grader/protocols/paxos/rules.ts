@@ -33,7 +33,7 @@ export const paxosRules = {
   },
   majorityPromised: {
     id: 'QUORUM',
-    name: 'Phase 2 begins when a majority of acceptors has promised',
+    name: 'Phase 2 begins once per ballot, when a majority of acceptors has promised that ballot',
     source: 'Paxos Made Simple §2.2 (phase 2 (a))',
   },
   higherBallot: {

@@ -198,7 +198,10 @@ export const pbftAdapter: ProtocolAdapter = {
     if (!('view' in state)) return {};
     const role = pbftAdapter.standing(state, eraOf, node)?.role === 'leads' ? 'primary' : 'backup';
     const { quorum } = (state as Partial<PbftState>).config ?? {};
-    const tallyLegend = quorum === undefined ? undefined : `A quorum is ${quorum}, with the primary's pre-prepare.`;
+    const tallyLegend =
+      quorum === undefined
+        ? undefined
+        : `A quorum is ${quorum}. The pre-prepare counts as the primary's prepare, but not as its commit.`;
     const note = `lastExecuted ${inlineValue(state['lastExecuted'])}`;
     return { role, tallyLegend, note, keyNote: state['lastExecuted'] === 0 ? undefined : note };
   },

@@ -6,7 +6,7 @@ export const pbftRules = {
   progress: pbftView.liveness,
   requests: {
     id: 'REQUEST',
-    name: 'The primary assigns a sequence number to each request with a valid client signature',
+    name: 'The primary assigns the next sequence number, up to the high watermark, to each new request with a valid client signature',
     source: 'Castro & Liskov 1999, §4.1, §4.2',
   },
   prePrepare: {
@@ -41,7 +41,7 @@ export const pbftRules = {
   },
   replies: {
     id: 'REPLIES',
-    name: 'A client waits for f + 1 matching replies to its request',
+    name: 'A client waits for matching replies to its request from f + 1 different replicas',
     source: 'Castro & Liskov 1999, §4.1',
   },
   evidence: {

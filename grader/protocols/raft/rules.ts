@@ -12,6 +12,12 @@ export const raftRules = {
     statement: 'A leader commits an entry only after a majority of the servers has stored it',
     source: 'Raft §5.3, §5.4.2, Fig. 2 (leaders)',
   },
+  commitIndexRises: {
+    id: 'COMMIT',
+    name: 'Commitment',
+    statement: 'A leader raises commitIndex as far as a majority has stored its entries, and never lowers it',
+    source: 'Raft §5.3, Fig. 2 (state; leaders)',
+  },
   /** Completes `commitment`, and answers task 3's question. */
   commitmentInOwnTerm: {
     id: 'COMMIT',
@@ -91,8 +97,8 @@ export const raftRules = {
   },
   followerCommit: {
     id: 'AE-5',
-    name: 'A follower raises its commitIndex to leaderCommit, but not past the last entry that the request covers',
-    source: 'Raft Fig. 2 (AppendEntries RPC, receiver 5)',
+    name: 'A follower never lowers its commitIndex. It raises it to leaderCommit, but not past the last entry that the request verifies',
+    source: 'Raft Fig. 2 (state; AppendEntries RPC, receiver 5)',
     about: ['commitIndex'],
   },
   beforeResponding: {
@@ -132,7 +138,7 @@ export const raftRules = {
   },
   answering: {
     id: 'ANSWERING',
-    name: 'A client gets its reply from the server that it asked',
+    name: "Applying an entry sends no reply; the code that took the client's request does that",
     source: 'Raft §5.3, §8',
   },
 
@@ -196,14 +202,14 @@ export const raftRules = {
   },
   sessions: {
     id: 'SESSIONS',
-    name: 'A request is executed once, even if it is retried',
+    name: 'A request is executed once, even if it is retried, and never after a later request of its client',
     source: 'Raft §8, thesis §6.3',
   },
 
   // Task 8: a new leader's first entry.
   firstEntry: {
     id: 'FIRST-ENTRY',
-    name: 'A new leader appends a no-op entry of its own term',
+    name: 'A new leader appends exactly one no-op entry of its own term',
     source: 'Raft §5.4.2, §8',
   },
   /** The part of `readAfterCommit` that doesn't answer the lesson's question. */
@@ -247,12 +253,17 @@ export const raftRules = {
   installSnapshot: {
     id: 'INSTALL',
     name: 'InstallSnapshot',
-    statement: "A leader's snapshot brings a follower that is behind up to the snapshot's last entry",
+    statement: "A snapshot from the current leader brings a follower that is behind up to the snapshot's last entry",
     source: 'Raft §7, Fig. 13 (receiver implementation)',
+  },
+  snapshotReply: {
+    id: 'INSTALL',
+    name: 'A reply to a snapshot can only raise matchIndex, and only in the term of its request. A higher term makes the leader step down',
+    source: 'Raft §5.1, §7, Fig. 13',
   },
   lateSnapshot: {
     id: 'INSTALL',
-    name: "A follower that receives a snapshot keeps any newer state, and any later entries that don't conflict with it",
+    name: "A follower that receives a snapshot keeps any newer state. It keeps later entries only if its log matches the snapshot's last entry",
     source: 'Raft §7, Fig. 13 (receiver implementation)',
   },
 

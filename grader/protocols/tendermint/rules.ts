@@ -38,7 +38,7 @@ export const tendermintRules = {
   },
   locking: {
     id: 'LOCKING',
-    name: 'A validator precommits a value, or nil, when it has a quorum of prevotes for that in the current round',
+    name: 'A validator that has prevoted, but not yet precommitted, precommits a valid value or nil once that has a prevote quorum in the current round',
     source: `${paper}, Algorithm 1, lines 36 to 46`,
   },
   power: {
@@ -48,12 +48,12 @@ export const tendermintRules = {
   },
   deciding: {
     id: 'DECIDING',
-    name: 'A precommit quorum in any single round decides a value',
+    name: 'A precommit quorum for one valid value, in any single round, decides that value',
     source: `${paper}, Algorithm 1, line 49`,
   },
   rounds: {
     id: 'ROUNDS',
-    name: 'A validator starts the next round on a timeout, or skips to a later round that enough validators have reached',
+    name: 'A validator starts the next round on its precommit timeout, or skips to a later round that enough validators have reached',
     source: `${paper}, Algorithm 1, lines 47, 55, 65`,
   },
   timeouts: {

@@ -358,7 +358,8 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         state: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
         message: appendFromLog(logOf(1, 1, 1), { term: 1, prevLogIndex: 1, leaderCommit: 3 }),
         commitIndex: 2,
-        because: 'The message verifies only entry 1, and commitIndex never decreases.',
+        because:
+          "The message verifies only entry 1, and commitIndex never decreases. The wording of rule 5 in the Raft paper's Figure 2 is not enough here: taken literally, it lowers commitIndex to 1.",
       }),
       commitRow({
         name: 'a heartbeat reaches an empty log',

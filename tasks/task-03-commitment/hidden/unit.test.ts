@@ -185,7 +185,7 @@ test('commits earlier entries together with an entry from the current term', () 
 // Terms matter only from step 3 on, so every uncommitted entry in these rows is from the current term.
 test('advances commitIndex, and never lowers it', () =>
   table({
-    rule: raftRules.commitment,
+    rule: raftRules.commitIndexRises,
     rows: [
       commitRow({
         name: 'a new leader has commitIndex 2, but every matchIndex is still 0',

@@ -41,10 +41,13 @@ export const space: ConfigurationSpace = {
   dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
 };
 
-const transferTarget = (drawRow: (random: Random) => Promise<Row>, weight: number): FuzzTarget => ({
+const transferTarget = (
+  rule: (typeof raftRules)['installSnapshot' | 'snapshotReply'],
+  drawRow: (random: Random) => Promise<Row>,
+  weight: number,
+): FuzzTarget => ({
   weight,
-  check: async (random) =>
-    table({ rule: raftRules.installSnapshot, rows: [tagged('generated', await drawRow(random))], once: true }),
+  check: async (random) => table({ rule, rows: [tagged('generated', await drawRow(random))], once: true }),
 });
 
 export const anyLogAccess = property({ rule: raftRules.logWithOffset, row: drawAccessorsRow, weight: 2 });
@@ -57,8 +60,8 @@ export const anyCompaction: FuzzTarget = {
       await table({ rule: raftRules.compaction, rows: [tagged('generated', row)], once: true });
   },
 };
-export const anyReceiver = transferTarget(drawReceiverRow, 4);
-export const anyReply = transferTarget(drawLateReplyRow, 1);
+export const anyReceiver = transferTarget(raftRules.installSnapshot, drawReceiverRow, 4);
+export const anyReply = transferTarget(raftRules.snapshotReply, drawLateReplyRow, 1);
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(space, { converges: true, searches: true, outlasts: true, sizes: [sizes] }), weight: 2 },

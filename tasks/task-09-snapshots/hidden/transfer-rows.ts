@@ -128,7 +128,7 @@ export async function extendedDuringInstallRow(): Promise<Row> {
  */
 export async function buildAcknowledgement(): Promise<InstallSnapshotReply> {
   const outcomes = await results({
-    rule: raftRules.installSnapshot,
+    rule: raftRules.snapshotReply,
     state: stateAfterApplying(24, leaderFields),
     calls: [
       ...buildMessageCalls,

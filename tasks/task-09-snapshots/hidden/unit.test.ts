@@ -749,7 +749,7 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
   // The reply comes from the solution itself, because a design with chunks adds fields to it.
   const acknowledgement = await buildAcknowledgement();
   await table({
-    rule: raftRules.installSnapshot,
+    rule: raftRules.snapshotReply,
     rows: [
       replyRow({
         name: 'the peer has installed the snapshot',

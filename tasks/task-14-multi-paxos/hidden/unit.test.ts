@@ -866,7 +866,7 @@ test('resends and announces only safe values with a heartbeat', async () => {
   ]);
   // A heartbeat may resend only the current ballot's proposals, unchanged.
   await table<ReplicaState>({
-    rule: multiPaxosRules.slotChoice,
+    rule: multiPaxosRules.oneValuePerSlot,
     rows: [
       {
         name: 'the server becomes leader again, and a different value was chosen in the slot that it left open',

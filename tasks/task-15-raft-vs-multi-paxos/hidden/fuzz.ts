@@ -46,7 +46,7 @@ export const classifierTarget = (
   allowedStacks: readonly Stack[] = stacks,
 ): FuzzTarget =>
   property({
-    rule: comparisonRules.reading,
+    rule: aspects.every((aspect) => aspect === 'kind') ? comparisonRules.reading : comparisonRules.contents,
     weight: 40,
     row: (random) => {
       const stack = random.pick(allowedStacks);

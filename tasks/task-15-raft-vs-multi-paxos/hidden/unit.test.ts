@@ -220,7 +220,7 @@ test('classifies Multi-Paxos messages by their purpose', async () => {
 test('extracts entries and election attempts from messages', async () => {
   // Only what a message itself carries counts: a reply inherits neither the entries nor the attempt of its request.
   await table({
-    rule: comparisonRules.reading,
+    rule: comparisonRules.contents,
     rows: [
       entriesRow({
         name: 'AppendEntries with two entries',

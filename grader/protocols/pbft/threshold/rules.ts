@@ -9,12 +9,12 @@ export const thresholdRules = {
   },
   overlap: {
     id: 'OVERLAP',
-    name: 'Any two quorums share at least f + 1 replicas, so they share a correct replica',
+    name: 'A quorum size is safe exactly when any two quorums share at least f + 1 replicas, and so a correct one',
     source: 'Malkhi & Reiter 1998',
   },
   availability: {
     id: 'AVAILABILITY',
-    name: 'If any f replicas are silent, the others still form a quorum',
+    name: 'A quorum size is live exactly when the replicas that remain if any f are silent still form a quorum',
     source: 'Malkhi & Reiter 1998',
   },
   attack: {
