@@ -1,3 +1,5 @@
+import { needsOnlySignature } from './grading-modes.ts';
+import { testsToRecord } from './record-mutants.ts';
 import type { Variant } from './variant.ts';
 
 /** For a task that builds on earlier ones, how many combinations (mixes) of their solutions `--brief` tries. */
@@ -18,7 +20,8 @@ export function briefVariants(variants: readonly Variant[]): readonly Variant[] 
       if (kind === 'mix' || isForFullCheck) return [];
       if (kind === 'checkpoint') return upToNextStep(variant);
       if (variant.isKillOnly) return variant;
-      if ((kind !== 'unnamed-mutant' && kind !== 'mutant') || isDiagnosed(variant)) return variant;
+      if (kind !== 'unnamed-mutant' && kind !== 'mutant') return variant;
+      if (isDiagnosed(variant)) return needsOnlySignature(variant) ? withRecordedTests(variant) : variant;
       return isInCheckpoint && design !== 'reference' ? [] : asKillOnly(variant);
     }),
     ...variants.filter(({ kind }) => kind === 'mix').slice(0, BRIEF_MIXES),
@@ -36,6 +39,13 @@ export function minimalVariants(variants: readonly Variant[]): readonly Variant[
     const mutants = brief.filter(({ planted }) => planted?.mistake === variant.planted?.mistake);
     return variant === (mutants.find(({ isInCheckpoint }) => isInCheckpoint) ?? mutants[0]);
   });
+}
+
+/** Runs only the tests that the mistake's signature has. */
+function withRecordedTests(variant: Variant): Variant {
+  const failsRows = variant.mistake?.outcomes?.every(({ rows }) => Object.keys(rows).length > 0) ?? false;
+  const selectedTests = testsToRecord(variant, failsRows).map(({ name }) => name);
+  return { ...variant, task: { ...variant.task, selectedTests } };
 }
 
 /** A mutant with a step runs only that step's tests. `firstSuite` only orders them, so a wrong one only costs time. */

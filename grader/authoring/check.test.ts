@@ -39,17 +39,21 @@ function gradedVariant(
   });
   const points = verdicts.filter((verdict) => verdict === 'pass').length * 10;
   const result = { task: task.id, title: 'T', file: 'part.ts', tests, points, maxPoints: verdicts.length * 10 };
-  return { variant: { ...variant, task }, result, alone: null, withCode: null, ...overrides };
+  return { variant: { ...variant, task }, result, ...overrides };
 }
 
 const starter = gradedVariant({ kind: 'starter', design: 'starter' }, ['learner-error', 'learner-error']);
 const reference = gradedVariant({ kind: 'reference', design: 'reference' }, ['pass', 'pass']);
 const accepted = gradedVariant({ kind: 'accepted', design: 'other' }, ['pass', 'pass']);
-const mutant = (verdicts: readonly Verdict[], alone: string | null, withCode = alone): GradedVariant =>
-  gradedVariant({ kind: 'mutant', design: 'other', planted: { mistake: 'X', second: true } }, verdicts, {
-    alone,
-    withCode,
-  });
+const planted = { mistake: 'X', second: true, file: 'mutants.ts' };
+const mistake = { id: 'X', title: '', task: task.id, file: 'x.ts', signals: [] };
+
+/** A mutant of X, for which the report names `named`. */
+function mutant(verdicts: readonly Verdict[], named: string | null): GradedVariant {
+  const graded = gradedVariant({ kind: 'mutant', design: 'other', planted, mistake }, verdicts);
+  const diagnoses = named === null ? [] : [{ mistake: named, title: '', signs: [] }];
+  return { ...graded, result: { ...graded.result, diagnoses }, recognition: named === 'X' ? 'named' : 'missed' };
+}
 
 function taskInput(...variants: readonly GradedVariant[]): TaskCheckInput {
   return { task: task.id, title: 'T', host: 'realm', reaches: ['elections'], graded: variants };
@@ -63,13 +67,13 @@ test('reports no problems when designs pass and mutants are killed and diagnosed
   expect(check.problems).toEqual([]);
   expect(check.reached).toEqual({ elections: 1 });
   expect(check.mutants).toEqual([
-    { mistake: 'X', second: true, design: 'other', killedBy: ['cluster'], alone: 'X', withCode: 'X' },
+    { mistake: 'X', second: true, design: 'other', killedBy: ['cluster'], recognition: 'named', named: 'X' },
   ]);
   expect(totalsOf([check, check])).toEqual({
     mutants: 2,
     killed: 2,
     named: 2,
-    second: { mutants: 2, named: 2 },
+    listed: 0,
     designs: 4,
     rejected: 0,
   });
@@ -89,10 +93,7 @@ test('requires an unnamed mutant to be killed, but not diagnosed', () => {
 
 test('requires a further mutant to be killed, and leaves it out of the diagnosis totals', () => {
   const further = (verdicts: readonly Verdict[]): GradedVariant =>
-    gradedVariant(
-      { kind: 'mutant', design: 'other', planted: { mistake: 'X', second: true }, isKillOnly: true },
-      verdicts,
-    );
+    gradedVariant({ kind: 'mutant', design: 'other', planted, isKillOnly: true }, verdicts);
   expect(checkTask(taskInput(reference, further(['fail', 'not-run'])))).toMatchObject({
     problems: [],
     mutants: [],
@@ -131,16 +132,13 @@ test('requires the starter to fail every test as not written', () => {
   ]);
 });
 
-test('requires a mutant to be killed, and diagnosed with and without the syntax tree', () => {
+test('requires a mutant to be killed, and to be named or listed', () => {
   expect(problems(reference, mutant(['pass', 'pass'], null))).toEqual([
     expect.stringContaining('X in other (second mutant) survives'),
   ]);
-  expect(problems(reference, mutant(['fail', 'pass'], 'Y', 'X'))).toEqual([
-    expect.stringContaining('is diagnosed without the syntax tree as Y'),
-  ]);
-  expect(problems(reference, mutant(['fail', 'pass'], 'X', null))).toEqual([
-    expect.stringContaining('is diagnosed as nothing'),
-  ]);
+  const unnamed = mutant(['fail', 'pass'], null);
+  expect(problems(reference, unnamed)).toEqual([expect.stringContaining("is named nothing in a learner's report")]);
+  expect(problems(reference, { ...unnamed, recognition: 'listed' })).toEqual([]);
   // A mutant that hangs counts as killed, even if later tests don't run.
   expect(problems(reference, mutant(['timeout', 'not-run'], 'X'))).toEqual([]);
 });
@@ -150,9 +148,7 @@ test('names, once, the signals with which another mistake wins', () => {
   const signs = ['one', 'two'].map((says) => ({ kind: 'test' as const, says }));
   const result = { ...stolen.result, diagnoses: [{ mistake: 'Y', title: '', signs }] };
   expect(problems(reference, { ...stolen, result })).toEqual([
-    expect.stringContaining(
-      "as Y. Narrow Y's signals “one” and “two” to exclude this code, or give X a stronger signal.",
-    ),
+    expect.stringContaining("Narrow Y's signals “one” and “two” to exclude this code, or give X a stronger signal."),
   ]);
 });
 

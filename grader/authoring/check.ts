@@ -1,8 +1,15 @@
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
-import { checkpointProblems, doNothingProblems, ownStepProblems, pointProblems } from './checkpoints/step-problems.ts';
-import { addedTestAdvice, diagnosisAdvice } from './diagnosis-advice.ts';
+import {
+  checkpointProblems,
+  describeMiss,
+  doNothingProblems,
+  ownStepProblems,
+  pointProblems,
+} from './checkpoints/step-problems.ts';
+import { addedTestAdvice } from './diagnosis-advice.ts';
+import type { Recognition } from './recognition.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 import { isFailed } from '../results/current-step.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
@@ -31,12 +38,8 @@ export interface TaskCheck {
   /** The points after each step but the last, and those of the files that do nothing. Empty without checkpoints. */
   readonly checkpoints: readonly DesignCheck[];
   readonly doNothing: readonly DesignCheck[];
-  /**
-   * A mutant's mistake must be its first diagnosis, also without the source. All its failures count here, whereas a
-   * learner's report must fit the counterexample. A full check warns of a mistake that no such report names.
-   */
   readonly mutants: readonly MutantCheck[];
-  /** With `--brief`: the named mutants after each mistake's first, which only have to fail. */
+  /** The named mutants that only have to fail: before their mistake's step, or with `--brief` after its first. */
   readonly undiagnosed: readonly MutantOutcome[];
   /** Results of the mutants that correspond to no catalogued mistake. */
   readonly unnamedMutants: readonly UnnamedMutantCheck[];
@@ -75,8 +78,9 @@ export interface MutantOutcome {
 }
 
 export interface MutantCheck extends MutantOutcome {
-  readonly alone: string | null;
-  readonly withCode: string | null;
+  readonly recognition: Recognition;
+  /** The mistake that a learner's report calls most likely. */
+  readonly named: string | null;
 }
 
 /** The result for a mutant that corresponds to no catalogued mistake. `about` describes its bug. */
@@ -100,10 +104,8 @@ export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput
     designs: graded.filter(isDesign).map(designCheck),
     checkpoints: graded.filter(({ variant }) => variant.kind === 'checkpoint').map(designCheck),
     doNothing: graded.filter(({ variant }) => variant.kind === 'do-nothing').map(designCheck),
-    mutants: graded.filter(({ variant }) => !variant.isKillOnly).flatMap(mutantCheck),
-    undiagnosed: graded.flatMap(({ variant: { design, planted, isKillOnly }, result }) =>
-      planted && isKillOnly ? [{ ...planted, design, killedBy: failingSuites(result) }] : [],
-    ),
+    mutants: graded.flatMap(mutantCheck),
+    undiagnosed: graded.flatMap((one) => (one.recognition ? [] : mutantOutcome(one))),
     unnamedMutants: graded.flatMap(({ variant: { design, about }, result }) =>
       about === undefined ? [] : [{ about, design, killedBy: failingSuites(result) }],
     ),
@@ -237,12 +239,7 @@ function survivalProblems(name: string, { variant, result }: GradedVariant): rea
 }
 
 function diagnosisProblems(name: string, graded: GradedVariant): readonly string[] {
-  const { variant, result, alone, withCode } = graded;
-  const mistake = variant.planted?.mistake;
-  const [mode, diagnosed] = withCode === mistake ? [' without the syntax tree', alone] : ['', withCode];
-  if (mistake === undefined || diagnosed === mistake) return [];
-  const rival = result.diagnoses?.find((one) => one.mistake === diagnosed);
-  return [`${name} is diagnosed${mode} as ${diagnosed ?? 'nothing'}. ${diagnosisAdvice(graded, rival)}`];
+  return graded.recognition === 'missed' ? [describeMiss(name, graded)] : [];
 }
 
 export function describeVariant({ kind, design, planted, about, task }: Variant): string {
@@ -268,9 +265,14 @@ function designCheck({ variant, result: { points, maxPoints } }: GradedVariant):
   return { design: variant.design, points, maxPoints };
 }
 
-function mutantCheck({ variant: { design, planted }, result, alone, withCode }: GradedVariant): readonly MutantCheck[] {
-  if (!planted) return [];
-  return [{ ...planted, design, killedBy: failingSuites(result), alone, withCode }];
+function mutantOutcome({ variant: { design, planted }, result }: GradedVariant): readonly MutantOutcome[] {
+  return planted ? [{ mistake: planted.mistake, second: planted.second, design, killedBy: failingSuites(result) }] : [];
+}
+
+function mutantCheck(graded: GradedVariant): readonly MutantCheck[] {
+  const { recognition, result } = graded;
+  const named = result.diagnoses?.[0]?.mistake ?? null;
+  return recognition ? mutantOutcome(graded).map((outcome) => ({ ...outcome, recognition, named })) : [];
 }
 
 function failureWithoutFact({ variant, result }: GradedVariant): readonly FailureWithoutFact[] {
@@ -290,10 +292,6 @@ function failureWithoutFact({ variant, result }: GradedVariant): readonly Failur
 
 function failingSuites({ tests }: TaskResult): readonly string[] {
   return [...new Set(tests.filter(isFailed).map(({ suite }) => suite))];
-}
-
-function isDiagnosedCorrectly({ mistake, withCode }: MutantCheck): boolean {
-  return mistake === withCode;
 }
 
 function countReached(
@@ -326,10 +324,9 @@ export function findHostDifferences(one: readonly GradedVariant[], other: readon
 export interface CheckTotals {
   readonly mutants: number;
   readonly killed: number;
-  /** Mutants whose top diagnosis, using the syntax tree, is correct. */
+  /** Mutants whose mistake a learner's report names, and those for which it is only a thing to check. */
   readonly named: number;
-  /** The `mutants` and `named` counts for second mutants only. */
-  readonly second: { readonly mutants: number; readonly named: number };
+  readonly listed: number;
   readonly designs: number;
   /** Correct designs that did not get full points. */
   readonly rejected: number;
@@ -337,13 +334,12 @@ export interface CheckTotals {
 
 export function totalsOf(tasks: readonly TaskCheck[]): CheckTotals {
   const mutants = tasks.flatMap((task) => task.mutants);
-  const second = mutants.filter((mutant) => mutant.second);
   const designs = tasks.flatMap((task) => task.designs);
   return {
     mutants: mutants.length,
     killed: mutants.filter(({ killedBy }) => killedBy.length > 0).length,
-    named: mutants.filter(isDiagnosedCorrectly).length,
-    second: { mutants: second.length, named: second.filter(isDiagnosedCorrectly).length },
+    named: mutants.filter(({ recognition }) => recognition === 'named').length,
+    listed: mutants.filter(({ recognition }) => recognition === 'listed').length,
     designs: designs.length,
     rejected: designs.filter(({ points, maxPoints }) => points < maxPoints).length,
   };

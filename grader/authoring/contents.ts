@@ -15,6 +15,7 @@ const POINTS_PER_TASK = 20;
 export interface MistakeFile {
   readonly id: string;
   readonly file: string;
+  readonly signals?: readonly unknown[];
   readonly affects?: readonly string[];
   readonly fixes?: Readonly<Record<string, string>>;
 }
@@ -129,21 +130,17 @@ export function findFileLinks(markdown: string): readonly string[] {
     .filter((target) => target !== '' && !/^[a-z][a-z+.-]*:/i.test(target));
 }
 
-/** Reports mistakes that lack a first or a second mutant. */
+/** Reports mistakes that lack a mutant. One with signals needs a second, so that they fit more than one spelling. */
 export function missingMutantProblems(
   mistakes: readonly MistakeFile[],
   mutants: readonly MutantLabel[],
 ): readonly string[] {
-  return mistakes.flatMap(({ id, file }) => {
-    const missing = [false, true].filter(
-      (second) => !mutants.some((mutant) => mutant.mistake === id && mutant.second === second),
-    );
-    const kinds = missing.map((second) => (second ? 'second' : 'first'));
-    return kinds.length === 0
-      ? []
-      : [
-          `${file} has no ${kinds.join(' and no ')} mutant: add one for ${id} to mutants.ts or <name>.mutants.ts, so that its signals are tested. A second mutant has \`second: true\`, and a first one doesn't.`,
-        ];
+  return mistakes.flatMap(({ id, file, signals }) => {
+    const own = mutants.filter(({ mistake }) => mistake === id);
+    const remedy = `add one for ${id} to mutants.ts or <name>.mutants.ts`;
+    if (own.length === 0) return `${file} has no mutant: ${remedy}, so that the grader can recognize the mistake.`;
+    if (!signals || new Set(own.map(({ second }) => second)).size > 1) return [];
+    return `${file} has no ${own[0]?.second ? 'first' : 'second'} mutant: ${remedy}, so that its signals are tested. A second mutant has \`second: true\`, and a first one doesn't.`;
   });
 }
 

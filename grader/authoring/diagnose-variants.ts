@@ -2,50 +2,41 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
-import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { RunResult, TaskResult } from '../results/model.ts';
 import { discover } from '../workbook/discover.ts';
 import { checkReferences, findReferences, type KnownTest } from './mistake-references.ts';
+import { recognitionOf } from './recognition.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 
-/**
- * Pairs each variant (a starter, correct solution or mutant graded to test the suites) with its result and top
- * diagnosis. The diagnosis is computed from test results only (`alone`) and with source analysis too (`withCode`).
- */
+/** Pairs each variant with its diagnosed result, and says whether that recognizes a mutant's mistake. */
 export async function diagnoseVariants(
   root: string,
   variants: readonly Variant[],
   run: RunResult,
   mistakes: readonly LoadedMistake[],
-  { withoutCauses }: SuiteOptions,
 ): Promise<readonly GradedVariant[]> {
   const references = run.tasks.filter((_, i) => variants[i]?.kind === 'reference');
   const problems = await checkMistakeReferences(root, mistakes, references);
-  const withoutCode = await diagnose(run, { root, mistakes, withCode: false, fromAllFailures: true });
-  const withCode = await diagnose(run, { root, mistakes, fromAllFailures: true });
-  // A learner's report depends on the faulty function, so it can't be predicted without that search.
-  const reported = withoutCauses ? undefined : await diagnose(run, { root, mistakes });
-  return pairVariants(variants, withCode).map(({ variant, result }, i) => ({
-    variant,
-    result,
-    alone: topDiagnosis(withoutCode.tasks[i]),
-    withCode: topDiagnosis(result),
-    reported: reported?.tasks[i],
-    ...(variant.kind === 'reference' && { mistakeProblems: problems.get(result.task) ?? [] }),
-  }));
-}
-
-/** Pairs each variant with its result, without a diagnosis. */
-export function pairVariants(variants: readonly Variant[], { tasks }: RunResult): readonly GradedVariant[] {
-  return variants.map((variant, i) => {
-    const result = tasks[i];
-    if (!result) throw new Error('A variant has no result.');
-    return { variant, result, alone: null, withCode: null };
+  const { tasks } = await diagnose(run, { root, mistakes });
+  return pairVariants(variants, tasks).map(({ variant, result }) => {
+    const { planted, isEarly, kind } = variant;
+    const own = mistakes.filter(({ task }) => task === null || task === result.task);
+    return {
+      variant,
+      result,
+      ...(planted && !isEarly && { recognition: recognitionOf(planted.mistake, result, own) }),
+      ...(kind === 'reference' && { mistakeProblems: problems.get(result.task) ?? [] }),
+    };
   });
 }
 
-function topDiagnosis(result: TaskResult | undefined): string | null {
-  return result?.diagnoses?.[0]?.mistake ?? null;
+/** Pairs each variant with its result, without a diagnosis. */
+export function pairVariants(variants: readonly Variant[], results: readonly TaskResult[]): readonly GradedVariant[] {
+  return variants.map((variant, i) => {
+    const result = results[i];
+    if (!result) throw new Error('A variant has no result.');
+    return { variant, result };
+  });
 }
 
 /**
@@ -58,7 +49,7 @@ async function checkMistakeReferences(
   results: readonly TaskResult[],
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   const problems = new Map<string, readonly string[]>();
-  for (const { task, file } of mistakes) {
+  for (const { task, file } of mistakes.filter(({ signals }) => signals)) {
     const result = results.find((one) => task === null || one.task === task);
     // The learners' edition has no source files for mistakes.
     if (!result || !existsSync(join(root, file))) continue;

@@ -1,23 +1,34 @@
+import { matchSignatures } from '../diagnosis/match-signatures.ts';
 import { SCORE_MIN } from '../diagnosis/rank-mistakes.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { Diagnosis } from '../results/model.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 
-/** Tells the author how to get a mutant diagnosed as its own mistake. `rival` is the mistake that was preferred. */
-export function diagnosisAdvice({ variant, result, reported }: GradedVariant, rival: Diagnosis | undefined): string {
-  const { planted, mistakeScope: { step = 1, affects } = {}, isEarly } = variant;
+/** Tells the author how to get a mutant diagnosed as its own mistake. */
+export function diagnosisAdvice({ variant, result }: GradedVariant): string {
+  const { planted, mistake } = variant;
+  const { step = 1, affects, signals, outcomes } = mistake ?? {};
   const id = planted?.mistake ?? '';
-  const { step: shownStep = Infinity, failure } = counterexampleOf(reported ?? result) ?? {};
-  if (variant.step !== undefined && !isEarly && shownStep < step)
+  const shown = counterexampleOf(result);
+  const { step: shownStep = Infinity, failure } = shown ?? {};
+  if (variant.step !== undefined && shownStep < step)
     return `Set ${id}'s \`step\` to ${shownStep}, or change the mutant so that it passes that step.`;
   const faulty = failure?.cause?.function;
   if (faulty !== undefined && affects?.includes(faulty) === false) return `Add ${faulty} to ${id}'s \`affects\`.`;
+  const isAsRecorded = mistake && shown && matchSignatures(result, shown, [mistake]).length > 0;
+  if (outcomes ? !isAsRecorded : !signals)
+    return `${outcomes ? "It doesn't fail as recorded" : `${id} has no record`}. ${recordAdvice(variant)}`;
+  const rival = [result.diagnoses?.[0], result.unconfirmedMistakes?.[0]].find((one) => one && one.mistake !== id);
   if (rival) return `${narrowingAdvice(rival)}, or give ${id} a stronger signal.${addedTestAdvice(variant)}`;
   const [row] = failure?.rows ?? [];
   const facts = row
     ? ` The row has the tags ${JSON.stringify(row.tags ?? [])} and the inputs ${JSON.stringify(row.inputs ?? {})}.`
     : '';
   return `Give ${id} a signal for this failure, and matching signals whose weights add up to at least ${SCORE_MIN}.${facts}${addedTestAdvice(variant)}`;
+}
+
+export function recordAdvice({ planted }: Variant): string {
+  return `After a change to a test or a mutant, run \`npx grade dev outcomes --mistake ${planted?.mistake ?? ''}\`.`;
 }
 
 /** Advises narrowing the signals of a mistake that was diagnosed wrongly. The caller ends the sentence. */

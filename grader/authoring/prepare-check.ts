@@ -77,7 +77,7 @@ export async function prepareMistakeCheck(
   const built = await Promise.all(
     candidates.map(async (task) => {
       const files = await readMutantFiles(root, task.id);
-      return { task, files, ...(await buildVariants(root, task, files, folder, { mistake: mistake.id, mistakes })) };
+      return { task, files, ...(await buildVariants(root, task, files, folder, { only: [mistake.id], mistakes })) };
     }),
   );
   const labels =

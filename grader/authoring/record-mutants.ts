@@ -1,56 +1,109 @@
 import { writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { loadMistakes } from '../diagnosis/load-mistakes.ts';
-import type { Task } from '../results/model.ts';
-import { isRecordedForMutants, mutantOutcomeOf } from '../results/mutant-outcome.ts';
+import { failedTestsOf } from '../results/counterexample.ts';
+import { priorityOf } from '../results/lesson-steps.ts';
+import type { ManifestTest, Task, TaskResult } from '../results/model.ts';
+import { hasFixedRows, mutantOutcomeOf, type MutantOutcome, type MutantOutcomes } from '../results/mutant-outcome.ts';
 import { UsageError } from '../support/usage-error.ts';
-import { mutantOutcomesFile } from '../workbook/task-folders.ts';
+import { readOutcomesFile } from '../workbook/mutant-outcomes.ts';
+import { outcomesFileOf, solutionFolder } from '../workbook/task-folders.ts';
 import { readMutantFiles } from './mutant-files.ts';
-import type { GradedVariant, Variant } from './variant.ts';
+import type { Variant } from './variant.ts';
 import { buildVariants } from './variants.ts';
 
-/**
- * Saves the mutants of a task's own mistakes in `folder`, and returns them with only the tests to record selected.
- * Leaves out each `<name>.mutants.ts`, where a course keeps the mutants of its own mistakes.
- */
-export async function mutantsToRecord(root: string, task: Task, folder: string): Promise<readonly Variant[]> {
-  const tests = task.manifest.tests.filter(isRecordedForMutants);
-  if (tests.length === 0) return [];
-  const mistakes = await loadMistakes(root, [task.id]);
-  const files = (await readMutantFiles(root, task.id)).filter(({ file }) => basename(file) === 'mutants.ts');
-  const { variants, problems } = await buildVariants(root, task, files, folder, { mistakes });
-  if (problems.length > 0) throw new UsageError(problems.join('\n'));
-  return variants
-    .filter(({ planted }) => mistakes.some((one) => one.id === planted?.mistake && one.task !== null))
-    .map((variant) => {
-      const selectedTests = tests.filter(({ step = 0 }) => step <= lastStepOf(variant)).map(({ name }) => name);
-      return { ...variant, task: { ...variant.task, selectedTests } };
-    });
+/** Grades each task's submission, and returns the results in the same order. */
+export type Grade = (tasks: readonly Task[]) => Promise<readonly TaskResult[]>;
+
+export interface RecordedMutant {
+  readonly variant: Variant;
+  /** Undefined if the mutant passes. */
+  readonly outcome: MutantOutcome | undefined;
 }
 
-/** Stores the outcomes of a task's graded mutants, and returns the file's path in the workbook. */
+/** Saves the mutants of a task's own mistakes in `folder`. `ids` selects mistakes, and defaults to all. */
+export async function mutantsToRecord(
+  root: string,
+  task: Task,
+  folder: string,
+  ids?: readonly string[],
+): Promise<readonly Variant[]> {
+  const mistakes = await loadMistakes(root, [task.id]);
+  const wanted = mistakes.filter((one) => one.task !== null && (ids?.includes(one.id) ?? true)).map(({ id }) => id);
+  if (wanted.length === 0) return [];
+  const files = await readMutantFiles(root, task.id);
+  const { variants, problems } = await buildVariants(root, task, files, folder, { only: wanted, mistakes });
+  if (problems.length > 0) throw new UsageError(problems.join('\n'));
+  return variants.filter(({ planted }) => planted);
+}
+
+/** Finds out how each mutant fails its step. Runs are slow, so they are graded only if no row fails. */
+export async function recordMutants(variants: readonly Variant[], grade: Grade): Promise<readonly RecordedMutant[]> {
+  const outcomes = new Map<Variant, MutantOutcome | undefined>();
+  const record = async (some: readonly Variant[], isQuick: boolean): Promise<void> => {
+    const tasks = some.map((variant) => withTests(variant, testsToRecord(variant, isQuick)));
+    const results = tasks.length > 0 ? await grade(tasks) : [];
+    for (const [i, variant] of some.entries()) outcomes.set(variant, results[i] && firstOutcomeOf(results[i]));
+  };
+  await record(
+    variants.filter((variant) => variant.step !== undefined && testsToRecord(variant, true).length > 0),
+    true,
+  );
+  await record(
+    variants.filter((variant) => Object.keys(outcomes.get(variant)?.rows ?? {}).length === 0),
+    false,
+  );
+  return variants.map((variant) => ({ variant, outcome: outcomes.get(variant) }));
+}
+
+/** Returns how a file fails the first step in which it gets something wrong. */
+export function firstOutcomeOf(result: TaskResult): MutantOutcome | undefined {
+  const [first] = failedTestsOf(result).toSorted((a, b) => (a.step ?? Infinity) - (b.step ?? Infinity) || 0);
+  return first && mutantOutcomeOf(result, first.step);
+}
+
+/** `isQuick` selects the tests whose failures a report prefers: tables and the lesson's example. */
+export function testsToRecord({ task, step, planted }: Variant, isQuick: boolean): readonly ManifestTest[] {
+  const { tests, steps } = task.manifest;
+  // An update replaces the record of `mutants.ts`, so it must not depend on a course's tests.
+  const isShipped = planted?.file === `${solutionFolder(task.id)}/mutants.ts`;
+  return tests.filter(
+    (test) =>
+      (task.selectedTests?.includes(test.name) ?? true) &&
+      (step === undefined || test.step === step) &&
+      !(isShipped && test.added) &&
+      (!isQuick || hasFixedRows(test) || priorityOf(test, steps).isExample),
+  );
+}
+
+function withTests({ task }: Variant, tests: readonly ManifestTest[]): Task {
+  return { ...task, selectedTests: tests.map(({ name }) => name) };
+}
+
+/**
+ * Stores the outcomes beside the files of their mutants, and returns the written files' paths in the workbook. With
+ * `keepsOthers`, the mistakes that were not graded keep their records.
+ */
 export async function writeMutantOutcomes(
   root: string,
-  task: string,
-  graded: readonly GradedVariant[],
-): Promise<string> {
-  const linesByMistake = new Map<string, Set<string>>();
-  for (const { variant, result } of graded) {
-    const mistake = variant.planted?.mistake ?? '';
-    const lines = linesByMistake.get(mistake) ?? new Set();
-    for (const step of new Set(variant.task.manifest.tests.map((test) => test.step)))
-      if ((step ?? 0) <= lastStepOf(variant)) lines.add(`    ${JSON.stringify(mutantOutcomeOf(result, step))}`);
-    linesByMistake.set(mistake, lines);
+  recorded: readonly RecordedMutant[],
+  keepsOthers = false,
+): Promise<readonly string[]> {
+  const byFile = Map.groupBy(recorded, ({ variant }) => outcomesFileOf(variant.planted?.file ?? ''));
+  for (const [file, mutants] of byFile) {
+    const byMistake = Map.groupBy(mutants, ({ variant }) => variant.planted?.mistake ?? '');
+    const fresh = [...byMistake].map(([id, own]) => [id, own.flatMap(({ outcome }) => outcome ?? [])] as const);
+    const outcomes = { ...(keepsOthers && readOutcomesFile(root, file)), ...Object.fromEntries(fresh) };
+    await writeFile(join(root, file), formatOutcomes(outcomes));
   }
-  const entries = [...linesByMistake].map(
-    ([mistake, lines]) => `  ${JSON.stringify(mistake)}: [\n${[...lines].sort().join(',\n')}\n  ]`,
-  );
-  const file = mutantOutcomesFile(task);
-  await writeFile(join(root, file), `{\n${entries.sort().join(',\n')}\n}\n`);
-  return file;
+  return [...byFile.keys()];
 }
 
-/** A bug may first show in a later step than its own, but a checkpoint lacks those steps' code. */
-function lastStepOf({ isInCheckpoint, step }: Variant): number {
-  return (isInCheckpoint ? step : undefined) ?? Infinity;
+/** Writes each distinct outcome on one line, so that a diff shows which have changed. */
+export function formatOutcomes(outcomes: MutantOutcomes): string {
+  const entries = Object.entries(outcomes).map(([id, own]) => {
+    const lines = [...new Set(own.map((outcome) => `    ${JSON.stringify(outcome)}`))].sort();
+    return `  ${JSON.stringify(id)}: [\n${lines.join(',\n')}\n  ]`;
+  });
+  return `{\n${entries.sort().join(',\n')}\n}\n`;
 }

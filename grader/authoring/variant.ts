@@ -1,5 +1,6 @@
-import type { Mistake } from '../diagnosis/mistake.ts';
+import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import type { Task, TaskResult } from '../results/model.ts';
+import type { Recognition } from './recognition.ts';
 
 /**
  * Code graded in place of a learner's submission in order to test the suites. Its kind determines the expected result:
@@ -25,10 +26,10 @@ export interface Variant {
    * `reference`, or a file name in `accepted/` without its extension. For a mix, a list of the earlier tasks' designs.
    */
   readonly design: string;
-  /** For a mutant: the injected mistake's id, and whether it is a second mutant (see `Mutant.second`). */
-  readonly planted?: { readonly mistake: string; readonly second: boolean };
-  /** For a mutant: the fields of its mistake that can rule it out, whatever its signals say. */
-  readonly mistakeScope?: Pick<Mistake, 'step' | 'affects'> | undefined;
+  /** For a mutant: the injected mistake's id, whether it is a second mutant (see `Mutant.second`), and its file. */
+  readonly planted?: { readonly mistake: string; readonly second: boolean; readonly file: string };
+  /** For a mutant: its mistake, if the catalogue has it. */
+  readonly mistake?: LoadedMistake | undefined;
   /** For an unnamed mutant: a description of the bug. */
   readonly about?: string;
   /** Marks a mutant that is graded only up to its first failing test, and not diagnosed. */
@@ -54,15 +55,10 @@ export interface Variant {
 /** The result of grading a variant: code with a known expected outcome, such as a correct solution or a mutant. */
 export interface GradedVariant {
   readonly variant: Variant;
+  /** As a learner gets it, unless only the verdicts are needed. */
   readonly result: TaskResult;
-  /**
-   * Id of the top-ranked mistake, diagnosed from test results only (`alone`) and with source analysis too (`withCode`);
-   * null if no mistake matches.
-   */
-  readonly alone: string | null;
-  readonly withCode: string | null;
-  /** The result as a learner gets it, with only the mistakes that explain the counterexample. */
-  readonly reported?: TaskResult | undefined;
+  /** For a mutant that is diagnosed. */
+  readonly recognition?: Recognition;
   /** For the reference solution: messages about unknown tests, table-test rows and tags in the mistake definitions. */
   readonly mistakeProblems?: readonly string[];
 }

@@ -22,8 +22,8 @@ export interface Variants {
 }
 
 export interface VariantOptions {
-  /** Builds only the reference and this mistake's mutants. */
-  readonly mistake?: string;
+  /** Builds only the reference and these mistakes' mutants. */
+  readonly only?: readonly string[];
   /** The catalogue, which has the mistakes' steps. Without it, only finished files are built, and run every test. */
   readonly mistakes?: readonly LoadedMistake[];
 }
@@ -37,7 +37,7 @@ export async function buildVariants(
   { own: _own, ...task }: Task,
   files: readonly MutantFile[],
   folder: string,
-  { mistake, mistakes }: VariantOptions = {},
+  { only, mistakes }: VariantOptions = {},
 ): Promise<Variants> {
   const designs = designsIn(root, task.id);
   if (designs === null) {
@@ -59,7 +59,7 @@ export async function buildVariants(
   const mutants = await Promise.all(
     files.flatMap(({ file, mutants }) =>
       mutants
-        .filter((mutant) => mistake === undefined || ('mistake' in mutant && mutant.mistake === mistake))
+        .filter((mutant) => !only || ('mistake' in mutant && only.includes(mutant.mistake)))
         .map((mutant) => mutantVariants(context, file, mutant)),
     ),
   ).then((lists) => lists.flat());
@@ -70,14 +70,13 @@ export async function buildVariants(
   const correct = [...designs].map(([design, submission]): Variant => {
     return { kind: design === REFERENCE ? 'reference' : 'accepted', design, task: { ...task, submission } };
   });
-  const others =
-    mistake === undefined
-      ? [
-          ...(await write(await starterVariants(root, task))),
-          ...correct,
-          ...(await write(checkpoints ? stepVariants(checkpoints, task.manifest.exports) : [])),
-        ]
-      : correct.filter(({ kind }) => kind === 'reference');
+  const others = !only
+    ? [
+        ...(await write(await starterVariants(root, task))),
+        ...correct,
+        ...(await write(checkpoints ? stepVariants(checkpoints, task.manifest.exports) : [])),
+      ]
+    : correct.filter(({ kind }) => kind === 'reference');
   const missing = `${solutionFolder(task.id)}/mutants.ts is missing. Create it, with mutants for each common mistake.`;
   return {
     variants: [...others, ...(await write(mutants.filter((one) => typeof one !== 'string')))],
@@ -135,14 +134,14 @@ async function mutantVariants(
   const label: Pick<Variant, 'kind' | 'about' | 'planted'> =
     'about' in mutant
       ? { kind: 'unnamed-mutant', about: mutant.about }
-      : { kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
+      : { kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false, file } };
   const mistake = mistakes.find(({ id }) => id === label.planted?.mistake);
   const isEarly = (mutant.step ?? Infinity) < (mistake?.step ?? 1);
   const finished = {
     ...label,
     design,
     firstSuite,
-    mistakeScope: mistake,
+    mistake,
     code: mutated.code,
     ...(isEarly && { isEarly }),
   };

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 
 /**
- * A common mistake that the grader can't recognize. If no mistake is confirmed, the hints list up to three that the
- * results don't rule out, as things to check.
+ * A course's mistake that has no mutant, so the grader can't recognize it. If no mistake is named, the hints list it as
+ * a thing to check.
  */
 export interface ChecklistItem {
   /** One sentence on what the code does wrong, in the form of a mistake's title: lower case, without a full stop. */
@@ -18,7 +18,7 @@ export interface ChecklistItem {
   readonly tests?: readonly string[];
 }
 
-/** What a file in a task's `mistakes/` folder exports as `checklist`. Equally relevant items keep their order. */
+/** What a file in a task's `mistakes/` folder exports as `checklist`. The first items that apply are listed. */
 export type Checklist = readonly ChecklistItem[];
 
 const text = v.pipe(v.string(), v.regex(/\S/));

@@ -1,7 +1,7 @@
 import { behavesAsCheckpoint, hasOutcomes } from '../results/checkpoint-outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
-import { failsAsMutant } from '../results/mutant-outcome.ts';
+import { createComparer } from './compare-outcomes.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
 
 type RecordedMistake = Pick<LoadedMistake, 'id' | 'outcomes'>;
@@ -16,15 +16,16 @@ export function confirmMistakes(
   counterexample: FailedTestResult,
   mistakes: readonly RecordedMistake[],
 ): Pick<TaskResult, 'diagnoses' | 'unconfirmedMistakes'> {
+  const { compareWith } = createComparer(result, counterexample);
   const isConfirmed = ({ mistake, signs }: Diagnosis): boolean => {
     const outcomes = mistakes.find(({ id }) => id === mistake)?.outcomes;
-    // A course's own mistakes and tests have no records, so their signals decide.
+    // A shared mistake has no record, a course's need not have one, and no shipped record has a course's tests.
     if (!outcomes || counterexample.added) return true;
     // A trace signal has observed the mistake itself, and some forms of it fail no row.
     if (!counterexample.failure.rows && signs.some(({ kind }) => kind === 'trace')) return true;
     return (
       isLeftByCheckpoint(mistake, result, counterexample) ||
-      outcomes.some((outcome) => failsAsMutant(result, counterexample, outcome))
+      outcomes.map(compareWith).some((one) => one && (one.fitsShown || !counterexample.failure.rows))
     );
   };
   const diagnoses = suggested.filter(isConfirmed);

@@ -4,11 +4,10 @@ import { withPlace } from '../results/place.ts';
 import { withStoppingLine } from '../results/stopping-line.ts';
 import { withBlamedStep } from './blamed-step.ts';
 import { withDeclarationLine, findHiddenStateCause } from './cause.ts';
-import { confirmMistakes } from './confirm-mistakes.ts';
 import { findFailingLaterStep } from './failing-later-step.ts';
 import { withLeftoverStubs } from './leftover-stubs.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
-import { nameMistakes, type NamingOptions } from './name-mistakes.ts';
+import { nameMistakes } from './name-mistakes.ts';
 import { failureToDiagnose } from './needs-diagnosis.ts';
 import { withTypeErrors } from './rank-type-errors.ts';
 import { reattributeRules } from './reattribute-rules.ts';
@@ -17,7 +16,7 @@ import { testsSoFar } from '../results/current-step.ts';
 /** Ten times the longest reference solution. Analysing much more would keep the learner waiting too long. */
 const SOURCE_LENGTH_MAX = 32 * 1024;
 
-export interface TaskDiagnosisOptions extends Pick<NamingOptions, 'fromAllFailures'> {
+export interface TaskDiagnosisOptions {
   readonly mistakes: readonly LoadedMistake[];
   /** The graded source. Without it, the compiler is not loaded. */
   readonly source?: string | undefined;
@@ -39,7 +38,7 @@ export async function diagnoseTask(result: TaskResult, options: TaskDiagnosisOpt
 }
 
 async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
-  const { source, withCode = true, fromAllFailures } = options;
+  const { source, withCode = true } = options;
   const simplest = failureToDiagnose(result);
   const mistakes = options.mistakes.filter(({ task }) => task === null || task === result.task);
   if (!simplest) {
@@ -51,13 +50,12 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
     const counterexample = counterexampleOf(focused) ?? simplest;
     const found = counterexample.failure.cause;
     const cause = found && source !== undefined ? withDeclarationLine(source, found) : found;
-    const suggested = nameMistakes(focused, counterexample, { mistakes, fromAllFailures });
     return {
       ...result,
       tests: reattributeRules(result.tests),
       ...(cause && { cause }),
       counterexample: counterexample.name,
-      ...(fromAllFailures ? { diagnoses: suggested } : confirmMistakes(suggested, focused, counterexample, mistakes)),
+      ...nameMistakes(focused, counterexample, mistakes),
     };
   };
   try {

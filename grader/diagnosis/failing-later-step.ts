@@ -1,16 +1,15 @@
-import { counterexampleOf, failedTestsOf } from '../results/counterexample.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
 import { firstOpenStep, hasCheckpoints } from '../results/current-step.ts';
 import { firstStepOf } from '../results/lesson-steps.ts';
 import type { TaskResult, TaskStep } from '../results/model.ts';
 import { maskComments } from '../support/mask-comments.ts';
-import { readEvidence } from './evidence.ts';
-import type { Mistake } from './mistake.ts';
-import { rankMistakes } from './rank-mistakes.ts';
+import type { LoadedMistake } from './load-mistakes.ts';
+import { nameMistakes } from './name-mistakes.ts';
 
 /** While the current step is unwritten, returns the first later step that is evidently written and fails an example. */
 export function findFailingLaterStep(
   result: TaskResult,
-  mistakes: readonly Mistake[],
+  mistakes: readonly LoadedMistake[],
   source: string | undefined,
 ): number | undefined {
   const { steps = [] } = result;
@@ -18,15 +17,13 @@ export function findFailingLaterStep(
   if (current === undefined || result.problem || !hasCheckpoints(steps) || counterexampleOf(result)) return undefined;
   const isWrittenWrongly = ({ functions, plannedMistakes = [] }: TaskStep, number: number): boolean => {
     const tests = result.tests.filter(({ step, suite, added }) => step === number && suite === 'unit' && !added);
-    if (failedTestsOf({ tests }).length === 0) return false;
+    const shown = counterexampleOf({ ...result, tests });
+    if (!shown) return false;
     const introduced = functions.filter((name) => firstStepOf(name, steps) === number);
     if (introduced.length > 0) return source !== undefined && !introduced.some((name) => hasStub(source, name));
     // A step that changes earlier code also fails before it is begun. Only a mistake that the lesson didn't plan shows an attempt.
-    const evidence = readEvidence({ ...result, tests });
-    const found = rankMistakes(
-      mistakes.filter(({ step }) => step === number),
-      () => evidence,
-    );
+    const own = mistakes.filter(({ step }) => step === number);
+    const found = nameMistakes({ ...result, tests }, shown, own).diagnoses ?? [];
     return found.length > 0 && !found.some(({ mistake }) => plannedMistakes.includes(mistake));
   };
   const index = steps.findIndex((step, i) => i + 1 > current && isWrittenWrongly(step, i + 1));

@@ -20,7 +20,7 @@ export type LoadedChecklistItem = ChecklistItem & Location;
 
 /** An entry in the catalogue of common learner mistakes, with the location that it was loaded from. */
 export interface LoadedMistake extends Mistake, Location {
-  /** How its mutants fail, if that is recorded. A diagnosis must then match one of these. */
+  /** Its signature: how its mutants fail, if that is recorded. */
   readonly outcomes?: readonly MutantOutcome[];
 }
 
@@ -101,6 +101,7 @@ function formatCompileError(error: unknown): string {
   return [CANNOT_READ, ...lines].join('\n');
 }
 
+const requiredFields: readonly (keyof Mistake)[] = ['id', 'title'];
 const textFields = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const satisfies readonly (keyof Mistake)[];
 const otherFields = {
   hints: true,
@@ -117,9 +118,11 @@ function validateMistake(value: unknown): readonly string[] {
   const { hints, fixes, affects, fitsChain, signals, step = 1 } = mistake;
   const problems = [
     ...unknownFields(mistake, [...textFields, ...Object.keys(otherFields)], 'the mistake'),
-    ...textFields.filter((field) => !isText(mistake[field])).map((field) => `\`${field}\` must be a non-empty string.`),
+    ...textFields
+      .filter((field) => (requiredFields.includes(field) || field in mistake) && !isText(mistake[field]))
+      .map((field) => `\`${field}\` must be a non-empty string.`),
   ];
-  if (!Array.isArray(hints) || hints.length !== 3 || !hints.every(isText)) {
+  if (hints !== undefined && (!Array.isArray(hints) || hints.length !== 3 || !hints.every(isText))) {
     problems.push('`hints` must be three strings: a guiding question, the rule and the fix.');
   }
   if (!Number.isInteger(step) || (step as number) < 1) problems.push('`step` must be the number of a step, from 1.');
@@ -128,8 +131,7 @@ function validateMistake(value: unknown): readonly string[] {
   }
   if (fixes !== undefined) problems.push(...validateFixes(fixes, affects));
   if (fitsChain !== undefined && typeof fitsChain !== 'function') problems.push('`fitsChain` must be a function.');
-  if (!Array.isArray(signals) || signals.length === 0) problems.push('`signals` must list at least one signal.');
-  else if (!signals.every(isSignal))
+  if (signals !== undefined && !(Array.isArray(signals) && signals.every(isSignal)))
     problems.push('each of `signals` needs a kind (test, rule or trace), a weight from -4 to 4, `says`, and `seen`.');
   return problems;
 }

@@ -1,12 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { checklistProblems } from '../authoring/checklist-problems.ts';
 import { discover } from '../workbook/discover.ts';
 import { firstStepOf } from '../results/lesson-steps.ts';
 import { loadCatalogue, type LoadedMistake } from './load-mistakes.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const [{ mistakes, checklist }, { tasks }] = await Promise.all([loadCatalogue(root), discover(root)]);
+const [{ mistakes }, { tasks }] = await Promise.all([loadCatalogue(root), discover(root)]);
 
 const HINT = { lines: 6, columns: 76 } as const;
 
@@ -24,8 +23,8 @@ const PROTOCOLS = [
 ];
 
 /** Leaves out `why`, which may say that a habit comes from another protocol. */
-function textsOf({ title, symptom, fix, hints, fixes = {}, source }: LoadedMistake): readonly string[] {
-  return [title, symptom, fix, ...hints, ...Object.values(fixes), source];
+function textsOf({ title, symptom = '', fix = '', hints, fixes = {}, source = '' }: LoadedMistake): readonly string[] {
+  return [title, symptom, fix, ...(hints ?? []), ...Object.values(fixes), source];
 }
 
 function lineCountOf(text: string): number {
@@ -43,14 +42,14 @@ test('a mistake uses no word of another protocol', () => {
 
 test('a hint has at most six lines', () => {
   expect(lineCountOf('word '.repeat(91).trim())).toBe(HINT.lines + 1);
-  const long = mistakes.flatMap(({ id, hints, fixes = {} }) =>
+  const long = mistakes.flatMap(({ id, fix = '', hints = [fix], fixes = {} }) =>
     [...hints, ...Object.values(fixes)].flatMap((hint) => (lineCountOf(hint) > HINT.lines ? `${id}: ${hint}` : [])),
   );
   expect(long).toEqual([]);
 });
 
 test('a title, hint or fix names no function of a later step', () => {
-  const early = mistakes.flatMap(({ id, task, step = Infinity, title, fix, hints }) => {
+  const early = mistakes.flatMap(({ id, task, step = Infinity, title, fix, hints = [] }) => {
     const { steps = [] } = tasks.find((one) => one.id === task)?.manifest ?? {};
     // A name such as `compact` is also an ordinary word.
     const names = [title, fix, ...hints].join(' ').match(/\b[a-z]+[A-Z]\w*/g) ?? [];
@@ -72,17 +71,12 @@ test('an entry of fixes is for an exported function, and names none of a later s
   expect(problems).toEqual([]);
 });
 
-test.for(tasks.map((task) => [task.id, task] as const))('the checklist of %s fits its task', ([id, task]) => {
-  const { steps = [] } = task.manifest;
-  const items = checklist.filter((item) => item.task === id);
-  expect(checklistProblems(task, items)).toEqual([]);
-  for (const { title, step = 0 } of items) {
-    expect(step, title).toBeGreaterThan(0);
-    expect(lineCountOf(title), title).toBeLessThanOrEqual(2);
-    const names = title.match(/\b[a-z]+[A-Z]\w*/g) ?? [];
-    expect(
-      names.filter((name) => firstStepOf(name, steps) > step),
-      title,
-    ).toEqual([]);
-  }
+test('each mistake has a title of at most two lines, and says what to change', () => {
+  expect(mistakes.filter(({ title }) => lineCountOf(`Most likely: ${title}`) > 2).map(({ id }) => id)).toEqual([]);
+  expect(mistakes.filter(({ fix, hints }) => !fix === !hints).map(({ id }) => id)).toEqual([]);
+});
+
+test("each task's mistake has a step, and a signature that the grader can recognize it by", () => {
+  const own = mistakes.filter(({ task }) => task !== null);
+  expect(own.filter(({ step, outcomes = [] }) => !step || outcomes.length === 0).map(({ id }) => id)).toEqual([]);
 });

@@ -6,30 +6,36 @@ export type { Mutants } from '../workbook/mutant-types.ts';
 export type { Checklist, ChecklistItem } from './checklist.ts';
 export type { Evidence, RowFilter } from './evidence.ts';
 
-/** A common mistake that the grader can diagnose. Each has its own file, which exports it as `mistake`. */
+/**
+ * A common mistake, in words. Each has its own file, which exports it as `mistake`. The grader recognizes it by how
+ * its mutants fail.
+ */
 export interface Mistake {
   /** Such as `L3-OLD-TERM`; the file is called `l3-old-term.ts`. */
   readonly id: string;
-  /** One line on what the code does wrong, printed after "Most likely:". */
+  /** One line on what the code does wrong, printed after "Most likely:". Lower case, without a full stop. */
   readonly title: string;
+  /** What to change, and why. It is the last hint, unless there are `hints`. */
+  readonly fix?: string;
+  /**
+   * A question that doesn't give its answer away, the rule with its paper and section, and the complete fix. A learner
+   * is asked the question only if the lesson planned the mistake, because the screen has named any other.
+   */
+  readonly hints?: readonly [question: string, rule: string, fix: string];
   /** The behaviour that the learner observes. */
-  readonly symptom: string;
+  readonly symptom?: string;
   /** Why people make this mistake. */
-  readonly why: string;
-  /** The fix in a sentence, which a solved puzzle shows. */
-  readonly fix: string;
-  /** A question that doesn't give its answer away, the rule with its paper and section, and the complete fix. */
-  readonly hints: readonly [question: string, rule: string, fix: string];
+  readonly why?: string;
   /**
    * The last hint by exported function, for a mistake that can be made in several. The report uses the entry of the
    * function that is proven faulty.
    */
   readonly fixes?: Readonly<Record<string, string>>;
   /** The paper and section of the violated rule. */
-  readonly source: string;
+  readonly source?: string;
   /**
-   * In a task with checkpoints: the first step whose text forbids the mistake. If it is set, the signals see only the
-   * tests up to the learner's current step, and the mistake is not named in an earlier step.
+   * In a task with checkpoints: the first step whose text forbids the mistake. Its mutants must fail that step, and it
+   * is not mentioned in an earlier one. Its signals see only the tests up to the learner's current step.
    */
   readonly step?: number;
   /**
@@ -42,8 +48,8 @@ export interface Mistake {
    * chain for which this is false.
    */
   readonly fitsChain?: (chain: ChainFacts) => boolean;
-  /** Weighted predicates for or against this mistake. */
-  readonly signals: readonly EvidenceSignal[];
+  /** Weighted predicates for what the mutants' failures can't tell, such as an event in a run's trace. */
+  readonly signals?: readonly EvidenceSignal[];
 }
 
 /** A signal for or against a mistake, found in test results or traces. */

@@ -1,13 +1,10 @@
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { PITFALL_REMARKS } from '../harness/localize/recorder/pitfalls.ts';
 import type { Place } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
 import { mutantOutcomeOf } from '../results/mutant-outcome.ts';
-import { discover } from '../workbook/discover.ts';
 import type { ChecklistItem } from './checklist.ts';
-import { loadCatalogue, type Catalogue, type LoadedMistake } from './load-mistakes.ts';
+import type { Catalogue, LoadedMistake } from './load-mistakes.ts';
 import { mistakesToCheck } from './mistakes-to-check.ts';
 
 const task = 'task-05-a';
@@ -37,15 +34,15 @@ function catalogueOf(items: readonly ChecklistItem[], mistakes: readonly Partial
 }
 
 test('never lists a mistake of a later step, or of another task', () => {
+  const outcomes = [mutantOutcomeOf({ tests: [failing()] }, 2)];
   const catalogue = catalogueOf(
     [
       { title: 'later item', step: 3, tests: ['first'] },
       { title: 'own item', step: 2 },
     ],
     [
-      { title: 'later mistake', step: 3 },
-      { title: 'other task', step: 2, task: 'task-06-b' },
-      { title: 'shared', task: null },
+      { title: 'later mistake', step: 3, outcomes },
+      { title: 'other task', step: 2, task: 'task-06-b', outcomes },
     ],
   );
   expect(titlesFor(failing(), catalogue)).toEqual(['own item']);
@@ -70,61 +67,51 @@ test('a function that is proven faulty rules out the mistakes of the others', ()
   expect(titlesFor(failing(), catalogue)).toEqual(['timeout', 'vote']);
 });
 
-test("lists three, each once, and prefers the failure's own step", () => {
-  const catalogue = catalogueOf(
-    [
-      { title: 'earlier', step: 1, tests: ['first'] },
-      { title: 'own', step: 2 },
-    ],
-    [
-      { title: 'catalogued', step: 2 },
-      { title: 'suggested', step: 2 },
-    ],
-  );
-  const unconfirmedMistakes = [{ mistake: 'X', title: 'suggested', signs: [] }];
-  expect(titlesFor(failing(), catalogue, { unconfirmedMistakes })).toEqual(['own', 'suggested', 'earlier']);
-});
+/** A failed table. `a=2` is the row `a` with the wrong value 2. */
+function table(...rows: string[]) {
+  return failing({
+    rows: rows.map((row) => row.split('=')).map(([name, actual]) => ({ name, mismatch: { kind: 'result', actual } })),
+  });
+}
 
-test('prefers an item that uses the words of the failure', () => {
-  const catalogue = catalogueOf([{ title: 'a vote that must count' }, { title: 'the timeout stops growing' }]);
-  const [first] = titlesFor(failing({ summary: 'Timeouts must grow, but that one is fixed.' }), catalogue);
-  expect(first).toBe('the timeout stops growing');
-});
+function recorded(title: string, ...mutants: FailedTestResult[]): Partial<LoadedMistake> {
+  return { title, step: 2, outcomes: mutants.map((mutant) => mutantOutcomeOf({ tests: [mutant] }, 2)) };
+}
 
-test("prefers an item that a remark in the failure's listing describes", () => {
-  const titles = ['a vote is counted twice', 'a ballot is used as a key, so all objects get the same one'];
-  const lines = [{ line: 4, lastLine: 4, depth: 0, text: 'String(n)', remark: PITFALL_REMARKS['object-as-text'] }];
-  const failure = { summary: 'A vote is lost.', path: { excerpt: [{ functions: ['onVote'], lines }] } };
-  expect(titlesFor(failing(failure), catalogueOf(titles.map((title) => ({ title }))))[0]).toBe(titles[1]);
-});
-
-test('the wrong field counts for more than a word that all items share', () => {
-  const titles = ['a lower term gets a reply', 'the reply has an old term', 'votedFor survives a term'];
-  const failure = { summary: 'The reply comes in a higher term.', wrong: { kind: 'state', path: ['votedFor'] } };
-  expect(titlesFor(failing(failure), catalogueOf(titles.map((title) => ({ title }))))[0]).toBe(titles[2]);
-});
-
-test('a catalogued mistake is ruled out if the file passes a row that its mutants fail', () => {
-  const failingRows = (...names: string[]) => failing({ rows: names.map((name) => ({ name, mismatch: {} })) });
-  const outcomesFailing = (...names: string[]) => [mutantOutcomeOf({ tests: [failingRows(...names)] }, 2)];
+test('lists the mistakes that fail the shown row alike, closest first, whatever their words', () => {
   const catalogue = catalogueOf(
     [],
     [
-      { title: 'fails more', step: 2, outcomes: outcomesFailing('a tie', 'a late vote') },
-      { title: 'fits', step: 2, outcomes: outcomesFailing('a tie') },
+      recorded('It failed', table('a=1')),
+      recorded('another value in the shown row', table('a=2', 'b=1', 'c=1')),
+      recorded('fails a row that the file passes', table('a=1', 'b=1', 'z=1')),
+      recorded('passes the shown row', table('b=1', 'c=1')),
+      recorded('has no mutant'),
+      recorded('closest', table('z=1'), table('a=1', 'b=1', 'c=2')),
     ],
   );
-  expect(titlesFor(failingRows('a tie'), catalogue)).toEqual(['fits']);
+  expect(titlesFor(table('a=1', 'b=1', 'c=1', 'd=1'), catalogue)).toEqual(['closest', 'It failed']);
+  expect(titlesFor(table('y=1'), catalogue)).toEqual([]);
 });
 
-test('every shipped test has something to check when it fails', async () => {
-  const root = fileURLToPath(new URL('../..', import.meta.url));
-  const [catalogue, { tasks }] = await Promise.all([loadCatalogue(root), discover(root)]);
-  const bare = tasks.flatMap(({ id, manifest }) =>
-    manifest.tests
-      .filter((one) => titlesFor(failing({}, one), catalogue, { task: id }).length === 0)
-      .map(({ name }) => `${id}: ${name}`),
+test('for a run, lists the mistakes that break its rule in the same way', () => {
+  const run = (rule: string, field: string, during: string) =>
+    failing({ rule: { id: rule }, wrong: { kind: 'state', path: [field, during] }, during }, { suite: 'cluster' });
+  const catalogue = catalogueOf(
+    [],
+    [
+      recorded('another scenario', run('ES', 'votedFor', 'crashes')),
+      recorded('another rule', run('LC', 'votedFor', 'a partition')),
+      recorded('another field', run('ES', 'role', 'a partition')),
+      recorded('fails a row', table('a=1')),
+      recorded('the same scenario', run('ES', 'votedFor', 'a partition')),
+    ],
   );
-  expect(tasks).not.toEqual([]);
-  expect(bare).toEqual([]);
+  expect(titlesFor(run('ES', 'votedFor', 'a partition'), catalogue)).toEqual(['the same scenario', 'another scenario']);
+});
+
+test("lists three, and keeps a place for a course's checklist", () => {
+  const mistakes = ['one', 'two', 'three', 'four'].map((title) => recorded(title, table('a=1')));
+  expect(titlesFor(table('a=1'), catalogueOf([], mistakes))).toEqual(['one', 'two', 'three']);
+  expect(titlesFor(table('a=1'), catalogueOf([{ title: 'ours' }], mistakes))).toEqual(['one', 'two', 'ours']);
 });

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { counterexampleOf } from '../results/counterexample.ts';
+import { counterexampleOf, type FailedTestResult } from '../results/counterexample.ts';
 import type { ChainFacts } from '../harness/localize/recorder/call-path.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
-import type { Mistake, Weight } from './mistake.ts';
+import type { EvidenceSignal, Mistake, Weight } from './mistake.ts';
 import { nameMistakes } from './name-mistakes.ts';
 import { steppedResult } from '../testing/stepped-result.ts';
 import { mistake as checkThenAct } from '../../tasks/shared-mistakes/g-toctou.ts';
@@ -16,7 +16,7 @@ function table(step: number, ...tags: string[]): TestResult {
 
 /** A mistake with one signal for each tag. */
 function mistake(id: string, weights: Record<string, Weight>) {
-  const signals: Mistake['signals'] = Object.entries(weights).map(([tag, weight]) => ({
+  const signals: EvidenceSignal[] = Object.entries(weights).map(([tag, weight]) => ({
     kind: 'test',
     weight,
     says: tag,
@@ -25,18 +25,22 @@ function mistake(id: string, weights: Record<string, Weight>) {
   return { id, title: id, signals } as Mistake;
 }
 
-function named(tests: TestResult[], mistakes: Mistake[], fromAllFailures?: true) {
+function idsNamed(result: TaskResult, shown: FailedTestResult, mistakes: readonly Mistake[]) {
+  const loaded = mistakes.map((one) => ({ ...one, task: result.task, file: '' }));
+  return nameMistakes(result, shown, loaded).diagnoses?.map((one) => one.mistake);
+}
+
+function named(tests: TestResult[], mistakes: Mistake[]) {
   const result: TaskResult = { task: 'task-01-a', title: '', file: '', tests, points: 0, maxPoints: 1 };
   const counterexample = counterexampleOf(result);
   if (!counterexample) throw new Error('Nothing fails.');
-  return nameMistakes(result, counterexample, { mistakes, fromAllFailures }).map((one) => one.mistake);
+  return idsNamed(result, counterexample, mistakes);
 }
 
 test('does not name a mistake that only another row or test shows', () => {
   const mistakes = [mistake('ROW', { second: 4 }), mistake('TEST', { later: 4 })];
   const tests = [table(1, 'first', 'second'), table(2, 'later')];
   expect(named(tests, mistakes)).toEqual([]);
-  expect(named(tests, mistakes, true)).toEqual(['ROW', 'TEST']);
 });
 
 test('a signal that throws does not match', () => {
@@ -74,13 +78,13 @@ test('names a mistake while later steps are still stubs', () => {
 
 test('only the signals of a mistake without a step see the later steps', () => {
   const result = steppedResult('- - + +');
-  const signals: Mistake['signals'] = [{ kind: 'test', weight: 3, says: '', seen: ({ passed }) => passed('3.1') }];
+  const signals: EvidenceSignal[] = [{ kind: 'test', weight: 3, says: '', seen: ({ passed }) => passed('3.1') }];
   const mistakes = [
     { id: 'STEPPED', step: 1, signals },
     { id: 'WHOLE', signals },
   ] as Mistake[];
-  const shown = result.tests[0] as Parameters<typeof nameMistakes>[1];
-  expect(nameMistakes(result, shown, { mistakes }).map((one) => one.mistake)).toEqual(['WHOLE']);
+  const shown = result.tests[0] as FailedTestResult;
+  expect(idsNamed(result, shown, mistakes)).toEqual(['WHOLE']);
 });
 
 test("the rows of a step that is not written don't count against a shared mistake", () => {
@@ -89,9 +93,9 @@ test("the rows of a step that is not written don't count against a shared mistak
     { kind: 'change', did: '', field: 'log' },
   ];
   const failure = { summary: '', cause: { function: 'first', fields: ['log'], order } };
-  const race = { ...base, name: 'race', step: 1, failure } as Parameters<typeof nameMistakes>[1];
+  const race = { ...base, name: 'race', step: 1, failure } as FailedTestResult;
   const result = { ...steppedResult('-'), tests: [race, table(2, 'later')] };
-  expect(nameMistakes(result, race, { mistakes: [checkThenAct] })).toMatchObject([{ mistake: 'G-TOCTOU' }]);
+  expect(idsNamed(result, race, [checkThenAct])).toEqual(['G-TOCTOU']);
 });
 
 test("of two mistakes that fail a table in the same way, names the shown row's first", () => {
@@ -100,7 +104,7 @@ test("of two mistakes that fail a table in the same way, names the shown row's f
 });
 
 test("a table's rule is no evidence if an incidental check fails", () => {
-  const signals: Mistake['signals'] = [{ kind: 'rule', weight: 3, says: '', seen: ({ broke }) => broke('R') }];
+  const signals: EvidenceSignal[] = [{ kind: 'rule', weight: 3, says: '', seen: ({ broke }) => broke('R') }];
   const failure = { summary: '', rows: [{ name: '' }], rule: { id: 'R', name: '', source: '' } };
   const namedFor = (more: object) =>
     named([{ ...table(1), failure: { ...failure, ...more } }], [{ id: 'A', signals } as Mistake]);
@@ -138,9 +142,9 @@ test('does not name the mistake of a later step', () => {
   const result = steppedResult('+ - - -');
   const counterexample = counterexampleOf(result);
   if (!counterexample) throw new Error('Nothing fails.');
-  const signals: Mistake['signals'] = [{ kind: 'test', weight: 3, says: '', seen: () => true }];
+  const signals: EvidenceSignal[] = [{ kind: 'test', weight: 3, says: '', seen: () => true }];
   const mistakes = [1, 2, 3].map((step) => ({ id: `STEP-${step}`, step, signals }) as Mistake);
-  expect(nameMistakes(result, counterexample, { mistakes }).map((one) => one.mistake)).toEqual(['STEP-1', 'STEP-2']);
+  expect(idsNamed(result, counterexample, mistakes)).toEqual(['STEP-1', 'STEP-2']);
 });
 
 test('names the planned mistake of the current step, whatever the chain has', () => {
@@ -150,5 +154,5 @@ test('names the planned mistake of the current step, whatever the chain has', ()
   const counterexample = counterexampleOf(result);
   if (!counterexample) throw new Error('Nothing fails.');
   const mistakes = ['TRAP', 'OTHER'].map((id) => ({ ...mistake(id, { first: 3 }), affects: ['first'] }));
-  expect(nameMistakes(result, counterexample, { mistakes }).map((one) => one.mistake)).toEqual(['TRAP']);
+  expect(idsNamed(result, counterexample, mistakes)).toEqual(['TRAP']);
 });

@@ -1,55 +1,35 @@
 import { attempt } from '../harness/localize/attempt.ts';
 import { localNameOf } from '../harness/localize/recorder/statements.ts';
-import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
+import type { Failure } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
-import type { Diagnosis, TaskResult } from '../results/model.ts';
-import { readEvidence } from './evidence.ts';
-import type { Mistake } from './mistake.ts';
-import { rankMistakes, type EvidenceFor } from './rank-mistakes.ts';
 import { firstOpenStep, hasCheckpoints, testsSoFar } from '../results/current-step.ts';
-
-const DIAGNOSES_MAX = 3;
-
-export interface NamingOptions {
-  readonly mistakes: readonly Mistake[];
-  /** For a file that has exactly one bug: also names a mistake that only other failures than the counterexample show. */
-  readonly fromAllFailures?: true | undefined;
-}
+import type { TaskResult } from '../results/model.ts';
+import { confirmMistakes } from './confirm-mistakes.ts';
+import type { LoadedMistake } from './load-mistakes.ts';
+import { nameBySignature } from './match-signatures.ts';
+import type { Mistake } from './mistake.ts';
+import { suggestMistakes } from './suggest-mistakes.ts';
 
 /**
- * Returns the mistakes whose signals fit the counterexample, best first. The other failures help to tell similar
- * mistakes apart, but they may come from other bugs. So the best match must also fit the failure that is shown, and any
- * other mistake needs all its evidence from there. Of several, those that fit the shown row come first.
- *
- * A mistake is left out if it belongs to a later step, or if the counterexample's chain doesn't support it.
- *
- * If the shown failure is a row, its evidence includes the table's other rows with the same mismatch kind and field.
+ * Names the mistakes that explain the counterexample. Signals come first, because they exist for what signatures can't
+ * tell. A mistake is left out if it belongs to a later step, or if the faulty function or the chain speaks against it.
  */
 export function nameMistakes(
   result: TaskResult,
   counterexample: FailedTestResult,
-  { mistakes, fromAllFailures }: NamingOptions,
-): readonly Diagnosis[] {
+  mistakes: readonly LoadedMistake[],
+): Pick<TaskResult, 'diagnoses' | 'unconfirmedMistakes'> {
   const { cause } = counterexample.failure;
   // Locating the faulty function is more reliable than matching symptoms. Functions that share private data can't be
   // tried alone, so any of those may be at fault.
   const suspects = cause?.isAlone ? [cause] : testsSoFar(result).flatMap(({ failure }) => failure?.cause ?? []);
   const candidates = mistakes
     .filter(({ affects }) => !cause || !affects || suspects.some((suspect) => affects.includes(suspect.function)))
-    .filter((one) => fromAllFailures ?? mayName(one, result, counterexample.failure));
-  const ranked = rankMistakes(candidates, evidenceOf({ ...result, ...(cause && { cause }) }));
-  if (fromAllFailures) return ranked.slice(0, DIAGNOSES_MAX);
-  const { rows } = counterexample.failure;
-  const evidenceFrom = (some: Failure['rows']): EvidenceFor =>
-    evidenceOf({ ...withOnlyFailure(result, counterexample, some), ...(cause && { cause }) });
-  const shown = evidenceFrom(rows?.filter((row) => failsAlike(row, rows[0])));
-  const fitting = idsFitting(candidates, shown);
-  const fittingFirstRow = rows ? idsFitting(candidates, evidenceFrom(rows.slice(0, 1))) : [];
-  const namedByShownAlone = rankMistakes(candidates, shown).map(({ mistake }) => mistake);
-  return ranked
-    .filter(({ mistake }, i) => (i === 0 ? fitting : namedByShownAlone).includes(mistake))
-    .sort((a, b) => Number(fittingFirstRow.includes(b.mistake)) - Number(fittingFirstRow.includes(a.mistake)))
-    .slice(0, DIAGNOSES_MAX);
+    .filter((one) => mayName(one, result, counterexample.failure));
+  const suggested = suggestMistakes(result, counterexample, candidates);
+  const bySignals = confirmMistakes(suggested, result, counterexample, candidates);
+  if (bySignals.diagnoses?.length) return bySignals;
+  return { ...bySignals, diagnoses: nameBySignature(result, counterexample, candidates, mistakes) };
 }
 
 function mayName(mistake: Mistake, result: TaskResult, failure: Failure): boolean {
@@ -70,34 +50,4 @@ function isSupported({ affects, fitsChain }: Mistake, { cause, path }: Failure):
   const isInvolved = (name: string): boolean =>
     name === cause?.function || chain.functions.some((one) => one === localNameOf(name));
   return (affects?.some(isInvolved) ?? true) && (!fitsChain || attempt(() => fitsChain(chain)) === true);
-}
-
-/** Returns the mistakes that can cause the failures in the evidence. */
-function idsFitting(mistakes: readonly Mistake[], evidenceFor: EvidenceFor): readonly string[] {
-  const fits = (mistake: Mistake): boolean => {
-    const evidence = evidenceFor(mistake);
-    return mistake.signals.some((signal) => evidence && signal.weight >= 0 && attempt(() => signal.seen(evidence)));
-  };
-  return mistakes.filter(fits).map(({ id }) => id);
-}
-
-function failsAlike({ mismatch }: FailedRow, other: FailedRow | undefined): boolean {
-  return mismatch?.kind === other?.mismatch?.kind && mismatch?.field === other?.mismatch?.field;
-}
-
-/** Hides the later steps' tests from a mistake's signals, if the mistake has a step and the task has checkpoints. */
-function evidenceOf(result: TaskResult): EvidenceFor {
-  const all = readEvidence(result);
-  const tests = hasCheckpoints(result.steps) ? testsSoFar(result) : result.tests;
-  const soFar = tests.length === result.tests.length ? all : readEvidence({ ...result, tests });
-  return ({ step }) => (step === undefined ? all : soFar);
-}
-
-/** Keeps the passing tests, and of the failures only this test's run, or the given ones of its rows. */
-function withOnlyFailure(result: TaskResult, test: FailedTestResult, rows: Failure['rows']): TaskResult {
-  const { rule: _, ...withoutRule } = test.failure;
-  // A check that the row's reason doesn't explain is no violation of the table's rule.
-  const isIncidental = test.verdict === 'fail' && test.failure.purpose !== undefined;
-  const failure = { ...(isIncidental ? withoutRule : test.failure), ...(rows && { rows }) };
-  return { ...result, tests: [...result.tests.filter(({ verdict }) => verdict === 'pass'), { ...test, failure }] };
 }

@@ -28,7 +28,7 @@ export function rankMistakes(mistakes: readonly Mistake[], evidenceFor: Evidence
     }));
 }
 
-function matchSignals({ signals }: Mistake, evidence: Evidence | undefined): readonly EvidenceSignal[] {
+function matchSignals({ signals = [] }: Mistake, evidence: Evidence | undefined): readonly EvidenceSignal[] {
   return evidence ? signals.filter((signal) => attempt(() => signal.seen(evidence))) : [];
 }
 

@@ -1,15 +1,21 @@
 import { canonicalText } from '../harness/kernel/plain.ts';
-import type { FailedRow } from '../harness/suite/outcome.ts';
+import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
 import { digestOf } from '../harness/trace/trace.ts';
-import type { FailedTestResult } from './counterexample.ts';
+import type { WrongFact } from '../harness/trace/wrong-fact.ts';
+import { failedTestsOf, type FailedTestResult } from './counterexample.ts';
 import type { ManifestTest, TaskResult, TestResult } from './model.ts';
 
-/** How a mutant fares in one step's unit tests. It has only digests, so it gives away no test and no code. */
+/**
+ * How a mutant, or any other file, fails one step's tests. It has only digests, so it gives away no test and no code.
+ * The outcomes of a mistake's mutants are its signature.
+ */
 export interface MutantOutcome {
-  /** Absent in a task without steps. */
+  /** Absent for the tests that have no step. */
   readonly step?: number;
-  /** By failing test, its failing rows as `name=mismatch`. */
+  /** By failing test, its failing rows as `name=mismatch`. If the mismatch has no values, `=message` follows. */
   readonly rows: Readonly<Record<string, readonly string[]>>;
+  /** By failing test, a run or generated row as `rule=fact=scenario`. Only the step's example, if a row fails too. */
+  readonly runs?: Readonly<Record<string, string>>;
 }
 
 /** By mistake id, the distinct outcomes of its mutants. */
@@ -17,71 +23,63 @@ export type MutantOutcomes = Readonly<Record<string, readonly MutantOutcome[]>>;
 
 const DIGEST_LENGTH = 6;
 
-/** Only unit tests are recorded, because what a cluster run shows depends on seeds and on the design's timing. */
-export function isRecordedForMutants({ suite, added }: ManifestTest): boolean {
-  return suite === 'unit' && !added;
+/** Whether the test's rows are the same for every design and seed, unless they are tagged as generated. */
+export function hasFixedRows({ suite, added }: ManifestTest): boolean {
+  return suite === 'unit' || added === true;
 }
 
-export function mutantOutcomeOf({ tests }: Pick<TaskResult, 'tests'>, step: number | undefined): MutantOutcome {
-  const rows = tests
-    .filter((test) => test.step === step && fixedRowsOf(test).length > 0)
-    .map((test) => [shortDigestOf(test.name), fixedRowsOf(test).map(entryOf)] as const);
-  return { ...(step !== undefined && { step }), rows: Object.fromEntries(rows) };
+export function mutantOutcomeOf(result: Pick<TaskResult, 'tests' | 'steps'>, step: number | undefined): MutantOutcome {
+  const failed = failedTestsOf(result).filter((test) => test.step === step);
+  const tables = failed.filter((test) => wrongRowsOf(test).length > 0);
+  // A report prefers any row to a run, except to the lesson's example.
+  const example = result.steps?.[(step ?? 0) - 1]?.example;
+  const runs = failed.filter((test) => !tables.includes(test) && (tables.length === 0 || test.name === example));
+  return {
+    ...(step !== undefined && { step }),
+    rows: Object.fromEntries(tables.map((test) => [keyOf(test), wrongRowsOf(test).map(rowEntryOf)])),
+    ...(runs.length > 0 && { runs: Object.fromEntries(runs.map((test) => [keyOf(test), runEntryOf(test)])) }),
+  };
 }
 
 /** Returns a function that renames an outcome's tests, by a table of old and new names. */
 export function createTestRenamer(names: Readonly<Record<string, string>>): (outcome: MutantOutcome) => MutantOutcome {
-  const digests = new Map(Object.entries(names).map(([old, name]) => [shortDigestOf(old), shortDigestOf(name)]));
-  return (outcome) => ({
-    ...outcome,
-    rows: Object.fromEntries(Object.entries(outcome.rows).map(([test, rows]) => [digests.get(test) ?? test, rows])),
-  });
+  const keys = new Map(Object.entries(names).map(([old, name]) => [keyOf({ name: old }), keyOf({ name })]));
+  const rename = <Value>(byTest: Readonly<Record<string, Value>>): Record<string, Value> =>
+    Object.fromEntries(Object.entries(byTest).map(([test, value]) => [keys.get(test) ?? test, value]));
+  return ({ rows, runs, ...outcome }) => ({ ...outcome, rows: rename(rows), ...(runs && { runs: rename(runs) }) });
 }
 
-/**
- * Whether the file is wrong in the way that a mutant is. It must pass no row of the counterexample's step that the
- * mutant fails, but may fail more, because it may have other bugs. A shown row must have the mutant's wrong value.
- */
-export function failsAsMutant(result: TaskResult, counterexample: FailedTestResult, mutant: MutantOutcome): boolean {
-  return fitsMutant(result, counterexample, mutant, entryOf);
+/** Returns the digest that stands for a test or a row in an outcome. */
+export function keyOf({ name }: { readonly name: string }): string {
+  return shortDigestOf(name);
 }
 
-/** Like `failsAsMutant`, but the shown row may have another wrong value. */
-export function failsRowsOfMutant(
-  result: TaskResult,
-  counterexample: FailedTestResult,
-  mutant: MutantOutcome,
-): boolean {
-  return fitsMutant(result, counterexample, mutant, ({ name }) => shortDigestOf(name));
+/** Returns a test's failing rows, apart from those that change with the seed or stop at a stub. */
+export function wrongRowsOf(test: TestResult): readonly FailedRow[] {
+  const rows = hasFixedRows(test) ? (test.failure?.rows ?? []) : [];
+  return rows.filter(({ tags, mismatch }) => !tags?.includes('generated') && mismatch?.kind !== 'not-written');
 }
 
-function fitsMutant(
-  result: TaskResult,
-  counterexample: FailedTestResult,
-  mutant: MutantOutcome,
-  prefixOf: (row: FailedRow) => string,
-): boolean {
-  if (mutant.step !== counterexample.step) return false;
-  const rowsOf = ({ name }: TestResult): readonly string[] => mutant.rows[shortDigestOf(name)] ?? [];
-  const [shown] = fixedRowsOf(counterexample);
-  const isShown = shown !== undefined && shown === counterexample.failure.rows?.[0];
-  if (isShown && !rowsOf(counterexample).some((entry) => entry.startsWith(prefixOf(shown)))) return false;
-  return result.tests.every((test) => {
-    // An early report must not name a mistake that an unfinished test then rules out.
-    const mayPassRows = test.verdict === 'pass' || (test.verdict === 'not-run' && result.isPartial);
-    const failed = (mayPassRows ? [] : test.failure?.rows)?.map(({ name }) => shortDigestOf(name));
-    return !failed || rowsOf(test).every((entry) => failed.includes(entry.slice(0, DIGEST_LENGTH)));
-  });
+export function runEntryOf({ verdict, failure }: FailedTestResult): string {
+  const { rule, finding, error, rows, during = '' } = failure;
+  const reason = [verdict, finding, rule?.id, error?.name];
+  // A generated row's name has its values.
+  return [canonicalText(reason), canonicalText(factOf(failure)), rows ? '' : during].map(shortDigestOf).join('=');
 }
 
-/** Generated rows change with the seed. */
-function fixedRowsOf(test: TestResult): readonly FailedRow[] {
-  const rows = isRecordedForMutants(test) ? (test.failure?.rows ?? []) : [];
-  return rows.filter(({ tags }) => !tags?.includes('generated'));
+/** Returns what is wrong, without the servers, indices and values that differ from run to run. */
+function factOf({ wrong, rows }: Failure): readonly unknown[] {
+  return [rows?.[0]?.mismatch?.kind, wrong?.kind, ...(wrong ? subjectOf(wrong) : [])];
 }
 
-function entryOf({ name, mismatch }: FailedRow): string {
-  return `${shortDigestOf(name)}=${shortDigestOf(canonicalText(mismatch))}`;
+function subjectOf(wrong: WrongFact): readonly unknown[] {
+  if ('path' in wrong) return wrong.path.slice(0, 1).filter((key) => typeof key === 'string');
+  return 'action' in wrong ? [wrong.action.kind, wrong.action.with.type, 'field' in wrong && wrong.field] : [];
+}
+
+function rowEntryOf({ name, mismatch, got = '' }: FailedRow): string {
+  const hasValues = mismatch?.field !== undefined || mismatch?.actual !== undefined || mismatch?.details !== undefined;
+  return [name, canonicalText(mismatch), ...(hasValues ? [] : [got])].map(shortDigestOf).join('=');
 }
 
 function shortDigestOf(text: string): string {

@@ -45,8 +45,8 @@ export interface Mutant extends MutantBase {
   /** The mistake's id, such as `L3-OLD-TERM`. */
   readonly mistake: string;
   /**
-   * Marks a second mutant: the same mistake, written in another way, so that signals can't depend on one spelling.
-   * Signals are tuned until these pass too, so they say nothing about unseen code.
+   * Marks a second mutant: the same mistake, written in another way. A mistake with signals needs one, so that they
+   * can't depend on one spelling.
    */
   readonly second?: true;
   /** Offers the mutant as a puzzle, in which a player chooses steps until a rule is violated. */

@@ -2,9 +2,10 @@ import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { globWorkbook, loadArchive } from './archive.ts';
 import { createImportFinder } from './find-imports.ts';
+import { mutantOutcomesFiles } from './mutant-outcomes.ts';
 import { referencesIn } from './reference-in.ts';
 import { listFiles, takeSnapshot, type Snapshot } from './snapshot.ts';
-import { mutantOutcomesFile, taskFolder } from './task-folders.ts';
+import { taskFolder } from './task-folders.ts';
 
 // What a task's result depends on, for both the learner's cache and a class's stored results. Each of those adds the
 // submission, the seeds and the grader's own code. Imports are found by searching the text, so a cached run loads no
@@ -37,7 +38,7 @@ export function snapshotTaskInputs(root: string, task: Task): Snapshot {
     files: [
       ...[task, ...earlierTasks].map(({ id }) => `${taskFolder(id)}/task.json`),
       `${taskFolder(task.id)}/contract.ts`,
-      mutantOutcomesFile(task.id),
+      ...mutantOutcomesFiles(root, task.id),
       // Whole folders, because they also hold lists of added tests, and data that a suite may read.
       ...['hidden', 'mistakes'].flatMap((name) => listFiles(join(root, taskFolder(task.id), name))),
     ],

@@ -29,9 +29,9 @@ export function outcomesFile(id: string): string {
   return `${solutionFolder(id)}/steps/outcomes.json`;
 }
 
-/** The file that says which rows the mutants of each mistake fail. */
-export function mutantOutcomesFile(id: string): string {
-  return `${solutionFolder(id)}/mutant-outcomes.json`;
+/** Returns the file that records how the mutants in a `mutants.ts` or `<name>.mutants.ts` fail. */
+export function outcomesFileOf(mutantsFile: string): string {
+  return mutantsFile.replace(/mutants\.ts$/, 'mutant-outcomes.json');
 }
 
 export function isInTaskFolder(path: string): boolean {

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "The code mutates a message, or data stored from a message, while another server still uses it. For example, one server's log changes when another server truncates its own. The grader freezes messages, so the mutation throws.",
   why: 'JavaScript passes a message by reference. Sorting, shifting or pushing changes the same array that the sender or the caller still uses.',
-  fix: 'Copy any array or object that you want to change or store, and change only the copy.',
   hints: [
     'Which other code has a reference to the array or object that you are changing?',
     'Servers communicate only through messages and share no memory (Paxos Made Simple §2.1). If a server changes a message after sending or receiving it, no other server may see that change.',

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A server doesn't reply in time, so the RPC's promise is rejected, and no code catches the rejection. On a real server, that ends the process. Even if the process survives, the next step, such as a retry, never runs.",
   why: "You start the call without awaiting it, so that the handler doesn't block. That is right, but then the caller cannot catch the failure either.",
-  fix: 'Catch the timeout where you make the RPC. Then either retry or leave that to a timer.',
   hints: [
     'Suppose that the other server never replies. Which line of your code handles that?',
     'Servers may crash or run slowly, and messages may be lost (Paxos Made Simple §2.1). An RPC without a reply is normal, so expect it wherever you make one.',

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A module-level variable survives a simulated crash, and all servers in the process share it. So a server can use data that it never persisted or received. Object identity is not part of the state either. An object from a message or from disk is a copy, so === fails even if the fields are equal.',
   why: 'A module-level counter or cache is the easiest way to keep data between two calls.',
-  fix: 'Depend only on the values in the state: share no mutable object between two fields, compare objects by value, and keep no data in a module variable.',
   hints: [
     'Suppose that your file is reloaded between two events, and the state is replaced by a deep copy. Which of your lines would behave differently?',
     "A server's behaviour may depend only on its state and its events (Schneider 1990, §1). The persistent part of the state survives a crash, and the rest is lost. Object identity is not part of that state, because disks and networks return copies.",

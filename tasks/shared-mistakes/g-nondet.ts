@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "The same seed gives a different run each time, so you can't reproduce a failure. A replayed server makes different decisions from the same events.",
   why: 'Date.now() and Math.random() are always available, and using them for a log line or a random wait looks harmless.',
-  fix: 'Use ctx.now(), ctx.random() and ctx.setTimer(), which the harness supplies from the seed.',
   hints: [
     'If this server handled the same events again in the same order, would it behave the same way?',
     'A node must be deterministic: the same initial state and the same events must give the same final state (Schneider 1990, §1). So a node gets time and randomness only from ctx.',

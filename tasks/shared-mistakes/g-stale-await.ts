@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A leader awaits a write or a reply, and steps down in the meantime. The handler then continues as if the server were still leader. It counts a reply from an old term, or sends messages in a term that it doesn't lead.",
   why: 'Code after an await looks as if it ran immediately, but other handlers may have run in between.',
-  fix: 'Save the term before the await. After the await, continue only if the term and the role are unchanged.',
   hints: [
     "While your code waits at the await, what may happen to this server's term and role?",
     "Terms are Raft's logical clock (Raft §5.1). When its term ends, a leader must stop acting as leader. It must not use replies from that term in a later term.",

@@ -28,7 +28,6 @@ export const mistake: Mistake = {
   symptom:
     'While a handler awaits a write, the server handles another message, which reads or changes the same state. The first handler then continues with an outdated check. As a result, it breaks a promise, overwrites newer data, or sends a reply that relies on state that was never persisted.',
   why: 'An await looks like a pause in which nothing happens. In a server, other handlers run during that pause.',
-  fix: 'Change the state right after the check, with no await in between. Then await a write that includes the change, and reply last.',
   hints: [
     'Other events are handled while your function waits. Which of the values that it checked before the await can have changed, or been used again, by the time it continues?',
     "A state machine handles each command as one atomic step (Schneider 1990, §1). An await splits your handler's step in two. Other handlers then see the state without your change, and your check may no longer hold when you continue.",

@@ -4,16 +4,17 @@ import { fakeTask } from '../../testing/fake-task.ts';
 import { withRecorded } from '../../testing/recorded-result.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { checkTask } from '../check.ts';
-import { unshownMistakeWarnings } from '../unshown-mistakes.ts';
+import { mistakeWarnings } from '../mistake-warnings.ts';
+import { recognitionOf } from '../recognition.ts';
 import type { Variant } from '../variant.ts';
 
-function problemsOf(
-  fields: Omit<Variant, 'task' | 'design'> & Partial<Variant>,
-  result: TaskResult,
-  reported: TaskResult = result,
-): string {
+const planted = { mistake: 'BUG', second: false, file: 'mutants.ts' };
+const mistake = { id: 'BUG', title: '', task: 'task-01-a', file: 'bug.ts', signals: [] };
+
+function problemsOf(fields: Omit<Variant, 'task' | 'design'> & Partial<Variant>, result: TaskResult): string {
   const variant = { design: 'it', task: fakeTask(result.task), ...fields };
-  const graded = [{ variant, result, reported, alone: 'BUG', withCode: 'BUG' }];
+  const recognition = variant.mistake && !variant.isEarly && recognitionOf('BUG', result, [variant.mistake]);
+  const graded = [{ variant, result, ...(recognition && { recognition }) }];
   return checkTask({ task: result.task, title: '', host: 'realm', reaches: [], graded }).problems.join('\n');
 }
 
@@ -51,11 +52,10 @@ test.each([
   [steppedResult('- -', 'BUG'), /belongs to step 2, but its report shows “1.1”/],
   [steppedResult('+ -'), /is named nothing in a learner's report/],
 ])('checks a mistake in its step (case %#)', (result, expected) => {
-  const planted = { mistake: 'BUG', second: false };
-  expect(problemsOf({ kind: 'mutant', step: 2, isInCheckpoint: true, planted }, result)).toMatch(expected);
+  expect(problemsOf({ kind: 'mutant', step: 2, isInCheckpoint: true, planted, mistake }, result)).toMatch(expected);
 });
 
-const inStep2 = { kind: 'mutant', step: 2, isInCheckpoint: true, planted: { mistake: 'BUG', second: false } } as const;
+const inStep2 = { kind: 'mutant', step: 2, isInCheckpoint: true, planted, mistake } as const;
 const broad: readonly Diagnosis[] = [{ mistake: 'NEW', title: '', signs: [{ kind: 'test', says: 'a test fails' }] }];
 const NARROW = "Narrow NEW's signal “a test fails” to exclude this code";
 
@@ -70,8 +70,7 @@ test("names the signal of another mistake that matches a mutant, even if the rep
   const unnamed = steppedResult('+ -');
   const stolen = { ...unnamed, diagnoses: broad };
   expect(problemsOf(inStep2, stolen)).toContain(NARROW);
-  expect(problemsOf(inStep2, stolen, unnamed)).toContain(NARROW);
-  expect(problemsOf(inStep2, unnamed, { ...unnamed, unconfirmedMistakes: broad })).toContain(NARROW);
+  expect(problemsOf(inStep2, { ...unnamed, unconfirmedMistakes: broad })).toContain(NARROW);
 });
 
 test("names the signal of an unplanned mistake that matches a checkpoint's failure", () => {
@@ -87,46 +86,66 @@ test('lists the tags and inputs of a row that no signal matches', () => {
 });
 
 test('points at `step` or `affects` if no signal could help', () => {
-  const late = { ...inStep2, step: 3, design: 'reference', isInCheckpoint: false, mistakeScope: { step: 3 } };
+  const late = { ...inStep2, step: 3, design: 'reference', isInCheckpoint: false, mistake: { ...mistake, step: 3 } };
   expect(problemsOf(late, steppedResult('+ - -'))).toContain("Set BUG's `step` to 2");
   expect(problemsOf(inStep2, steppedResult('- -'))).toContain('Correct the `step` of the mutant or its mistake');
   const result = failingWith({ cause: { function: 'first' } });
-  expect(problemsOf({ ...inStep2, mistakeScope: { affects: ['second'] } }, result)).toContain(
+  expect(problemsOf({ ...inStep2, mistake: { ...mistake, affects: ['second'] } }, result)).toContain(
     "Add first to BUG's `affects`",
   );
 });
 
-test("says what to do with a course's mutant that needs an added test, or that isn't recorded", () => {
+test("says what to do with a course's mutant that needs an added test", () => {
   const task = fakeTask('task-01-a');
   const tests = [{ name: 'ours', suite: 'ours', points: 1, source: '', added: true as const }];
   const extended = { ...inStep2, task: { ...task, manifest: { ...task.manifest, tests } } };
   for (const survivingOrUnnamed of [steppedResult('+ +'), steppedResult('+ -')])
     expect(problemsOf(extended, survivingOrUnnamed)).toContain('remove `step` from your mutant and your mistake');
   expect(problemsOf(inStep2, steppedResult('+ +'))).toMatch(/or correct the `step` of the mutant or its mistake\.$/);
-  const { diagnoses = [], ...result } = steppedResult('+ -', 'BUG');
-  expect(problemsOf(inStep2, { ...result, unconfirmedMistakes: diagnoses })).toMatch(/--mutants`.* never recorded/);
+});
+
+test('says how to record a mistake whose record is missing or out of date', () => {
+  const { signals: _, ...unrecorded } = mistake;
+  const outdated = { ...unrecorded, outcomes: [{ step: 2, rows: { abc: ['def=123'] } }] };
+  const [missing, stale] = [unrecorded, outdated].map((one) =>
+    problemsOf({ ...inStep2, mistake: one }, steppedResult('+ -')),
+  );
+  expect(missing).toMatch(/BUG has no record.*dev outcomes --mistake BUG/);
+  expect(stale).toMatch(/doesn't fail as recorded.*dev outcomes --mistake BUG/);
 });
 
 test('an unnamed mistake in its checkpoint gets no warning besides the error', () => {
   const result = steppedResult('+ -');
   const warningsOf = (isInCheckpoint: boolean): readonly string[] => {
     const variant = { ...inStep2, isInCheckpoint, design: 'it', task: fakeTask(result.task) };
-    const graded = { variant, result, reported: result, alone: 'BUG', withCode: 'BUG' };
-    return unshownMistakeWarnings([{ id: 'BUG', task: result.task }], [graded]);
+    const graded = { variant, result, recognition: 'suggested' as const };
+    return mistakeWarnings([{ id: 'BUG', task: result.task }], [graded]);
   };
   expect([warningsOf(true).length, warningsOf(false).length]).toEqual([0, 1]);
+});
+
+test('warns of three mistakes with one signature, but not of two', () => {
+  const result = steppedResult('+ -');
+  const graded = { variant: { ...inStep2, design: 'it', task: fakeTask(result.task) }, result };
+  const outcomes = [{ step: 2, rows: { abc: ['def=123'] } }];
+  const warningsOf = (...ids: string[]) =>
+    mistakeWarnings(
+      ids.map((id) => ({ id, task: result.task, outcomes })),
+      [{ ...graded, recognition: 'listed' }],
+    );
+  expect(warningsOf('BUG', 'A')).toEqual([]);
+  expect(warningsOf('BUG', 'A', 'B')).toEqual([expect.stringContaining('BUG, A, B have mutants that fail alike')]);
 });
 
 test("a mutant may fail an earlier step's test if the report blames its own step", () => {
   const variant = { kind: 'unnamed-mutant', about: 'a bug', step: 3, isInCheckpoint: true } as const;
   const result = steppedResult('- + -');
-  expect(problemsOf(variant, { ...result, blamedStep: 3 })).toBe('');
+  expect(problemsOf(variant, { ...result, diagnoses: [], blamedStep: 3 })).toBe('');
   expect(problemsOf(variant, { ...result, blamedStep: 2 })).toMatch(/belongs to step 3, but its report shows “1.1”/);
 });
 
 test("the report need not name a mutant that fails before its mistake's step", () => {
-  const planted = { mistake: 'BUG', second: false };
-  const variant = { kind: 'mutant', step: 2, isInCheckpoint: true, isEarly: true, planted } as const;
+  const variant = { ...inStep2, isEarly: true } as const;
   expect(problemsOf(variant, steppedResult('+ -'))).toBe('');
 });
 

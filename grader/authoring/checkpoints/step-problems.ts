@@ -8,17 +8,12 @@ import { firstOpenStep } from '../../results/current-step.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { mayBePlannedFailure } from '../../results/planned-failure.ts';
 import { titleOf } from '../../results/test-title.ts';
-import { mutantOutcomesFile } from '../../workbook/task-folders.ts';
-import { shortId } from '../../workbook/task-id.ts';
 import { diagnosisAdvice, narrowingAdvice } from '../diagnosis-advice.ts';
 import type { GradedVariant, Variant } from '../variant.ts';
 import { outcomeProblems } from './record-outcomes.ts';
 
 /** A checkpoint passes the steps so far and not the next one, and its report is good news or a trap's question. */
-export function checkpointProblems(
-  name: string,
-  { variant, result, reported = result }: GradedVariant,
-): readonly string[] {
+export function checkpointProblems(name: string, { variant, result }: GradedVariant): readonly string[] {
   const { step = 0, shows = [] } = variant;
   const failed = result.tests.filter(
     (test) => !test.added && (test.step ?? Infinity) <= step && test.verdict !== 'pass',
@@ -32,16 +27,16 @@ export function checkpointProblems(
     return [`${name} already passes step ${step + 1}. Add a test that needs that step, or merge it with another.`];
   const outdated = outcomeProblems(name, result, step);
   if (outdated.length > 0) return outdated;
-  const shown = counterexampleOf(reported);
+  const shown = counterexampleOf(result);
   const isTrap = result.steps?.[step]?.question !== undefined;
-  if ((shown || isTrap) && !mayBePlannedFailure(reported)) {
-    const [first] = reported.diagnoses ?? [];
+  if ((shown || isTrap) && !mayBePlannedFailure(result)) {
+    const [first] = result.diagnoses ?? [];
     const isUnplanned = first && !result.steps?.[step]?.plannedMistakes?.includes(first.mistake);
     return [
       `${name} is correct so far, but its report doesn't introduce step ${step + 1}. It shows ${shown ? `“${titleOf(shown)}” (${shown.verdict})` : 'a stub'} and names ${first?.mistake ?? 'no mistake'}. ${isUnplanned ? `${narrowingAdvice(first)}, or check` : 'Check'} that step's functions, example and plannedMistakes in task.json.`,
     ];
   }
-  const screen = screenOf({ ...reported, ...(shown && { isPlannedFailure: true }) });
+  const screen = screenOf({ ...result, ...(shown && { isPlannedFailure: true }) });
   return [new RegExp(`Step ${step + 1} of `), ...shows]
     .filter((pattern) => !pattern.test(screen))
     .map((pattern) => `${name} must show ${String(pattern)}, but its report is: ${screen}`);
@@ -66,33 +61,27 @@ export function doNothingProblems(name: string, { tests }: TaskResult): readonly
 
 /**
  * In its checkpoint, a mutant fails no earlier step, unless the report blames its own step for that. There and in the
- * reference, the report names its mistake, unless that belongs to a later step.
+ * reference, signals that only match other failures than the shown one are not enough.
  */
 export function ownStepProblems(name: string, graded: GradedVariant): readonly string[] {
-  const { variant, result, reported } = graded;
-  const { step, isInCheckpoint, isEarly, design, planted } = variant;
-  const shown = counterexampleOf(reported ?? result);
+  const { variant, result, recognition } = graded;
+  const { step, isInCheckpoint, design } = variant;
+  const shown = counterexampleOf(result);
   if (step === undefined) return [];
   // An unnamed mutant is not diagnosed, so it has no report.
-  const { blamedStep } = reported ?? withBlamedStep(result, []);
+  const { blamedStep } = result.diagnoses ? result : withBlamedStep(result, []);
   if (isInCheckpoint && (blamedStep ?? shown?.step) !== step)
     return [
       `${name} belongs to step ${step}, but its report shows ${shown ? `“${titleOf(shown)}” of step ${shown.step}` : 'only a stub'}. Correct the \`step\` of the mutant or its mistake, or change the mutant so that it first fails in step ${step}.`,
     ];
-  if (!planted || !reported || isEarly || !(isInCheckpoint || design === 'reference')) return [];
-  if (reported.unconfirmedMistakes?.some(({ mistake }) => mistake === planted.mistake))
-    return [
-      `${name} doesn't fail as ${mutantOutcomesFile(result.task)} says, so a learner's report doesn't name it. If you have changed a test or a mutant, run \`npx grade dev outcomes ${shortId(result.task)} --mutants\`. If the mutant is in a <name>.mutants.ts, which is never recorded, remove its \`step\` instead.`,
-    ];
-  const [first] = reported.diagnoses ?? [];
-  if (first?.mistake === planted.mistake && screenOf(reported).includes('Most likely: ')) return [];
-  // The best match hides the others, even if the report then doesn't name it.
-  const rival = [first, reported.unconfirmedMistakes?.[0], result.diagnoses?.[0]].find(
-    (one) => one && one.mistake !== planted.mistake,
-  );
-  return [
-    `${name} is named ${first?.mistake ?? 'nothing'} in a learner's report, which shows “${shown?.failure.during ?? ''}” of “${shown ? titleOf(shown) : ''}”. ${diagnosisAdvice(graded, rival)}`,
-  ];
+  if (recognition !== 'suggested' || !(isInCheckpoint || design === 'reference')) return [];
+  return [describeMiss(name, graded)];
+}
+
+/** Says what a learner's report makes of a mutant whose mistake it misses, and what to do about that. */
+export function describeMiss(name: string, graded: GradedVariant): string {
+  const shown = counterexampleOf(graded.result);
+  return `${name} is named ${graded.result.diagnoses?.[0]?.mistake ?? 'nothing'} in a learner's report, which shows “${shown?.failure.during ?? ''}” of “${shown ? titleOf(shown) : ''}”. ${diagnosisAdvice(graded)}`;
 }
 
 /** Reports those of the task's own mistakes that have a step, but no mutant in that step's checkpoint. */

@@ -205,7 +205,7 @@ function mistakeView(
 ): MistakeView {
   const attempted = submissions.filter((one) => resultOf(one, task));
   const title = tasks.find(({ id }) => id === task)?.manifest.title ?? '';
-  const [question, rule] = mistake.hints;
+  const [question = '', rule = mistake.fix ?? ''] = mistake.hints ?? [];
   return {
     title: mistake.title,
     task: `${shortId(task)} ${title}`,
@@ -214,8 +214,8 @@ function mistakeView(
     students: affected.map(linkTo),
     question,
     rule,
-    why: mistake.why,
-    source: mistake.source,
+    why: mistake.why ?? '',
+    source: mistake.source ?? '',
   };
 }
 

@@ -134,8 +134,15 @@ function mistakesChapter(
   return { count: mistakes.length, groups: groups.filter(({ entries }) => entries.length > 0) };
 }
 
-function mistakeView({ title, symptom, hints, why, source }: LoadedMistake): MistakeView {
-  const [question, rule, fix] = hints;
+function mistakeView({
+  title,
+  symptom = '',
+  hints,
+  why = '',
+  source = '',
+  fix: shortFix = '',
+}: LoadedMistake): MistakeView {
+  const [question = '', rule = '', fix = shortFix] = hints ?? [];
   const texts = { title, symptom, question, rule, why, fix, source };
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, escapeText(text)])) as typeof texts;
 }

@@ -174,7 +174,7 @@ function explanationBlocks(
       kind: 'diagnosis',
       section: 'a likely mistake',
       lines: diagnoses
-        .slice(0, 1)
+        .slice(0, 2)
         .flatMap(({ lead, title }) => wrapAfter('  ', `${lead}: ${title}`, width).map(paint.strong)),
     },
   ];

@@ -7,7 +7,7 @@ import { endSentence } from '../../harness/kernel/end-sentence.ts';
 import { hintSequenceId } from '../../progress/hint-level.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { identifyFailure } from '../../results/identify-failure.ts';
-import type { Diagnosis, TaskResult } from '../../results/model.ts';
+import type { TaskResult } from '../../results/model.ts';
 import { causingTypeErrorOf } from '../../results/type-errors.ts';
 import { describeComparison } from './comparison-hint.ts';
 import { citationOf } from './headline.ts';
@@ -47,7 +47,7 @@ function chooseHints(result: TaskResult, advice: HintedAdvice, sources: HintSour
   if (hints) return { hints };
   if (advice.kind === 'counterexample') return { hints: hintsWithoutMistake(result, advice, sources) };
   const mistake = sources.catalogue.mistakes.find(({ id }) => id === advice.diagnosis.mistake);
-  return mistake && hintsForMistake(mistake, advice, result);
+  return mistake && hintsForMistake(mistake, advice, result, sources);
 }
 
 /** Another wrong value or another diagnosis is a new failure, even in the same example or run. */
@@ -63,37 +63,48 @@ function sequenceIdOf(result: TaskResult, { hints }: UnnumberedHints): string {
 }
 
 function hintsForMistake(
-  { id, title, hints: [question, rule, fix], fixes = {}, symptom, why, source }: Mistake,
+  mistake: Mistake,
   { diagnosis, others }: Extract<Advice, { kind: 'mistake' }>,
   result: TaskResult,
+  sources: HintSources,
 ): UnnumberedHints {
+  const { id, title, hints: [question, rule] = [], symptom, why, source } = mistake;
   const test = counterexampleOf(result);
-  const failure = test?.failure;
-  const name = failure?.place?.function;
-  const ownFix = name !== undefined && Object.hasOwn(fixes, name) ? fixes[name] : undefined;
-  const comparison = failure && describeComparison(failure);
   const isWithheld = isAnswerWithheld(result);
   // An example's screen has the mistake's name, the rule, and the reason for the expected value.
   const isExplained = !isWithheld && test?.failure.rows !== undefined && citationOf(test) !== undefined;
-  const explanation = [isWithheld && `Most likely: ${title}.`, comparison, !isExplained && rule].filter(
-    (text) => typeof text === 'string',
-  );
+  const explanation = [
+    isWithheld && `Most likely: ${title}.`,
+    test && describeComparison(test.failure),
+    !isExplained && rule,
+  ].filter((text) => typeof text === 'string');
+  const rivals = sources.catalogue.mistakes.filter((one) => others.some((other) => other.mistake === one.id));
+  const fixes = [fixOf(mistake, test), ...rivals.map((one) => describeRival(one, test))];
+  const hints = [
+    { title: 'a question', paragraphs: isWithheld && question !== undefined ? [question] : [] },
+    { title: isExplained || rule === undefined ? CORRECT_SOLUTION : 'the rule', paragraphs: explanation },
+    { title: 'the fix', paragraphs: fixes.filter((text) => text !== undefined) },
+  ].filter(({ paragraphs }) => paragraphs.length > 0);
   return {
-    hints: [
-      { title: 'a question', paragraphs: [question] },
-      ...(explanation.length > 0
-        ? [{ title: isExplained ? CORRECT_SOLUTION : 'the rule', paragraphs: explanation }]
-        : []),
-      { title: 'the fix', paragraphs: [ownFix ?? fix, ...describeOtherMistakes(others)] },
-    ],
+    hints: hints.length > 0 ? hints : [{ title: 'the likely mistake', paragraphs: [asSentence(title)] }],
     background: [
-      ...(isExplained ? [`The rule: ${rule}`] : []),
+      isExplained && rule && `The rule: ${rule}`,
       `What points to this mistake (${id}): ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
-      `A typical symptom: ${symptom}`,
-      `A common reason: ${why}`,
-      `Source: ${source}`,
-    ],
+      symptom && `A typical symptom: ${symptom}`,
+      why && `A common reason: ${why}`,
+      source && `Source: ${source}`,
+    ].filter((text) => typeof text === 'string'),
   };
+}
+
+/** Prefers the fix for the function that is proven faulty. */
+function fixOf({ fixes = {}, hints, fix }: Mistake, test: FailedTestResult | undefined): string | undefined {
+  const name = test?.failure.place?.function;
+  return (name !== undefined && Object.hasOwn(fixes, name) ? fixes[name] : undefined) ?? hints?.[2] ?? fix;
+}
+
+function describeRival(mistake: Mistake, test: FailedTestResult | undefined): string {
+  return `If it isn't that, it may be that ${mistake.title}. ${fixOf(mistake, test) ?? ''}`.trimEnd();
 }
 
 function hintsWithoutMistake(
@@ -137,16 +148,11 @@ function isAnswerWithheld(result: TaskResult): boolean {
 
 function introduceMistakes(count: number): string {
   return count === 1
-    ? "The grader can't tell whether your code has this common mistake, so check for it:"
-    : "The grader can't tell whether your code has one of these common mistakes, so check for them:";
+    ? "This common mistake can cause such a failure. The grader can't tell whether your code has it, so check:"
+    : "These common mistakes can cause such a failure. The grader can't tell whether your code has one, so check:";
 }
 
 /** A name from code, or a variable such as `f`, keeps its case. */
 function asSentence(title: string): string {
   return endSentence(title.replace(/^(?:a(?= )|[a-z](?=[a-z'’-]+[ ,]))/, (first) => first.toUpperCase()));
-}
-
-function describeOtherMistakes(diagnoses: readonly Diagnosis[]): readonly string[] {
-  const titles = diagnoses.map(({ title }) => title);
-  return titles.length === 0 ? [] : [`If it isn't that, it may be that ${titles.join(', or that ')}.`];
 }

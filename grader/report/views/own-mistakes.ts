@@ -98,7 +98,7 @@ function mistakesOfTask(status: TaskStatus, result: TaskResult | undefined, sour
 /** Returns undefined for a mistake that an update has removed. */
 function textsOf(id: string, { mistakes }: Sources): Pick<OwnMistake, 'title' | 'rule'> | undefined {
   const mistake = mistakes.find((one) => one.id === id);
-  if (mistake) return { title: mistake.title, rule: mistake.hints[1] };
+  if (mistake) return { title: mistake.title, rule: mistake.hints?.[1] ?? mistake.fix ?? '' };
   return textsOfSlip(id);
 }
 

@@ -1,22 +1,10 @@
-import type { Mistake, WrongRow } from '#mistake';
-
-const entryTermTest = "appends a client's command with the leader's current term";
-
-/**
- * Whether the new entry in a failed test case has the client's term or the previous entry's. `foreignTerms` lists those
- * two, with null for a missing term.
- */
-function hasForeignTerm({ inputs: { foreignTerms }, details: { actual = null } }: WrongRow): boolean {
-  return Array.isArray(foreignTerms) && foreignTerms.includes(actual);
-}
-
+import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L1-CLIENT-TERM',
   title: "a new entry does not get the leader's currentTerm",
   symptom:
     "A new entry gets the client's term or the previous entry's term. Two different entries may then have the same index and term. A term that is too high also makes this log look the most up-to-date in elections.",
   why: "The client's message already looks like an entry, so the code stores it unchanged. Or the code trusts the client's term because it looks newer.",
-  fix: "Build the entry yourself: the client's command, and your own currentTerm.",
   hints: [
     'Where does your code get the term of a new entry? Is that always the term that you lead?',
     'An entry has the term in which the leader received it. Index and term together must identify one entry across the whole cluster (Raft §5.3; Fig. 2, log[]).',
@@ -25,15 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, Fig. 2 (log[])',
   step: 3,
   affects: ['onClientCommand'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: "a new entry carries the client's term, or the previous entry's",
-      seen: ({ rows }) => {
-        const failures = rows({ test: entryTermTest, kind: 'entry-term' });
-        return failures.length > 0 && failures.every(hasForeignTerm);
-      },
-    },
-  ],
 };

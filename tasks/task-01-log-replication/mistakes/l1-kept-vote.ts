@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'After the leader steps down, votedFor still names the server itself. It then rejects every candidate in the new term, although it has not voted in that term.',
   why: 'Figure 2 says to set currentTerm and become a follower. Only the definition of votedFor says that a vote belongs to one term.',
-  fix: 'Whenever currentTerm rises, set votedFor to null before you persist.',
   hints: [
     'S1 voted for itself in term 9, and now adopts term 10. Whom has S1 voted for in term 10?',
     "votedFor is the candidate that received this server's vote in the current term, or null if there is none (Raft Fig. 2, persistent state).",
@@ -15,28 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.1, Fig. 2 (votedFor)',
   step: 6,
   affects: ['onAppendEntriesReply'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'votedFor is not null after a reply with a higher term',
-      seen: ({ rows }) =>
-        rows({
-          test: 'steps down on a higher term and ignores replies from old terms',
-          kind: 'state',
-          field: 'votedFor',
-        }).some(({ value, should }) => typeof value === 'string' && should === null),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the leader does not adopt the higher term, or does not step down',
-      seen: ({ rows }) =>
-        rows({
-          test: 'steps down on a higher term and ignores replies from old terms',
-          kind: 'state',
-          field: ['currentTerm', 'role'],
-        }).length > 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A new leader assumes that its followers hold entries that they have not confirmed. It may commit an entry that is not on a majority. It may also ignore a valid rejection as stale.',
   why: 'nextIndex and matchIndex usually differ by one, so it is tempting to initialise them that way. commitIndex, or a value from an earlier term, can also look like a safe starting value.',
-  fix: 'Set matchIndex to 0 for every peer after each election. Only nextIndex starts at the end of the log.',
   hints: [
     'What does a new leader know about the log of a follower that has not replied yet?',
     "matchIndex starts at 0 and rises with successful replies. nextIndex is a guess that starts at the leader's last index + 1. The leader resets both after each election (Raft Fig. 2, volatile state on leaders).",
@@ -17,15 +16,4 @@ export const mistake: Mistake = {
   affects: ['becomeLeader'],
   // Code that sets matchIndex[0] has the right value, but takes the peers' positions for their names.
   fitsChain: ({ changed }) => !changed.some((path) => /^matchIndex\.\d/.test(path)),
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'matchIndex is not 0 right after an election',
-      seen: ({ rows }) =>
-        rows({ test: 'resets nextIndex and matchIndex after every election', kind: 'match-index' }).some(
-          ({ details: { actual, expected } }) => expected === 0 && Number(actual) > 0,
-        ),
-    },
-  ],
 };

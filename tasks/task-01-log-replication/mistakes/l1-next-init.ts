@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'After an election, the first messages resend entries that the followers have, or name an entry that the leader lacks.',
   why: 'nextIndex is easily taken for the last index, or for a value that outlives a leadership.',
-  fix: 'After every election, set nextIndex to the last index + 1 for each peer.',
   hints: [
     "A new leader's log ends at entry 3, and it assumes that every follower has the same log. Which entry will it send first?",
     "nextIndex is the index of the next entry to send. After each election, it starts at the leader's last index + 1 (Raft Fig. 2, volatile state on leaders).",
@@ -17,13 +16,4 @@ export const mistake: Mistake = {
   affects: ['becomeLeader'],
   // Code that sets nextIndex[0] takes the peers' positions for their names, which is another bug.
   fitsChain: ({ changed }) => !changed.some((path) => /^nextIndex\.\d/.test(path)),
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'nextIndex is not the last index + 1 right after an election',
-      seen: ({ rows }) =>
-        rows({ test: 'resets nextIndex and matchIndex after every election', kind: 'next-index' }).length > 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "The new entry never reaches the leader's disk, so the leader's own copy does not count towards a majority. If one of three servers is unreachable, the entry is never committed.",
   why: 'The entry is in state.log and the followers receive it, so the work looks complete. But state.log is only in memory until the server persists it.',
-  fix: 'Call ctx.persist() after appending the entry.',
   hints: [
     'The leader appends an entry and crashes a minute later. Is the entry in its log after the restart?',
     'The log is persistent state. The leader counts its own copy of an entry only when that copy is on disk (Raft Fig. 2, persistent state; thesis §10.2.1).',

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A leader steps down and is later re-elected. Then a successful reply from its earlier term arrives. The leader now assumes that the follower holds an entry that another leader has overwritten.',
   why: "It seems enough to check that the reply's term is not higher than currentTerm. But a stale reply from an earlier term passes that check too.",
-  fix: "Don't update matchIndex or nextIndex unless this server is the leader and sent the request in its current term.",
   hints: [
     "You were the leader of term 2, and now you lead term 4. A follower's successful reply from term 2 arrives. What may have happened to that follower's log in term 3?",
     "The leader resets matchIndex after each election. A reply only tells you what the follower's log held in the term of the request (Raft §5.1; Fig. 2, volatile state on leaders).",

@@ -18,7 +18,6 @@ export const mistake: Mistake = {
   symptom:
     'An old rejection arrives after a successful reply. The leader lowers nextIndex to an entry that is already replicated, or even lowers matchIndex. It then resends entries that the follower has confirmed.',
   why: 'The rule "after a rejection, lower nextIndex and retry" does not mention rejections that are late or duplicated.',
-  fix: 'Act on a rejection only if its request has prevLogIndex = nextIndex − 1. Always keep nextIndex above matchIndex.',
   hints: [
     "A rejection arrives for a prevLogIndex that is not above matchIndex. The follower can't have lost that entry. So when did the follower send this rejection?",
     'Within one term, a follower never loses entries that it has confirmed. So matchIndex only rises while you lead, and nextIndex stays above it (Raft Fig. 2, volatile state on leaders; §5.3).',

@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   symptom:
     'The reply to an old, short request arrives after the reply to a newer one. matchIndex falls, so the leader forgets entries that the follower has confirmed.',
   why: 'Figure 2 says only to update matchIndex after a success. A plain assignment works as long as the replies arrive in the order of their requests.',
-  fix: "After a successful reply, keep the higher of the old matchIndex and the request's last index.",
   hints: [
     'A follower confirms entries 1 and 2. Then its reply to an older request, which ended at entry 1, arrives. Which entries does the follower hold?',
     'The network may reorder replies. During one term, matchIndex only increases (Raft Fig. 2, matchIndex[]).',

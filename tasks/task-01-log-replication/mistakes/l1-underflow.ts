@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   symptom:
     'After many rejections, nextIndex is 0 or negative, so prevLogIndex is negative. The follower rejects every such message, and never catches up.',
   why: 'Every follower accepts prevLogIndex 0, so nextIndex seems to need no lower limit. But several messages may have the same prevLogIndex, and each rejection lowers nextIndex again.',
-  fix: 'Never let nextIndex fall below 1. If the same prevLogIndex is rejected several times, lower nextIndex only once.',
   hints: [
     'You send four heartbeats to an empty follower, and four rejections come back at once. What are nextIndex and prevLogIndex afterwards?',
     'The first entry has index 1, and all logs match at index 0. So nextIndex never needs to be lower than 1 (Raft Fig. 2, log[] and nextIndex[]; §5.3).',

@@ -11,7 +11,6 @@ export const mistake: Mistake = {
   symptom:
     "A follower's last entries conflict with the leader's log. When it receives a higher leaderCommit, it commits those conflicting entries. Two servers then apply different commands at the same index.",
   why: 'The paper limits commitIndex to the "last new entry". That is easy to read as "the last entry in my log". For an up-to-date follower, the two are the same.',
-  fix: 'Never raise commitIndex above prevLogIndex plus the number of entries in this message.',
   hints: [
     "A heartbeat arrives with prevLogIndex 1 and leaderCommit 3, and your log has three entries. Which of them do you know to be the same as the leader's?",
     "A follower may raise commitIndex only up to the last entry that this message has verified (Raft Fig. 2, AppendEntries RPC, receiver 5). Later entries may conflict with the leader's log (§5.3).",

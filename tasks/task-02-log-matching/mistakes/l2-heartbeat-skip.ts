@@ -1,17 +1,4 @@
-import type { Evidence, Mistake, WrongRow } from '#mistake';
-
-const isWronglyAccepted = ({ value, should }: WrongRow): boolean => value === true && should === false;
-
-/**
- * Whether the follower wrongly accepts heartbeats, but no messages with entries. `rows` returns the failed test cases.
- */
-function acceptsHeartbeatsOnly({ rows }: Evidence): boolean {
-  const heartbeats = rows({ test: 'runs the consistency check on heartbeats too' }).some(isWronglyAccepted);
-  return (
-    heartbeats &&
-    !rows({ test: 'rejects entries unless prevLogIndex and prevLogTerm match its log' }).some(isWronglyAccepted)
-  );
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L2-HEARTBEAT-SKIP',
@@ -19,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A follower with a mismatched log replies to a heartbeat with success. The leader concludes that the logs match up to prevLogIndex. It stops repairing that log, and counts entries that the follower does not have.',
   why: 'An empty heartbeat seems to say only that the leader is alive. An early return for it looks tidy.',
-  fix: 'Run the same consistency check on every AppendEntries, with or without entries.',
   hints: [
     'What does the leader conclude from a successful reply? Does that depend on whether the message carried entries?',
     "A heartbeat is an AppendEntries without entries, and all of the follower's steps apply to it (Raft §5.2; Fig. 2, AppendEntries RPC, receiver 2).",
@@ -28,12 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, Fig. 2 (receiver 2)',
   step: 1,
   affects: ['onAppendEntries'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'when the logs differ, the follower rejects messages with entries but accepts heartbeats',
-      seen: acceptsHeartbeatsOnly,
-    },
-  ],
 };

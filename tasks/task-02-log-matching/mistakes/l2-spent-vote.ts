@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A server votes, receives an AppendEntries in the same term, and clears votedFor. It can then vote again in that term, so the term could have two leaders.',
   why: 'It is tempting to write "follow the leader" as one step: set the term, clear votedFor, become a follower. But clearing votedFor is correct only for a higher term.',
-  fix: 'Clear votedFor only when currentTerm rises.',
   hints: [
     'A candidate in term 4 has voted for itself, and hears from the leader of term 4. May it still vote for another server in term 4?',
     "votedFor records this server's vote in the current term (Raft Fig. 2, persistent state). A server votes at most once per term (§5.2), even after it hears from the leader.",
@@ -15,15 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (persistent state)',
   step: 1,
   affects: ['onAppendEntries'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'an AppendEntries from the current term changed votedFor',
-      seen: ({ rows }) =>
-        rows({ tag: ['candidate-same-term', 'follower-same-term'] }).some(
-          ({ kind, field }) => kind === 'state' && field === 'votedFor',
-        ),
-    },
-  ],
 };

@@ -21,7 +21,6 @@ export const mistake: Mistake = {
   symptom:
     "After a conflict, the old leader's entries stay in the log, either after the new entries or instead of them. Terms may then decrease along the log, and two logs may share an entry but differ before it.",
   why: 'Overwriting each entry at its index looks complete, but the old log may be longer than the message. Or the code appends only missing entries, and assumes that existing entries are correct.',
-  fix: "Replace a conflicting entry with the message's entry, and keep none of your old entries after it.",
   hints: [
     "The message's entry 4 differs from yours, and your log goes on to entry 11. Who sent you your entries 5 to 11?",
     "Two logs that share an entry must be equal up to that entry (Log Matching, Raft Fig. 3). So an entry that differs from the leader's can't stay, and neither can any entry after it (§5.3).",

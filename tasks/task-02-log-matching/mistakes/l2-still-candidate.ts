@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A candidate accepts entries from the leader of its term, but stays a candidate. It may keep asking for votes, and may start a new election that disrupts a healthy leader.',
   why: 'The code becomes a follower only in the branch for a higher term. A message from the leader of the same term skips that branch.',
-  fix: 'Become a follower on every AppendEntries whose term is at least currentTerm.',
   hints: [
     'Two servers are candidates in term 4, and one of them wins. How does the loser find out, and what does your code do then?',
     'A candidate steps down when it receives AppendEntries with a term at least as high as its own. An equal term is enough (Raft §5.2; Fig. 2, rules for candidates).',
@@ -15,15 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (rules for candidates)',
   step: 1,
   affects: ['onAppendEntries'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a server is still a candidate after it has heard from the leader of its own term',
-      seen: ({ rows }) =>
-        rows({ tag: 'candidate-same-term' }).some(
-          ({ kind, field, value }) => kind === 'state' && field === 'role' && value === 'candidate',
-        ),
-    },
-  ],
 };

@@ -17,7 +17,6 @@ export const mistake: Mistake = {
   symptom:
     'A delayed message, shorter than one that came before it, makes the follower delete entries that it has already confirmed. The leader has counted them, and may have committed them.',
   why: 'Truncating the log after prevLogIndex and then appending is simple, and it works as long as messages arrive in order.',
-  fix: "Delete only from the first entry whose term differs from the message's entry at the same index.",
   hints: [
     'A message with only entry 2 arrives after a message with entries 2 and 3. Does anything in it say that entry 3 is wrong?',
     'The follower truncates its log only on a conflict: the same index with a different term. Otherwise it keeps its entries (Raft Fig. 2, AppendEntries RPC, receiver 3; §5.3).',

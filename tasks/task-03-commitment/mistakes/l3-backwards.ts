@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "Right after an election, the followers have confirmed few entries, and the leader's commitIndex decreases. Entries that were committed, and perhaps applied, count as uncommitted again.",
   why: 'A majority never loses committed entries, so the comparison seems unnecessary. But a new leader resets matchIndex to 0, and must learn again which entries its followers hold.',
-  fix: 'Return the new index only if it is higher than commitIndex; otherwise return commitIndex.',
   hints: [
     'A server with commitIndex 3 has just won an election, and so far its followers have confirmed only entry 1. What does your function return?',
     'commitIndex never decreases (Raft Fig. 2, volatile state on all servers). The leader only looks for an index N > commitIndex (Fig. 2, last rule for leaders).',
@@ -15,19 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft Fig. 2',
   step: 2,
   affects: ['nextCommitIndex'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'commitIndex decreases to the highest index that a majority has confirmed',
-      seen: ({ rows }) => rows({ tag: 'majority-below-commit' }).some(({ value }) => value === 1),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'commitIndex does not advance correctly when a majority holds new entries',
-      seen: ({ rows }) => rows({ tag: 'highest-replicated' }).length > 0,
-    },
-    { kind: 'rule', weight: 1, says: 'a server lowered its commitIndex', seen: ({ broke }) => broke('COMMIT-MONO') },
-  ],
 };

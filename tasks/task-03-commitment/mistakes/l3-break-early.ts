@@ -1,16 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const indirectCommitTest = 'commits earlier entries together with an entry from the current term';
-
-/**
- * Whether commitIndex stays unchanged in both test cases where entries of earlier terms precede a committable entry of
- * the current term.
- */
-function stopsAtEarlierTerm({ rows }: Evidence): boolean {
-  const staysAt = (tag: string, commitIndex: number): boolean =>
-    rows({ test: indirectCommitTest, tag }).some(({ value }) => value === commitIndex);
-  return staysAt('figure-8e', 1) && staysAt('two-earlier-terms', 0);
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L3-BREAK-EARLY',
@@ -18,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'After a leader change, nothing is committed any more. The search stops at an entry from an earlier term. It never reaches the entries from the current term, although every server holds them.',
   why: "Entries from earlier terms can't be committed by counting replicas. So it seems right to stop the loop at the first such entry, but the loop must skip it instead.",
-  fix: 'Find the highest index that is on a majority and from the current term. Skip entries from earlier terms instead of stopping at them.',
   hints: [
     'Entries 1 to 5 are of term 2, entry 6 is of term 4, and every server holds all six. You lead term 4, and commitIndex is 0. Where does your search end?',
     'Find an index N > commitIndex that is on a majority and whose entry is from the current term. Committing N also commits all earlier entries, regardless of their terms (Raft §5.4.2; Fig. 2, last rule for leaders).',
@@ -27,12 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.4.2, Fig. 8(e)',
   step: 3,
   affects: ['nextCommitIndex'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'commitIndex does not advance past entries from earlier terms, although a current-term entry is on a majority',
-      seen: stopsAtEarlierTerm,
-    },
-  ],
 };

@@ -27,7 +27,6 @@ export const mistake: Mistake = {
   symptom:
     'The leader commits an entry, crashes before its own write is done, and comes back without it. Its vote can then elect a server that never had the entry.',
   why: "The entry is in the leader's log, so the leader seems to hold it. But a copy counts only if it survives a crash.",
-  fix: 'Count the leader only up to lastDurableSelf, the last entry on its own disk.',
   hints: [
     'In a cluster of three, one follower has the entry on disk, and the leader has it only in memory. Then the leader crashes and restarts. How many copies are left?',
     'A leader may send an entry before writing it, but counts its own copy only after the write finishes (Raft thesis §10.2.1). It may commit earlier only if the followers form a majority without it.',

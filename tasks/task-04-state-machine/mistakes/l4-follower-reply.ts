@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A follower applies an entry while it handles AppendEntries, and sends the client's result to the leader as its reply. The leader can't use that reply, so matchIndex does not advance. If the code guesses a request id, the wrong client gets the reply.",
   why: 'applyCommitted has the result, and a client is waiting for it, so replying there looks natural. But every server applies the entry, and the client asked only one of them.',
-  fix: 'Report results with ctx.apply, and send no replies. The code that handles clients (task 6) knows which client is waiting.',
   hints: [
     'Five servers apply the same entry. How many replies should the client get? What is ctx.request on the four followers?',
     'The leader applies the entry and returns the result to the client (Raft §5.3, §8). The other servers apply it only to keep their state machines the same.',
@@ -15,18 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, §8',
   step: 2,
   affects: ['applyCommitted'],
-  signals: [
-    {
-      kind: 'rule',
-      weight: 4,
-      says: "a server sent a client's result to another server, or to the wrong client",
-      seen: ({ broke }) => broke('REPLIES') || broke('ANSWER'),
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the code sends replies while it applies entries',
-      seen: ({ rows }) => rows({ kind: 'replied-while-applying' }).length > 0,
-    },
-  ],
 };

@@ -20,7 +20,6 @@ export const mistake: Mistake = {
   symptom:
     'While one call awaits the state machine or a disk write, commitIndex rises and applyCommitted is called again. The second call starts at the same entry as the first. An entry is then applied twice or out of order.',
   why: 'The loop looks as if nothing can interrupt it. But at each await, a heartbeat may arrive and call applyCommitted again.',
-  fix: 'Let only one call apply entries at a time. A second call should either return immediately, or wait for the first call and then reread lastApplied.',
   hints: [
     'Your code is waiting in the middle of entry 5, and applyCommitted is called again. What is lastApplied at that moment, and which entry does the second call apply?',
     'Entries are applied one by one, in log order: the entry after lastApplied, then the next (Raft Fig. 2, rules for all servers). Two loops that read the same lastApplied break that order.',

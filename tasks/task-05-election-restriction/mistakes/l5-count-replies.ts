@@ -8,7 +8,6 @@ export const mistake: Mistake = {
   symptom:
     'A candidate becomes leader without a majority: it counts one vote twice, votes from an earlier term, or rejections.',
   why: 'A counter that goes up with each reply is the shortest code, and it works as long as the network neither duplicates nor delays a vote.',
-  fix: 'Keep a set of the servers that voted for you in the current term. Reset it for each election, and compare its size with the majority.',
   hints: [
     'Which votes are in your count when the candidate wins? Was each one granted in this term, and by a different server?',
     "A candidate needs votes from a majority of all servers, all in the same term (Raft §5.2). A duplicate reply adds no voter, and a vote from an earlier term doesn't count.",

@@ -7,7 +7,6 @@ export const mistake: Mistake = {
   title: 'exactly half of the servers counts as a majority',
   symptom: 'The network splits four servers into two halves, and each half elects a leader of the same term.',
   why: 'With three or five servers, "at least half" and "more than half" need the same number of votes. Also, ctx.peers excludes this server, so its length is one less than the cluster size.',
-  fix: 'Count all servers, including this one, and require votes from more than half of them.',
   hints: [
     'The network splits four servers into two halves. How many votes can a candidate get in each half, its own included?',
     'A candidate needs votes from a majority of all servers (Raft §5.2). Any two majorities share a server, and that server votes only once per term. Two halves may share no server.',

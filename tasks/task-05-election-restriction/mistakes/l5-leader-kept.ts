@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'After a change of term a server still names the old leader. It sends clients to a server that is down, or that no longer leads.',
   why: "Votes don't depend on leaderId, so elections work without clearing it. It is easy to reset only the term, the vote and the role.",
-  fix: 'Set leaderId to null whenever the term changes: on a request, on a reply, and when you start an election.',
   hints: [
     'S3 led term 3 and has crashed. You are in term 4, which has no leader yet. A client asks you for the leader. What do you reply?',
     'A term has at most one leader (Raft §5.2), and leaderId names the leader of the current term, if it is known. When a term has just begun, no leader is known.',
@@ -22,12 +21,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.1, §5.2',
   step: 2,
   affects: ['onRequestVote', 'onVoteReply', 'startElection'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'leaderId still names the old leader in a new term',
-      seen: ({ rows }) => rows({ kind: 'stale-leader' }).length > 0,
-    },
-  ],
 };

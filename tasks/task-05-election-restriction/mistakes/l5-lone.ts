@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'votes are counted only when a reply arrives, so a single server never wins',
   symptom: 'A single-server cluster never elects a leader. The server keeps starting new elections.',
   why: "With three servers a candidate's own vote is never enough, so it works to count only when replies arrive.",
-  fix: 'Check for a majority after every vote, including your own.',
   hints: [
     'A cluster has one server. How many votes does it need, how many does it have after voting for itself, and which line of your code checks that?',
     'A candidate votes for itself, and wins with votes from a majority of the servers in the full cluster (Raft §5.2). One of one is a majority.',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2',
   step: 3,
   affects: ['startElection'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the only server in a cluster starts an election and stays a candidate',
-      seen: ({ rows }) => rows({ tag: 'single-server' }).some(({ value }) => value === 'candidate'),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A server rejects every candidate in its current term, even if it has not voted yet. So one candidate that can't win blocks all others in that term, and elections take longer.",
   why: 'A RequestVote usually has a higher term, so "higher term" and "has not voted yet" look like the same condition.',
-  fix: 'Reject a request for its term only if that term is lower than yours. For an equal term, check votedFor.',
   hints: [
     'S2 adopted term 5 from a candidate that it rejected. Now S4 requests a vote in term 5. Has S2 voted in term 5 yet?',
     "Only a term below currentTerm is stale. Otherwise, grant the vote if the candidate's log is up-to-date and you have not voted for another server (Raft Fig. 2, RequestVote RPC, receiver 1 and 2).",
@@ -15,23 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (RequestVote RPC, receiver 1 and 2)',
   step: 1,
   affects: ['onRequestVote'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the server grants votes for a higher term, but not for its current term even when votedFor is null',
-      seen: ({ rows }) =>
-        rows({ tag: 'vote-in-current-term', field: 'voteGranted' }).some(({ value }) => value === false) &&
-        rows({ tag: 'vote-in-later-term', field: 'voteGranted' }).length === 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the server rejects a request for its current term that it should grant',
-      seen: ({ rows }) =>
-        rows({ tag: ['vote-initially-available', 'vote-in-current-term'], field: 'voteGranted' }).some(
-          ({ value }) => value === false,
-        ),
-    },
-  ],
 };

@@ -1,19 +1,4 @@
-import type { Evidence, Mistake, WrongRow } from '#mistake';
-
-const voteTest = 'votes only for the first acceptable candidate of each term';
-const higherTermTest = 'adopts a higher term, and persists its term and vote before it replies';
-const replyTest = "counts each server's vote once per term, and adopts a reply's higher term";
-
-/** Whether a failed test case left currentTerm (`value`) lower than expected (`should`). */
-const hasStaleTerm = ({ kind, field, value, should }: WrongRow): boolean =>
-  kind === 'state' && field === 'currentTerm' && Number(value) < Number(should);
-
-const staleTermFailures = ({ rows }: Evidence): readonly WrongRow[] =>
-  [
-    ...rows({ test: voteTest, tag: 'rejected-in-higher-term' }),
-    ...rows({ test: higherTermTest }),
-    ...rows({ test: replyTest, withoutTag: 'after-replies' }),
-  ].filter(hasStaleTerm);
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L5-NO-ADOPT',
@@ -21,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A server with a more up-to-date log rejects a candidate but stays in its old term. Other servers then reject its own requests as stale, so elections take longer.',
   why: "The code checks the log first and returns early, before it looks at the term. Or it ignores a reply that grants no vote, including that reply's term.",
-  fix: 'Adopt a higher term first, on every request and every reply. Check the log and the vote after that.',
   hints: [
     'A message from term 9 arrives while you are in term 4. Is there a path through your code, such as a rejection or an early return, that leaves you in term 4?',
     'A server that sees a higher term in any request or reply adopts that term, whatever its role (Raft Fig. 2, rules for all servers; §5.1). This also applies to requests that it rejects.',
@@ -36,12 +20,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.1, Fig. 2 (rules for all servers)',
   step: 1,
   affects: ['onRequestVote', 'onVoteReply'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a server keeps its old term after it sees a higher term in a request or reply',
-      seen: (evidence) => staleTermFailures(evidence).length > 0,
-    },
-  ],
 };

@@ -1,14 +1,11 @@
 import type { Mistake } from '#mistake';
 
-const timerResetTest = 'resets the election timer when it grants a vote';
-
 export const mistake: Mistake = {
   id: 'L5-NO-WAIT',
   title: "granting a vote doesn't reset the election timer",
   symptom:
     'A server votes for a candidate, and a moment later starts its own election in a new term. That disrupts a candidate that was about to win.',
   why: 'It is easy to assume that only heartbeats reset the election timer, and other code already handles those.',
-  fix: 'Reset the election timer when you grant a vote.',
   hints: [
     'You vote for a candidate, and your own election timer has 5 ms left. What happens to the election that you have just voted in?',
     "Two events reset a follower's election timer: an AppendEntries from the current leader, and granting a vote (Raft Fig. 2, rules for followers).",
@@ -17,12 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (rules for followers)',
   step: 6,
   affects: ['onRequestVote'],
-  signals: [
-    {
-      kind: 'rule',
-      weight: 3,
-      says: 'a server started an election right after it voted for another server',
-      seen: ({ broke, failed }) => broke('TIMER') && failed(timerResetTest),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A majority votes for a candidate, but it does not become leader, because one rejection arrived first. The cluster needs extra elections.',
   why: 'A rejection looks like a lost election. But a candidate should step down only if the rejection has a higher term.',
-  fix: 'Ignore a rejection that has your current term, and stay a candidate.',
   hints: [
     'In a cluster of five, one server rejects you, and then two servers vote for you. Who should be the leader?',
     'An election ends when the candidate wins, hears from another leader, times out (Raft §5.2), or sees a higher term (§5.1). A rejection in the same term does not end it.',
@@ -15,12 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (rules for candidates)',
   step: 4,
   affects: ['onVoteReply'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a candidate becomes a follower after a rejection in its own term',
-      seen: ({ rows }) => rows({ tag: 'one-refusal' }).some(({ value }) => value === 'follower'),
-    },
-  ],
 };

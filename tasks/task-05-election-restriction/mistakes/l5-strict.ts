@@ -1,22 +1,9 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether every wrong vote rejects a candidate whose last term and last index equal the voter's. `byTerm` and
- * `byLength` are the differences between the two.
- */
-function rejectsTies({ wrongVotes }: Evidence): boolean {
-  return (
-    wrongVotes.length > 0 &&
-    wrongVotes.every(({ granted, byTerm, byLength }) => !granted && byTerm === 0 && byLength === 0)
-  );
-}
-
+import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L5-STRICT',
   title: 'a candidate with an equally up-to-date log is rejected',
   symptom: 'When all logs are equal, as in a new cluster, no server can ever win an election.',
   why: "The paper says “more up-to-date”, so a strict comparison looks right. But a voter rejects a candidate only if the voter's own log is more up-to-date.",
-  fix: "Reject the candidate only if your log is more up-to-date than the candidate's. An equal log is good enough.",
   hints: [
     'Five servers have just been set up, with empty logs. Who votes for whom?',
     "The candidate's log only needs to be as up-to-date as the voter's, so a tie gets the vote (Raft Fig. 2, RequestVote RPC, receiver 2; §5.4.1).",
@@ -30,19 +17,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.4.1, Fig. 2 (RequestVote RPC, receiver 2)',
   step: 1,
   affects: ['isUpToDate', 'onRequestVote'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: "the only wrong results reject a candidate whose last index and term equal the voter's",
-      seen: rejectsTies,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the voter rejects a candidate that should get its vote',
-      seen: ({ rows }) =>
-        rows({ kind: 'result' }).some(({ field, value }) => field === 'voteGranted' && value === false),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A server requests votes in a term in which it is not a candidate and has voted for another server. Any votes that it gets are wasted, because the real candidates need them.',
   why: 'The term looks constant across consecutive lines. But other handlers run during an await, and one of them may adopt a higher term.',
-  fix: 'Build the request before you wait. After the wait, send it only if you are still a candidate in that term.',
   hints: [
     'You start an election in term 2 and await the disk write. Meanwhile you vote for S3 in term 3. When your write finishes, which term do your requests carry?',
     'A candidate asks for votes in the term for which it has voted for itself (Raft §5.2). In each term a server votes for one candidate at most.',
@@ -15,21 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2',
   step: 3,
   affects: ['startElection'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'after its write, the server requested votes for the term of another candidate',
-      seen: ({ rows }) => rows({ kind: 'request-as-follower', details: { votedFor: 'S3' } }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 3,
-      says: 'a server requested votes in a term in which it had voted for another server',
-      seen: ({ broke, failed, passed }) =>
-        broke('VOTE') &&
-        passed("counts each server's vote once per term, and adopts a reply's higher term") &&
-        failed('keeps its vote through crashes and slow disk writes'),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A server with an outdated log keeps requesting votes. It can't win, but its requests keep resetting the other servers' timers, so they never start an election.",
   why: 'It seems natural to reset the timer on every message, or whenever the server becomes a follower.',
-  fix: 'Reset the election timer only when you grant a vote. Messages from the current leader reset it elsewhere.',
   hints: [
     "A candidate that can't win requests votes every 100 ms. When does any other server start an election?",
     "Only two events reset a follower's election timer: an AppendEntries from the current leader, and granting a vote (Raft Fig. 2, rules for followers). Rejecting a candidate or adopting a higher term does not.",
@@ -15,13 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (rules for followers)',
   step: 6,
   affects: ['onRequestVote'],
-  signals: [
-    {
-      kind: 'rule',
-      weight: 3,
-      says: 'rejected vote requests kept a server from starting its own election',
-      seen: ({ broke, failed }) =>
-        broke('TIMER') && failed('does not reset the election timer when it rejects a vote request'),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A server grants its vote, and votedFor stays null. It then votes for a second candidate in the same term, so that term can have two leaders.',
   why: 'The reply already tells the candidate about the vote. Figure 2 says “grant vote”, and does not spell out that this includes setting votedFor.',
-  fix: 'Whenever you grant a vote, set votedFor to the candidate.',
   hints: [
     'You grant S1 your vote in term 5. Then S3 asks for a vote in term 5. How does your code know that it has already voted?',
     'A server votes for at most one candidate in a term. votedFor records that candidate (Raft §5.2, Fig. 2).',
@@ -15,18 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (votedFor)',
   step: 1,
   affects: ['onRequestVote'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'votedFor is null after the server granted its vote',
-      seen: ({ rows }) =>
-        rows({
-          tag: 'vote-initially-available',
-          kind: 'state',
-          field: 'votedFor',
-          details: { call: 'onRequestVote' },
-        }).some(({ value, should }) => value === null && typeof should === 'string'),
-    },
-  ],
 };

@@ -31,7 +31,6 @@ export const mistake: Mistake = {
   symptom:
     'A server votes, perhaps for itself. After it wins, loses or gets a rejection, it votes again in the same term. That term can then have two leaders.',
   why: 'Stepping down looks like a fresh start, so the code clears votedFor when the role changes. Or the check for a higher term uses >= instead of >.',
-  fix: 'Clear votedFor in one place only: where currentTerm rises.',
   hints: [
     'Where does your code set votedFor to null, or ignore votedFor? Does the term rise in each of those places?',
     "A server votes for at most one candidate per term (Raft §5.2), and votedFor records that vote (Fig. 2). The vote lasts for the whole term, even if the server's role changes.",

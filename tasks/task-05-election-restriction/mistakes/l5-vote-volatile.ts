@@ -16,7 +16,6 @@ export const mistake: Mistake = {
   symptom:
     'A server votes, crashes and restarts. It then votes for another candidate in the same term, so that term can have two leaders.',
   why: "The code persists before it sets votedFor, or after it replies. Or it writes the new term but not the vote, or forgets that a candidate's vote for itself is a vote too.",
-  fix: "Set votedFor, persist it, and only then send the voter's reply or the candidate's requests.",
   hints: [
     'The server votes, for itself or for another server, and crashes right after its next message is sent. Is that vote on its disk?',
     "A server must write currentTerm and votedFor to disk before it replies to an RPC (Raft Fig. 2). A candidate's vote for itself must be persisted too (§5.2).",

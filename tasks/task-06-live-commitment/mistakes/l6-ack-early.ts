@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A client gets ok, and then the leader crashes or is partitioned. The next leader does not have the command, so an acknowledged write is lost.',
   why: 'The entry is in the log, perhaps even on disk, and it will almost always be committed soon. Replying early makes the system look faster.',
-  fix: 'Keep the client waiting, and reply in onApplied. The result does not exist before that.',
   hints: [
     'Right after you reply ok, the leader is permanently partitioned from all other servers. Which servers have the entry? Can a server without it be elected?',
     'The leader replies to the client only after it has committed and applied the entry (Raft §5.3). Committing requires a majority, and the current-term rule of §5.4.2.',

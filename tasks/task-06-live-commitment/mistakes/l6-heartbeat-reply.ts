@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A follower that has missed entries stays behind for as long as no client sends a command. It rejects every heartbeat, and the leader sends the same heartbeat again.',
   why: 'A heartbeat carries no entries, so its reply seems to confirm nothing. But a new leader assumes that every follower has its whole log, and in an idle cluster only a rejected heartbeat tells it otherwise.',
-  fix: 'Pass every reply to takeReply, whether or not its request carried entries.',
   hints: [
     'A new leader is elected, one follower lacks ten entries, and no client sends anything. How does the leader find out?',
     'A heartbeat is a normal AppendEntries. The follower runs the consistency check, and after a rejection the leader lowers nextIndex and retries (Raft §5.3, Fig. 2).',

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a follower that has every entry gets no heartbeat',
   symptom: 'While no client sends anything, the followers hear nothing and start elections.',
   why: 'A message without entries looks like a waste.',
-  fix: 'Send an AppendEntries to every follower in each round, with or without entries.',
   hints: [
     'Every follower has your whole log, and no client sends anything. How does a follower know that you are still alive?',
     "A leader sends AppendEntries to all followers during idle periods too, so that their election timers don't fire (Raft §5.2; Fig. 2, rules for leaders).",
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (rules for leaders)',
   step: 2,
   affects: ['replicate'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'an idle leader sends no AppendEntries at all',
-      seen: ({ rows }) => rows({ kind: 'skipped-peers', details: { reached: 0 } }).length > 0,
-    },
-  ],
 };

@@ -18,7 +18,6 @@ export const mistake: Mistake = {
   symptom:
     "Two clients send commands at nearly the same time, and one gets the other's result. Or the leader steps down during its disk write, and never replies because the client isn't in state.waiting yet.",
   why: 'It seems natural to persist the command first, and then register the client. But the code reads the last index after the write, and by then the log may have grown.',
-  fix: 'Put the client into state.waiting right after the append, before any await.',
   hints: [
     'While your leader writes one command to disk, a second command is appended. Which index does your code record for the first command?',
     "An entry's index and term are fixed when the leader appends it (Raft §5.3). The leader must record the waiting client immediately, because it may step down at any moment (Raft §5.1).",

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "While one follower doesn't reply, the leader sends no heartbeats or entries, and accepts no commands. The healthy followers time out and elect another leader. If two servers call each other, they may deadlock.",
   why: 'The lock keeps the state unchanged between the request and the reply, which looks safe. But an RPC can take a long time, and all code that needs the lock waits too.',
-  fix: "Build the request under the lock, release the lock, and then send. When the reply arrives, take the lock again and check that you are still the leader of the request's term.",
   hints: [
     'A follower takes a second to reply. What can your leader do during that second?',
     'A leader must send regular heartbeats to all followers (Raft §5.2), and a slow minority must not delay the others (Raft §2). Holding a shared lock during an RPC breaks both rules.',

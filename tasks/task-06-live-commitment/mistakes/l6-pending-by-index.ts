@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A leader steps down while clients are waiting. The next leader puts a different entry at the same index. When that entry is applied, the client gets the result of another client's command.",
   why: 'While a server is the leader, each index in its log identifies one entry. It is easy to forget that a later leader can overwrite that entry.',
-  fix: "Also compare the applied entry's term with the waiting client's term. Send the result only if the terms are equal.",
   hints: [
     "A client waits for an index, and an entry with that index is applied. What could tell your code whether this is still the client's own entry?",
     'Two entries with the same index and term store the same command (Raft §5.3, Log Matching). The index alone is not enough, because a new leader may overwrite an entry that is not committed (Raft §5.3, Fig. 7).',
@@ -15,18 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, §8',
   step: 5,
   affects: ['onApplied', 'onSteppedDown'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a client gets the result of a different entry at the same index',
-      seen: ({ rows }) => rows({ tag: 'other-entry', kind: 'wrong-reply', details: { ok: true } }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a client got a result that its command did not produce',
-      seen: ({ broke }) => broke('ANSWER'),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'An entry commits only after the slowest follower has replied. If a follower is unreachable, the commit waits for that RPC to time out, although a majority already has the entry.',
   why: 'Promise.all sends the requests in parallel and gives you a convenient list of replies. But it resolves only after the last reply has arrived.',
-  fix: 'Update commitIndex after each reply, because any reply may complete the majority.',
   hints: [
     'Three of five servers have the entry on disk, and your leader knows it. What is it waiting for?',
     'A commit needs only one round trip to a majority. A slow minority must not delay it (Raft §2).',

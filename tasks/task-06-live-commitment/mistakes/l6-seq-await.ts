@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'One unreachable follower blocks all followers after it in the list. They get no entries or heartbeats until its RPC times out. Commits stop, and another server starts an election, although a majority is healthy.',
   why: "A loop with an await is the simplest way to write “send to all”. The delays add up, but you don't notice while every follower replies within milliseconds.",
-  fix: 'Start all requests at once, and handle each reply when it arrives.',
   hints: [
     'The first follower in your list is unplugged. When does the second one get its message?',
     'A leader sends AppendEntries to its followers in parallel (Raft §5.3), so that a minority of slow servers delays nothing (Raft §2).',

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A reply arrives, or a write finishes, after the server has stepped down or even been re-elected. The server then counts a stale reply, commits an entry with too few copies, or sends AppendEntries in another leader's term.",
   why: 'Usually nothing happens during an await, so the lines before and after it look like one step. But other handlers may run in between, and change the term, the role or the log.',
-  fix: 'Save the term and the request in constants before the await. Afterwards, continue only if this server is still the leader of that term.',
   hints: [
     "During your await, this server may handle a new leader's heartbeat, or even a whole election. Which values that you use afterwards were read before the await?",
     "A leader steps down as soon as it sees a higher term, and a reply from one term doesn't count in another (Raft §5.1). matchIndex and nextIndex are valid for only one term (Raft Fig. 2, volatile state on leaders).",

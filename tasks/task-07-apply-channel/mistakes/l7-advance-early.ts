@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'lastApplied is 7 while the state machine has applied only 4 entries. A snapshot or a read at that moment misses entries 5 to 7. After a restart from that snapshot, they are never applied.',
   why: 'A queued entry will certainly be applied, so lastApplied looks like a convenient marker for the end of the queue.',
-  fix: 'Raise lastApplied right after the state machine has applied the entry, with no await in between. Track the end of a queue in a separate field.',
   hints: [
     'The state machine needs a second to apply entry 5. During that second, a snapshot copies the state machine and lastApplied. What is missing from the snapshot?',
     'lastApplied must cover only entries that the state machine has finished (Raft Fig. 2, volatile state). A snapshot replaces the log up to lastApplied (Raft §7), so it must include all those entries.',

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "While the state machine is busy, followers don't confirm new entries, or the leader sends no heartbeats. Commits stop, or another server starts an election. One slow command blocks the whole cluster instead of a few clients.",
   why: 'Awaiting a result is normal in most code. But onCommitAdvanced runs inside a message handler, so the reply to the leader waits too. The effect is the same as holding a lock during an RPC.',
-  fix: "Apply entries in the background: return without awaiting the loop, and leave Raft's disk writes and timers alone.",
   hints: [
     'Your server applies entries for a whole minute. Which line of your code could delay its replies or heartbeats during that time?',
     'A follower replies to AppendEntries once the entries are on disk (Raft Fig. 2), and the leader sends regular heartbeats (§5.2). Applying comes after committing (§5.3), so no step of a commit should wait for the state machine.',

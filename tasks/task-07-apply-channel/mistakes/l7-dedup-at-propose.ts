@@ -1,24 +1,10 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether a retry of an already applied request is executed again in both test cases, at the leader and at a follower.
- */
-function reexecutesRetry({ rows, found }: Evidence): boolean {
-  const reexecutions = rows({
-    tag: 'late-retry',
-    kind: 'wrong-result',
-    details: { op: 'get', result: { ok: true, value: 1 } },
-  });
-  return reexecutions.length === 2 && !found('G-HIDDEN-STATE');
-}
-
+import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L7-DEDUP-AT-PROPOSE',
   title: 'duplicate requests are not detected when entries are applied',
   symptom:
     'A retry arrives before the original is executed, or goes to another leader, so the log has both copies. Every server executes both: for example, a payment is made twice.',
   why: 'Checking the sessions before proposing saves a log entry, and catches every retry in a quiet system. But it misses a copy that is in the log and not applied yet.',
-  fix: 'Check for duplicates when you apply an entry, on every server. You may also check before proposing, but only as an optimisation.',
   hints: [
     'Two copies of a request can be in the log before either is executed. Which fields show that they are the same request? What does a server need, to answer the second copy without executing it?',
     "Each server keeps a session for every client: its latest sequence number and that request's result. The server checks the session when it applies an entry (Raft §8). All servers apply the same log in the same order, so they all make the same decision.",
@@ -27,25 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft §8, thesis §6.3',
   step: 3,
   affects: ['onCommitAdvanced'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a late retry was executed again, both on the leader and on a follower',
-      seen: reexecutesRetry,
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a server got a wrong result, as if it had executed a request twice',
-      seen: ({ broke }) => broke('RESULT'),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'a retry gave a different result from the original request',
-      seen: ({ rows }) =>
-        rows({ test: 'executes a request once even if the log contains duplicates', kind: 'wrong-result' }).length > 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the retry of a failed request does not get the original failure',
   symptom: 'A cas fails, its reply is lost, and the retry succeeds because the value has changed meanwhile.',
   why: 'A failed command changes nothing, so there seems to be nothing to remember.',
-  fix: 'Store every result in the session, failures included.',
   hints: [
     "A cas fails, and another client then writes the value that it expected. Now the retry is applied. What is in the client's session?",
     'A request is executed once, and each retry gets that one result (Raft §8; thesis §6.3). A failure is a result too.',
@@ -14,17 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft §8; thesis §6.3',
   step: 3,
   affects: ['onCommitAdvanced'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'retries get their original result, except those of a failed request',
-      seen: ({ rows }) =>
-        rows({ tag: 'failed-request', kind: 'wrong-result' }).length > 0 &&
-        rows({
-          test: 'executes a request once even if the log contains duplicates',
-          withoutTag: ['failed-request', 'seq-zero'],
-        }).length === 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A snapshot is installed while the loop waits for the state machine. The loop then finishes the old entry and overwrites lastApplied, so the state machine gets the wrong entry next.',
   why: 'Only the loop seems to change lastApplied. But other handlers run during every await, and installing a snapshot replaces both the state machine and lastApplied.',
-  fix: 'After awaiting ctx.execute, check that lastApplied has not changed. If it has, drop the result and continue after the new lastApplied.',
   hints: [
     'Your loop waits for entry 1. Meanwhile, a snapshot sets lastApplied to 3. What does your loop do with lastApplied when the wait ends?',
     "A snapshot replaces the state machine with one that has applied every entry up to the snapshot's last index (Raft §7, Fig. 13).",
@@ -15,26 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §7, Fig. 13',
   step: 1,
   affects: ['onCommitAdvanced'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the state machine got the wrong entry after a snapshot was installed',
-      seen: ({ rows }) =>
-        rows({
-          test: 'applies each committed entry once and in order',
-          tag: 'snapshot',
-          kind: 'error',
-          details: { name: 'RangeError' },
-        }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the state machine also gets the wrong entry without a snapshot',
-      seen: ({ rows, failed }) =>
-        rows({ withoutTag: 'snapshot', kind: 'error', details: { name: 'RangeError' } }).length > 0 ||
-        failed('applies slow commands without making Raft wait'),
-    },
-  ],
 };

@@ -30,7 +30,6 @@ export const mistake: Mistake = {
   symptom:
     'With a fast state machine, everything works. With a slow one, commitIndex rises again before the previous entry is done. The state machine then gets an entry twice, or out of order.',
   why: 'Running a loop in each call works while the state machine is fast. With a slow state machine, the first loop is still waiting when the second starts.',
-  fix: 'Run only one apply loop, and record whether it is running. The running loop rereads commitIndex in each iteration, so it finds new entries by itself.',
   hints: [
     'The state machine takes a second to apply entry 5. Meanwhile entry 6 is committed, and onCommitAdvanced is called again. Which entry does the second call start with?',
     'Entries must be applied one at a time, in log order (Raft Fig. 2, rules for all servers). Two loops that read the same lastApplied break that order.',

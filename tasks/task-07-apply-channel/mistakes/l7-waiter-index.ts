@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A leader steps down while clients are waiting, and a client never gets a reply. Or the next leader puts a different entry at the same index, and the client gets that entry's result.",
   why: 'While a server is the leader, each index identifies one entry, and every entry seems certain to be applied. After the server steps down, another leader may overwrite those entries.',
-  fix: 'Send a result only if the client\'s index and term match the applied entry. When you step down, reply "unknown" to every waiting client.',
   hints: [
     'A client waits for entry 3, and this server is no longer the leader. What can happen to entry 3 now? Does your client get a correct reply in each case?',
     'Index and term together identify an entry (Raft §5.3, Log Matching), and a new leader may overwrite an uncommitted entry. A client without a result must retry (Raft §8), so tell it that the outcome is unknown.',
@@ -21,40 +20,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, §8',
   step: 2,
   affects: ['onCommitAdvanced', 'onSteppedDown'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a client gets the result of a different entry at the same index',
-      seen: ({ rows }) =>
-        rows({
-          test: 'sends each waiting client the result of its own entry',
-          kind: 'wrong-reply',
-          details: { ok: true },
-        }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'waiting clients get no reply when the leader steps down',
-      seen: ({ rows }) =>
-        rows({
-          test: "replies 'unknown' to waiting clients when it steps down",
-          tag: 'uncommitted-waiters',
-          kind: 'no-reply',
-        }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'clients get wrong replies even without a change of leader',
-      seen: ({ rows }) => rows({ tag: 'own-entries' }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a client got no reply, or a wrong result',
-      seen: ({ broke }) => broke('ANSWER') || broke('LIVE'),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A client starts its seq at 0. Retries of its first request are executed again, but retries of later requests are detected.',
   why: 'if (seq) looks like a check for a missing number, but it fails for 0 as well.',
-  fix: "Compare seq and the session with undefined. Don't rely on truthiness, because 0 is falsy.",
   hints: [
     'Which requests are executed twice, and what is their seq?',
     'Each client numbers its requests, and each number is executed only once (Raft §8). A client may start at 0.',
@@ -15,12 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §8, thesis §6.3',
   step: 3,
   affects: ['onCommitAdvanced'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the test cases with seq 0 fail',
-      seen: ({ rows }) => rows().length > 0 && rows().every(({ tags }) => tags.includes('seq-zero')),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A follower serves reads at its own commitIndex. The leader has committed more entries, so those reads are stale.',
   why: 'A follower also has a log, a commitIndex and a state machine. But it learns of each commit only after the leader does.',
-  fix: 'Check that this server is the leader.',
   hints: [
     'A follower in term 3 knows that entry 3, of term 3, is committed. How many entries may its leader have committed since?',
     "The read index is the leader's commitIndex (Raft §8, thesis §6.4). A follower's commitIndex may be behind.",
@@ -15,12 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §8, thesis §6.4',
   step: 3,
   affects: ['canServeRead'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'canServeRead returns true on a follower or a candidate',
-      seen: ({ rows }) => rows({ tag: 'not-leader' }).some(({ value }) => value === true),
-    },
-  ],
 };

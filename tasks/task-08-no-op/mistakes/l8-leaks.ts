@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'An unexpected key appears, an entry fails as an unknown operation, or the sessions contain a client that does not exist.',
   why: 'Any entry of the new term would commit the earlier ones, so a marker key or an invented command seems just as good.',
-  fix: 'Use the command { op: "noop" }, without clientId and seq.',
   hints: [
     'Every server applies your entry like any other. What is different afterwards: a key, a result, a session?',
     "The leader's first entry in a term is replicated and applied like any other, but must change nothing (Raft §8). Only real clients have sessions (§8, thesis §6.3).",
@@ -15,13 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §8',
   step: 1,
   affects: ['onElected'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the appended command is not a no-op, or it has a clientId and seq',
-      seen: ({ rows }) =>
-        rows({ test: 'appends a no-op that changes no key and opens no session', kind: 'not-a-no-op' }).length > 0,
-    },
-  ],
 };

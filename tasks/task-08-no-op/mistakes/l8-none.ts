@@ -8,7 +8,6 @@ export const mistake: Mistake = {
   symptom:
     "The leader crashes, and no client sends a command. Entries from earlier terms stay uncommitted, although every server holds them. The new leader can't serve reads.",
   why: 'As long as clients keep sending commands, the next command does the same job, so nothing seems to be missing. Or the code adds a no-op only when the log seems to need one.',
-  fix: "Append one no-op every time this server wins an election, regardless of the log's contents.",
   hints: [
     'Follow onElected each time this server wins a term. In which case does it add nothing to the log? Does that term need a no-op less than any other?',
     'A leader counts replicas only for entries from its own term, and committing one also commits all earlier entries (Raft §5.4.2). So each leader starts its term with a no-op (§8).',

@@ -1,6 +1,4 @@
-import type { Mistake, WrongRow } from '#mistake';
-
-const servesReadEarly = ({ value, should }: WrongRow): boolean => value === true && should === false;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L8-READ-EARLY',
@@ -8,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A client's write succeeds, and then the leader crashes. The next leader serves a read immediately, and returns the value from before the write.",
   why: "The new leader has every committed entry in its log, so it seems ready. But it doesn't know which entries are committed: it still has the commitIndex that it had as a follower.",
-  fix: 'Serve reads only when the entry at commitIndex is of the current term.',
   hints: [
     'A new leader appends its no-op after all the entries that it inherited. When does it know that all of those are committed? How can canServeRead tell that this moment has come?',
     "A new leader's commitIndex may be behind, although its log has every committed entry (Leader Completeness). Committing an entry from its own term brings commitIndex up to date (Raft §8, thesis §6.4).",
@@ -17,19 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §8, thesis §6.4',
   step: 4,
   affects: ['canServeRead', 'onElected'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: "canServeRead returns true before an entry from the leader's term is committed",
-      seen: ({ rows }) =>
-        rows({ test: 'serves reads exactly when its commitIndex is known to be complete' }).some(servesReadEarly),
-    },
-    {
-      kind: 'rule',
-      weight: 2,
-      says: 'a client was given a read index that misses a committed entry',
-      seen: ({ broke }) => broke('READ-INDEX'),
-    },
-  ],
 };

@@ -19,7 +19,6 @@ export const mistake: Mistake = {
   symptom:
     'The new leader appends an extra no-op for every vote that arrives after it has won, including duplicate votes.',
   why: 'The remaining votes still arrive after a majority has elected the leader. Each one calls onElected again, and looks like a new win unless the code checks.',
-  fix: 'Append the no-op only if this term has none yet.',
   hints: [
     'Five servers, and the third vote wins. What does your code do when the fourth and the fifth arrive?',
     'A leader needs only one no-op per term (Raft §8). Votes may arrive late or twice (§5.5).',

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The no-op reaches every server, but nothing is committed, because the commit rule skips entries from other terms. Two different entries may also end up with the same index and term.',
   why: 'The code copies the term from the last log entry, or uses a term that it read before the election.',
-  fix: 'Give the no-op the term that this server has just won: state.currentTerm.',
   hints: [
     'Which entries may the leader of term 3 commit by counting replicas? Which term does your no-op have?',
     'A leader counts replicas only for entries from its current term (Raft §5.4.2). Every entry carries the term in which its leader created it (§5.3).',
@@ -15,13 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, §5.4.2',
   step: 1,
   affects: ['onElected'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: "the appended entry's term differs from currentTerm",
-      seen: ({ rows }) =>
-        rows({ test: "appends and persists one entry with the leader's current term", kind: 'entry-term' }).length > 0,
-    },
-  ],
 };

@@ -9,9 +9,6 @@ export const mistake: Mistake = {
   why:
     'A snapshot replaces log entries, so clearing the log looks right. But that is correct only if the log is ' +
     'behind the snapshot or conflicts with it.',
-  fix:
-    "If the log has the snapshot's last entry, with the same term, keep the entries after it. Otherwise discard " +
-    'the whole log.',
   hints: [
     'The leader still counts on every entry that a follower has acknowledged. How can the follower tell whether ' +
       'its entries after the snapshot are safe to keep?',

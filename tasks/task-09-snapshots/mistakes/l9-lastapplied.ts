@@ -1,8 +1,5 @@
 import type { Mistake } from '#mistake';
 
-/** The kinds of test failure whose `details.index` is the server's lastApplied or commitIndex. */
-const progressKinds = ['last-applied', 'wrong-machine', 'wrong-sessions', 'commit-index'];
-
 export const mistake: Mistake = {
   id: 'L9-LASTAPPLIED',
   title: 'restoring a snapshot does not update lastApplied or commitIndex',
@@ -12,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'lastApplied and commitIndex are volatile and start at 0. That was correct while the state machine also ' +
     'started empty.',
-  fix: 'Whenever a snapshot replaces the state machine, set lastApplied to lastIncludedIndex and raise commitIndex to at least that index.',
   hints: [
     'This server has just loaded a snapshot up to entry 24. What are its lastApplied and commitIndex now? Which entry does it apply next?',
     'Restoring resets the state machine to its state at lastIncludedIndex (Raft Fig. 13, receiver 8). ' +
@@ -28,22 +24,4 @@ export const mistake: Mistake = {
   },
   source: 'Raft §7, Fig. 2 (volatile state), Fig. 13 (receiver 8)',
   step: 2,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'lastApplied or commitIndex is 0 after a restart from a snapshot',
-      seen: ({ rows }) =>
-        rows({ tag: 'restored-after-restart', kind: progressKinds, details: { index: 0 } }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'installing a snapshot leaves lastApplied or commitIndex unchanged',
-      seen: ({ rows }) =>
-        rows({ test: "installs a snapshot unless the leader's term is stale", kind: progressKinds }).some(
-          ({ details: { index } }) => index === 0 || index === 2,
-        ),
-    },
-  ],
 };

@@ -7,9 +7,6 @@ export const mistake: Mistake = {
   why:
     'A growing log breaks nothing for a long time. The code may take no snapshot, take only one, or take ' +
     'snapshots only on the leader. Or it takes snapshots but keeps the entries that they cover.',
-  fix:
-    'Whenever the log holds enough applied entries, take a snapshot and discard the entries that it covers. Do ' +
-    'this on every server.',
   hints: [
     'Imagine that a server has been running for a year. Which line of your code shortens its log? On which ' +
       'servers does that line run?',
@@ -22,18 +19,4 @@ export const mistake: Mistake = {
   source: 'Raft §7, Fig. 12',
   step: 3,
   affects: ['compact'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'too many applied entries remain in the log after compact',
-      seen: ({ rows }) => rows({ kind: 'not-compacted' }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a server applied many entries but did not shorten its log',
-      seen: ({ broke }) => broke('COMPACTION'),
-    },
-  ],
 };

@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'The keys and values look like the whole state. But applying entries also builds the sessions, which detect ' +
     'duplicate requests.',
-  fix: 'Save the sessions together with the state machine, and restore both.',
   hints: [
     "The snapshot includes a client's request, but the client never got the reply. It retries at a server that " +
       'has restored this snapshot. How does that server detect the duplicate?',
@@ -25,14 +24,4 @@ export const mistake: Mistake = {
   },
   source: 'Raft §7, §8; thesis §6.3',
   step: 2,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'after a restore, the state machine is correct but the sessions are wrong',
-      seen: ({ rows }) =>
-        rows({ kind: 'wrong-sessions', withoutTag: 'sessions-in-map' }).length > 0 &&
-        rows({ kind: 'wrong-machine' }).length === 0,
-    },
-  ],
 };

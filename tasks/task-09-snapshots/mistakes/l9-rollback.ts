@@ -7,7 +7,6 @@ export const mistake: Mistake = {
   why:
     'A snapshot from the leader looks authoritative. But messages can be late or duplicated, so the snapshot may ' +
     'be stale when it arrives.',
-  fix: 'Install a snapshot only if lastIncludedIndex is above commitIndex. Otherwise reply without installing it.',
   hints: [
     'The same InstallSnapshot arrives again, a second later. Which entries has the server applied in that ' +
       'second? What is lastApplied after your handler runs?',

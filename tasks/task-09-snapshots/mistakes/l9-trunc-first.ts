@@ -9,9 +9,6 @@ export const mistake: Mistake = {
   why:
     'In memory, the log and the snapshot change together. On disk they may be two writes, with a crash in ' +
     'between. Or the code persists before it sets state.snapshot.',
-  fix:
-    'Persist the snapshot first, or persist it together with the compacted log. Never persist the compacted log ' +
-    'alone.',
   hints: [
     'ctx.persist() writes the persistent fields as they are at that moment. Check each of your calls: could ' +
       'the server restart from the disk right after that write?',
@@ -24,12 +21,4 @@ export const mistake: Mistake = {
   source: 'Raft §7, Fig. 2 (persistent state)',
   step: 3,
   affects: ['compact', 'onInstallSnapshot'],
-  signals: [
-    {
-      kind: 'rule',
-      weight: 4,
-      says: "a server's disk had a gap between the end of the snapshot and the start of the log",
-      seen: ({ broke }) => broke('SNAPSHOT'),
-    },
-  ],
 };

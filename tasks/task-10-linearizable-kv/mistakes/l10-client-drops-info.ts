@@ -18,9 +18,6 @@ export const mistake: Mistake = {
   why:
     'A timeout looks like a failure. But it only means that no reply arrived. The operation may or may not have ' +
     'been executed.',
-  fix:
-    'If no attempt got a reply, end the operation with { type: "info" }. It may take effect at any later time, ' +
-    'or never.',
   hints: [
     'Your client sends a write and gets no reply. Can you describe one run in which the write took effect, and ' +
       "one in which it didn't? Can the client tell them apart?",

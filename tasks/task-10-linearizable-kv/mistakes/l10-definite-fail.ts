@@ -9,10 +9,6 @@ export const mistake: Mistake = {
   why:
     'Losing leadership or timing out looks like any other error. But once a command is in a log, a later leader ' +
     'may still commit it.',
-  fix:
-    'Send a definite error (11, 20, 22) only if the command will never be appended, or if the state machine ' +
-    'executed it and it failed. Once a command is appended or forwarded, send only its result or an indefinite ' +
-    'error (0 or 13).',
   hints: [
     'You tell a client that its command has failed. Which logs may hold the command at that moment, and who decides whether it is committed?',
     'A leader may crash or step down after replicating an entry, and a later leader may commit that entry ' +

@@ -21,9 +21,6 @@ export const mistake: Mistake = {
   why:
     'The last reply is definite, so it looks final. But it describes only one attempt. That server knows nothing ' +
     'about the other attempts.',
-  fix:
-    'Remember whether any attempt timed out or got an indefinite error. After that, the operation can end as ok ' +
-    'or info, but never as fail.',
   hints: [
     'Your client sends a request to S1 and gets no reply. It retries at S2, which replies that it is not the ' +
       'leader. What does that tell you about the request to S1?',

@@ -20,7 +20,6 @@ export const mistake: Mistake = {
     "By the leader's own clock, the lease has not expired. But the followers measure their election timeouts " +
     'with their own clocks. Their timers also started before their replies reached the leader. And unless ' +
     'admitsVote stops it, a follower votes for any candidate whose own timer has expired.',
-  fix: 'Make sure that no other server can be elected before the lease ends, whatever the message delays and the clock drift.',
   hints: [
     'When does your lease end at the latest, if your clock is slow? What keeps each follower from voting for another server until then?',
     'A lease begins when the heartbeats are sent, not when they are acknowledged. It lasts the minimum election ' +

@@ -22,10 +22,6 @@ export const mistake: Mistake = {
   why:
     "The leader's state machine holds only committed data, so reading it looks safe. But local state can't tell " +
     'a server whether it is still the leader.',
-  fix:
-    'Put reads through the log, like writes. Or record commitIndex and send a round of heartbeats. When a ' +
-    'majority has replied in your term, wait until lastApplied reaches the recorded index. Only then serve the ' +
-    'read.',
   hints: [
     'A leader that is cut off may notice nothing, yet it never acknowledges a new write. What does a write wait ' +
       "for that your read doesn't?",

@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'The store needs only the key and the value, and writing the same value twice looks harmless. But another ' +
     'client may write between the two executions.',
-  fix: "Copy the request's clientId and seq into every command that changes the store.",
   hints: [
     'The same request reaches the log twice, because its first reply was lost. How does the state machine ' +
       'recognize the second entry as a duplicate?',
@@ -22,17 +21,4 @@ export const mistake: Mistake = {
   source: 'Raft §8; thesis §6.3',
   step: 2,
   affects: ['onRequest'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'commands are appended to the log without clientId and seq',
-      seen: ({ rows }) =>
-        rows({
-          test: 'appends each write and cas with its clientId and seq',
-          kind: 'wrong-commands',
-          details: { lacksSeq: true },
-        }).length > 0,
-    },
-  ],
 };

@@ -9,9 +9,6 @@ export const mistake: Mistake = {
   why:
     'A reply that arrives now looks current. But it only shows what its sender knew when it replied, which may ' +
     'be long ago.',
-  fix:
-    "For a read, count only replies in the leader's own term, to messages sent after the read arrived. A read " +
-    'that arrives during a round must wait for the next round.',
   hints: [
     'Take each reply that your code counts for a read. Does it prove that its sender was still in your term after the read arrived?',
     'With ReadIndex, the leader records commitIndex, sends a new round of heartbeats, and waits for a majority of ' +

@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'Each attempt is a separate message, so a new seq for each message seems natural. But seq identifies the ' +
     'operation, and all attempts belong to the same operation.',
-  fix: 'Choose one clientId and seq for each operation, before its first attempt. Use them in every attempt.',
   hints: [
     "The leader has executed your client's request, but the reply is lost and the client retries. How does " +
       'this leader, or the next one, detect the duplicate?',

@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'A counter gives increasing ballots, which seems enough. But every proposer counts 1, 2, 3, and an ' +
     'unpersisted counter restarts at 1 after a crash. A late nack may also lower the counter.',
-  fix: 'Give every attempt a ballot that no proposer has used before, including this one.',
   hints: [
     'Which two attempts get the same ballot? What should have made their ballots differ?',
     'Each proposal needs its own ballot. No two proposers may share one, and no proposer may use one twice, even after a restart (Paxos Made Simple §2.2, §2.5).',

@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'JavaScript\'s < and > convert arrays and objects to strings, and "10" sorts before "9". With one-digit ' +
     'rounds, the result can still look right.',
-  fix: 'Compare the rounds as numbers. Only if they are equal, compare the names.',
   hints: [
     'What does compareBallots return for rounds 9 and 10? And for two proposers in the same round?',
     'Ballots are totally ordered: if two ballots differ, one of them is higher (Paxos Made Simple §2.2).',
@@ -19,14 +18,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2',
   step: 1,
   affects: ['compareBallots'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'compareBallots returns the wrong sign, or 0, for two different ballots',
-      seen: ({ rows }) =>
-        rows({ test: 'compares ballots in the correct order', kind: 'wrong-order', details: { areEqual: false } })
-          .length > 0,
-    },
-  ],
 };

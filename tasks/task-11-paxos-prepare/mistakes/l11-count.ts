@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'The code increments a counter for each reply. But the network duplicates replies, and delivers late replies ' +
     'for earlier ballots.',
-  fix: 'Keep promises by acceptor, and only those for the current ballot. Begin phase 2 when more than half of all acceptors have promised.',
   hints: [
     'Which promises has your code counted when phase 2 starts? Are they all for the current ballot, and from more than half of the acceptors?',
     'Phase 2 starts when a majority of the acceptors has promised exactly this ballot (Paxos Made Simple §2.2, ' +

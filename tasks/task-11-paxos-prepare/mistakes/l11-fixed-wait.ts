@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "Two proposers preempt each other in turn, because each new prepare arrives during the rival's attempt. Both keep working, but no value is chosen.",
   why: 'A fixed timeout is enough to recover from a lost message. But rivals with equal waits repeat the same timing, so one collision leads to the next.',
-  fix: 'Add a random part to every wait before a retry.',
   hints: [
     'All proposers run the same code, so they can stay in step. What could make one of them keep quiet until the other has finished, without any message between them?',
     'A rejected proposer waits for a random time before it retries. Then one proposer usually finishes before the other starts again (Paxos Made Simple §2.4).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.4',
   step: 7,
-  signals: [
-    {
-      kind: 'rule',
-      weight: 4,
-      says: 'rejected proposers all wait equally long before they retry',
-      seen: ({ broke }) => broke('RANDOM-WAIT'),
-    },
-  ],
 };

@@ -10,7 +10,6 @@ export const mistake: Mistake = {
     'A promise looks like a simple yes or no, so the accepted value is easy to omit. Or the value is sent ' +
     "without its ballot, or with the prepare's ballot. Then the proposer can't tell which value has the highest " +
     'ballot.',
-  fix: 'Pass on acceptedN and acceptedV with every promise, unchanged.',
   hints: [
     'A majority has accepted "a", and a new proposer sends a prepare. Which fields of the promises tell it not ' +
       'to propose "b"?',

@@ -9,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'The code compares the ballots, awaits the disk, and only then sets promised. Two concurrent prepares can ' +
     'both pass the comparison. Or the code sets promised regardless of the comparison.',
-  fix: 'Compare the ballots and set promised with no await in between. A lower ballot must change nothing.',
   hints: [
     'A prepare for ballot 7 arrives, and one for ballot 5 right after it. What is state.promised after both handlers finish?',
     'After promising a ballot, an acceptor never accepts a lower one (Paxos Made Simple §2.2, phase 1 (b), ' +

@@ -16,9 +16,6 @@ export const mistake: Mistake = {
   why:
     'The majority check stays true for every further promise. Or a nack clears the promises but keeps the ' +
     'ballot. Then late and duplicated promises form a majority again.',
-  fix:
-    'Return the promises only when they first become a majority. Clear them only when you start a new ballot or ' +
-    'abandon the current one.',
   hints: [
     'Phase 2 has started for your ballot. Which later messages can make onPromise return promises for that ballot again?',
     'Each proposal needs its own ballot (Paxos Made Simple §2.2). So a proposer picks a value only once per ' +

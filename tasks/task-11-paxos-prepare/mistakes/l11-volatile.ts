@@ -11,7 +11,6 @@ export const mistake: Mistake = {
   why:
     'The reply is ready right after the comparison, so the write seems able to wait. Or the code persists before ' +
     'it sets promised, and so writes the old promise.',
-  fix: 'Set promised, then persist, then reply.',
   hints: [
     'A proposer relies on a promise as soon as it arrives. Which field must have survived if the acceptor ' +
       'restarts just then? What in your code makes sure of that?',

@@ -21,7 +21,6 @@ export const mistake: Mistake = {
     'A proposer reports a value as chosen too early: one acceptor accepted it under ballot 1, and another ' +
     'under ballot 3. A later proposer sees a different value from ballot 2, and gets that value chosen.',
   why: 'Two of three acceptors have accepted "v". That looks like a majority for "v", and most of the time it is one.',
-  fix: 'Count acceptors by ballot. The ballot tells you the value, because each ballot has only one.',
   hints: [
     'Suppose that one acceptor has accepted "v" in ballot 1, another "w" in ballot 2, and the third "v" in ballot ' +
       '3. A rival gets promises from the first two. Which value must it propose? So which votes may you count ' +

@@ -1,8 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether only the test cases with a falsy value fail. */
-const losesFalsyValues = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'falsy-value' }).length > 0 && rows({ withoutTag: 'falsy-value' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L12-FALSY',
@@ -13,7 +9,6 @@ export const mistake: Mistake = {
   why:
     '`if (acceptedV)` and `acceptedV ?? own` look natural, and they work for the non-empty strings that you try ' +
     'first.',
-  fix: 'Check the ballot, not the value: acceptedN is null exactly when nothing was accepted.',
   hints: [
     'Any value can be accepted, even 0 or null. Which field of a promise tells you whether the acceptor has accepted anything?',
     'The proposer may use its own value only if no promise reports an accepted proposal (Paxos Made Simple ' +
@@ -24,5 +19,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
   step: 1,
   affects: ['chooseValue'],
-  signals: [{ kind: 'test', weight: 4, says: 'chooseValue loses a falsy value', seen: losesFalsyValues }],
 };

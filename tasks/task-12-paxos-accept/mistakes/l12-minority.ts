@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a value counts as chosen before a majority of the acceptors has accepted it',
   symptom: 'A proposer announces a value, and a rival that asks the other acceptors gets another one chosen.',
   why: 'The proposer counts itself, counts a duplicated reply twice, or takes exactly half for a majority.',
-  fix: 'Count each acceptor once, count nobody else, and require more than half of ctx.peers.',
   hints: [
     'Which acceptors have accepted the value when your code announces it? Could a majority exist that includes none of them?',
     'A value is chosen when a majority of the acceptors has accepted it (Paxos Made Simple §2.2). The proposer is not an acceptor, and a repeated reply adds no vote.',
@@ -14,13 +13,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2',
   step: 4,
   affects: ['onAccepted'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a value is chosen with the votes of half of the acceptors, or fewer',
-      seen: ({ rows }) =>
-        rows({ tag: 'too-few-acceptors', field: 'chosen' }).some(({ value }) => value !== null && value !== undefined),
-    },
-  ],
 };

@@ -17,7 +17,6 @@ export const mistake: Mistake = {
     'An acceptor accepts ballot 2 without having seen its prepare. Then a late accept request for ballot 1 ' +
     'overwrites the value. The acceptor reports the wrong value to the next proposer.',
   why: 'Promises belong to phase 1, and usually the promise is already there when the accept request comes. But this acceptor may have been left out of phase 1.',
-  fix: 'When an acceptor accepts a ballot, set promised to that ballot too, and write both.',
   hints: [
     'An acceptor accepts ballot 2 without ever having seen its prepare. Then an accept request for ballot 1 arrives. ' +
       'What does your acceptor do, and what does it report to the next proposer?',

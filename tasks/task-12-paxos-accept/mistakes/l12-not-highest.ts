@@ -20,7 +20,6 @@ export const mistake: Mistake = {
   why:
     'Usually the promises report only one value. Then any rule works: the first, the last, the most common, or ' +
     "the first that isn't null.",
-  fix: "Use ctx.compare to find the highest acceptedN among the promises, and propose that promise's value.",
   hints: [
     'Two promises say (1, "a"), and one says (2, "b"). Which of the two values may be chosen already, and why can\'t it be the other?',
     "Propose the value with the highest reported ballot (Paxos Made Simple §2.2, P2c, phase 2 (a)). It doesn't " +

@@ -21,7 +21,6 @@ export const mistake: Mistake = {
   why:
     'The proposer was asked to get its own value chosen. But if a promise reports a value, that value may ' +
     'already be chosen and takes priority.',
-  fix: 'Propose state.proposal.v only if no promise reports an accepted value.',
   hints: [
     'One promise reports the accepted value "a". Could "a" already be chosen? What happens if you propose "b"?',
     'A proposer must use the value with the highest ballot that its majority reports. It may use its own value ' +

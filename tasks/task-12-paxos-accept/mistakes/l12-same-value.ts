@@ -1,16 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const acceptorTests = [
-  'accepts a ballot unless it has promised a higher one',
-  'persists an accepted value before replying',
-] as const;
-
-/** Whether the acceptor fails only in the test cases where it has already accepted the same value. */
-const failsOnlyOnSameValue = ({ rows }: Evidence): boolean => {
-  // A generated series of requests has no tags, but may repeat a value too.
-  const failedRows = acceptorTests.flatMap((test) => rows({ test })).filter(({ kind }) => kind !== 'wrong-step');
-  return failedRows.length > 0 && failedRows.every(({ tags }) => tags.includes('same-value-again'));
-};
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L12-SAME-VALUE',
@@ -22,7 +10,6 @@ export const mistake: Mistake = {
   why:
     'The value is already stored, so there seems to be nothing to do. But the next proposer picks a value by its ' +
     'ballot, and the ballot has changed.',
-  fix: 'Decide whether to accept by the ballot alone. Persist the ballot and the value every time you accept.',
   hints: [
     'S1 has (1, "a"), and S3 has (2, "b"). S1 and S2 accept (3, "a"), so "a" is chosen. Then ballot 4 sends ' +
       'prepares to S1 and S3. What must S1 report?',
@@ -34,12 +21,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2',
   step: 3,
   affects: ['onAccept'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'onAccept fails only when the acceptor has already accepted the same value',
-      seen: failsOnlyOnSameValue,
-    },
-  ],
 };

@@ -16,7 +16,6 @@ export const mistake: Mistake = {
   why:
     "The code reuses the prepare's check, which requires a ballot above promised. But this ballot's prepare has " +
     'already set promised to the same ballot.',
-  fix: 'Reject only ballots below promised. Accept an equal ballot.',
   hints: [
     'An acceptor promises ballot 4, and the next message is the accept request of ballot 4. What does your comparison with promised say?',
     'An acceptor rejects ballot n only if it has promised a ballot strictly above n (Paxos Made Simple §2.2, ' +

@@ -1,19 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const voteCountTest = 'counts votes separately for each ballot';
-
-/**
- * Whether the learner's checker reports a false agreement violation when a value's votes are spread over several
- * ballots, but raises no false alarm in other correct histories.
- */
-const countsAcrossBallots = ({ rows }: Evidence): boolean =>
-  rows({
-    test: voteCountTest,
-    tag: 'choice-after-scattered-votes',
-    kind: 'accuses-correct-history',
-    details: { rule: 'AGREE' },
-  }).length > 0 &&
-  rows({ tag: 'unusual-history', kind: ['accuses-correct-history', 'accuses-wrong-event'] }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L13-CROSS-BALLOT',
@@ -22,7 +7,6 @@ export const mistake: Mistake = {
     'The checker rejects a correct history: "v" gets one vote under ballot 1 and one under ballot 3, and then ' +
     '"w" is chosen. Or the search counts a state as having a chosen value when it has none.',
   why: 'Two of three acceptors have accepted "v". That looks like a majority, and usually it is one.',
-  fix: "Count by ballot and value. Votes for one value under different ballots don't add up.",
   hints: [
     'S1 votes (1, "v"), S2 votes (3, "v"), S3 votes (2, "w"). Ballot 4 gets promises from S1 and S3, and ' +
       'proposes "w". Was "v" ever chosen?',
@@ -33,19 +17,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2, §2.3',
   step: 2,
   affects: ['explore', 'checkTrace'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'checkTrace treats a value as chosen, although no single ballot has a majority for it',
-      seen: countsAcrossBallots,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'checkTrace reports a second chosen value, but its witness does not prove it',
-      seen: ({ rows }) =>
-        rows({ test: 'detects two chosen values, even when votes were overwritten', kind: '' }).length > 0,
-    },
-  ],
 };

@@ -1,21 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether the learner's search misses violations that depend on how a state was reached, but finds the others. */
-const keyOmitsHistory = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'vote-lost', kind: 'missed-violation', details: { reachedChoice: true } }).length > 0 &&
-  rows({ tag: ['wrong-value-picked', 'unreported-vote'], kind: 'missed-violation' }).length === 0;
-
-/** Whether the search misses violations only in the test cases where different events lead to the same state. */
-const keyOmitsEvents = ({ rows }: Evidence): boolean => {
-  const missed = rows({ kind: 'missed-violation' });
-  return missed.length > 0 && missed.every(({ tags }) => tags.includes('converging-paths'));
-};
-
-/** Whether the search stays within its ballot limit, but fails to terminate on a model with more than one ballot. */
-const revisitsStates = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'error', details: { name: 'SearchError' } }).length > 0 &&
-  rows({ tag: 'one-ballot', kind: 'error', details: { name: 'SearchError' } }).length === 0 &&
-  rows({ details: { leavesScope: true } }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L13-STATE-KEY',
@@ -26,9 +9,6 @@ export const mistake: Mistake = {
   why:
     "JSON.stringify of the model's state looks like a complete key. But that state does not contain overwritten " +
     'votes. JSON.stringify also turns every Map and Set into {}.',
-  fix:
-    "Build the key from the model's state and the history that your checks need, and nothing else. The key must " +
-    'not depend on the order of events. keyOf supports Map and Set, and ignores their order.',
   hints: [
     'Two paths lead to the same state. On one of them, S2 voted for "a" before it voted for "b". Do the two ' +
       'paths get different keys? Do two orders of the same promises get the same key?',
@@ -41,24 +21,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2',
   step: 5,
   affects: ['explore'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the search misses violations that depend on how a state was reached',
-      seen: keyOmitsHistory,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: "the search misses a promise, proposal or vote that does not change the model's state",
-      seen: keyOmitsEvents,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the search keeps revisiting the same states',
-      seen: revisitsStates,
-    },
-  ],
 };

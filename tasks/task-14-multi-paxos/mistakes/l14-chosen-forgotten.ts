@@ -1,11 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const promiseTest = 'reports its vote in every slot that the prepare covers';
-
-/** Whether the test cases show promises that report open slots correctly, but omit slots known to be chosen. */
-const omitsChosenSlots = ({ rows }: Evidence): boolean =>
-  rows({ test: promiseTest, tag: 'chosen-slots', kind: 'slot-not-reported' }).length > 0 &&
-  rows({ test: promiseTest, tag: 'open-slots' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L14-CHOSEN-FORGOTTEN',
@@ -16,7 +9,6 @@ export const mistake: Mistake = {
   why:
     'A chosen value is final, so its vote looks safe to delete. But the candidate may not know that the value is ' +
     'chosen. It can only find out from the promises.',
-  fix: 'Keep the vote in state.accepted after the slot is chosen and executed. Report it in every promise whose prepare covers that slot.',
   hints: [
     'S1 and S2 have chosen and executed slot 1, which S3 missed. S3 sends S2 a prepare starting at slot 1, and ' +
       'S2 reports nothing there. What does S3 propose in slot 1?',
@@ -34,12 +26,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P2c), §3',
   step: 2,
   affects: ['onPrepare', 'learn'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the promise omits slots that the acceptor knows to be chosen',
-      seen: omitsChosenSlots,
-    },
-  ],
 };

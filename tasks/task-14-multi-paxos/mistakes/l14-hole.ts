@@ -20,9 +20,6 @@ export const mistake: Mistake = {
   why:
     'No promise reports a value in that slot, so there seems to be nothing to do. New commands go after the last ' +
     'slot, so the gap is never filled.',
-  fix:
-    'When you become the leader, check every open slot up to the highest reported one. Propose a no-op wherever ' +
-    'no promise reports a value.',
   hints: [
     'A slot can be executed only once a value is chosen in it. If no promise reports a vote there, which values ' +
       'may the new leader propose? Which of them would do no harm?',

@@ -26,7 +26,6 @@ export const mistake: Mistake = {
   why:
     'The next command goes into the next slot, so preparing only that slot seems enough. But other open slots ' +
     'may hold values that are chosen, or may still be chosen. The new leader must complete all of them.',
-  fix: 'Make phase 1 cover every open slot, not just one of them.',
   hints: [
     'S1 crashed after some servers had accepted slots 4, 5 and 6. Which of these slots does the next phase 1 cover in your code? How will any server learn the values of the others?',
     "With one prepare, a new leader runs phase 1 for all slots that it doesn't know to be chosen. Each " +

@@ -12,7 +12,6 @@ export const mistake: Mistake = {
   why:
     'A promise reports a slot, a ballot and a value, and it is easy to copy all three into the accept request. ' +
     'But the reported ballot is only for picking the value.',
-  fix: 'Send the value with your own ballot, the one that the acceptors have promised.',
   hints: [
     'The acceptors have promised ballot 2. You send them an accept request with ballot 1. How do they reply?',
     "An accept request carries the same ballot as the proposer's prepare. Only its value comes from the " +

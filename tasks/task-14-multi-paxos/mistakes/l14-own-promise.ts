@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A value that the new leader helped to choose is replaced, because no other server in its majority reports it.',
   why: 'The candidate sends itself no prepare, so it counts its own promise without building a report.',
-  fix: "Give the candidate's own promise the same report as any other.",
   hints: [
     'S1 and S3 have accepted "b" in slot 1. S1 then wins with its own promise and S2\'s. Which of the two promises can report "b"?',
     "The leader takes each slot's value from the promises of a whole majority (Paxos Made Simple §2.2, P2c). If it counts itself in that majority, its own accepted values count too.",
@@ -15,18 +14,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P2c), §3',
   step: 4,
   affects: ['startPrepare', 'onPromise'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the leader uses the values that its peers report, but not its own',
-      seen: ({ rows }) => rows({ tag: 'own-vote' }).length === 2 && rows({ tag: 'two-reported-slots' }).length === 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the leader does not propose the value that it accepted itself',
-      seen: ({ rows }) => rows({ tag: 'own-vote' }).length > 0,
-    },
-  ],
 };

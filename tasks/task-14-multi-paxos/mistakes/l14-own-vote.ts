@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "the leader's vote for its own proposal is not on its disk",
   symptom: 'The leader counts itself towards a majority, crashes, and no longer reports the chosen value.',
   why: 'The leader sends itself no accept request, so its vote bypasses the code in onAccept that persists it.',
-  fix: "Record the leader's vote in state.accepted, and persist it before sending the accept requests.",
   hints: [
     'The leader proposes a value, and restarts a moment later. What does its next promise report for that slot?',
     'The leader is one of the acceptors. An acceptor writes its vote to stable storage before anyone relies on it (Paxos Made Simple §2.5).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.5',
   step: 4,
   affects: ['propose', 'onPromise'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'after a restart, the leader has no vote for the value that it proposed',
-      seen: ({ failedScenario, broke }) => failedScenario('leader-crashes') && broke('ACCEPTANCE'),
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the retry of a failed request does not get the original failure',
   symptom: 'A cas fails, its reply is lost, and the client is told that its retry succeeded.',
   why: 'A duplicate runs as a no-op, whose result is at hand. Or a failure is not stored, because it changed nothing.',
-  fix: 'Store every result in the session, and report the stored one for a duplicate.',
   hints: [
     'A cas fails in slot 2, and its retry is chosen in slot 4. Where does the result that you report for slot 4 come from?',
     'A request is executed once, in its first slot (Paxos Made Moderately Complex §2). Each retry must get that one result, and a failure is a result too.',
@@ -14,14 +13,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Moderately Complex §2',
   step: 1,
   affects: ['learn'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'duplicates are handled correctly, except those of a failed request',
-      seen: ({ rows }) =>
-        rows({ tag: 'failed-request', kind: 'wrong-result' }).length > 0 &&
-        rows({ tag: 'duplicate-request' }).length === 0,
-    },
-  ],
 };

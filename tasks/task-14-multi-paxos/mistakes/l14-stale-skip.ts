@@ -20,7 +20,6 @@ export const mistake: Mistake = {
   why:
     'Leadership looks like a permanent role. But it is valid for only one ballot, and only until the server sees ' +
     'a higher one.',
-  fix: 'Step down whenever any message carries a ballot above your own, and keep nothing that belongs to the old ballot.',
   hints: [
     'Under which ballot does this server act as the leader? Which servers have promised exactly that ballot, and has it seen a higher one since?',
     'A leader may skip phase 1 for later slots only while it uses the ballot that a majority has promised ' +

@@ -19,9 +19,6 @@ export const mistake: Mistake = {
   why:
     "Each slot is executed once, which seems enough. But the new leader proposes the old leader's command again, " +
     'and the client also retries it. So the same request is in two slots.',
-  fix:
-    'For each client, store the seq and the result of its last executed request. If the same seq comes again, ' +
-    "report the stored result without executing the command. Don't execute a lower seq either.",
   hints: [
     "A delayed retry can be chosen in a later slot, even after the client's next request. How can learn tell that " +
       'it has executed such a command before?',

@@ -20,7 +20,6 @@ export const mistake: Mistake = {
   why:
     'The leader announces that slots up to 7 are chosen, and the follower has accepted a value in each. Those ' +
     "values look like the chosen ones. But a value from another ballot may differ from the leader's.",
-  fix: 'Treat a vote as chosen only if a majority has accepted that same ballot in its slot.',
   hints: [
     'A follower accepted "a" in slot 5 under ballot 1. The leader of ballot 2 announces that slot 5 is chosen. ' +
       'Must the chosen value be "a"?',

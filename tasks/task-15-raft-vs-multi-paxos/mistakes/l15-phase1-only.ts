@@ -1,19 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether the cost of a leader change is wrong for several traces, and always covers only the election. */
-function countsOnlyElection({ rows }: Evidence): boolean {
-  const wrongMetrics = rows({ kind: 'wrong-metric' });
-  return (
-    wrongMetrics.length > 1 &&
-    wrongMetrics.every(
-      ({ details: { metric, countingErrors } }) =>
-        (metric === 'change.messages' || metric === 'change.msToNewCommit') &&
-        Array.isArray(countingErrors) &&
-        countingErrors.some((kind) => kind === 'until-elected' || kind === 'election-only'),
-    )
-  );
-}
-
+import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L15-PHASE1-ONLY',
   step: 4,
@@ -25,7 +10,6 @@ export const mistake: Mistake = {
   why:
     'The election looks like the whole leader change: it has its own messages, and an event marks its end. But ' +
     'the cluster has not committed a new entry yet.',
-  fix: 'Count until the first new commit, which is that of an entry that a client submitted after the crash. Until then, count the messages of both election and replication.',
   hints: [
     'After a crash, when can a client first get a successful reply? What must happen between the last vote and ' +
       'that reply?',
@@ -34,5 +18,4 @@ export const mistake: Mistake = {
     'Use the phase `untilNewCommit` from phasesOf, and count all its messages except the heartbeats.',
   ],
   source: 'Howard & Mortier 2020; Paxos Made Simple §3',
-  signals: [{ kind: 'test', weight: 4, says: 'messages after the election are not counted', seen: countsOnlyElection }],
 };

@@ -10,25 +10,10 @@ export const mistake: Mistake = {
   why:
     'It is natural to give each stack the settings that suit it, or to tune them at different times. Then the ' +
     'report compares the settings instead of the protocols.',
-  fix: 'Set up the conditions once, as one object, and pass it to every run. Two runs that you compare differ only in `stack`.',
   hints: [
     'Swap the settings of the two stacks. Does the same stack still win?',
     'To compare two algorithms, keep everything else the same. A supposed difference between Raft and Paxos is often one between two implementations and their settings (Howard & Mortier 2020).',
     'Pass the same `options` to benchmarkStack for both stacks. If you call lab.run yourself, change only `stack` and `seed`.',
   ],
   source: 'Howard & Mortier 2020',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the compared runs have different settings for the two stacks',
-      seen: ({ rows }) => rows({ kind: 'unequal-conditions', details: { beyondSeed: true } }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the runs of a stack do not follow the options',
-      seen: ({ rows }) => rows({ kind: 'options-not-followed' }).length > 0,
-    },
-  ],
 };

@@ -1,9 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const exceedsFaultModel = ({ rows }: Evidence): boolean => rows({ kind: 'attacker-too-strong' }).length > 0;
-
-const forgesSignature = ({ rows, broke }: Evidence): boolean =>
-  broke('UNFORGED') || rows({ kind: 'forged-signature' }).length > 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L16-SUPER-ADVERSARY',
@@ -11,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The attack breaks a rule, but it is outside the fault model. It uses two faulty servers, crashes or impersonates a correct server, or forges a signature.',
   why: 'An attacker that controls every server can easily break any protocol. In this model, the attacker controls only one server and the network.',
-  fix: 'Make only one of the three servers faulty. It may send anything under its own name and signature, and the network may delay and lose messages. Nothing else is allowed.',
   hints: [
     'Go through your attack. Who sends each message, and whose key signs it? How many servers deviate from the protocol?',
     "At most f of the n servers are faulty. A faulty server can send anything, but it can't forge signatures, and a receiver knows who sent each message (Lamport, Shostak & Pease 1982, §3, A2; §4, A4).",
@@ -26,13 +20,4 @@ export const mistake: Mistake = {
   source: 'Lamport, Shostak & Pease 1982, §3, §4',
   step: 2,
   affects: ['attack', 'byzantine.hears'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the attack does more than one faulty server is able to do',
-      seen: exceedsFaultModel,
-    },
-    { kind: 'test', weight: 4, says: 'the faulty server sends a forged signature', seen: forgesSignature },
-  ],
 };

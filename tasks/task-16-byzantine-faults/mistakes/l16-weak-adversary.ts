@@ -1,20 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Faulty behaviours that never forge a plausible message. Undefined means that no server is faulty. */
-const nonForgingBehaviours: readonly unknown[] = [undefined, 'silent', 'selective', 'delay', 'bit-flip', 'replay'];
-
-/**
- * Whether the learner's attack failed because it forges no plausible message. A 'puppet' is a node that the attack
- * controls by injecting messages.
- */
-const isHarmless = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'harmless-attack' }).some(
-    ({ details: { behaviour, injects } }) =>
-      nonForgingBehaviours.includes(behaviour) || (behaviour === 'puppet' && injects === false),
-  );
-
-const sendsInvalidMessages = ({ rows }: Evidence): boolean =>
-  rows({ kind: ['malformed-message', 'invalid-signature', 'wrong-grant'] }).length > 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L16-WEAK-ADVERSARY',
@@ -22,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'Raft and Paxos survive your attack. Your faulty server stays silent or sends malformed messages, and both protocols tolerate that.',
   why: 'Arbitrary behaviour suggests random bytes and missing fields. But a receiver discards such messages, so they have the same effect as silence.',
-  fix: 'Send well-formed messages at the moment they are expected, but with false contents.',
   hints: [
     "What does a correct server do with your faulty server's messages? Would it behave differently if the faulty server were down?",
     "A Byzantine node causes harm by sending plausible but conflicting messages to different nodes (Lamport, Shostak & Pease 1982, §1, §2). A message that can't be parsed does no more harm than silence.",
@@ -39,18 +22,4 @@ export const mistake: Mistake = {
   source: 'Lamport, Shostak & Pease 1982, §1, §2',
   step: 2,
   affects: ['attack', 'byzantine.sends', 'byzantine.hears'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the attack breaks no rule, because crash-tolerant protocols tolerate this behaviour',
-      seen: isHarmless,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: "the faulty server's messages are not in the protocol's format",
-      seen: sendsInvalidMessages,
-    },
-  ],
 };

@@ -18,7 +18,6 @@ export const mistake: Mistake = {
   symptom:
     'One Byzantine replica sends prepares under the names of all the others, and a correct replica accepts them as a certificate.',
   why: 'Every correct replica fills in the `replica` field truthfully, so a valid signature seems to be enough. But the signature only proves who signed the message. The `replica` field may name a different replica.',
-  fix: 'Count a vote only if ctx.verify accepts it and `signer` equals `replica`. Alternatively, count verified votes by `signer`.',
   hints: [
     'S4 sends three prepares that name S2, S3 and S5. Each has a valid signature. Who signed them?',
     'A replica accepts a message only if the replica that the message names has signed it (Castro & Liskov 1999, §2, §4.2).',

@@ -1,17 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const replyQuorumTest = 'makes the client wait for f + 1 matching replies';
-
-/** Whether invalid votes are counted only in the test cases where a client has signed them. */
-const letsClientsVote = ({ rows }: Evidence): boolean => {
-  const counted = rows({ tag: ['signed-by-client', 'forged-vote'], kind: ['unexpected-commit', 'wrong-execution'] });
-  return counted.length > 0 && counted.every(({ tags }) => tags.includes('signed-by-client'));
-};
-
-const countsRepliesFromClients = ({ rows }: Evidence): boolean => {
-  const accepted = rows({ test: replyQuorumTest, kind: 'wrong-result' });
-  return accepted.length > 0 && accepted.every(({ tags }) => tags.includes('signed-by-client'));
-};
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-CLIENT-VOTES',
@@ -19,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The code counts prepares, commits or replies that clients have signed. A few faulty clients can then create a certificate, even if no replica is faulty.',
   why: 'The signature is valid and the signer matches the name in the message, so the vote looks fine. But 2f + 1 votes are a quorum only if they all come from the 3f + 1 replicas.',
-  fix: 'Count a message towards a quorum or a result only if a replica has signed it.',
   hints: [
     'Clients have keys, too. C1 signs a vote and names itself in it. Which of your checks rejects it?',
     'A certificate consists of messages from different replicas, and at most f of those are faulty. Any number of clients may be faulty (Castro & Liskov 1999, §2, §4.2).',
@@ -36,18 +22,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §2, §4.2',
   step: 3,
   affects: ['onPrepare', 'onCommit', 'onReply'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the code counts votes signed by clients, but rejects other invalid votes',
-      seen: letsClientsVote,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: "a client counts another client's reply as a replica's",
-      seen: countsRepliesFromClients,
-    },
-  ],
 };

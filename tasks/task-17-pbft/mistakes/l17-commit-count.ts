@@ -14,7 +14,6 @@ export const mistake: Mistake = {
   symptom:
     'A replica executes a request after only two commits, including its own. Nothing goes wrong within one view. But the next primary may hear from neither replica, and assign the sequence number to another request.',
   why: '2f prepares are enough to prepare a request, so 2f or f + 1 commits also look sufficient. The bug only shows during a view change.',
-  fix: 'Count the different replicas with matching commits, including this replica and the primary. Require a quorum of them.',
   hints: [
     'Which replicas have sent a matching commit when your replica executes the request? How many different ones are they?',
     'A request is committed at a replica once a quorum of different replicas has sent matching commits, possibly including the replica itself (committed-local in Castro & Liskov 1999, §4.2).',

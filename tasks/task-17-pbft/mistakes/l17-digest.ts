@@ -14,7 +14,6 @@ export const mistake: Mistake = {
   symptom:
     'A Byzantine primary proposes A to some backups and B to others. The code adds their votes together, so a replica prepares or executes a request with too few votes.',
   why: 'Each sequence number normally has one request, so the code stores votes by view and sequence number only. But the replicas are voting on which request gets that number.',
-  fix: 'Store votes by view, number and digest, or compare the digest when you count.',
   hints: [
     'In a cluster of seven, votes for sequence number 1 arrive for A, B and A. How many of them does your code count for A?',
     'A vote matches a pre-prepare if it has the same view, sequence number and digest (Castro & Liskov 1999, §4.2).',

@@ -1,13 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether a replica stalls in the test cases where votes arrive early, but makes progress when they arrive in order.
- */
-const dropsEarlyVotes = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'early-votes', kind: ['no-commit', 'no-execution'] }).length > 0 &&
-  rows({ test: 'sends a commit as soon as a quorum has voted', withoutTag: 'early-votes', kind: 'no-commit' })
-    .length === 0 &&
-  rows({ tag: 'four-replicas', kind: 'no-execution' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-EARLY',
@@ -15,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'Prepares or commits arrive before the pre-prepare, or before the request is prepared. The replica ignores them. They are never resent, so the replica is stuck for ever.',
   why: 'Each handler checks that the previous phase is over, as if all replicas moved in lockstep. But messages can be reordered, and another replica may be two phases ahead.',
-  fix: 'Store every valid vote at once. After every message, check what the stored messages now allow.',
   hints: [
     'The pre-prepare takes 500 ms to reach this replica, and all other messages take 1 ms. Which messages arrive first, and what does your code do with them?',
     "A replica accepts a prepare or commit, and adds it to its log, if the signature is correct, the view is its own, and the number lies between the watermarks (Castro & Liskov 1999, §4.2). It needn't have the pre-prepare yet.",
@@ -32,7 +22,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,
   affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
-  signals: [
-    { kind: 'test', weight: 4, says: 'the replica does not count a vote that arrived early', seen: dropsEarlyVotes },
-  ],
 };

@@ -16,7 +16,6 @@ export const mistake: Mistake = {
   symptom:
     'Replicas commit the same requests but end in different states, so clients get different results. A replica executed sequence number 2 before 1, or executed the same request at two sequence numbers.',
   why: 'The handler executes a request as soon as its last commit arrives. Without delays, that happens in order. It is also easy to forget that a retried request can get two sequence numbers.',
-  fix: "Execute a request only after all lower sequence numbers. Remember each client's last timestamp. Skip a request whose timestamp isn't newer, but still advance lastExecuted.",
   hints: [
     'Before your replica executes a request, how does it know that all lower sequence numbers are done? How does it know that the request is not a retry or a stale one?',
     'Each replica executes requests in the order of their sequence numbers, once all lower ones are executed. It discards a request whose timestamp is not above the one in its last reply to that client (Castro & Liskov 1999, §4.1, §4.2).',

@@ -1,9 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether number 1 is missing only after a rejected request. */
-const skipsAfterRejection = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'valid-after-tampered', kind: 'no-pre-prepare', details: { seq: 1 } }).length > 0 &&
-  rows({ tag: 'single-request' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-GAP',
@@ -11,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The primary uses up a sequence number for a request that it rejects or has already seen. Later requests are committed but never executed, because they wait for the missing number.',
   why: 'The handler increments state.seq first and checks the request afterwards. That works as long as every request is valid and arrives once.',
-  fix: 'Increment state.seq only when you are certain to send the pre-prepare.',
   hints: [
     'A client gets no reply for 400 ms and retries. What is state.seq before and after the retry, and which pre-prepares have you sent?',
     'A replica executes a request once all lower numbers are executed (Castro & Liskov 1999, §4.2). A number that the primary never proposes blocks everything above it.',
@@ -20,14 +14,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.2',
   step: 1,
   affects: ['onRequest'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the primary skips a sequence number',
-      seen: (evidence) =>
-        evidence.rows({ kind: 'sequence-gap', details: { isAfterFirst: true } }).length > 0 ||
-        skipsAfterRejection(evidence),
-    },
-  ],
 };

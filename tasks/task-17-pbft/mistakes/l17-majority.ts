@@ -13,7 +13,6 @@ export const mistake: Mistake = {
   symptom:
     'With seven replicas, four votes are enough to prepare or commit a request. Two such groups may share only a Byzantine replica, which votes for a different request in each.',
   why: 'A majority is enough in Raft and Paxos, where the shared server never lies. With four replicas, a majority also happens to be 2f + 1.',
-  fix: 'Require 2f + 1 votes, for both prepares and commits.',
   hints: [
     'Two of seven replicas may lie. How many replicas must two quorums share, so that at least one shared replica is correct? How large must each quorum be for that?',
     'Any two quorums must share a correct replica, so they must share at least f + 1 replicas. Among 3f + 1 replicas, that takes quorums of 2f + 1 in both phases: five of seven (Castro & Liskov 1999, §3, §4.2).',

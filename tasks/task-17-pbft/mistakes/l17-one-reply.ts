@@ -15,7 +15,6 @@ export const mistake: Mistake = {
   symptom:
     'A Byzantine replica replies first, and the client accepts its false result. Or the client counts duplicate replies, replies with different results, or replies to an older request.',
   why: 'In Raft and Paxos, one reply is enough. Here a single reply may be false, so the client needs matching replies from different replicas.',
-  fix: 'Accept a result when f + 1 different replicas have signed it for the current request. At least one of them is correct.',
   hints: [
     "Which replies has your client counted when it accepts a result? Must one of them be a correct replica's reply to this request, with this result?",
     'The client accepts a result after f + 1 validly signed replies from different replicas, all with the same timestamp and result (Castro & Liskov 1999, §4.1).',

@@ -16,7 +16,6 @@ export const mistake: Mistake = {
   symptom:
     "Two replicas prepare different requests for one sequence number. The commit phase may hide the bug at first, but a view change can't rely on such certificates.",
   why: 'A certificate needs 2f + 1 replicas, and the primary votes with its pre-prepare. It is easy to count a replica twice: the primary for its prepare, or a backup for a duplicate. Counting the pre-prepare among the 2f prepares has the same effect.',
-  fix: "Require a quorum of different replicas with matching votes. The pre-prepare is the primary's only vote, and a backup counts its own prepare.",
   hints: [
     'Which replicas have voted for the request when your replica sends its commit? Is each counted only once, including the primary, and are they enough?',
     "A replica is prepared when it has the pre-prepare and matching prepares from enough different backups (Castro & Liskov 1999, §4.2). The pre-prepare is the primary's only vote. Together, these replicas must be a quorum.",

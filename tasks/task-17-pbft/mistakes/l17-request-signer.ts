@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a request is accepted without a check that its own client signed it',
   symptom: "Any node with a key can submit operations in a client's name.",
   why: "ctx.verify shows that the signature is the signer's. It does not say who that signer should be.",
-  fix: "Verify the signature, and compare the signer with the request's client.",
   hints: [
     'C2 writes a request that names C1 as its client, and signs it with its own key. What does ctx.verify say about it?',
     'A request counts only if the client that it names has signed it (Castro & Liskov 1999, §4.1).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.1',
   step: 1,
   affects: ['onRequest'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the primary orders a request that another client has signed',
-      seen: ({ rows }) => rows({ tag: 'other-signer', kind: 'extra-pre-prepare' }).length > 0,
-    },
-  ],
 };

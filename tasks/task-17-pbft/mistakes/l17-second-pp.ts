@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The primary proposes A for sequence number 1, and later B. A backup sends a prepare for both. Different replicas can then commit different requests.',
   why: 'Map.set silently replaces the old value, so the last message wins. In crash-tolerant protocols, it is also normal for a leader to overwrite entries.',
-  fix: 'Keep the first valid pre-prepare. Reject any other digest for the same view and sequence number, even if the first is not prepared yet.',
   hints: [
     'A Byzantine primary sends this backup two pre-prepares for one sequence number, first for A and then for B. Which prepares does your code send?',
     'A backup accepts a pre-prepare only if it has not accepted one for the same view and sequence number with a different digest (Castro & Liskov 1999, §4.2).',

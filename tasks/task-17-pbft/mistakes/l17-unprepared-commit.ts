@@ -10,7 +10,6 @@ export const mistake: Mistake = {
   symptom:
     "Commits arrive before prepares, and a replica executes a request without a prepared certificate. If the primary then fails, this replica can't prove to the next primary what it executed.",
   why: '2f + 1 replicas report that they have prepared the request, which looks like enough. But PBFT also requires this replica to hold the certificate, which it reports during a view change.',
-  fix: 'Execute when the request is prepared here and a quorum of commits matches. These may come in either order, so keep early messages.',
   hints: [
     'The commits of all other replicas arrive before the second prepare. Does this replica have a prepared certificate yet?',
     'A request is committed at a replica only if that replica has prepared it and has a quorum of matching commits (committed-local in Castro & Liskov 1999, §4.2).',

@@ -19,7 +19,6 @@ export const mistake: Mistake = {
   symptom:
     'The code accuses a correct replica that prepared different requests for different sequence numbers, or in different views. Both are allowed.',
   why: 'The key for stored votes lacks the view, the sequence number or the kind. With only one request and one view, the bug stays hidden.',
-  fix: 'Compare only votes with the same signer, kind, view and sequence number.',
   hints: [
     'Your code reports two votes as a conflict. Which of their fields differ, apart from the digest? Could a correct replica have signed both?',
     'A correct replica accepts no second digest for the same view and sequence number (Castro & Liskov 1999, §4.2). In another view, the number may go to another request.',

@@ -24,7 +24,6 @@ export const mistake: Mistake = {
   symptom:
     "A Byzantine replica sends a forged vote, a vote under another replica's name, or two encodings of the same vote. Correct replicas then accuse a correct replica.",
   why: 'The message looks like evidence, or a trusted replica forwarded the vote. Or the code compares whole objects or their JSON text, which can differ for the same vote.',
-  fix: 'Treat two votes as evidence only if both signatures are valid, the signer is the same, and the digests differ.',
   hints: [
     'Two votes seem to prove that a replica has lied. What must you check about each vote, and what about the pair, so that a correct replica is never blamed?',
     "Two votes prove a lie only if one replica has signed both, with different digests for the same kind, view and sequence number. Anyone can check a signature, but another replica's claim proves nothing (Castro & Liskov 1999, §2, §5.2).",

@@ -1,11 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const certificateTest = 'requires 2f + 1 votes for a certificate, not just the most votes';
-
-/** Whether the test cases show that `isCertified` accepts every real quorum, but also fewer votes. */
-const acceptsTooFewVotes = ({ rows }: Evidence): boolean =>
-  rows({ test: certificateTest, kind: 'false-certificate' }).length > 0 &&
-  rows({ test: certificateTest, kind: 'certificate-missed' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L18-MAJORITY-VALUE',
@@ -13,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'One replica sees two votes for A and one for B, so it treats A as prepared or committed. Another sees two for B and one for A. Correct replicas decide differently.',
   why: 'When votes conflict, it seems natural to follow the majority. But a Byzantine replica votes for both sides, and each replica sees a different subset of the votes.',
-  fix: "Count the different signers for this digest, and compare with `config.quorum`. How many votes the other digests have doesn't matter.",
   hints: [
     "In a cluster of four, S1 is Byzantine. S2 has only two votes, both for A: its own and S1's. How many votes for another digest may still be in flight?",
     'A certificate requires 2f + 1 replicas, because any two sets of 2f + 1 share a correct replica (Castro & Liskov 1999, §4.2). Two smaller sets may share no correct replica.',
@@ -22,18 +14,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,
   affects: ['isCertified'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'isCertified accepts fewer than 2f + 1 votes, even when no replica is accused',
-      seen: acceptsTooFewVotes,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'isCertified accepts too few votes',
-      seen: ({ rows }) => rows({ kind: 'false-certificate' }).length > 0,
-    },
-  ],
 };

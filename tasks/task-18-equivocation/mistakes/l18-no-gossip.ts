@@ -1,13 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const gossipTest = 'spreads evidence to all correct replicas';
-
-/**
- * Whether some replica never obtains the evidence, although a replica that receives both
- * conflicting votes does accuse their signer.
- */
-const failsToSpreadEvidence = ({ broke, passed, inTest, pbft }: Evidence): boolean =>
-  broke('DETECTION') && (passed(gossipTest) || pbft.accusations.some(inTest(gossipTest)));
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L18-NO-GOSSIP',
@@ -15,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "The primary proposes one request to S2 and S3, and another to S4. No replica ever sees both pre-prepares. Or one replica finds the conflict and doesn't tell the others.",
   why: 'Each replica checks only the messages that it received directly. A careful attacker never sends both conflicting messages to the same replica.',
-  fix: 'Check every vote in every message, and send all peers what they need to prove a conflict.',
   hints: [
     'A correct replica ends up without evidence. Which message should have given it the proof? Does your code send that message, and does it read all of it?',
     'Every correct replica must eventually get evidence against an equivocating one (Haeberlen, Kouznetsov & Druschel 2007). A replica knows only the votes that reach it, and a Byzantine sender may leave some replicas out.',
@@ -30,25 +20,4 @@ export const mistake: Mistake = {
   source: 'Haeberlen, Kouznetsov & Druschel 2007',
   step: 2,
   affects: ['toEmbed', 'onMessage'],
-  signals: [
-    {
-      kind: 'rule',
-      weight: 4,
-      says: 'correct replicas received both conflicting messages, but some of them never get evidence',
-      seen: failsToSpreadEvidence,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a replica has evidence, but does not send it to all peers',
-      seen: ({ rows }) => rows({ kind: 'not-forwarded' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'onMessage ignores the pre-prepare that a prepare embeds',
-      seen: ({ rows }) =>
-        rows({ tag: 'embedded-in-prepare' }).length > 0 && rows({ tag: 'direct-conflict' }).length === 0,
-    },
-  ],
 };

@@ -1,19 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Counts the failed test cases in which the code wrongly gives some quorum size one of these verdicts, such as 'safe'
- * or 'live'.
- */
-const countWrongVerdicts = ({ rows }: Evidence, ...verdicts: readonly string[]): number =>
-  rows().filter(({ details }) =>
-    verdicts.some((verdict) => Array.isArray(details[verdict]) && details[verdict].length > 0),
-  ).length;
-
-/** Whether the code repeatedly considers oversized quorums live, but never considers undersized ones safe. */
-const acceptsOversizedQuorums = (evidence: Evidence): boolean =>
-  countWrongVerdicts(evidence, 'live') >= 2 && countWrongVerdicts(evidence, 'safe') === 0;
-
-const rejectsValidQuorums = (evidence: Evidence): boolean => countWrongVerdicts(evidence, 'unsafe', 'not live') >= 2;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L19-AVAIL-DIRECTION',
@@ -21,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The code requires a quorum of four out of four replicas. If one replica is silent, no request is ever executed.',
   why: 'Larger quorums are safer, so larger looks better. It is also easy to forget the upper bound, or to reverse the comparison of Q with n - f.',
-  fix: 'Require Q ≤ n - f. When f replicas are silent, the remaining replicas must still form a quorum.',
   hints: [
     'There are four replicas, f = 1, and S4 is silent. How many votes can you receive at most? How many do you wait for?',
     'A correct replica may never hear from f replicas, so it must be able to proceed with n - f (Dwork, Lynch & Stockmeyer 1988; availability in Malkhi & Reiter 1998).',
@@ -38,19 +22,4 @@ export const mistake: Mistake = {
   source: 'Malkhi & Reiter 1998; Castro & Liskov 1999, §3',
   step: 1,
   affects: ['quorumRange', 'verify', 'findAttack'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the code treats a quorum size as live although silent replicas can block it',
-      seen: acceptsOversizedQuorums,
-    },
-    { kind: 'test', weight: 1, says: 'the code also rejects quorum sizes that are live', seen: rejectsValidQuorums },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the code misjudges whether a quorum size is live',
-      seen: (evidence) => countWrongVerdicts(evidence, 'live', 'not live') > 0,
-    },
-  ],
 };

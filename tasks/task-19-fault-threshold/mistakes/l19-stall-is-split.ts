@@ -1,12 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether an attack claims to break agreement where the quorum size is safe but not live. */
-const mistakesStallForDisagreement = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'failed-attack', details: { breaks: 'agreement', isSafe: true, isLive: false } }).length > 0;
-
-/** Whether an attack claims to break progress where the quorum size is live but not safe. */
-const mistakesDisagreementForStall = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'failed-attack', details: { breaks: 'progress', isSafe: false, isLive: true } }).length > 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L19-STALL-IS-SPLIT',
@@ -14,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "The attack's effect does not match its `breaks` field. It claims to break agreement, but no replica executes anything. Or it claims to break progress, but a replica executes a request.",
   why: 'Both attacks make the protocol fail, and the two inequalities look alike.',
-  fix: 'If quorums are too small, Byzantine replicas can make two quorums decide differently. That breaks agreement. If quorums are too large, silent replicas can block every quorum. That breaks progress. Set `breaks` to match your attack.',
   hints: [
     'Take three replicas and quorums of three, and let S3 stay silent. Can two correct replicas execute different requests?',
     'Safety means that nothing bad happens, and doing nothing at all is safe. Liveness means that something good happens in the end. A split breaks safety, a stall breaks liveness (Castro & Liskov 1999, §3 claims the two separately, under different assumptions).',
@@ -23,18 +14,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §3',
   step: 3,
   affects: ['findAttack'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the attack claims to break agreement, but this quorum size only allows breaking progress',
-      seen: mistakesStallForDisagreement,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the attack claims to break progress, but this quorum size only allows breaking agreement',
-      seen: mistakesDisagreementForStall,
-    },
-  ],
 };

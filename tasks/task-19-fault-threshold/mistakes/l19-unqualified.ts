@@ -1,11 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const systemModelsTest = 'knows which system models require 3f + 1 replicas';
-
-const appliesBoundEverywhere = ({ rows }: Evidence): boolean =>
-  rows({ test: systemModelsTest, tag: 'bound-lifted' }).length > 0;
-const dropsBoundWrongly = ({ rows }: Evidence): boolean =>
-  rows({ test: systemModelsTest, tag: 'bound-holds' }).length > 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L19-UNQUALIFIED',
@@ -13,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The code claims “agreement needs more than 3f replicas” for every system. Or it says that signatures alone, or a known bound on delays alone, remove the bound.',
   why: 'The bound is often quoted without its assumptions. It was first proved for unsigned messages. With signatures it still holds, but only if message delays have no known bound.',
-  fix: 'Check both assumptions. The 3f + 1 bound applies unless messages are signed *and* delays have a known limit.',
   hints: [
     'A correct replica has received nothing from S3. In which systems does it know that S3 is faulty? If S3 sends two replicas conflicting messages, in which systems can they prove it?',
     'With signatures and synchrony, a protocol can tolerate any number of faults (Dolev & Strong 1983; Lamport, Shostak & Pease 1982 has signed messages, too). With partial synchrony it takes 3f + 1, signatures or not (Dwork, Lynch & Stockmeyer 1988). Without signatures it takes 3f + 1 as well, even with synchrony (Pease, Shostak & Lamport 1980).',
@@ -22,18 +14,4 @@ export const mistake: Mistake = {
   source: 'Dwork, Lynch & Stockmeyer 1988; Dolev & Strong 1983',
   step: 4,
   affects: ['needsThirds'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'needsThirds returns true for a synchronous system with signatures',
-      seen: appliesBoundEverywhere,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'needsThirds returns false for a system with only signatures, or only bounded delays',
-      seen: dropsBoundWrongly,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "the validator prevotes on a proposal that is not from the current round's proposer",
   symptom: 'Validators prevote for different values in one round, so no value gets a quorum.',
   why: 'A proposal with a valid signature looks trustworthy. But any validator can sign one, and one for a later round can arrive early.',
-  fix: "Prevote only on a proposal for the current round, signed by that round's proposer.",
   hints: [
     'Who signed the proposal on which your validator prevotes, and for which round? Which of your lines checks each of those?',
     "The paper's line 22 applies only to a proposal for the current height and round, from the proposer of that round (Buchman, Kwon & Milosevic 2018, Algorithm 1).",
@@ -13,18 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 22',
   step: 1,
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the validator prevotes for the value of a validator that is not the proposer',
-      seen: ({ rows }) => rows({ tag: 'not-the-proposer', kind: 'wrong-vote', details: { value: 'A' } }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'in round 0, the validator prevotes for the value proposed for round 1',
-      seen: ({ rows }) => rows({ tag: 'other-round-first', kind: 'wrong-vote', details: { value: 'B' } }).length > 0,
-    },
-  ],
 };

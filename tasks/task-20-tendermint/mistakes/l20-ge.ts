@@ -18,7 +18,6 @@ export const mistake: Mistake = {
   symptom:
     'The code reaches a quorum one vote too early, or counts validators instead of voting power. Two quorums may then share no correct validator, so the chain can fork.',
   why: 'With four equal validators, the quorum is three either way. The bug shows only with three, six or nine validators, or with unequal voting power.',
-  fix: 'Sum the voting power of the distinct voters, and require 3 · power > 2 · total. Use integers and a strict comparison.',
   hints: [
     'Six validators of equal power: how many prevotes make a quorum? And what if one validator has 4 of 7 units of power?',
     'A quorum has more than two thirds of the voting power, so any two quorums share more than a third. The faulty validators have less than that, so a correct one is in both (Buchman, Kwon & Milosevic 2018, §2.1).',

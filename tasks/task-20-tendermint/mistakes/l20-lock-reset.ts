@@ -7,7 +7,6 @@ export const mistake: Mistake = {
   symptom:
     'A validator precommits A, and then prevotes a new value in the next round. If other validators have already decided A, two different values may be decided.',
   why: 'Each round looks like a fresh start, so the code resets all variables; or it never set the lock. But later rounds must respect what an earlier one may have decided.',
-  fix: 'Set lockedValue and lockedRound when you precommit a value. Reset them only at a new height.',
   hints: [
     'Your validator has precommitted a value, and the next round proposes another. Which part of its state should still record the first value? Does your code keep it, and read it before it prevotes?',
     "A validator that precommits a value locks it, and the lock lasts through the later rounds of that height. While it is locked, it prevotes nil for any other new value (Buchman, Kwon & Milosevic 2018, lines 22 to 26, 38 and 39 of the paper's Algorithm 1).",

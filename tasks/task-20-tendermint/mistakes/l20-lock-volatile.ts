@@ -7,7 +7,6 @@ export const mistake: Mistake = {
   symptom:
     'A validator locks A, crashes, and restarts without its lock. It never votes twice in one round, but it prevotes B in the next round.',
   why: 'The code persists the vote to avoid voting twice. But the lock is also a promise, and it applies to all later rounds.',
-  fix: 'Set the lock first, then persist it in one write with the precommit, then send. After a restart, use the lock that is on disk.',
   hints: [
     'Your validator precommits A and crashes. After the restart, it must remember which votes it has signed. What else must it remember?',
     "The lock is part of what a precommit promises, so it must be as durable as the vote (CometBFT specification, write-ahead log; Buchman, Kwon & Milosevic 2018, lines 36 to 41 of the paper's Algorithm 1).",

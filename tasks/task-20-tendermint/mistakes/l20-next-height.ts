@@ -7,24 +7,10 @@ export const mistake: Mistake = {
   symptom:
     'The validators decide height 1, and then stall. They prevote nil because of a lock from the previous height, or propose its value again.',
   why: 'The lock must survive new rounds and restarts, so it is easy to keep it for too long. It is also easy to reset a value and forget its round.',
-  fix: 'After a decision, set lockedValue and validValue to null, and lockedRound and validRound to -1.',
   hints: [
     'You locked A in round 0 of height 1, and decided it. Height 2 begins. Which of your variables still describe height 1?',
     "A lock protects a decision at one height only. The paper's line 53 resets lockedRound, lockedValue, validRound and validValue (Buchman, Kwon & Milosevic 2018, Algorithm 1).",
     'Where you increase the height, set lockedValue and validValue to null, and lockedRound and validRound to -1. Do so before you start round 0 and before you persist.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 53',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the next height starts with part of the previous lock or valid value',
-      seen: ({ rows }) =>
-        rows({
-          tag: 'next-height',
-          kind: 'state',
-          field: ['lockedValue', 'lockedRound', 'validValue', 'validRound'],
-        }).some(({ value }) => value === 'A' || value === 0),
-    },
-  ],
 };

@@ -7,7 +7,6 @@ export const mistake: Mistake = {
   symptom:
     'The chain forks after three rounds. A validator is locked on a value that another validator has decided. It sees a quorum of nil prevotes, releases its lock, and helps to decide a different value.',
   why: "The locking rule has two versions, and each is safe by itself. In the older version, locked validators prevote their locked value, so a nil quorum shows that few are locked. In the paper's version, they prevote nil when another value is proposed, so a nil quorum proves nothing. This code prevotes like the paper, but unlocks like the older version.",
-  fix: "Keep your lock when a quorum prevotes nil. If you follow the older locking rule from the lesson's details, use it completely.",
   hints: [
     'What does your validator prevote when it is locked on A and B is proposed? If all locked validators do so, what do the others learn from it?',
     "Within a height, a lock changes only when the validator locks a value (Buchman, Kwon & Milosevic 2018, lines 37 to 39 of the paper's Algorithm 1).",

@@ -1,16 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const decidingTest = 'decides a value after a quorum of precommits in one round';
-const orderTest = 'applies each rule regardless of which message arrives last';
-
-const missesQuorumWithOwnPrevote = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'own-vote', kind: 'no-vote' }).length > 0;
-
-/** Whether the votes of three other validators do make a quorum. */
-const countsOtherVotes = ({ rows, failed }: Evidence): boolean =>
-  failed(orderTest) &&
-  rows({ test: orderTest, kind: 'no-vote', details: { type: 'precommit' } }).length === 0 &&
-  rows({ test: decidingTest, kind: 'no-decision', withoutTag: 'own-vote' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-OWN-VOTE',
@@ -19,25 +7,10 @@ export const mistake: Mistake = {
   symptom:
     'A validator needs the votes of all three other validators for a quorum. If one of the four is silent, the others never lock or decide a value.',
   why: "In the paper, a broadcast also reaches its sender. But ctx.broadcast sends only to the other validators, so no handler receives the validator's own vote.",
-  fix: 'Store each message that you sign as if you had received it.',
   hints: [
     'You prevote A, and so do two of the three other validators. How many prevotes for A are in your log?',
     "A quorum is more than two thirds of the voting power of all validators, including this one (Buchman, Kwon & Milosevic 2018, lines 36 and 49 of the paper's Algorithm 1).",
     'Where you sign and broadcast a message, also put it into the log from which you count votes. Then try the rules again, because your vote may complete a quorum.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 36, 49',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'three prevotes make a quorum only if all of them come from other validators',
-      seen: (evidence) => missesQuorumWithOwnPrevote(evidence) && countsOtherVotes(evidence),
-    },
-    {
-      kind: 'test',
-      weight: 1,
-      says: 'the validator misses a quorum that includes its own vote',
-      seen: ({ rows }) => rows({ tag: 'own-vote', kind: ['no-vote', 'no-decision'] }).length > 0,
-    },
-  ],
 };

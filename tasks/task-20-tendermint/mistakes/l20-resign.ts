@@ -7,7 +7,6 @@ export const mistake: Mistake = {
   symptom:
     'A validator prevotes, crashes, restarts, and prevotes something else in the same round. It has now equivocated. Together with one Byzantine validator, that is more faults than four validators tolerate.',
   why: 'The code sends the vote before persisting it, never persists it, or begins the round again after a restart. The bug shows only when a validator crashes.',
-  fix: 'Put the step and the signed vote into the state, persist, then send. Never vote twice in one step of a round.',
   hints: [
     'Your validator crashes right after it has sent its prevote. What is on disk then? And what does it do after the restart, when another proposal arrives for the same round?',
     'A validator signs at most one prevote and one precommit per height and round, even across restarts. So it persists what it has signed before sending it (CometBFT specification; Buchman, Kwon & Milosevic 2018, §2.1).',

@@ -7,7 +7,6 @@ export const mistake: Mistake = {
   symptom:
     'A timer of an earlier round fires. The validator prevotes nil before the proposal can arrive, votes a second time, or leaves a round that has just begun.',
   why: 'The height, round and step were current when the code started the timer. The validator has moved on since, but the timer still fires.',
-  fix: "In onTimeout, ignore a timeout whose height or round differs from the state's. For propose and prevote timeouts, also compare the step.",
   hints: [
     'A timeout fires after your validator has left the height, the round or the step that started it. What does your code do in each case?',
     "The propose and prevote timeouts apply only if the height, round and step are unchanged. The precommit timeout compares only the height and round (Buchman, Kwon & Milosevic 2018, lines 57 to 67 of the paper's Algorithm 1).",

@@ -7,7 +7,6 @@ export const mistake: Mistake = {
   symptom:
     'A faulty proposer puts a false validRound into its proposal. A locked validator ignores its lock and prevotes the value, so a second value is decided.',
   why: "A correct proposer's validRound is always right. But it is only a claim. The proof is the prevotes of that round.",
-  fix: 'Vote on a proposal with validRound vr only if vr < round and you have a prevote quorum for its value in round vr. Until then, wait.',
   hints: [
     "The proposer of round 1 says that its value was valid in round 0. How can you tell that this is true? And what if the proof hasn't arrived yet?",
     "A validator acts on a proposal with a validRound only once it has 2f + 1 prevotes for that value from that round. That round must be below the current one (Buchman, Kwon & Milosevic 2018, line 28 of the paper's Algorithm 1).",

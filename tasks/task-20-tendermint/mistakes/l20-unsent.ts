@@ -7,28 +7,10 @@ export const mistake: Mistake = {
   symptom:
     "A validator prevotes while partitioned, crashes, and restarts. It correctly doesn't vote again, but no other validator has received its vote. If one more validator is silent, the cluster waits for ever.",
   why: 'The code persists the vote only to avoid voting twice. It is easy to forget that the other validators may never have received that vote.',
-  fix: 'In onStart, take every message that state.signed holds for this height, store it like a received one, and broadcast it as it is.',
   hints: [
     'Your validator signed a prevote while its link was down. Now it restarts in step prevote. How will the others get that vote? Is the vote still in your own log?',
     "A restarted validator resends the messages that it had signed, unchanged (CometBFT specification, write-ahead log). The others need votes from more than two thirds before they even start a timeout (Buchman, Kwon & Milosevic 2018, lines 34 and 47 of the paper's Algorithm 1).",
     "In onStart, before anything else: put each message in state.signed into your log of this height, and call ctx.broadcast(message). Don't sign it again.",
   ],
   source: 'CometBFT specification, write-ahead log',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the validator passes the unit tests, but loses track of messages that it signed before a restart',
-      seen: ({ failed, rows, tendermint }) =>
-        failed('resends its signed messages after a restart') &&
-        rows().length === 0 &&
-        tendermint.contradictions.length === 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'a validator does not decide after its restart',
-      seen: ({ failed, broke }) => failed('keeps its votes and its lock after a restart') && broke('LIVE'),
-    },
-  ],
 };

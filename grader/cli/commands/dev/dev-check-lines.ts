@@ -11,6 +11,12 @@ import { shortId } from '../../../workbook/task-id.ts';
 const suiteLetters = { unit: 'U', cluster: 'C', exhaustive: 'X' } as const;
 /** Marks a mutant killed by a suite other than the three standard ones. */
 const EXTRA_SUITE_MARK = '+';
+const RECOGNITION_TEXTS = {
+  named: 'named',
+  listed: 'a thing to check',
+  suggested: 'signals match',
+  unrecorded: 'not as recorded',
+} as const;
 
 /**
  * The result of `grade dev check`, which tests the suites on variants of each task's code: correct solutions (designs)
@@ -63,7 +69,7 @@ function uncheckedLines({ tasks }: CheckReport, { width }: ReportOptions): reado
   const ids = [...new Set(tasks.map(({ task }) => shortId(task)))];
   return [
     ...wrap(
-      "Not checked: whether this mistake's signals also match the checkpoints or other mistakes' mutants. For that, run:",
+      "Not checked: whether this mistake is also named for the checkpoints or other mistakes' mutants. For that, run:",
       width,
     ),
     `  npx grade dev check ${ids.join(' ')}`,
@@ -116,7 +122,7 @@ function killedLines(mutants: readonly Pick<MutantCheck, 'killedBy'>[], noun: st
 
 function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['paint']): readonly string[] {
   const rows = mutants.map((mutant) => ({ ok: isKilledAndDiagnosed(mutant), cells: cellsOf(mutant) }));
-  const head = ['mutant', 'design', 'kind', 'killed by', 'diagnosis', 'with source'];
+  const head = ['mutant', 'design', 'killed by', 'diagnosis'];
   const widths = head.map((word, i) => Math.max(widthOf(word), ...rows.map(({ cells }) => widthOf(cells[i] ?? ''))));
   const line = (cells: readonly string[]): string =>
     cells
@@ -129,26 +135,18 @@ function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['pain
   ];
 }
 
-/** Formats a mutant's row. `alone` and `withCode` are its top diagnoses without and with source analysis. */
-function cellsOf({ mistake, design, second, killedBy, alone, withCode }: MutantCheck): readonly string[] {
+function cellsOf({ mistake, design, killedBy, recognition, named }: MutantCheck): readonly string[] {
   const isKilledByExtraSuite = killedBy.some((suite) => !(suite in suiteLetters));
   const marks = [
     ...builtInSuites.map((suite) => (killedBy.includes(suite) ? suiteLetters[suite] : '·')),
     ...(isKilledByExtraSuite ? [EXTRA_SUITE_MARK] : []),
   ].join(' ');
-  const describeDiagnosis = (first: string | null): string => (first === mistake ? 'correct' : (first ?? 'none'));
-  return [
-    mistake,
-    design,
-    second ? 'second' : 'first',
-    marks,
-    describeDiagnosis(alone),
-    describeDiagnosis(withCode),
-  ].map(escapeText);
+  const diagnosis = recognition === 'missed' ? (named ?? 'none') : RECOGNITION_TEXTS[recognition];
+  return [mistake, design, marks, diagnosis].map(escapeText);
 }
 
-function isKilledAndDiagnosed({ mistake, killedBy, alone, withCode }: MutantCheck): boolean {
-  return killedBy.length > 0 && alone === mistake && withCode === mistake;
+function isKilledAndDiagnosed({ killedBy, recognition }: MutantCheck): boolean {
+  return killedBy.length > 0 && recognition !== 'missed';
 }
 
 export function problemLines(text: string, { paint, width }: ReportOptions): readonly string[] {
@@ -156,10 +154,10 @@ export function problemLines(text: string, { paint, width }: ReportOptions): rea
 }
 
 function totalLines(report: CheckReport): readonly string[] {
-  const { mutants, killed, named, second, designs, rejected } = totalsOf(report.tasks);
+  const { mutants, killed, named, listed, designs, rejected } = totalsOf(report.tasks);
   const perVariant = report.wallMs / report.variants;
   return [
-    `${plural(mutants, 'mutant')}: ${killed} killed, ${named} diagnosed correctly (${second.named} of ${plural(second.mutants, 'second mutant')}).`,
+    `${plural(mutants, 'mutant')}: ${killed} killed, ${named} named${listed > 0 ? `, ${listed} listed as a thing to check` : ''}.`,
     `${plural(designs, 'correct design')}: ${rejected} rejected.`,
     `${plural(report.variants, 'variant')} in ${(report.wallMs / 1000).toFixed(1)} s, ${perVariant.toFixed(0)} ms each.`,
   ];

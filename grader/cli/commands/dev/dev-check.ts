@@ -3,7 +3,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkTask, findHostDifferences, type CodeHostKind, type TaskCheck } from '../../../authoring/check.ts';
 import type { PreparedCheck } from '../../../authoring/prepare-check.ts';
-import { unshownMistakeWarnings } from '../../../authoring/unshown-mistakes.ts';
+import { mistakeWarnings } from '../../../authoring/mistake-warnings.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../isolate/sandbox.ts';
 import type { RunResult, Task } from '../../../results/model.ts';
@@ -24,7 +24,6 @@ import {
 import { runWithStatus } from '../../actions/run-with-status.ts';
 import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
-import { briefVariants, minimalVariants } from '../../../authoring/brief-variants.ts';
 import { modeOf, optionsByMode } from '../../../authoring/grading-modes.ts';
 import type { GradedVariant, Variant } from '../../../authoring/variant.ts';
 
@@ -76,7 +75,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
         })
         .example([
           ['$0 dev check', 'All tasks'],
-          ['$0 dev check --mistake L3-HALF', 'One mistake, while you tune its signals'],
+          ['$0 dev check --mistake L3-HALF', 'One mistake'],
           ['$0 dev check task-03 --fresh --seeds 200', 'One task, with many new seeds'],
           ['$0 dev check --host both', 'Check that isolation does not change the results'],
         ]),
@@ -123,11 +122,12 @@ async function check(
   const all = await (mistake === undefined
     ? prepareCheck(root, tasks, folder, options.firstSeed)
     : prepareMistakeCheck(root, tasks, folder, mistake));
-  const brief = args.brief || minimal;
+  const { briefVariants, minimalVariants } = await import('../../../authoring/brief-variants.ts');
   const select = minimal ? minimalVariants : briefVariants;
-  const prepared = brief
-    ? { ...all, tasks: all.tasks.map(({ task, variants }) => ({ task, variants: select(variants) })) }
-    : all;
+  const prepared =
+    args.brief || minimal
+      ? { ...all, tasks: all.tasks.map(({ task, variants }) => ({ task, variants: select(variants) })) }
+      : all;
   const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
   // The report repeats these problems, but it may be minutes away.
   if (variantCount > 0 && !args.json)
@@ -139,7 +139,7 @@ async function check(
   const progress =
     args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
   const { diagnosed = [], ...findings } = await checkVariants(
-    { session, prepared, options, brief, progress, jobs, checksContent: mistake === undefined },
+    { session, prepared, options, progress, jobs, checksContent: mistake === undefined },
     hosts,
   );
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
@@ -153,7 +153,6 @@ interface CheckContext {
   readonly session: Session;
   readonly prepared: PreparedCheck;
   readonly options: SuiteOptions;
-  readonly brief: boolean;
   readonly progress: CheckProgress | undefined;
   readonly jobs: number | undefined;
   /** False with `--mistake`, which checks nothing else. */
@@ -184,7 +183,7 @@ async function checkVariants(
     problems,
     warnings: [
       ...(checksContent ? await contentWarnings(session.root, checkedTasks, first ?? []) : []),
-      ...unshownMistakeWarnings(prepared.mistakes, first ?? []),
+      ...mistakeWarnings(prepared.mistakes, first ?? []),
     ],
     variants: variants.length * hosts.size,
     interrupted: false,
@@ -194,7 +193,9 @@ async function checkVariants(
 
 function listDiagnoses(graded: readonly GradedVariant[]): readonly DiagnosedMutant[] {
   return graded.flatMap(({ variant: { task, design, planted, isKillOnly }, result: { diagnoses = [] } }) =>
-    planted && !isKillOnly ? [{ task: task.id, design, ...planted, diagnoses }] : [],
+    planted && !isKillOnly
+      ? [{ task: task.id, design, mistake: planted.mistake, second: planted.second, diagnoses }]
+      : [],
   );
 }
 
@@ -210,7 +211,7 @@ async function gradeVariants(
   const { session, prepared } = context;
   const graded: GradedVariant[] = [];
   // Options apply to a whole run, so each mode gets a run of its own.
-  for (const [mode, options] of Object.entries(optionsByMode(context.options, context.brief))) {
+  for (const [mode, options] of Object.entries(optionsByMode(context.options))) {
     const group = variants.filter((variant) => modeOf(variant) === mode);
     if (group.length === 0) continue;
     const run = await runVariants(context, group, options, host);
@@ -218,9 +219,9 @@ async function gradeVariants(
     if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
     const { diagnoseVariants, pairVariants } = await import('../../../authoring/diagnose-variants.ts');
     graded.push(
-      ...(mode === 'killOnly' || mode === 'verdictsOnly'
-        ? pairVariants(group, run)
-        : await diagnoseVariants(session.root, group, run, prepared.mistakes, options)),
+      ...(mode === 'killOnly'
+        ? pairVariants(group, run.tasks)
+        : await diagnoseVariants(session.root, group, run, prepared.mistakes)),
     );
   }
   return { interrupted: false, graded };

@@ -1,27 +1,18 @@
 import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { optionsByMode } from '../../../authoring/grading-modes.ts';
-import type { GradedVariant, Variant } from '../../../authoring/variant.ts';
+import type { Variant } from '../../../authoring/variant.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import type { Task } from '../../../results/model.ts';
 import { UsageError } from '../../../support/usage-error.ts';
+import { gradeForRecord, Interrupted } from '../../actions/grade-for-record.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
-import { runWithStatus } from '../../actions/run-with-status.ts';
-import { devTasksArgument, suiteOptions } from '../../options.ts';
+import { devTasksArgument } from '../../options.ts';
 import type { AddCommand, Session } from '../../session.ts';
-
-/** Chooses a task's variants, and stores how they fare. */
-interface Recorder {
-  readonly variantsOf: (root: string, task: Task, folder: string) => Promise<readonly Variant[]>;
-  readonly write: (root: string, task: string, graded: readonly GradedVariant[]) => Promise<string>;
-  readonly subject: 'checkpoints' | 'mutants';
-  readonly whyEmpty: string;
-}
 
 /**
  * `grade dev outcomes`: records how each checkpoint fares in the next step, to recognize planned failures. With
- * `--mutants`, it records how each mutant fails, to confirm mistakes.
+ * `--mutants`, it records how each mutant fails, to recognize mistakes.
  */
 export const addDevOutcomes: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -30,62 +21,83 @@ export const addDevOutcomes: AddCommand = (yargs, session, finish) =>
     (command) =>
       command
         .positional('tasks', devTasksArgument)
-        .option('mutants', { type: 'boolean', describe: 'Record which examples each mutant fails instead' })
-        .example([['$0 dev outcomes task-03', 'Record them again after a change to its tests or checkpoints']]),
-    async (args) => {
-      const tasks = await resolveTasksOrEverything(session, args.tasks.map(String));
+        .option('mutants', { type: 'boolean', describe: 'Record how each mutant fails instead' })
+        .option('mistake', {
+          type: 'string',
+          array: true,
+          requiresArg: true,
+          describe: 'Record only the mutants of these mistakes',
+        })
+        .example([
+          ['$0 dev outcomes task-03', 'Record them again after a change to its tests or checkpoints'],
+          ['$0 dev outcomes --mistake L3-HALF', 'Record one mistake again after a change to its mutants'],
+        ]),
+    async ({ tasks: selectors, mutants, mistake }) => {
+      const tasks = await resolveTasksOrEverything(session, selectors.map(String));
       const folder = await mkdtemp(join(await realpath(tmpdir()), 'outcomes-'));
       try {
-        finish(await recordOutcomes(session, tasks, folder, await loadRecorder(args.mutants === true)));
+        const recording = { session, tasks, folder };
+        finish(await (mutants || mistake ? recordMistakes(recording, mistake) : recordCheckpoints(recording)));
+      } catch (error) {
+        if (!(error instanceof Interrupted)) throw error;
+        finish(exitCodes.interrupted);
       } finally {
         await rm(folder, { recursive: true, force: true, maxRetries: 3 });
       }
     },
   );
 
-/** Imports on demand, because these modules load the compiler. */
-async function loadRecorder(isForMutants: boolean): Promise<Recorder> {
-  if (isForMutants) {
-    const { mutantsToRecord, writeMutantOutcomes } = await import('../../../authoring/record-mutants.ts');
-    const whyEmpty = 'no task has both unit tests and mutants of its own mistakes';
-    return { variantsOf: mutantsToRecord, write: writeMutantOutcomes, subject: 'mutants', whyEmpty };
-  }
-  const { outcomeVariants, writeOutcomes } = await import('../../../authoring/checkpoints/record-outcomes.ts');
-  const whyEmpty = 'no step with a checkpoint extends a function';
-  return { variantsOf: outcomeVariants, write: writeOutcomes, subject: 'checkpoints', whyEmpty };
+interface Recording {
+  readonly session: Session;
+  readonly tasks: readonly Task[];
+  /** For the variants' files. */
+  readonly folder: string;
 }
 
-async function recordOutcomes(
-  session: Session,
-  tasks: readonly Task[],
-  folder: string,
-  { variantsOf, write, subject, whyEmpty }: Recorder,
-): Promise<ExitCode> {
+// The authoring modules are imported on demand, because they load the compiler.
+
+async function recordCheckpoints({ session, tasks, folder }: Recording): Promise<ExitCode> {
   const { root, terminal } = session;
-  const { pairVariants } = await import('../../../authoring/diagnose-variants.ts');
+  const { outcomeVariants, writeOutcomes } = await import('../../../authoring/checkpoints/record-outcomes.ts');
   const variants: Variant[] = [];
-  for (const task of tasks) variants.push(...(await variantsOf(root, task, folder)));
-  if (variants.length === 0) {
-    terminal.print([`There is nothing to record: ${whyEmpty}.`]);
-    return exitCodes.passed;
-  }
-  const run = await runWithStatus(
+  for (const task of tasks) variants.push(...(await outcomeVariants(root, task, folder)));
+  if (variants.length === 0) return reportNothing(session, 'no step with a checkpoint extends a function');
+  const { pairVariants } = await import('../../../authoring/diagnose-variants.ts');
+  const results = await gradeForRecord(
     session,
+    'checkpoints',
     variants.map(({ task }) => task),
-    optionsByMode(suiteOptions({}), false).verdictsOnly,
   );
-  if (run.interrupted) return exitCodes.interrupted;
-  const graded = pairVariants(variants, run);
-  const broken = run.tasks.find(
-    ({ problem, tests }) => problem !== undefined || tests.some(({ verdict }) => verdict === 'grader-error'),
-  );
-  if (broken || run.graderError !== undefined)
-    throw new UsageError(
-      `The ${subject} can't be graded, so nothing was written. Run \`npx grade dev check${broken ? ` ${broken.task}` : ''}\`.`,
-    );
-  for (const { id } of tasks) {
-    const own = graded.filter(({ result }) => result.task === id);
-    if (own.length > 0) terminal.print([`${await write(root, id, own)}: written`]);
+  for (const [id, graded] of Map.groupBy(pairVariants(variants, results), ({ result }) => result.task))
+    terminal.print([`${await writeOutcomes(root, id, graded)}: written`]);
+  return exitCodes.passed;
+}
+
+async function recordMistakes({ session, tasks, folder }: Recording, ids?: readonly string[]): Promise<ExitCode> {
+  const { root, terminal } = session;
+  const { mutantsToRecord, recordMutants, writeMutantOutcomes } = await import('../../../authoring/record-mutants.ts');
+  const wanted = ids?.map((id) => id.toUpperCase());
+  const variants: Variant[] = [];
+  for (const task of tasks) variants.push(...(await mutantsToRecord(root, task, folder, wanted)));
+  const missing = wanted?.find((id) => !variants.some(({ planted }) => planted?.mistake === id));
+  if (missing !== undefined)
+    throw new UsageError(`These tasks have no mistake \`${missing}\` with a mutant. Check its id, or add a mutant.`);
+  if (variants.length === 0) return reportNothing(session, 'no task has mutants of its own mistakes');
+  // One task at a time, so that an interruption loses little.
+  for (const own of Map.groupBy(variants, ({ task }) => task.id).values()) {
+    const recorded = await recordMutants(own, (some) => gradeForRecord(session, 'mutants', some));
+    const files = await writeMutantOutcomes(root, recorded, ids !== undefined);
+    const { describeVariant } = await import('../../../authoring/check.ts');
+    const survivors = recorded.filter(({ outcome }) => !outcome).map(({ variant }) => describeVariant(variant));
+    terminal.print([
+      ...files.map((file) => `${file}: written`),
+      ...survivors.map((name) => `${name} passes the tests of its step, so it is not recorded.`),
+    ]);
   }
+  return exitCodes.passed;
+}
+
+function reportNothing({ terminal }: Session, why: string): ExitCode {
+  terminal.print([`There is nothing to record: ${why}.`]);
   return exitCodes.passed;
 }

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a lease from a snapshot does not get a new local deadline',
   symptom: 'After a change of leader, a lease expires at once, or a dead holder keeps its lock.',
   why: "A deadline looks like part of the lease, but it is a reading of one server's clock.",
-  fix: 'Replicate the duration, and keep the deadline locally.',
   hints: [
     'A lease arrives in a snapshot from a server whose clock is an hour behind. When does it end here?',
     'A new master does not know when old leases end, so it assumes the longest possible lease (Burrows 2006, §2.9).',
@@ -20,13 +19,4 @@ export const mistake: Mistake = {
   source: 'Burrows 2006, §2.9',
   step: 3,
   affects: ['applyEntry', 'findExpired'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'only leases that came from a snapshot expire at the wrong time',
-      seen: ({ rows }) =>
-        rows({ tag: 'inherited', kind: ['early', 'late'] }).length > 0 && rows({ tag: 'plain-lease' }).length === 0,
-    },
-  ],
 };

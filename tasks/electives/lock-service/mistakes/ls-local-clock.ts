@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a replica ends a lease by its own clock',
   symptom: 'One replica grants a lock that another still considers held. After a change of leader, it has two holders.',
   why: 'On a single server, checking the deadline when a request arrives is the natural design.',
-  fix: 'Change a lease only when you apply an entry, never because time has passed.',
   hints: [
     'A follower applies the same entries a minute later than the leader did. Does it get the same results?',
     'A replicated state machine must be deterministic (Raft §2).',
@@ -20,12 +19,4 @@ export const mistake: Mistake = {
   source: 'Raft §2',
   step: 1,
   affects: ['applyEntry', 'findExpired'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'applyEntry returns different results when time passes between the entries',
-      seen: ({ rows }) => rows({ tag: 'clock', kind: 'outcome' }).length > 0 && rows({ tag: 'basic' }).length === 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A new leader grants a low token. The storage server rejects the new holder, and still accepts the previous holder.',
   why: 'A local counter has the same value on all replicas until one of them starts from a snapshot.',
-  fix: 'Derive tokens only from replicated data.',
   hints: [
     'A server starts from a snapshot and becomes leader. What is its next token?',
     'A snapshot must contain everything that later results depend on (Raft §7).',
@@ -15,13 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §7',
   step: 1,
   affects: ['applyEntry', 'findExpired'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'tokens increase on one server, but not after a leader change',
-      seen: ({ rows }) =>
-        rows({ tag: 'new-server', kind: 'token' }).length > 0 && rows({ tag: 'same-server' }).length === 0,
-    },
-  ],
 };

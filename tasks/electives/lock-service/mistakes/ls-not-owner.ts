@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a lock can be released or renewed without holding it',
   symptom: 'A former holder frees the lock of the current one, and a third client acquires it.',
   why: 'A well-behaved client releases only what it acquired. But it may not know that its lease has expired.',
-  fix: 'Compare both the client and the token.',
   hints: [
     "C1's lease expires, and the lock is granted again. Then C1's release arrives. Whose lease does it end?",
     'A token identifies one particular grant of a lock (Burrows 2006, §2.4).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Burrows 2006, §2.4',
   step: 1,
   affects: ['applyEntry', 'findExpired'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a request with the wrong client or token succeeds',
-      seen: ({ rows }) => rows({ tag: 'not-owner', details: { expected: 'not-holder', got: 'ok' } }).length > 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the storage server replies without having the token or value on disk',
   symptom: 'After a restart it accepts a former holder, or has lost an acknowledged write.',
   why: "Reads don't usually write to disk, and persist saves only what has changed before the call.",
-  fix: 'Persist after every change to fences or values.',
   hints: [
     'The server restarts right after your reply. What is on its disk?',
     'Persist a change before you acknowledge it, just as Raft persists a vote before replying (Raft Fig. 2).',
@@ -14,20 +13,4 @@ export const mistake: Mistake = {
   source: 'Burrows 2006, §2.4',
   step: 4,
   affects: ['onRead', 'onWrite'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: "the storage server's replies are wrong only after a restart",
-      seen: ({ rows }) =>
-        rows({ tag: 'restart' }).length > 0 &&
-        rows({ tag: ['same-token', 'after-write', 'after-read', 'two-locks'] }).length === 0,
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: "one holder overwrote another holder's update",
-      seen: ({ broke }) => broke('NO-LOST-UPDATE'),
-    },
-  ],
 };

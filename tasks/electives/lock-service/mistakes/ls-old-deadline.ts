@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "a new lease keeps the previous lease's deadline or duration",
   symptom: 'A holder loses its lock right after a successful renewal.',
   why: 'The lock and the token are unchanged, so it looks like the same lease.',
-  fix: 'Start a new deadline, with the new ttlMs, for each successful acquire and renew.',
   hints: [
     'A renewal has a ttlMs of its own, and arrives just before the deadline. Which start and which duration does your code use from then on?',
     'A renewal moves the end of the lease (Burrows 2006, §2.8).',
@@ -20,13 +19,4 @@ export const mistake: Mistake = {
   source: 'Burrows 2006, §2.8',
   step: 3,
   affects: ['applyEntry', 'findExpired'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a second lease on a lock ends too early',
-      seen: ({ rows }) =>
-        rows({ tag: 'next-lease', kind: 'early' }).length > 0 && rows({ tag: 'plain-lease' }).length === 0,
-    },
-  ],
 };

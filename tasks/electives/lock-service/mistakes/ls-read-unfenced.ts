@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the storage server does not record the token of a read',
   symptom: "The old holder's write lands between the new holder's read and write, and is lost.",
   why: 'A read changes no data, so it seems to need no record.',
-  fix: 'Record and persist the token of every accepted request.',
   hints: [
     "A new holder has read the value, and then the old holder's write arrives. What has the storage server already seen that could tell it to reject this write?",
     'The storage server rejects a token that is lower than the highest one that it has seen, in a read or in a write. Chubby calls these tokens sequencers (Burrows 2006, §2.4).',
@@ -14,18 +13,4 @@ export const mistake: Mistake = {
   source: 'Burrows 2006, §2.4',
   step: 5,
   affects: ['onRead', 'onWrite'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the storage server accepts a stale token after a read with a higher token',
-      seen: ({ rows }) => rows({ tag: 'after-read', kind: 'ok', details: { isAccepted: true } }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: "one holder overwrote another holder's update",
-      seen: ({ broke }) => broke('NO-LOST-UPDATE'),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "A client's retry fails because its own first attempt holds the lock. Or a late duplicate acquires a lock that no client will release.",
   why: 'Raft applies each entry once, but a retried request is a new entry.',
-  fix: "Keep each client's latest seq and result in the replicated state.",
   hints: [
     'The reply to an acquire is lost, and the client retries, perhaps at a new leader. What result does the retry get?',
     'A session stores the latest sequence number with its result, and filters duplicates (Raft thesis §6.3).',
@@ -15,12 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §6.3',
   step: 2,
   affects: ['applyEntry', 'findExpired'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a retried request gets the wrong result',
-      seen: ({ rows }) => rows({ tag: 'retry', kind: 'retry' }).length > 0,
-    },
-  ],
 };

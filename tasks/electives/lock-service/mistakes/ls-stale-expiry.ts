@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a stale expire entry ends a newer lease',
   symptom: 'A client is told that its renewal succeeded, and loses the lock in the next entry.',
   why: 'The lease had run out when the leader checked, but other entries can be applied before the expire entry.',
-  fix: "Expire a lease only if it began at the index in the command's `since` field.",
   hints: [
     'A renew is in the log but not yet applied, and the leader proposes an expire. What happens next?',
     'A granted lease may be extended, but never cut short (Burrows 2006, §2.8).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Burrows 2006, §2.8',
   step: 1,
   affects: ['applyEntry', 'findExpired'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'an expire entry for an earlier lease succeeds',
-      seen: ({ rows }) => rows({ tag: 'stale-expiry', details: { op: 'expire', got: 'ok' } }).length > 0,
-    },
-  ],
 };

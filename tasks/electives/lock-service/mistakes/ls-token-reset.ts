@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "a lock's tokens don't increase from one grant to the next",
   symptom: "The storage server can't tell the old holder from the new holder, or rejects the new holder.",
   why: 'The counter is often stored in the lease, and is deleted with it.',
-  fix: 'Take tokens from a counter that increases with every grant and is not deleted with the lease.',
   hints: [
     'A lock is released and acquired again at once. Where does the new token come from?',
     "A lock's generation number rises whenever it goes from free to held (Burrows 2006, §2.3, §2.4).",
@@ -14,18 +13,4 @@ export const mistake: Mistake = {
   source: 'Burrows 2006, §2.4',
   step: 1,
   affects: ['applyEntry', 'findExpired'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a new grant does not get a higher token, even without a leader change',
-      seen: ({ rows }) => rows({ tag: 'same-server', kind: 'token' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'a new grant does not get a higher token',
-      seen: ({ rows }) => rows({ kind: 'token', details: { op: 'acquire' } }).length > 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'vote requests are processed while a leader is active',
   symptom: 'A removed server deposes the leader with a higher term, again after every timeout.',
   why: 'Basic Raft adopts any higher term. And a leader gets no heartbeats, so its heardAtMs looks old.',
-  fix: 'Ignore vote requests at the leader, and shortly after hearing from it.',
   hints: [
     'Which servers does a removed server ask for votes? What happens when they see its higher term?',
     "While a leader is active, a server neither adopts a candidate's term nor votes (Raft thesis §4.2.3).",
@@ -14,13 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.2.3',
   step: 2,
   affects: ['admitsVote'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'admitsVote returns true although a leader is active',
-      seen: ({ rows }) =>
-        rows({ tag: 'vote' }).length > 0 && rows({ tag: 'vote' }).every(({ value }) => value === true),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The administrator shuts down a removed server, then the entry is overwritten and the server is needed again.',
   why: 'The configuration takes effect when it is appended, so the change looks finished.',
-  fix: 'Reply when commitIndex reaches the index of the new entry.',
   hints: [
     'You have appended the entry and replied. What can the next leader still do to it?',
     'A change is complete only once its entry is committed (Raft thesis §4.1).',
@@ -15,15 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.1',
   step: 3,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the leader replies ok before the entry is committed',
-      seen: ({ rows }) =>
-        rows({ kind: 'wrong-reply', details: { reply: 'ok' } }).some(({ details }) =>
-          ['remove', 'uncommitted', 'caught-up', 'keeping-up'].includes(String(details['stage'])),
-        ),
-    },
-  ],
 };

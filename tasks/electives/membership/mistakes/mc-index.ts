@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "a configuration's index is not the index of its entry",
   symptom: 'The server misjudges whether its configuration is committed, and replies or steps down at the wrong time.',
   why: 'Array positions start at 0 and shift with every snapshot, but log indices do not.',
-  fix: 'Convert the array position to a log index.',
   hints: [
     'Which entry is state.log[0] after a snapshot through entry 6?',
     "Log indices start at 1, and compaction doesn't change them (Raft thesis §5.1).",
@@ -14,15 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §5.1',
   step: 1,
   affects: ['currentConfiguration', 'snapshotConfiguration'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'currentConfiguration returns the right members, but the wrong index',
-      seen: ({ rows }) =>
-        rows({ tag: 'in-log' }).length > 0 &&
-        rows({ kind: 'configuration' }).length > 0 &&
-        rows({ tag: 'current' }).every(({ details }) => details['hasRightServers'] === true),
-    },
-  ],
 };

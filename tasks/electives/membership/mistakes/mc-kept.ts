@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A server keeps a configuration whose entry was overwritten, or has none after a restart. It counts majorities of the wrong servers.',
   why: 'Configurations seem only to move forward, so the last result looks like a safe default.',
-  fix: 'Derive the configuration from the log and baseConfiguration every time.',
   hints: [
     'A new leader overwrites your only configuration entry. What do you return?',
     'An uncommitted configuration can be removed from the log; the server must then fall back to the one before it (Raft thesis §4.1).',
@@ -15,12 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.1',
   step: 1,
   affects: ['currentConfiguration'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a configuration is still returned after its entry was deleted',
-      seen: ({ rows }) => rows({ tag: 'truncated', details: { isPrevious: true, isCommitted: false } }).length > 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The administrator gets no reply. Or the server resumes the old change in a later term, and skips the checks for starting a change.',
   why: 'state.own is erased by a crash, but not by an election.',
-  fix: 'In onSteppedDown, reply unknown and clear the change.',
   hints: [
     'You are deposed during a change, and elected again. What is in state.own, and who is still waiting?',
     'An uncommitted configuration may or may not survive a change of leader (Raft thesis §4.1).',
@@ -15,26 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.1',
   step: 4,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'after the leader steps down, a change gets no reply or keeps running',
-      seen: ({ rows }) =>
-        rows({ kind: 'no-reply', details: { stage: 'deposed' } }).length > 0 ||
-        rows({ test: 'carries out one change at a time', kind: 'extra-target', details: { stage: 'elected' } }).length >
-          0,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a re-elected leader replies to a change from its earlier term',
-      seen: ({ rows }) =>
-        rows({
-          test: 'ends a change when deposed, and leads until its own removal is committed',
-          kind: 'wrong-reply',
-          details: { stage: 'committed', reply: 'ok' },
-        }).length > 0,
-    },
-  ],
 };

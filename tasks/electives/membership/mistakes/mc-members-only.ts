@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "Servers that missed a member's addition don't vote for it, or the new member doesn't vote. The cluster may stay without a leader.",
   why: 'Ignoring non-members looks like the simplest defence against removed servers.',
-  fix: 'Decide by whether a leader is active, not by the configuration.',
   hints: [
     'S4 was just added, but you missed that entry. The leader fails, and S4 asks for your vote. What do you do?',
     'Servers process requests without consulting their own configuration (Raft thesis §4.1).',
@@ -15,14 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.1',
   step: 2,
   affects: ['admitsVote'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'admitsVote wrongly returns false only when the candidate or the voter is not a member',
-      seen: ({ rows }) =>
-        rows({ tag: 'leader-silent' }).length > 0 &&
-        rows({ tag: 'leader-silent' }).every(({ tags }) => tags.includes('non-member')),
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "the target of a catch-up round moves whenever the leader's log grows",
   symptom: 'While clients keep writing, the new server is always slightly behind, and is never added.',
   why: '“Caught up” sounds like “has the same log”.',
-  fix: "Set each round's target index when the round begins, and keep it for the whole round.",
   hints: [
     'A command arrives during every round trip. When does matchIndex equal your last index?',
     'A round covers the entries that the leader had when it began (Raft thesis §4.2.1).',
@@ -14,18 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.2.1',
   step: 5,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a server that stays one entry behind is never added',
-      seen: ({ rows }) => rows({ kind: 'no-entry', details: { stage: 'keeping-up' } }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'a server that has the whole log is never added either',
-      seen: ({ rows }) => rows({ kind: 'no-entry', details: { stage: 'caught-up' } }).length > 1,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the configuration stored with the snapshot is ignored',
   symptom: "Once a snapshot has replaced the configuration's entry, the server counts the wrong members.",
   why: 'In the earlier tasks, ctx.peers was the cluster.',
-  fix: 'Fall back to baseConfiguration when the log has no configuration.',
   hints: [
     'The last change is older than your snapshot. Where is its configuration now?',
     'A snapshot stores the latest configuration among the entries that it replaces (Raft thesis §5.1).',
@@ -14,22 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §5.1',
   step: 1,
   affects: ['currentConfiguration'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'currentConfiguration returns the wrong members only when the log has no configuration',
-      seen: ({ rows }) =>
-        rows({ tag: 'current' }).length > 0 &&
-        rows({ tag: 'current' }).every(
-          ({ tags, details }) => tags.includes('in-base') && details['hasRightServers'] === false,
-        ),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'currentConfiguration returns a configuration whose entry was deleted',
-      seen: ({ rows }) => rows({ tag: 'truncated', details: { isPrevious: true } }).length > 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The only server with the newest log neither starts an election nor votes for the others, so no leader is elected.',
   why: 'It seems that a server outside the configuration should never be the leader.',
-  fix: 'Let a non-member campaign while its configuration is uncommitted.',
   hints: [
     'S1 removes itself from {S1 S2}, and restarts before S2 has the entry. Would S1 vote for S2?',
     'A removed server may be needed as leader until the new configuration is committed (Raft thesis §4.2.2).',
@@ -15,14 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.2.2',
   step: 2,
   affects: ['mayCampaign'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'mayCampaign is wrong only for a server whose removal is not committed yet',
-      seen: ({ rows }) =>
-        rows({ tag: 'campaign' }).length > 0 &&
-        rows({ tag: 'campaign' }).every(({ tags, value }) => tags.includes('being-removed') && value === false),
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "the leader never gives up on a server that can't catch up",
   symptom: 'One request for an unreachable or slow server blocks every later change.',
   why: 'The code waits for a quick round. But a dead server never finishes a round, and a slow server never finishes one quickly.',
-  fix: 'Limit both the time without progress and the number of rounds.',
   hints: [
     'The new server is switched off, or is always slow. When does the administrator get a reply?',
     'The leader aborts the change if the server is unavailable or too slow (Raft thesis §4.2.1).',
@@ -14,20 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.2.1',
   step: 5,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the leader never replies timeout for a dead or slow server',
-      seen: ({ rows }) =>
-        rows({ kind: 'no-reply', details: { stage: 'stalled' } }).length > 0 ||
-        rows({ kind: 'no-reply', details: { stage: 'always-slow' } }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'successful changes get no reply either',
-      seen: ({ rows }) => rows({ kind: 'no-reply', details: { stage: 'change-committed' } }).length > 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the leader appends a configuration, but does not persist it',
   symptom: "The leader's own copy of the entry never counts towards a majority, and a restart loses it.",
   why: 'A configuration feels like a setting in memory, but it is a log entry like any other.',
-  fix: 'Call ctx.persist() after appending a configuration.',
   hints: [
     'The leader appends a configuration, and restarts a second later. Which configuration does it use then?',
     'A configuration is stored and replicated as a log entry (Raft thesis §4.1), and the log is persistent state (Raft Fig. 2).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.1; Raft Fig. 2 (persistent state)',
   step: 3,
   affects: ['onChangeRequest', 'advanceChange'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'no write follows the append of a configuration',
-      seen: ({ rows }) => rows({ kind: 'not-persisted' }).length > 0,
-    },
-  ],
 };

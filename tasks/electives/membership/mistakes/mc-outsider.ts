@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     "The code counts a leader that has removed itself, or a server that is catching up. The resulting “majority” may not overlap the next leader's majority.",
   why: 'In a fixed cluster every server counts, and the leader always counts itself.',
-  fix: 'Count only the servers that are in the configuration.',
   hints: [
     'The members are S2 and S3. S1 leads, and S1 and S2 have an entry. How many members have it?',
     'Neither a server that is catching up nor a leader outside its configuration counts (Raft thesis §4.2.1, §4.2.2).',
@@ -15,14 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.2.1, §4.2.2',
   step: 2,
   affects: ['isQuorum'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'isQuorum wrongly returns true only for sets that contain a non-member',
-      seen: ({ rows }) =>
-        rows({ tag: 'quorum' }).length > 0 &&
-        rows({ tag: 'quorum' }).every(({ tags, value }) => tags.includes('with-non-members') && value === true),
-    },
-  ],
 };

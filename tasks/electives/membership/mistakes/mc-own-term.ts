@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'Two leaders each change one server. Their configurations have disjoint majorities, and one overwrites what the other committed.',
   why: "The leader's log shows no unfinished change. The thesis itself overlooked that another server's log may hold one.",
-  fix: 'Reject changes until the entry at commitIndex has the current term.',
   hints: [
     'An earlier leader may hold a configuration that you have never seen. What must a majority store, so that they refuse to vote for that server? How can you tell that they have stored it?',
     "A leader may append a configuration only after committing an entry of its own term (Ongaro's 2015 correction to the Raft thesis, §4.1).",
@@ -15,24 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.1, corrected in 2015',
   step: 6,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the leader accepts a request before its no-op is committed',
-      seen: ({ rows }) => rows({ kind: ['unexpected-entry', 'no-reply'], details: { stage: 'not-ready' } }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the leader accepts a request before its no-op and an earlier change are committed',
-      seen: ({ rows }) => rows({ kind: 'unexpected-entry', details: { stage: 'not-ready busy' } }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: 'a new leader lacks a committed entry',
-      seen: ({ broke }) => broke('LC'),
-    },
-  ],
 };

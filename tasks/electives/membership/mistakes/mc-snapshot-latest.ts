@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'If a new leader overwrites that configuration entry, the configuration survives in the snapshot and is used again.',
   why: 'state.configuration is easy to use, and it is usually the right configuration.',
-  fix: 'Ignore the entries after lastApplied.',
   hints: [
     'The snapshot ends at entry 5, and entry 6 is a configuration. What should remain if entry 6 is overwritten?',
     'A snapshot stores the configuration as of its last included entry (Raft thesis §5.1).',
@@ -15,14 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §5.1',
   step: 1,
   affects: ['snapshotConfiguration'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'snapshotConfiguration returns the latest configuration in the log, ignoring lastApplied',
-      seen: ({ rows }) =>
-        rows({ tag: 'snapshot' }).length > 0 &&
-        rows({ tag: 'snapshot' }).every(({ details }) => details['isLatest'] === true),
-    },
-  ],
 };

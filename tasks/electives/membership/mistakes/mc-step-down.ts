@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'If the leader steps down too early, the change may never be committed. If it steps down too late, the administrator may switch off the active leader.',
   why: 'The code steps down when it replies to the request. But the entry may be committed in a later term, when no request is waiting.',
-  fix: 'Step down whenever your configuration is committed and excludes you.',
   hints: [
     'You append your own removal. At which moment should you step down? Is it the same moment if you lose leadership first, and are elected again?',
     'A removed leader steps down once the new configuration is committed (Raft thesis §4.2.2).',
@@ -15,14 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.2.2',
   step: 4,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the role is wrong only when the leader removes itself',
-      seen: ({ rows }) =>
-        rows({ kind: 'role', test: 'ends a change when deposed, and leads until its own removal is committed' })
-          .length > 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a server becomes a member before it has caught up',
   symptom: "The majority grows, but the new member can't store new entries yet. One failure then stops all commits.",
   why: 'Adding a server at once is safe; it only costs availability.',
-  fix: 'Append the configuration only after the server completes a round within an election timeout.',
   hints: [
     'In a cluster of three, S3 is down, and you add an empty S4. Which servers must store the next entry before it is committed?',
     'A new server is added once it finishes a round within an election timeout (Raft thesis §4.2.1).',
@@ -14,15 +13,4 @@ export const mistake: Mistake = {
   source: 'Raft thesis §4.2.1',
   step: 5,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the leader appends the configuration while the new server is still behind',
-      seen: ({ rows }) =>
-        rows({ kind: 'unexpected-entry' }).some(({ details }) =>
-          ['add', 'behind', 'slow-round', 'always-slow'].includes(String(details['stage'])),
-        ),
-    },
-  ],
 };

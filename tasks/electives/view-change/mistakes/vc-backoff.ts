@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the timeout does not double with each move to a later view',
   symptom: 'On a slow network, every view is abandoned before it can execute a request.',
   why: 'A fixed timeout works as long as messages are fast.',
-  fix: 'Double state.timeoutMs whenever you move to a later view.',
   hints: [
     'A view needs one second to execute a request. When does your timeout exceed that?',
     'Each further view change waits twice as long (Castro & Liskov 1999, §4.5.2).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.5.2',
   step: 5,
   affects: ['onTimeout', 'onViewChange', 'onNewView'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'timeoutMs grows too slowly',
-      seen: ({ rows }) => rows({ kind: 'no-backoff' }).length > 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The new primary proposes null requests for sequence numbers that are already executed, because their certificates were discarded.',
   why: 'The paper calls this number min-s, although it is a maximum.',
-  fix: 'Start after the highest checkpoint in the messages.',
   hints: [
     'One replica has a checkpoint at 4, and has discarded its certificates. Does a missing certificate for 3 mean that sequence number 3 is unused?',
     "The new view's pre-prepares start right after the latest stable checkpoint among the VIEW-CHANGEs (min-s in Castro & Liskov 1999, §4.4).",
@@ -14,13 +13,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 3,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'planNewView is wrong only when the checkpoints differ',
-      seen: ({ rows }) =>
-        rows({ tag: 'checkpoints' }).length > 0 && rows({ tag: 'plan', withoutTag: 'checkpoints' }).length === 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'Faulty replicas can build a certificate for a request that was never prepared. That request may then replace a committed request.',
   why: 'It is easy to use the length of the list as the number of voters.',
-  fix: "Count distinct signers, without the primary of the certificate's view.",
   hints: [
     'The primary has signed the pre-prepare and one prepare. How many replicas support the request?',
     'The 2f prepares must be signed by different backups (Castro & Liskov 1999, §4.4).',
@@ -14,13 +13,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 2,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'isValidViewChange is wrong only for certificates with fewer than 2f different backups',
-      seen: ({ rows }) =>
-        rows({ tag: 'count' }).length > 0 && rows({ tag: 'view-change', withoutTag: 'count' }).length === 0,
-    },
-  ],
 };

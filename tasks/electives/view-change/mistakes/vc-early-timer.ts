@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the timer runs before 2f + 1 replicas have joined the view change',
   symptom: 'A single replica times out through one view after another, and the others never catch up with it.',
   why: 'A Raft candidate restarts its timer at once.',
-  fix: 'Stop the timer when you move, and start it only with a quorum.',
   hints: [
     'Only you suspect the primary. In which view are you a minute later?',
     'A replica waits for 2f + 1 VIEW-CHANGE messages before it starts its timer (Castro & Liskov 1999, §4.5.2).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.5.2',
   step: 5,
   affects: ['onTimeout', 'onViewChange', 'onNewView'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the timer is running after the replica moves to a new view without a quorum',
-      seen: ({ rows }) => rows({ tag: ['timeout', 'join'], kind: 'timer-running' }).length > 0,
-    },
-  ],
 };

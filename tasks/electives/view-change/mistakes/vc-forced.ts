@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'f replicas are enough to force a view change',
   symptom: 'One faulty replica deposes every correct primary, or picks a view in which it is the primary.',
   why: 'In Raft, one message with a higher term is enough.',
-  fix: 'Move only to a view that f + 1 different replicas have reached.',
   hints: [
     'A faulty replica asks for view 900. Which evidence would show that a correct replica got that far?',
     'A replica joins a view change once f + 1 others have asked for views above its own. It moves to the smallest of those views (Castro & Liskov 1999, §4.5.2).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.5.2',
   step: 4,
   affects: ['onTimeout', 'onViewChange', 'onNewView'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica moves to a view that at most f others have reached',
-      seen: ({ rows }) => rows({ tag: ['too-few', 'mixed'], kind: 'view-too-high' }).length > 0,
-    },
-  ],
 };

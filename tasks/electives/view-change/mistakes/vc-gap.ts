@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "the new view's plan has no null request for a number without a certificate",
   symptom: 'The view starts, but nothing after the gap is ever executed.',
   why: 'Iterating over the certificates skips the numbers that have none.',
-  fix: 'Iterate over the whole range of sequence numbers.',
   hints: [
     'Only sequence number 3 is prepared. When can a replica execute it?',
     'Each number between the checkpoint and the highest certificate gets a pre-prepare, with the null request if necessary (Castro & Liskov 1999, §4.4).',
@@ -13,12 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 3,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'planNewView is wrong when there is a gap between sequence numbers',
-      seen: ({ rows }) => rows({ tag: 'gap' }).length > 0 && rows({ tag: ['simple', 'checkpoints'] }).length === 0,
-    },
-  ],
 };

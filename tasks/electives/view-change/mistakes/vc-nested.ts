@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'signatures inside a certificate are not verified',
   symptom: 'A faulty replica invents a certificate from a high view, and it replaces a committed request.',
   why: 'The outer signature is valid, but it only proves who assembled the message.',
-  fix: 'Verify the pre-prepare and each prepare that you count.',
   hints: [
     'A faulty replica signs its VIEW-CHANGE properly. What does that prove about the prepares in it?',
     'A certificate consists of a valid pre-prepare and 2f valid prepares (Castro & Liskov 1999, §4.4).',
@@ -13,18 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 2,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the code accepts a certificate with a forged signature',
-      seen: ({ rows }) => rows({ tag: 'inner-signature' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the code also accepts a VIEW-CHANGE whose own signature is forged',
-      seen: ({ rows }) => rows({ tag: 'outer-signature' }).length > 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the timer does not start after 2f + 1 replicas have joined the view change',
   symptom: 'If the new primary is faulty too, the replicas wait for its NEW-VIEW for ever.',
   why: 'One view change is enough in most runs.',
-  fix: 'Start the timer when 2f + 1 replicas have reached or passed your view.',
   hints: [
     'The primaries of views 0 and 1 are both silent. What makes your replica move to view 2?',
     'With 2f + 1 VIEW-CHANGE messages, a replica starts its timer (Castro & Liskov 1999, §4.5.2).',
@@ -14,18 +13,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.5.2',
   step: 5,
   affects: ['onTimeout', 'onViewChange', 'onNewView'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the timer is not running, although a quorum has joined the view change',
-      seen: ({ rows }) => rows({ tag: 'timer', kind: 'timer-stopped' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the timer is not running after a VIEW-CHANGE completes a quorum',
-      seen: ({ rows }) => rows({ kind: 'timer-stopped', details: { call: 'onViewChange' } }).length > 0,
-    },
-  ],
 };

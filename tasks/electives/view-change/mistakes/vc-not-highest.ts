@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'planNewView does not choose the certificate from the highest view',
   symptom: 'A request that one replica prepared in an old view replaces a request that was committed in a later view.',
   why: "Certificates can't conflict within one view, so any of them seems good enough.",
-  fix: 'For each sequence number, take the certificate from the highest view.',
   hints: [
     'Request A was prepared in view 0, and request B in view 1, for the same sequence number. Which of them may have been committed?',
     'The new primary takes the pre-prepare with the highest view number (Castro & Liskov 1999, §4.4).',
@@ -13,13 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 3,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'planNewView is wrong only when certificates conflict',
-      seen: ({ rows }) =>
-        rows({ tag: 'conflict' }).length > 0 && rows({ tag: 'plan', withoutTag: 'conflict' }).length === 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the VIEW-CHANGE omits a certificate',
   symptom: 'The new primary gives the sequence number of an executed request to another one, and replicas diverge.',
   why: 'Requests that are already executed, or were prepared several views ago, look finished.',
-  fix: 'Report every certificate above the stable checkpoint.',
   hints: [
     'You are the only replica in the quorum with a certificate for number 5. Do the others know that you executed it?',
     'A VIEW-CHANGE has a certificate for each request that prepared above the stable checkpoint (Castro & Liskov 1999, §4.4).',
@@ -13,12 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 1,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the VIEW-CHANGE omits a certificate from state.prepared',
-      seen: ({ rows }) => rows({ kind: 'certificate-omitted' }).length > 0,
-    },
-  ],
 };

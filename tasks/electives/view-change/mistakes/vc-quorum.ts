@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'A faulty primary builds its view from duplicates or old messages, none of which reports the committed request.',
   why: 'Each VIEW-CHANGE is valid on its own.',
-  fix: 'Before you enter a view, count distinct signers of VIEW-CHANGEs for exactly this view.',
   hints: [
     'The primary includes its own message three times, or three from an earlier view. What could they fail to report?',
     'A NEW-VIEW needs valid VIEW-CHANGEs for the new view from 2f + 1 replicas (Castro & Liskov 1999, §4.4, §4.5.1).',
@@ -19,19 +18,4 @@ export const mistake: Mistake = {
   },
   source: 'Castro & Liskov 1999, §4.4, §4.5.1',
   step: 6,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'isValidNewView is wrong only for NEW-VIEWs that lack a quorum of VIEW-CHANGEs',
-      seen: ({ rows }) =>
-        rows({ tag: 'quorum' }).length > 0 && rows({ tag: 'new-view', withoutTag: 'quorum' }).length === 0,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica enters a view on a NEW-VIEW without any VIEW-CHANGEs',
-      seen: ({ rows }) => rows({ tag: 'unverified', kind: 'status-normal', details: { call: 'onNewView' } }).length > 0,
-    },
-  ],
 };

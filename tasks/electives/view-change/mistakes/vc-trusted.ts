@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "the NEW-VIEW's pre-prepares are not fully verified",
   symptom: 'A faulty new primary drops or replaces a committed request, and the backups prepare its version.',
   why: 'After replacing a faulty primary, it is easy to assume that the next one is correct.',
-  fix: 'Recompute the pre-prepares, and enter the view only if they match.',
   hints: [
     'A NEW-VIEW contains the VIEW-CHANGEs that the primary used. Given those, is the primary free to choose its pre-prepares? Which of your functions could tell a backup what they must be?',
     "A backup accepts a NEW-VIEW only if its pre-prepares follow from its VIEW-CHANGEs. It checks that by repeating the primary's computation (Castro & Liskov 1999, §4.4).",
@@ -13,18 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 7,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica accepts a NEW-VIEW with wrong pre-prepares',
-      seen: ({ rows }) => rows({ tag: 'proposals' }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: 'a committed request lost its sequence number in a later view',
-      seen: ({ broke }) => broke('COMMIT-KEPT'),
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'recovery ends with fewer than f + 1 responses',
   symptom: 'The replica recovers from a deposed primary, and forgets a later view in which it took part.',
   why: 'In every other quorum, a replica counts itself.',
-  fix: 'Wait for f + 1 other replicas.',
   hints: [
     'What does the recovering replica itself know about the latest view?',
     'A recovering replica waits for f + 1 responses from different replicas (VR Revisited §4.3, step 3).',
@@ -13,13 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'VR Revisited §4.3',
   step: 4,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'in a cluster of three, the replica finishes recovery after only one response',
-      seen: ({ rows }) =>
-        rows({ tag: 'quorum', kind: 'status-normal', details: { call: 'onRecoveryResponse' } }).length > 0,
-    },
-  ],
 };

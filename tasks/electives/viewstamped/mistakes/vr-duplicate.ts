@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a repeated message counts twice',
   symptom: 'Fewer than f + 1 replicas form a “quorum”, which can miss a committed operation.',
   why: 'A counter or list works until the network duplicates a message.',
-  fix: 'Store messages by their sender.',
   hints: [
     'The same message arrives twice. How many replicas have you heard from?',
     'The messages must come from different replicas (VR Revisited §4.2, §4.3).',
@@ -13,18 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'VR Revisited §4.2, §4.3',
   step: 1,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a duplicate message counts towards a quorum',
-      seen: ({ rows }) => rows({ tag: 'duplicate', kind: ['unexpected-DoViewChange', 'status-normal'] }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the quorum is too small even without duplicates',
-      seen: ({ rows }) => rows({ tag: ['old-view', 'quorum'] }).length > 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The replica reports an old log as recent, or a recent log as old. The next view change then chooses the wrong log.',
   why: 'view and lastNormalView are equal until a view change fails.',
-  fix: 'Set lastNormalView exactly when you enter a view.',
   hints: [
     "In which view was this replica's status last normal? Which line of your code records that, and which line reports it?",
     'A DoViewChange carries the latest view in which the status was normal (VR Revisited §4.2, step 2).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   ],
   source: 'VR Revisited §4.2',
   step: 1,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'lastNormalView is wrong in the state or in a DoViewChange',
-      seen: ({ rows }) => rows({ kind: ['lastNormalView', 'DoViewChange-lastNormalView'] }).length > 0,
-    },
-  ],
 };

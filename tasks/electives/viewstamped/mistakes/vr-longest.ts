@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'logs are not compared by lastNormalView first',
   symptom: "A deposed primary's uncommitted operations replace those that a later view committed.",
   why: 'Within one view the longest log is the best, and all the messages carry the same new view.',
-  fix: 'Compare lastNormalView first, and length only on a tie.',
   hints: [
     'A primary was cut off, and kept appending. How many of those operations are committed?',
     'The new primary takes the log with the latest normal view, and only then looks at the length (VR Revisited §4.2, step 3).',
@@ -13,13 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'VR Revisited §4.2',
   step: 2,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the primary chooses the wrong log only when the lastNormalView values differ',
-      seen: ({ rows }) =>
-        rows({ tag: 'different-views', kind: 'log' }).length > 0 && rows({ tag: 'same-view' }).length === 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a response to an earlier recovery is accepted',
   symptom: 'After a second crash, the replica recovers an old log, without operations that it acknowledged in between.',
   why: 'With a single restart, every response has the right nonce.',
-  fix: 'Ignore responses whose nonce is not yours.',
   hints: [
     'You crash twice, and a response to the first recovery arrives now. What is missing from it?',
     'All counted responses must contain the nonce of the current request (VR Revisited §4.3, step 3).',
@@ -13,13 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'VR Revisited §4.3',
   step: 4,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a response with an old nonce completes the recovery',
-      seen: ({ rows }) =>
-        rows({ tag: 'nonce', kind: 'status-normal' }).length > 0 && rows({ tag: 'quorum' }).length === 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "recovery does not wait for the latest view's primary",
   symptom: 'The replica recovers a stale log, and later reports it as recent.',
   why: "Any response with a log looks like the primary's.",
-  fix: 'Use only a log that was sent in the highest view among the responses.',
   hints: [
     "S1 responded as primary of view 0, and S2 is in view 3, whose primary is S1 again. Is S1's log good enough?",
     'One response must come from the primary of the latest view that the responses mention (VR Revisited §4.3, step 3).',
@@ -13,14 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'VR Revisited §4.3',
   step: 4,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica finishes recovery without a response from the latest primary',
-      seen: ({ rows }) =>
-        rows({ tag: 'primary', kind: 'status-normal' }).length > 0 &&
-        rows({ tag: ['quorum', 'duplicate'] }).length === 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a duplicate or stale StartView is accepted',
   symptom: 'A backup loses operations that it has acknowledged, or returns to a view that it promised to leave.',
   why: 'The paper describes only the first StartView that a replica gets.',
-  fix: 'Enter each view once, and never a lower one.',
   hints: [
     'A copy of the StartView arrives a second later. What has happened to your log in between?',
     "Within a view, a backup's log only grows (VR Revisited §4.1).",
@@ -13,12 +12,4 @@ export const mistake: Mistake = {
   ],
   source: 'VR Revisited §4.1, §4.2',
   step: 3,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica changes its state on a StartView that it should ignore',
-      seen: ({ rows }) => rows({ tag: 'repeated', details: { step: 2 } }).length > 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The primary starts a view from a stale DoViewChange. The sender has since extended its log, so a committed operation is lost.',
   why: 'The code clears the collected messages when a view change succeeds, but not when it fails.',
-  fix: 'Count only the messages for the view that you are changing to.',
   hints: [
     'View 1 times out with one message collected. How many do you have for view 2?',
     "Each step counts messages for the replica's own view number (VR Revisited §4.2).",
@@ -22,14 +21,4 @@ export const mistake: Mistake = {
   },
   source: 'VR Revisited §4.2',
   step: 1,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'after a failed view change, the replica reaches a quorum with too few new messages',
-      seen: ({ rows }) =>
-        rows({ tag: 'old-view', kind: ['unexpected-DoViewChange', 'status-normal'] }).length > 0 &&
-        rows({ tag: 'duplicate' }).length === 0,
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The replica reports an empty or stale log in place of the log that it lost, and a committed operation disappears.',
   why: 'The handlers compare view numbers, and a restarted replica is at view 0.',
-  fix: 'In the handler that acted too early, check first whether this replica is still recovering.',
   hints: [
     'Your replica has just restarted, and its log is empty. What can it truthfully tell the others?',
     'A recovering replica may have forgotten what it acknowledged, so no other replica may rely on it until it has recovered (VR Revisited §4.3).',
@@ -25,28 +24,4 @@ export const mistake: Mistake = {
   },
   source: 'VR Revisited §4.3',
   step: 4,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a recovering replica changes its status or sends messages too early',
-      seen: ({ rows }) =>
-        rows({
-          tag: 'abstains',
-          kind: [
-            'status-normal',
-            'status-view-change',
-            'unexpected-RecoveryResponse',
-            'unexpected-StartViewChange',
-            'unexpected-DoViewChange',
-          ],
-        }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: 'a later view lacks a committed operation',
-      seen: ({ broke }) => broke('OPERATION-KEPT'),
-    },
-  ],
 };

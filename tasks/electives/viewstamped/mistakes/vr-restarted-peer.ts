@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'The restarted replica recovers into the old view and helps to commit operations there. Meanwhile, its old DoViewChange helps to start a new view without those operations.',
   why: 'In protocols that use a disk, a promise survives a restart. In VR it does not.',
-  fix: "Discard a peer's DoViewChange and RecoveryResponse when it restarts.",
   hints: [
     'S3 sent a DoViewChange, crashed, and recovered into the old view. Can you still rely on its DoViewChange?',
     'A quorum must not contain a vote from before a known restart (Michael et al. 2017, §4).',
@@ -14,12 +13,4 @@ export const mistake: Mistake = {
   ],
   source: 'Michael et al. 2017, §4',
   step: 5,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a message sent before its sender restarted counts towards a quorum',
-      seen: ({ rows }) => rows({ tag: 'restarted', kind: 'status-normal' }).length > 0,
-    },
-  ],
 };

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the log is truncated before a new log has arrived',
   symptom: 'The new primary receives only logs that lack a committed operation, so the operation is lost.',
   why: "Operations beyond the commit number look uncommitted. The paper's state transfer also discards them.",
-  fix: 'Keep and report the whole log until you enter a view.',
   hints: [
     'You acknowledged operation 3, and your commit number is 2. Can operation 3 be committed?',
     'A committed operation survives because f + 1 replicas keep it. So a replica must keep its log until it has a new one. The truncation that VR Revisited §5.2 describes breaks this rule.',
@@ -21,15 +20,4 @@ export const mistake: Mistake = {
   },
   source: 'VR Revisited §4.2, §5.2',
   step: 1,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica changes its log, or reports a different log, without entering a view',
-      seen: ({ rows }) =>
-        rows({ tag: ['missed', 'move', 'report'], kind: ['log', 'DoViewChange-log'] }).some(
-          ({ details }) => details['call'] !== 'onStartView',
-        ),
-    },
-  ],
 };

@@ -6,7 +6,6 @@ export const mistake: Mistake = {
   symptom:
     'After it has stepped down, a server never runs for leader again. If only its log is up to date, the cluster stops.',
   why: "A leader needs no election timer, and the next leader's first heartbeat usually starts it again.",
-  fix: 'Start the election timer whenever a leader steps down.',
   hints: [
     'A leader learns of a higher term from a reply, and then hears nothing more. Which of its timers is running?',
     'Every follower starts an election if it hears from no leader for an election timeout (Raft Fig. 2, followers).',

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a duplicated vote is counted twice',
   symptom: 'A candidate leads with the votes of only two of five servers.',
   why: 'A counter gives the right result as long as no message arrives twice.',
-  fix: 'Record who has voted, and count each voter once.',
   hints: [
     'The network delivers one vote twice. How many votes does your candidate have?',
     'A candidate needs votes from a majority of the servers (Raft §5.2).',

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'an entry counts as stored before it is on disk',
   symptom: 'After a crash, too few servers have a committed entry, and the next leader overwrites it.',
   why: 'A later write often saves the entry anyway, so only a crash at the right moment loses it.',
-  fix: 'Persist every change to the log before you acknowledge it or count it.',
   hints: [
     'A server crashes just after the leader has counted its copy of an entry. Is that entry on its disk?',
     'The log is updated on stable storage before a server responds (Raft Fig. 2, persistent state).',

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: "a late message shortens a follower's log",
   symptom: 'A follower deletes entries that it has acknowledged, and the next leader lacks a committed entry.',
   why: 'Replacing everything after the previous index is simple, and right if messages arrive in order.',
-  fix: 'Delete entries only from the first conflict on.',
   hints: [
     'A follower has entries 1 to 3. Then an old message with only entry 2 arrives. What happens to entry 3?',
     'A follower deletes an entry only if it conflicts with a new one: the same index, but another term (Raft Fig. 2, AppendEntries, receiver 3).',

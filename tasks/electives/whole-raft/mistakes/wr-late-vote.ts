@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a vote from an earlier term is counted',
   symptom: 'A candidate leads a term in which nobody else has voted for it.',
   why: 'The server is a candidate again when the vote arrives, so a check of the role passes.',
-  fix: 'Count a vote only if it answers a request of the current term.',
   hints: [
     'Your election times out, and you start another. Now a vote for the first arrives. What does it count for?',
     'A candidate needs votes from a majority for the same term (Raft §5.2).',

@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'an entry of an earlier term is committed by counting its copies',
   symptom: 'A later leader overwrites an entry that has been applied.',
   why: "A majority is enough for the leader's own entries, so it seems enough for all.",
-  fix: "Commit by counting only if the entry has the leader's current term.",
   hints: [
     "A majority stores an entry of term 1. Another server's log ends with an entry of term 2. Can that server still win an election?",
     'A leader never commits an entry of an earlier term by counting replicas (Raft §5.4.2, Fig. 8).',

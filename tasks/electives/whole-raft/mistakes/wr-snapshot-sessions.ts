@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'the sessions do not survive a restart',
   symptom: 'After a restart, a retried request takes effect a second time.',
   why: 'The sessions look like bookkeeping, but they are part of the state machine.',
-  fix: 'Save and restore the sessions together with the values.',
   hints: [
     "A server applies a request, restarts, and doesn't apply that entry again. How does it recognize the retry?",
     "The state machine tracks each client's latest request and its response (Raft §8). So the sessions must survive whatever the values survive.",

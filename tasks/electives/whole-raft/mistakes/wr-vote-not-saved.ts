@@ -5,7 +5,6 @@ export const mistake: Mistake = {
   title: 'a vote, or its term, is not on disk when it is sent',
   symptom: 'A server restarts and votes again in the same term, so two candidates win.',
   why: 'Without a crash, the vote in memory is enough.',
-  fix: 'Make the term and the vote durable, and persist them before you send the vote.',
   hints: [
     'A server votes, crashes at once and restarts. What does its disk say about that vote?',
     'currentTerm and votedFor are updated on stable storage before a server responds (Raft Fig. 2, persistent state).',

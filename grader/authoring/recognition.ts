@@ -1,0 +1,34 @@
+import { readEvidence } from '../diagnosis/evidence.ts';
+import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
+import { matchSignatures } from '../diagnosis/match-signatures.ts';
+import { rankMistakes } from '../diagnosis/rank-mistakes.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
+import type { TaskResult } from '../results/model.ts';
+
+/**
+ * What a learner's report makes of a mutant's mistake:
+ * - `named`: it is called most likely.
+ * - `listed`: it is a thing to check, because other bugs fail in the same way.
+ * - `suggested`: only failures that the report doesn't show match its signals.
+ * - `unrecorded`: the mutant fails only runs, and not as its record says. That can depend on the seeds.
+ * - `missed`: none of these.
+ */
+export type Recognition = 'named' | 'listed' | 'suggested' | 'unrecorded' | 'missed';
+
+/** `result` is diagnosed. `mistakes` are those of its task, and the shared ones. */
+export function recognitionOf(id: string, result: TaskResult, mistakes: readonly LoadedMistake[]): Recognition {
+  const [mistake, shown] = [mistakes.find((one) => one.id === id), counterexampleOf(result)];
+  const named = result.diagnoses?.map((one) => one.mistake) ?? [];
+  if (named.includes(id)) return 'named';
+  if (!mistake || !shown) return 'missed';
+  const fitting = matchSignatures(result, shown, mistakes).map((match) => match.mistake.id);
+  const faulty = shown.failure.cause?.isAlone ? shown.failure.cause.function : undefined;
+  const isPossible =
+    named.every((other) => fitting.includes(other)) &&
+    (faulty === undefined || (mistake.affects?.includes(faulty) ?? true));
+  if (isPossible && fitting.includes(id)) return 'listed';
+  const evidence = readEvidence(result);
+  if (rankMistakes(mistakes, () => evidence)[0]?.mistake === id) return 'suggested';
+  const failsRuns = mistake.outcomes?.some(({ rows }) => Object.keys(rows).length === 0) && !shown.failure.rows;
+  return isPossible && failsRuns ? 'unrecorded' : 'missed';
+}

@@ -1,0 +1,83 @@
+import { behavesAsCheckpoint } from '../results/checkpoint-outcome.ts';
+import type { FailedTestResult } from '../results/counterexample.ts';
+import type { Diagnosis, TaskResult } from '../results/model.ts';
+import { plural } from '../support/plural.ts';
+import { createComparer, type Comparison } from './compare-outcomes.ts';
+import type { LoadedMistake } from './load-mistakes.ts';
+
+export type RecordedMistake = Pick<LoadedMistake, 'id' | 'title' | 'affects' | 'outcomes'>;
+
+/** A mistake, and how the closest of its mutants compares with a file. */
+export interface SignatureMatch extends Comparison {
+  readonly mistake: RecordedMistake;
+}
+
+/** If more mistakes behave alike, they are only things to check. */
+export const NAMED_MAX = 2;
+
+/** A narrow mistake also fits a file whose bug is broader. So known mistakes must explain this share of its failures. */
+const EXPLAINED_SHARE_MIN = 2 / 3;
+
+/** Returns the mistakes with a mutant that fails the shown example or run as the file does, closest first. */
+export function matchSignatures(
+  result: TaskResult,
+  shown: FailedTestResult,
+  mistakes: readonly RecordedMistake[],
+): readonly SignatureMatch[] {
+  return closestOfEach(compareAll(result, shown, mistakes).matches.filter(({ fitsShown }) => fitsShown));
+}
+
+/**
+ * Returns the mistake whose wrong values the file gives wherever its mutant fails, or the two that fit equally well.
+ * Only `candidates` are named, but all `mistakes` may explain the file's other failures.
+ */
+export function nameBySignature(
+  result: TaskResult,
+  shown: FailedTestResult,
+  candidates: readonly RecordedMistake[],
+  mistakes: readonly RecordedMistake[],
+): readonly Diagnosis[] {
+  const { failures, matches } = compareAll(result, shown, mistakes);
+  const fitting = matches.filter(({ fitsShown, mistake }) => fitsShown && candidates.includes(mistake));
+  const planned = result.steps?.[(shown.step ?? 0) - 1]?.plannedMistakes ?? [];
+  const isPlanned = ({ mistake }: SignatureMatch): boolean => planned.includes(mistake.id);
+  // Many wrong attempts fail as no attempt does.
+  if (behavesAsCheckpoint(result, shown.step ?? 0))
+    return closestOfEach(fitting.filter(isPlanned)).slice(0, 1).map(diagnosisOf);
+  const explained = new Set(matches.filter(({ isExact }) => isExact).flatMap(({ sameFailures }) => sameFailures));
+  if (failures.filter((one) => explained.has(one)).length < EXPLAINED_SHARE_MIN * failures.length) return [];
+  const exact = closestOfEach(fitting.filter(({ isExact }) => isExact));
+  const best = exact.filter(({ similarity }) => similarity === exact[0]?.similarity);
+  // Many bugs break a rule in the same runs, so without a wrong row, the faulty function must agree too.
+  const faulty = shown.failure.cause?.function ?? '';
+  if (best.some(({ hasRows, mistake }) => !hasRows && !mistake.affects?.includes(faulty))) return [];
+  const named = best.some(isPlanned) ? best.filter(isPlanned) : best;
+  return named.length <= NAMED_MAX ? named.map(diagnosisOf) : [];
+}
+
+function compareAll(
+  result: TaskResult,
+  shown: FailedTestResult,
+  mistakes: readonly RecordedMistake[],
+): { readonly failures: readonly string[]; readonly matches: readonly SignatureMatch[] } {
+  const { failures, compareWith } = createComparer(result, shown);
+  const matches = mistakes.flatMap((mistake) =>
+    (mistake.outcomes ?? []).flatMap((outcome) => {
+      const comparison = compareWith(outcome);
+      return comparison ? [{ ...comparison, mistake }] : [];
+    }),
+  );
+  return { failures, matches };
+}
+
+function closestOfEach(matches: readonly SignatureMatch[]): readonly SignatureMatch[] {
+  const sorted = matches.toSorted((a, b) => b.similarity - a.similarity);
+  return sorted.filter((match) => match === sorted.find(({ mistake }) => mistake === match.mistake));
+}
+
+function diagnosisOf({ mistake: { id, title }, hasRows, sameFailures: { length } }: SignatureMatch): Diagnosis {
+  const says = hasRows
+    ? `the code gives the same wrong result as this mistake in ${plural(length, 'example')}`
+    : 'the code breaks the same rule in the same way as this mistake';
+  return { mistake: id, title, signs: [{ kind: hasRows ? 'test' : 'rule', says }] };
+}
