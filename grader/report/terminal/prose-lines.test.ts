@@ -61,6 +61,11 @@ test.each([
     '| if | then |\n|---|---|\n| late | ignore the vote, because its ballot has ended |\n| new | count |',
     ['- if: late', '  then: ignore the vote, because its', '    ballot has ended', '- if: new', '  then: count'],
   ],
+  [
+    'empty cells of a table that is too wide',
+    '| if | then | why |\n|---|---|---|\n| late | | its ballot has ended |\n| | count the vote | |',
+    ['- if: late', '  why: its ballot has ended', '- then: count the vote'],
+  ],
   ['nested inline markup', '**a [_b_](c.md)** <T>', ['a b <T>']],
   ['control characters written as entities', 'a&#x202e;b', ['a\\u{202e}b']],
 ])('renders %s', (_name, markdown, lines) => {

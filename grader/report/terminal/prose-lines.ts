@@ -51,7 +51,7 @@ function renderBlock(block: Block, width: number, paint: ReportOptions['paint'])
   }
 }
 
-/** Aligns a table's columns. If they don't fit, each row becomes a list item that names the columns. */
+/** Aligns a table's columns. If they don't fit, each row becomes a list item that names its filled columns. */
 function renderTable(table: Block, width: number): readonly string[] {
   const rows = tableRows(table).map(({ children }) => children.map(({ text }) => text));
   const [header = [], ...body] = rows;
@@ -65,11 +65,8 @@ function renderTable(table: Block, width: number): readonly string[] {
   if (aligned.every((line) => widthOf(line) <= width)) return aligned;
   return body.flatMap((row) =>
     row
-      .flatMap((cell, i) =>
-        wrapProse(header[i] ? `${header[i]}: ${cell}` : cell, width - 4).map((line, j) =>
-          j === 0 ? line : `  ${line}`,
-        ),
-      )
+      .flatMap((cell, i) => (cell.trim() === '' ? [] : [header[i] ? `${header[i]}: ${cell}` : cell]))
+      .flatMap((text) => wrapProse(text, width - 4).map((line, i) => (i === 0 ? line : `  ${line}`)))
       .map((line, i) => (i === 0 ? '- ' : '  ') + line),
   );
 }
