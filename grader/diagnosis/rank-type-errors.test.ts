@@ -12,7 +12,7 @@ const errors: readonly TypeDiagnostic[] = [
 test.each([
   ['no function is blamed', undefined, {}, '4 3 2 1'],
   ['a function lacks a field', 'send', {}, '4! 3 2 1'],
-  ['a function is async, but the failure does not show that', 'vote', {}, '2 1 4 3'],
+  ['a function is async, but the failure does not show that', 'vote', {}, '2! 1 4 3'],
   ['the failure shows that a function is async', 'send', { asyncFunction: 'vote' }, '4! 1! 3 2'],
   ['a value is not plain data', undefined, { finding: 'G-NOT-PLAIN' }, '3! 4 2 1'],
 ])('orders the errors if %s', (_, blamed, failure, expected) => {
@@ -50,4 +50,25 @@ test.each([
   const first = ranked.slice(0, -others.length);
   expect(first.map(({ line, isCause }) => `${line}${isCause ? '!' : ''}`).join(' ')).toBe(expected);
   expect(others.filter(({ hasRun, isCause }) => hasRun !== false || isCause)).toEqual([]);
+});
+
+const misspelled: FoundTypeError = { line: 4, message: 'No such field.', functions: ['vote'], runsOn: [4] };
+const ran = { linesRun: [3, 4, 5] };
+
+test.each([
+  [true, 'it ran in the blamed function', 'vote', ran],
+  [true, 'it ran in an example, and no function is blamed', undefined, { ...ran, rows: [] }],
+  [true, 'its line threw', 'send', { error: { name: 'TypeError' }, location: { file: 'part.ts', line: 4 } }],
+  [false, 'it did not run', 'vote', { linesRun: [3, 5] }],
+  [false, 'another function is blamed', 'send', ran],
+  [false, 'it ran in a simulation, and no function is blamed', undefined, ran],
+  [false, 'correcting a slip on another line passes', 'vote', { ...ran, path: { slip: { line: 5 } } }],
+])("an error in TypeScript's own words is the cause (%s) if %s", (expected, _, blamed, failure) => {
+  const result = {
+    file: 'part.ts',
+    tests: [{ name: 'a', verdict: 'fail', failure: { summary: '', ...failure } }],
+    counterexample: 'a',
+    ...(blamed && { cause: { function: blamed } }),
+  } as unknown as TaskResult;
+  expect(rankTypeErrors([misspelled], result)[0]?.isCause ?? false).toBe(expected);
 });

@@ -34,11 +34,18 @@ export function rankTypeErrors(errors: readonly FoundTypeError[], result: TaskRe
   const blamed = result.cause?.function;
   const isIn = (name: string | undefined, { functions = [] }: TypeDiagnostic): boolean =>
     name !== undefined && functions.includes(name);
+  const isOnPath = (error: TypeDiagnostic): boolean => {
+    // The correction of a slip has passed, although the error was still there.
+    if (failure?.path?.slip && failure.path.slip.line !== error.line) return false;
+    // A run passes through most of the file, but an example only through what it tests.
+    return blamed === undefined ? failure?.rows !== undefined && failure.linesRun !== undefined : isIn(blamed, error);
+  };
   const fitsFailure = (error: TypeDiagnostic): boolean => {
-    if (error.kind === 'missing-import') return failure?.error !== undefined && failure.location?.line === error.line;
+    const throwsThere = failure?.error !== undefined && failure.location?.line === error.line;
+    if (error.kind === 'missing-import') return throwsThere;
+    if (error.kind === undefined) return throwsThere || isOnPath(error);
     if (error.kind === 'async-function') return isIn(failure?.asyncFunction, error);
     if (error.kind === 'missing-field' || error.kind === LINT_WARNING) return isIn(blamed, error);
-    if (error.kind !== 'missing-await') return false;
     return blamed === undefined ? failure?.finding === 'G-NOT-PLAIN' : isIn(blamed, error);
   };
   const hasRun = (error: FoundTypeError, { linesRun, location }: Failure): boolean => {

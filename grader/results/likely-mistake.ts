@@ -10,8 +10,17 @@ export function explainingSlipOf(result: TaskResult): Slip | undefined {
   return counterexampleOf(result)?.failure.path?.slip;
 }
 
+/** The messages of V8 and Safari, and of Firefox. The error has no class of its own. */
+const STACK_OVERFLOW = /RangeError: Maximum call stack size exceeded|InternalError: too much recursion/;
+
+/** Whether the counterexample ends in a stack overflow, which no mistake about the protocol explains. */
+export function overflowsStack(result: TaskResult): boolean {
+  const failure = counterexampleOf(result)?.failure;
+  return failure?.error !== undefined && STACK_OVERFLOW.test(failure.summary);
+}
+
 /** Returns the catalogue's id, or the slip's kind, of the mistake that the report calls most likely. */
 export function likelyMistakeId(result: TaskResult): string | undefined {
   if (result.isPlannedFailure || causingTypeErrorOf(result)) return undefined;
-  return explainingSlipOf(result)?.kind ?? result.diagnoses?.[0]?.mistake;
+  return explainingSlipOf(result)?.kind ?? (overflowsStack(result) ? undefined : result.diagnoses?.[0]?.mistake);
 }

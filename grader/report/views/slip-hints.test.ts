@@ -5,6 +5,7 @@ import type { TaskResult } from '../../results/model.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { hintsFor } from './hint-sequence.ts';
 import { hintsForSlip, namedMistakes } from './slip-hints.ts';
+import { hintForTypeError } from './type-error-hint.ts';
 import { taskView } from './view.ts';
 
 const slip: Slip = { kind: 'fall-through', line: 61, otherLine: 62 };
@@ -36,4 +37,22 @@ test('a planned failure leaves the slip to the hints', () => {
   const planned = { ...result, isPlannedFailure: true } as const;
   expect(taskView(planned, '/').diagnoses).toEqual([]);
   expect(hintsForSlip(planned)).toBeDefined();
+});
+
+test("an error in TypeScript's own words has a hint, if it is the cause", () => {
+  const error = { line: 3, message: 'No such field.' };
+  const hint = hintForTypeError({ ...diagnosed, typeSlips: [{ ...error, isCause: true }] });
+  expect(hint?.paragraphs).toEqual([expect.stringMatching(/^Correct line 3 first\. .*misspelled field/)]);
+  expect(hintForTypeError({ ...diagnosed, typeSlips: [error] })).toBeUndefined();
+});
+
+test.each([
+  ['RangeError', 'Maximum call stack size exceeded', true],
+  ['InternalError', 'too much recursion', true],
+  ['RangeError', 'Invalid array length', false],
+])('%s: %s takes the place of the catalogued mistake: %s', (name, message, isRecursion) => {
+  const failure = { summary: `The code threw ${name}: ${message}`, error: { name } };
+  const thrown = { ...diagnosed, tests: diagnosed.tests.map((one) => (one.failure ? { ...one, failure } : one)) };
+  expect(namedMistakes(thrown)).toHaveLength(isRecursion ? 0 : 1);
+  expect(hintsForSlip(thrown)?.[0]?.paragraphs[0]?.includes('calls itself') ?? false).toBe(isRecursion);
 });

@@ -14,9 +14,14 @@ const ADVICE: Readonly<Record<NonNullable<TypeDiagnostic['kind']>, string>> = {
     'In JavaScript, that code does not do what it appears to. Print its values with console.log, and compare them with what you meant.',
 };
 
+/** For an error in TypeScript's own words. */
+const COMPILER_ADVICE =
+  'Your file runs although its types are wrong: a misspelled field or a missing argument is undefined, and a misspelled string matches nothing. Compare the names on that line with their declarations.';
+
 /** Builds the hint for the type error that causes the counterexample, if there is one. The screen has its message. */
 export function hintForTypeError(result: TaskResult): Hint | undefined {
   const error = causingTypeErrorOf(result);
-  if (error?.kind === undefined) return undefined;
-  return { title: 'what to change', paragraphs: [`Correct line ${error.line} first. ${ADVICE[error.kind]}`] };
+  if (!error) return undefined;
+  const advice = error.kind === undefined ? COMPILER_ADVICE : ADVICE[error.kind];
+  return { title: 'what to change', paragraphs: [`Correct line ${error.line} first. ${advice}`] };
 }
