@@ -57,3 +57,21 @@ export function behavesAsCheckpoint(result: SteppedResult, step: number): boolea
   );
   return hasOutcomes(result, step) && hasEnded && testsUnlikeCheckpoint(result, step).length === 0;
 }
+
+/**
+ * Counts the tests of a step in which a file does better than the previous step's checkpoint. Returns 0 if it does worse
+ * in any, as code does that lacks the step and passes some tests by refusing too much.
+ */
+export function gainsOverCheckpoint({ tests }: SteppedResult, step: number): number {
+  const gains = tests.filter((test) => test.step === step && (test.verdict === 'pass' || isFailed(test))).map(gainOf);
+  return gains.some((gain) => gain < 0) ? 0 : gains.filter((gain) => gain > 0).length;
+}
+
+/** Positive if a test ends better than it does for the checkpoint, and negative if worse. */
+function gainOf(test: TestResult): number {
+  if (!test.beforeStep) return 0;
+  const [own, recorded] = [outcomeOf(test), test.beforeStep];
+  if (own.rows !== undefined && recorded.rows !== undefined) return recorded.rows - own.rows;
+  const fails = ({ reason, rows }: CheckpointOutcome): number => Number(reason !== undefined || rows !== undefined);
+  return fails(recorded) - fails(own);
+}

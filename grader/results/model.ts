@@ -62,6 +62,8 @@ export interface TaskStep {
   readonly title: string;
   /** The exports that the learner writes or extends in this step. */
   readonly functions: readonly string[];
+  /** The numbers of the earlier steps whose code this one changes, and doesn't only add to. Their walkthroughs would undo it. */
+  readonly replaces?: readonly number[];
   /** The name of the test whose failure the lesson discusses. It is reported before the step's other failures. */
   readonly example?: string;
   /** Makes the step a trap: the lesson plans the failure of `example`, and asks this about it. */

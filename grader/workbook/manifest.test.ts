@@ -56,6 +56,7 @@ test('ignores the field sharedData of earlier releases', () => {
 test.each([
   [{ steps: 'one' }, '`steps` must be a list'],
   [{ steps: [{ title: 'Commit', functions: ['unknown'] }] }, '`steps[0]` must have'],
+  [{ steps: [{ title: 'Commit', functions: [], replaces: [1] }] }, '`steps[0].replaces` must be'],
   [{ tests: [{ ...manifest.tests[0], step: 1 }] }, '`tests[0].step` must be'],
   [{ tests: [{ ...manifest.tests[0], title: '' }] }, '`tests[0]` has an empty or invalid title'],
   [{ tests: [...manifest.tests, { ...manifest.tests[0], name: 'b', title: 'a' }] }, '`tests[1]` repeats “a”'],

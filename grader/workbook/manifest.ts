@@ -115,12 +115,18 @@ function* validateSteps({
       yield `\`steps[${index}].question\` must be a non-empty string, and needs an \`example\``;
     else if (!isStringList(step['plannedMistakes'] ?? []))
       yield `\`steps[${index}].plannedMistakes\` must be a list of mistakes' ids`;
+    else if (!isListOfStepsUpTo(step['replaces'] ?? [], index))
+      yield `\`steps[${index}].replaces\` must be a list of the numbers of earlier steps, counted from 1`;
   }
   for (const [index, test] of (Array.isArray(tests) ? (tests as unknown[]) : []).entries()) {
     const step = isRecord(test) ? test['step'] : undefined;
     if (step !== undefined && !steps.some((_, i) => step === i + 1))
       yield `\`tests[${index}].step\` must be the number of one of the ${steps.length} \`steps\`, counted from 1`;
   }
+}
+
+function isListOfStepsUpTo(value: unknown, last: number): boolean {
+  return Array.isArray(value) && value.every((step) => Number.isInteger(step) && step >= 1 && step <= last);
 }
 
 function* validateTests(tests: unknown): Generator<string> {

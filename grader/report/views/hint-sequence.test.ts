@@ -65,20 +65,6 @@ test('a level that has nothing to add is skipped', () => {
   ]);
 });
 
-test('a walkthrough warns against undoing a later step that has changed the same function', () => {
-  const paragraphsWith = (laterFunction: string, verdict: string) => {
-    const steps = ['onTimeout', 'onVote', laterFunction].map((name) => ({ title: name, functions: [name] }));
-    const tests = [
-      { name: 'first', suite: 'unit', step: 2, verdict: 'fail', failure: { summary: 'It failed.' } },
-      { name: 'later', suite: 'unit', step: 3, verdict, failure: { summary: '' } },
-    ] as unknown as TaskResult['tests'];
-    return sequenceFor({}, { steps, tests, counterexample: 'first' }).hints.at(-1)?.paragraphs;
-  };
-  expect(paragraphsWith('onVote', 'pass')).toEqual([expect.stringMatching(/as of step 2.*keep what they changed/)]);
-  expect(paragraphsWith('onVote', 'fail')).toEqual([]);
-  expect(paragraphsWith('onReply', 'pass')).toEqual([]);
-});
-
 test('an edition without walkthroughs offers none, and admits it if it has no hint', () => {
   expect(titlesOf(sequenceFor({}, {}, { catalogue }))).toEqual(['things to check']);
   expect(sequenceFor({}, {}, { catalogue: empty }).hints).toEqual([

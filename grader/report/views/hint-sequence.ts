@@ -117,22 +117,15 @@ function hintsWithoutMistake(
   const hints: Hint[] = [];
   if (correct.length > 0) hints.push({ title: CORRECT_SOLUTION, paragraphs: correct });
   if (items.length > 0) hints.push({ title: 'things to check', paragraphs: [introduceMistakes(items.length)], items });
-  if (walkthroughStep !== undefined) hints.push(walkthroughHint(result, walkthroughStep));
+  if (walkthroughStep !== undefined) hints.push(walkthroughHint(walkthroughStep));
   if (hints.length > 0) return hints;
   const lesson = `${test.step ? `step ${test.step} of ` : ''}${pointersFor(result.task, test.suite).lesson}`;
   const text = `The grader knows no more about this failure than it has shown. The requirements are in ${lesson}`;
   return [{ title: 'what to read', paragraphs: [text] }];
 }
 
-/** Adds a warning if a test passes in a later step that changes the same function, which the walkthrough could undo. */
-function walkthroughHint({ steps = [], tests }: TaskResult, step: number): Hint {
-  const functions = steps[step - 1]?.functions ?? [];
-  const isRevised = tests.some(
-    ({ verdict, step: later = 0 }) =>
-      verdict === 'pass' && later > step && steps[later - 1]?.functions.some((name) => functions.includes(name)),
-  );
-  const warning = `This describes the code as of step ${step}. If you have done later steps, keep what they changed.`;
-  return { title: `the walkthrough of step ${step}`, paragraphs: isRevised ? [warning] : [], hasWalkthrough: true };
+function walkthroughHint(step: number): Hint {
+  return { title: `the walkthrough of step ${step}`, paragraphs: [], hasWalkthrough: true };
 }
 
 function describeCorrectSolution(result: TaskResult, test: FailedTestResult): readonly string[] {
