@@ -21,21 +21,20 @@ test('finds links to local files, ignoring URLs, anchors and code', () => {
   expect(findFileLinks(text)).toEqual(['../other/README.md', 'fig 8.png', 'contract.ts', 'interview.md']);
 });
 
-test('requires a first and a second mutant for every mistake, and a mistake for every mutant', () => {
+test('requires a mutant for every mistake, two if it has signals, and a mistake for every mutant', () => {
   const files = [
     { id: 'A', file: 'tasks/t/mistakes/a.ts' },
-    { id: 'B', file: 'tasks/t/mistakes/b.ts' },
+    { id: 'B', file: 'tasks/t/mistakes/b.ts', signals: [] },
   ];
   const mutants = [
     { mistake: 'A', second: false },
-    { mistake: 'A', second: true },
     { mistake: 'B', second: true },
     { mistake: 'C', second: true },
     { mistake: 'C', second: false },
   ];
   expect(missingMutantProblems(files, mutants)).toEqual([expect.stringContaining('mistakes/b.ts has no first mutant')]);
   expect(missingMutantProblems(files, [])).toEqual([
-    expect.stringContaining('a.ts has no first and no second mutant'),
+    expect.stringContaining('a.ts has no mutant'),
     expect.stringContaining('b.ts'),
   ]);
   expect(unknownMistakeProblems(files, 'ours.mutants.ts', mutants)).toEqual([

@@ -50,13 +50,13 @@ test('returns an empty list for a workbook without mistakes', async () => {
 
 test.each([
   ['an empty text', { title: `' '` }, '`title` must be a non-empty string'],
-  ['a missing field', { why: 'undefined' }, '`why` must be a non-empty string'],
+  ['a missing title', { title: 'undefined' }, '`title` must be a non-empty string'],
   ['two hints', { hints: `['a', 'b']` }, '`hints` must be three strings'],
   ['a function that is no name', { affects: `'compact'` }, '`affects` must name functions'],
   ['fixes in a list', { fixes: `['the fix']` }, '`fixes` must map function names to non-empty strings'],
   ['an empty entry in fixes', { fixes: `{ compact: ' ' }` }, '`fixes` must map function names to non-empty strings'],
   ['a fix for an unaffected function', { fixes: `{ trim: 't' }` }, '`fixes` names trim, which is not in `affects`'],
-  ['no signals', { signals: '[]' }, '`signals` must list at least one signal'],
+  ['an empty fix', { fix: `''` }, '`fix` must be a non-empty string'],
   ['an unknown field', { affect: `['compact']` }, 'the mistake has an unknown field `affect`. Did you mean `affects`?'],
   ['a weight above 4', { signals: `[{ kind: 'test', weight: 5, says: 's', seen: () => true }]` }, '`signals`'],
   [
@@ -75,6 +75,11 @@ test.each([
   const loading = loadMistakes(workbook({ [MISTAKE_PATH]: mistakeFile(fields) }));
   await expect(loading).rejects.toThrow(`tasks/${MISTAKE_PATH}: `);
   await expect(loading).rejects.toThrow(message);
+});
+
+test('a mistake needs only an id and a title', async () => {
+  const file = `export const mistake = { id: 'L9-NEVER', title: 'the log is never compacted' };`;
+  expect(await loadMistakes(workbook({ [MISTAKE_PATH]: file }))).toMatchObject([{ id: 'L9-NEVER' }]);
 });
 
 test('keeps the fixes, which may name any function if there is no affects', async () => {

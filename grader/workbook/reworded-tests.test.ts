@@ -7,7 +7,7 @@ import { scratchFolder } from '../testing/scratch.ts';
 import { discover } from './discover.ts';
 import { loadMutantOutcomes } from './mutant-outcomes.ts';
 import { REWORDED_TESTS } from './reworded-tests.ts';
-import { mutantOutcomesFile } from './task-folders.ts';
+import { solutionFolder } from './task-folders.ts';
 
 const { tasks } = await discover(join(import.meta.dirname, '../..'));
 
@@ -23,10 +23,15 @@ test.each(Object.entries(REWORDED_TESTS))('the table of %s leads from unused nam
 test("a mutant's outcome that was recorded under a test's old name applies to its current one", () => {
   const [root, task] = [scratchFolder(), 'task-03-commitment'];
   const outcomeOf = (name: string) => {
-    const failed = { name, suite: 'unit', step: 1, failure: { summary: '', rows: [{ name: 'a row' }] } };
+    const failed = {
+      name,
+      suite: 'unit',
+      step: 1,
+      failure: { summary: '', ...(name !== 'kept' && { rows: [{ name: 'a row' }] }) },
+    };
     return mutantOutcomeOf({ tests: [failed as unknown as TestResult] }, 1);
   };
-  const file = join(root, mutantOutcomesFile(task));
+  const file = join(root, solutionFolder(task), 'ours.mutant-outcomes.json');
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, JSON.stringify({ OURS: ['never takes commitIndex back', 'kept'].map(outcomeOf) }));
   expect(loadMutantOutcomes(root, task)).toEqual({

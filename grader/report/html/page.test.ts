@@ -77,6 +77,16 @@ const oneFailure = {
     .slice(0, 1)
     .map((task) => ({ ...task, tests: task.tests.filter(({ verdict }) => verdict !== 'grader-error') })),
 };
+/** Without a rule on its screen, a failure has two hints. */
+const withoutRule = {
+  tasks: oneFailure.tasks.map((task) => ({
+    ...task,
+    tests: task.tests.map(({ failure, ...test }) => {
+      const { rule: _, ...rest } = failure ?? { summary: '' };
+      return failure ? { ...test, failure: rest } : test;
+    }),
+  })),
+};
 const singleTaskPage = await renderReport('html', oneFailure, smallWorkbook, workbook);
 
 test('starts with the date, the points, and the failure that the terminal shows', async () => {
@@ -102,7 +112,7 @@ test('lists each task once', () => {
 });
 
 test("a failure has its hints once, and folds its run and its tests unless it is a class's feedback", async () => {
-  expect(singleTaskPage.match(/Hint 1 of 2|npx grade hint/g)).toEqual(['Hint 1 of 2']);
+  expect(singleTaskPage.match(/Hint 1 of 1|npx grade hint/g)).toEqual(['Hint 1 of 1']);
   expect(singleTaskPage.match(/<details class="fold [^>]*>/g)).toEqual([
     '<details class="fold watched">',
     '<details class="fold all-tests">',
@@ -168,9 +178,10 @@ test('shows only results, with no file links, when there is no output path', asy
   expect(page).not.toMatch(/id="study"|<nav|href="(?!#)/);
 });
 
-test('nests each hint inside the previous one and each answer inside its question', () => {
+test('nests each hint inside the previous one and each answer inside its question', async () => {
+  const page = await renderReport('html', withoutRule, smallWorkbook, workbook);
   const enclosingSummaries = (text: string): string[] => {
-    const before = singleTaskPage.slice(0, singleTaskPage.indexOf(text)).split(/(?=<details)|(?<=<\/details>)/);
+    const before = page.slice(0, page.indexOf(text)).split(/(?=<details)|(?<=<\/details>)/);
     const open: string[] = [];
     for (const piece of before) {
       if (piece.startsWith('<details')) open.push(/<summary>(.*?)<\/summary>/.exec(piece)?.[1] ?? '');
@@ -178,8 +189,8 @@ test('nests each hint inside the previous one and each answer inside its questio
     }
     return open.filter((summary) => summary !== '');
   };
-  const hints = ['Hint 1 of 2: a question', 'Hint 2 of 2: the fix'];
-  expect(enclosingSummaries('Who could still win?')).toEqual(hints.slice(0, 1));
+  const hints = ['Hint 1 of 2: the rule', 'Hint 2 of 2: the fix'];
+  expect(enclosingSummaries('Copies of the current term count.')).toEqual(hints.slice(0, 1));
   expect(enclosingSummaries('Ask for the term.')).toEqual(hints);
   expect(enclosingSummaries('Three, for any two majorities').at(-1)).toBe(
     'How many of <code>5</code> &lt;servers&gt; are a majority? <span class="note">core</span>',
@@ -371,12 +382,12 @@ test('the common mistakes start with the most important ones', async () => {
 });
 
 test('opens the hints that the terminal has shown for this failure', async () => {
-  const result = oneFailure.tasks[0] as TaskResult;
+  const result = withoutRule.tasks[0] as TaskResult;
   const advice = adviceFor(result) as Parameters<typeof hintsFor>[1];
   const id = hintsFor(result, advice, { catalogue: smallWorkbook })?.id ?? '';
   const openHints = async (mistake: string, step: number): Promise<number> => {
     const hintRecords = { [result.task]: { mistake, step } };
-    const page = await renderReport('html', oneFailure, smallWorkbook, workbook, { hintRecords });
+    const page = await renderReport('html', withoutRule, smallWorkbook, workbook, { hintRecords });
     return page.split('<details class="hint" open>').length - 1;
   };
   expect([await openHints(id, 1), await openHints(id, 4), await openHints('another failure', 2)]).toEqual([1, 2, 0]);

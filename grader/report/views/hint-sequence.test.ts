@@ -80,10 +80,9 @@ test('only a planned failure, whose screen has no rule, gets the rule in its hin
   expect(JSON.stringify(sequenceFor(compared, { isPlannedFailure: true, mayBeAttempted: true }))).not.toContain('§5.2');
 });
 
-test('a confirmed mistake has a question, the rule and one fix', () => {
+test('a named mistake has the rule and one fix, and no question, which its name has answered', () => {
   const sequence = sequenceFor(compared, named);
   expect(sequence.hints.map(({ paragraphs }) => paragraphs)).toEqual([
-    ['Why?'],
     [comparison, 'The rule.'],
     ['Persist the vote.'],
   ]);
@@ -93,9 +92,9 @@ test('a confirmed mistake has a question, the rule and one fix', () => {
 test("the rule is left to `--all` if an example's screen has already explained it", () => {
   const example = { rule, rows: [{ name: 'a tie' }] };
   const sequence = sequenceFor(example, named);
-  expect(titlesOf(sequence)).toEqual(['a question', 'the fix']);
+  expect(titlesOf(sequence)).toEqual(['the fix']);
   expect(sequence.background).toContain('The rule: The rule.');
-  expect(sequenceFor({ ...compared, ...example }, named).hints[1]?.paragraphs).toEqual([comparison]);
+  expect(sequenceFor({ ...compared, ...example }, named).hints[0]?.paragraphs).toEqual([comparison]);
   expect(titlesOf(sequenceFor(example, { ...named, isPlannedFailure: true }))).toContain('the rule');
 });
 
@@ -106,17 +105,25 @@ test('a planned mistake is named after its question', () => {
 });
 
 test.for([{ place: { ...call, function: 'toString' } }, {}])('the fix is the general one for %j', (failure) => {
-  expect(sequenceFor(failure, named).hints[2]?.paragraphs).toEqual(['Fix them all.']);
+  expect(sequenceFor(failure, named).hints.at(-1)?.paragraphs).toEqual(['Fix them all.']);
 });
 
-test('other mistakes follow the fix', () => {
-  const others = [
-    { mistake: 'Y', title: 'the term is old', signs: [] },
-    { mistake: 'Z', title: 'it never resets', signs: [] },
-  ];
-  expect(sequenceFor({}, { diagnoses: [lostVote, ...others] }).hints[2]?.paragraphs.slice(1)).toEqual([
-    "If it isn't that, it may be that the term is old, or that it never resets.",
+test('of two mistakes that behave alike, each gets its fix', () => {
+  const other = { id: 'Y', task, file: '', title: 'the term is old', fix: 'Adopt the term.' };
+  const diagnoses = [lostVote, { mistake: 'Y', title: other.title, signs: [] }];
+  const both = { ...catalogue, mistakes: [...catalogue.mistakes, other] };
+  expect(sequenceFor({}, { diagnoses }, { catalogue: both }).hints.at(-1)?.paragraphs).toEqual([
+    'Fix them all.',
+    "If it isn't that, it may be that the term is old. Adopt the term.",
   ]);
+});
+
+test('a mistake that is only a sentence has what a correct solution does, or else that sentence', () => {
+  const sources = { catalogue: { mistakes: [{ id: 'X', task, file: '', title: lostVote.title }], checklist: [] } };
+  expect(titlesOf(sequenceFor(compared, named, sources))).toEqual(['what a correct solution does']);
+  const { hints, background } = sequenceFor({}, named, sources);
+  expect(hints).toEqual([{ title: 'the likely mistake', paragraphs: ['The vote is lost.'] }]);
+  expect(JSON.stringify(background)).not.toContain('undefined');
 });
 
 test('a type error gets the only hint if it is the cause, and its message is not repeated', () => {
@@ -124,7 +131,7 @@ test('a type error gets the only hint if it is the cause, and its message is not
   const { hints } = sequenceFor({}, { ...named, typeSlips: [{ ...error, isCause: true }] });
   expect(hints).toEqual([{ title: 'what to change', paragraphs: [expect.stringMatching(/^Correct line 4 first/)] }]);
   expect(JSON.stringify(hints)).not.toContain('no term');
-  expect(sequenceFor({}, { ...named, typeSlips: [error] }).hints).toHaveLength(3);
+  expect(sequenceFor({}, { ...named, typeSlips: [error] }).hints).toHaveLength(2);
 });
 
 const row = (name: string, actual = 1) => ({ during: name, rows: [{ name, mismatch: { kind: 'result', actual } }] });

@@ -23,7 +23,7 @@ test('a slip takes the place of the catalogued mistake, in the report and in the
   const advice = adviceFor(result);
   const hints =
     advice.kind === 'mistake' ? hintsFor(result, advice, { catalogue: { mistakes: [], checklist: [] } }) : undefined;
-  expect(hints?.hints[1]?.paragraphs[0]).toContain('The case that ran line 61');
+  expect(hints?.hints[0]?.paragraphs[0]).toContain('The case that ran line 61');
   expect(JSON.stringify(hints?.hints)).not.toContain('X-ONE');
 });
 
@@ -36,7 +36,7 @@ test('a type error that is the cause leaves no other name', () => {
 test('a planned failure leaves the slip to the hints', () => {
   const planned = { ...result, isPlannedFailure: true } as const;
   expect(taskView(planned, '/').diagnoses).toEqual([]);
-  expect(hintsForSlip(planned)).toBeDefined();
+  expect(hintsForSlip(planned)?.map(({ title }) => title)).toEqual(['a question', 'the fix']);
 });
 
 test("an error in TypeScript's own words has a hint, if it is the cause", () => {

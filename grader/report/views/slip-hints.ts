@@ -39,8 +39,7 @@ export function hintsForSlip(result: TaskResult): readonly Hint[] | undefined {
   const slip = explainingSlipOf(result);
   if (!slip) return overflowsStack(result) ? [RECURSION_HINT] : undefined;
   const [, question, explanation, fix] = SLIP_TEXTS[slip.kind].describe(slip);
-  return [
-    { title: 'a question', paragraphs: [question] },
-    { title: 'the fix', paragraphs: [explanation, fix] },
-  ];
+  const hint = { title: 'the fix', paragraphs: [explanation, fix] };
+  // Any other screen has named the slip, which answers the question.
+  return result.isPlannedFailure ? [{ title: 'a question', paragraphs: [question] }, hint] : [hint];
 }

@@ -8,9 +8,10 @@ import { emptyWorkbook, type FixtureWorkbook } from '../testing/workbook.ts';
 import { ARCHIVE_PATH, packArchive } from '../workbook/archive.ts';
 import { discover } from '../workbook/discover.ts';
 import { loadMutantOutcomes } from '../workbook/mutant-outcomes.ts';
-import { mutantOutcomesFile } from '../workbook/task-folders.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
 
 const TASK = 'task-01-log-replication';
+const RECORD = `${solutionFolder(TASK)}/mutant-outcomes.json`;
 const TITLE = 'prevLogIndex and prevLogTerm describe the wrong entry';
 
 function createWorkbook(): FixtureWorkbook {
@@ -27,17 +28,15 @@ async function feedbackOn(book: FixtureWorkbook, find: string, replace: string):
   return `${(await grade('1')).out} ${(await grade('hint', '1', '--all')).out}`.replaceAll(/\s+/g, ' ');
 }
 
-test('tells a mistake from another bug that fails the same test, unless the record is damaged', async () => {
+test('names a mistake by its record, and says nothing of it for another bug or if the record is damaged', async () => {
   const book = createWorkbook();
-  const sendsTooLittle = ['entriesFrom(state, nextIndex)', 'entriesFrom(state, nextIndex).slice(1)'] as const;
-  expect(await feedbackOn(book, 'prevLogIndex = nextIndex - 1', 'prevLogIndex = nextIndex')).toContain(
-    `Most likely: ${TITLE}`,
-  );
-  const other = await feedbackOn(book, ...sendsTooLittle);
-  expect(other).not.toContain('Most likely');
-  expect(other).toMatch(new RegExp(`so check for them:.* - ${TITLE}`));
-  book.write(mutantOutcomesFile(TASK), '{ "L1-WRONG-PREV": [null] }');
-  expect(await feedbackOn(book, ...sendsTooLittle)).toContain(`Most likely: ${TITLE}`);
+  const wrongPrevious = ['prevLogIndex = nextIndex - 1', 'prevLogIndex = nextIndex'] as const;
+  expect(await feedbackOn(book, ...wrongPrevious)).toContain(`Most likely: ${TITLE}`);
+  const other = await feedbackOn(book, 'entriesFrom(state, nextIndex)', 'entriesFrom(state, nextIndex).toReversed()');
+  expect(other).toContain('✗');
+  expect(other).not.toMatch(/Most likely|things to check/i);
+  book.write(RECORD, '{ "L1-WRONG-PREV": [null] }');
+  expect(await feedbackOn(book, ...wrongPrevious)).not.toContain(TITLE);
 });
 
 test("a hand-out's archive carries the record", async () => {
@@ -46,7 +45,7 @@ test("a hand-out's archive carries the record", async () => {
   const { tasks } = await discover(book.root);
   const archive = await buildArchive(book.root, tasks, { solutions: false, publicOnly: false });
   writeFileSync(join(book.root, ARCHIVE_PATH), packArchive({ ...archive, open: [] }));
-  rmSync(join(book.root, mutantOutcomesFile(TASK)));
+  rmSync(join(book.root, RECORD));
   expect(recorded).toHaveProperty('L1-WRONG-PREV');
   expect(loadMutantOutcomes(book.root, TASK)).toEqual(recorded);
 });
