@@ -68,6 +68,12 @@ test('no step is hinted if the code is replaced, but nothing shows that the new 
   expect(stepFor([shown, otherField, nowPasses])).toBeUndefined();
 });
 
+test("passing the lesson's example is enough to show that a step is begun", () => {
+  const lesson = steps.map((step, i) => (i === 2 ? { ...step, example: 'test 1' } : step));
+  expect(stepFor([shown, nowPasses, unchanged])).toBe(2);
+  expect(stepFor([shown, nowPasses, unchanged], {}, lesson)).toBe(3);
+});
+
 test('a step whose code is still in effect is hinted, however many later steps pass', () => {
   expect(stepFor([[1, 2], nowPasses, laterPasses])).toBe(1);
 });

@@ -47,8 +47,9 @@ function isBegun(result: TaskResult, step: number): boolean {
   const remaining = stepProgress(result).slice(step - 1);
   if (step <= (result.reachedStep ?? 0) || remaining[0]?.status === 'passed') return true;
   const [own = 0, ...later] = remaining.map(({ number }) => gainsOverCheckpoint(result, number));
-  // One test may end better by accident.
-  return own > 1 || (own === 1 && later.some((gains) => gains > 0));
+  const passesExample = result.tests.some(({ name, verdict }) => name === remaining[0]?.example && verdict === 'pass');
+  // One test may end better by accident, unless the lesson has chosen it to show what the step changes.
+  return own > 1 || (own === 1 && (passesExample || later.some((gains) => gains > 0)));
 }
 
 /** Whether an example of a step gets the same thing wrong as the counterexample. */
