@@ -18,7 +18,7 @@ export function diagnosisAdvice({ variant, result }: GradedVariant): string {
   const isAsRecorded = mistake && shown && matchSignatures(result, shown, [mistake]).length > 0;
   if (outcomes ? !isAsRecorded : !signals)
     return `${outcomes ? "It doesn't fail as recorded" : `${id} has no record`}. ${recordAdvice(variant)}`;
-  const rival = [result.diagnoses?.[0], result.unconfirmedMistakes?.[0]].find((one) => one && one.mistake !== id);
+  const [rival] = result.diagnoses ?? [];
   if (rival) return `${narrowingAdvice(rival)}, or give ${id} a stronger signal.${addedTestAdvice(variant)}`;
   const [row] = failure?.rows ?? [];
   const facts = row

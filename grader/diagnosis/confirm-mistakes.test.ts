@@ -3,7 +3,6 @@ import type { FailedRow } from '../harness/suite/outcome.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import { mutantOutcomeOf } from '../results/mutant-outcome.ts';
-import { mayBePlannedFailure } from '../results/planned-failure.ts';
 import { withRecorded } from '../testing/recorded-result.ts';
 import { steppedResult } from '../testing/stepped-result.ts';
 import { confirmMistakes } from './confirm-mistakes.ts';
@@ -26,7 +25,10 @@ function confirm(result: TaskResult, id: string, mutants?: readonly (readonly Te
   if (!counterexample) throw new Error('Nothing fails.');
   const outcomes = mutants?.map((tests) => mutantOutcomeOf({ tests }, tests[0]?.step));
   const suggested = [{ mistake: id, title: id, signs: [] }];
-  return { ...result, ...confirmMistakes(suggested, result, counterexample, [{ id, ...(outcomes && { outcomes }) }]) };
+  return {
+    ...result,
+    diagnoses: confirmMistakes(suggested, result, counterexample, [{ id, ...(outcomes && { outcomes }) }]),
+  };
 }
 
 function resultOf(tests: readonly TestResult[], shown = 'first'): TaskResult {
@@ -45,9 +47,7 @@ test.each([
   ['passes a row that the mutant fails', false, [table('first', 'a=1'), table('second', 'c=1')]],
   ['passes a test that the mutant fails', false, [table('first', 'a=1', 'b=1'), table('second')]],
 ])('a file that %s has the mistake: %s', (_, expected, tests) => {
-  const result = confirm(resultOf(tests), 'A', [mutant]);
-  expect(isNamed(result)).toBe(expected);
-  expect(result.unconfirmedMistakes?.map(({ mistake }) => mistake)).toEqual(expected ? undefined : ['A']);
+  expect(isNamed(confirm(resultOf(tests), 'A', [mutant]))).toBe(expected);
 });
 
 test('any one mutant is enough, but only its outcome in the shown step', () => {
@@ -66,10 +66,7 @@ test('a trace signal confirms a mistake for a failing run, but not for a row', (
   const counts = [run, table('first', 'a=2')].map((shown) => {
     const result = resultOf([shown], shown.name);
     const counterexample = counterexampleOf(result);
-    return (
-      counterexample &&
-      confirmMistakes(suggested, result, counterexample, [{ id: 'A', outcomes: [] }]).diagnoses?.length
-    );
+    return counterexample && confirmMistakes(suggested, result, counterexample, [{ id: 'A', outcomes: [] }]).length;
   });
   expect(counts).toEqual([1, 0]);
 });
@@ -89,10 +86,4 @@ test('the checkpoint confirms a planned mistake', () => {
   const simple = steppedResult('+ + + -+');
   expect(isNamed(confirm(withRecorded(simple, 4, simple), 'TRAP', []))).toBe(true);
   expect(isNamed(confirm(withRecorded(simple, 4, steppedResult('+ + + +-')), 'TRAP', []))).toBe(false);
-});
-
-test("an unconfirmed mistake that the lesson didn't plan still shows that the step is attempted", () => {
-  const atTrap = steppedResult('+ + + -');
-  expect(mayBePlannedFailure(atTrap)).toBe(true);
-  expect(mayBePlannedFailure(confirm(atTrap, 'OTHER', []))).toBe(false);
 });

@@ -7,15 +7,15 @@ import type { LoadedMistake } from './load-mistakes.ts';
 type RecordedMistake = Pick<LoadedMistake, 'id' | 'outcomes'>;
 
 /**
- * Divides the mistakes that signals suggest into confirmed and unconfirmed ones. Many signals only say that some row or
- * test failed, which other bugs cause too. So the file must also fail as one of the mistake's mutants does.
+ * Returns those of the mistakes that signals suggest which are confirmed. Many signals only say that some row or test
+ * failed, which other bugs cause too. So the file must also fail as one of the mistake's mutants does.
  */
 export function confirmMistakes(
   suggested: readonly Diagnosis[],
   result: TaskResult,
   counterexample: FailedTestResult,
   mistakes: readonly RecordedMistake[],
-): Pick<TaskResult, 'diagnoses' | 'unconfirmedMistakes'> {
+): readonly Diagnosis[] {
   const { compareWith } = createComparer(result, counterexample);
   const isConfirmed = ({ mistake, signs }: Diagnosis): boolean => {
     const outcomes = mistakes.find(({ id }) => id === mistake)?.outcomes;
@@ -28,9 +28,7 @@ export function confirmMistakes(
       outcomes.map(compareWith).some((one) => one && (one.fitsShown || !counterexample.failure.rows))
     );
   };
-  const diagnoses = suggested.filter(isConfirmed);
-  const unconfirmedMistakes = suggested.filter((one) => !diagnoses.includes(one));
-  return { diagnoses, ...(unconfirmedMistakes.length > 0 && { unconfirmedMistakes }) };
+  return suggested.filter(isConfirmed);
 }
 
 /** The previous step's checkpoint has this step's planned mistakes, so it serves as one more mutant of them. */

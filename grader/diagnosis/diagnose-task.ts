@@ -7,6 +7,7 @@ import { withDeclarationLine, findHiddenStateCause } from './cause.ts';
 import { findFailingLaterStep } from './failing-later-step.ts';
 import { withLeftoverStubs } from './leftover-stubs.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
+import { withUnconfirmedMistakes } from './mistakes-to-check.ts';
 import { nameMistakes } from './name-mistakes.ts';
 import { failureToDiagnose } from './needs-diagnosis.ts';
 import { withTypeErrors } from './rank-type-errors.ts';
@@ -34,7 +35,8 @@ export async function diagnoseTask(result: TaskResult, options: TaskDiagnosisOpt
   const ownMistakes = options.mistakes.filter(({ task }) => task === result.task);
   const named = withBlamedStep(await withMistakes(result, options), ownMistakes);
   const diagnosed = withTypeErrors(named, options.typeErrors ?? []);
-  return withStoppingLine(withPlace(withLeftoverStubs(diagnosed, options.source)), options.source);
+  const placed = withStoppingLine(withPlace(withLeftoverStubs(diagnosed, options.source)), options.source);
+  return withUnconfirmedMistakes(placed, ownMistakes);
 }
 
 async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
@@ -55,7 +57,7 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
       tests: reattributeRules(result.tests),
       ...(cause && { cause }),
       counterexample: counterexample.name,
-      ...nameMistakes(focused, counterexample, mistakes),
+      diagnoses: nameMistakes(focused, counterexample, mistakes),
     };
   };
   try {

@@ -23,7 +23,7 @@ export function findFailingLaterStep(
     if (introduced.length > 0) return source !== undefined && !introduced.some((name) => hasStub(source, name));
     // A step that changes earlier code also fails before it is begun. Only a mistake that the lesson didn't plan shows an attempt.
     const own = mistakes.filter(({ step }) => step === number);
-    const found = nameMistakes({ ...result, tests }, shown, own).diagnoses ?? [];
+    const found = nameMistakes({ ...result, tests }, shown, own);
     return found.length > 0 && !found.some(({ mistake }) => plannedMistakes.includes(mistake));
   };
   const index = steps.findIndex((step, i) => i + 1 > current && isWrittenWrongly(step, i + 1));

@@ -75,7 +75,7 @@ function closestOfEach(matches: readonly SignatureMatch[]): readonly SignatureMa
   return sorted.filter((match) => match === sorted.find(({ mistake }) => mistake === match.mistake));
 }
 
-function diagnosisOf({ mistake: { id, title }, hasRows, sameFailures: { length } }: SignatureMatch): Diagnosis {
+export function diagnosisOf({ mistake: { id, title }, hasRows, sameFailures: { length } }: SignatureMatch): Diagnosis {
   const says = hasRows
     ? `the code gives the same wrong result as this mistake in ${plural(length, 'example')}`
     : 'the code breaks the same rule in the same way as this mistake';

@@ -5,7 +5,7 @@ import type { TaskResult } from '../results/model.ts';
 import { mutantOutcomeOf } from '../results/mutant-outcome.ts';
 import type { ChecklistItem } from './checklist.ts';
 import type { Catalogue, LoadedMistake } from './load-mistakes.ts';
-import { mistakesToCheck } from './mistakes-to-check.ts';
+import { mistakesToCheck, withUnconfirmedMistakes } from './mistakes-to-check.ts';
 
 const task = 'task-05-a';
 const faultyVote: Place = { kind: 'call', proof: 'trial', function: 'onVote', node: 'S2', number: 4 };
@@ -23,7 +23,7 @@ function failing(failure = {}, fields = {}) {
 
 function titlesFor(shown: FailedTestResult, catalogue: Catalogue, fields: Partial<TaskResult> = {}) {
   const result = { task, title: '', file: 'a.ts', tests: [shown], points: 0, maxPoints: 1, ...fields };
-  return mistakesToCheck(result, shown, catalogue);
+  return mistakesToCheck(withUnconfirmedMistakes(result, catalogue.mistakes), shown, catalogue.checklist);
 }
 
 function catalogueOf(items: readonly ChecklistItem[], mistakes: readonly Partial<LoadedMistake>[] = []): Catalogue {

@@ -27,7 +27,7 @@ function mistake(id: string, weights: Record<string, Weight>) {
 
 function idsNamed(result: TaskResult, shown: FailedTestResult, mistakes: readonly Mistake[]) {
   const loaded = mistakes.map((one) => ({ ...one, task: result.task, file: '' }));
-  return nameMistakes(result, shown, loaded).diagnoses?.map((one) => one.mistake);
+  return nameMistakes(result, shown, loaded).map((one) => one.mistake);
 }
 
 function named(tests: TestResult[], mistakes: Mistake[]) {

@@ -3,7 +3,7 @@ import { localNameOf } from '../harness/localize/recorder/statements.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import { firstOpenStep, hasCheckpoints, testsSoFar } from '../results/current-step.ts';
-import type { TaskResult } from '../results/model.ts';
+import type { Diagnosis, TaskResult } from '../results/model.ts';
 import { confirmMistakes } from './confirm-mistakes.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
 import { nameBySignature } from './match-signatures.ts';
@@ -18,7 +18,7 @@ export function nameMistakes(
   result: TaskResult,
   counterexample: FailedTestResult,
   mistakes: readonly LoadedMistake[],
-): Pick<TaskResult, 'diagnoses' | 'unconfirmedMistakes'> {
+): readonly Diagnosis[] {
   const { cause } = counterexample.failure;
   // Locating the faulty function is more reliable than matching symptoms. Functions that share private data can't be
   // tried alone, so any of those may be at fault.
@@ -28,8 +28,7 @@ export function nameMistakes(
     .filter((one) => mayName(one, result, counterexample.failure));
   const suggested = suggestMistakes(result, counterexample, candidates);
   const bySignals = confirmMistakes(suggested, result, counterexample, candidates);
-  if (bySignals.diagnoses?.length) return bySignals;
-  return { ...bySignals, diagnoses: nameBySignature(result, counterexample, candidates, mistakes) };
+  return bySignals.length > 0 ? bySignals : nameBySignature(result, counterexample, candidates, mistakes);
 }
 
 function mayName(mistake: Mistake, result: TaskResult, failure: Failure): boolean {

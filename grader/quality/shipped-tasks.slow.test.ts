@@ -29,7 +29,7 @@ const WITHOUT_FACT: Readonly<Record<string, string>> = {
 const COMMAND_OF_STEP = {
   starters: /grade dev starters/,
   outcomes: /grade dev outcomes [\w-]+`/,
-  mutants: /grade dev outcomes [\w-]+ --mutants/,
+  mutants: /grade dev outcomes --mistake/,
 };
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -253,7 +253,7 @@ export interface TaskResult {
   readonly otherVersion?: 'earlier' | 'later';
   /** The confirmed common mistakes, most likely first. Absent before diagnosis, and empty if there is none. */
   readonly diagnoses?: readonly Diagnosis[];
-  /** Up to three mistakes that signals suggest, but that are not confirmed. Best first. */
+  /** If none is confirmed, up to three mistakes whose mutants fail the counterexample alike. Closest first. */
   readonly unconfirmedMistakes?: readonly Diagnosis[];
   /** A solved task's figures without points, if its suites measure any. Less is better, and times are simulated. */
   readonly scorecard?: readonly Measurement[];

@@ -25,9 +25,9 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
   return shown.verdict === 'fail' && (step.question === undefined || shown.name === step.example);
 }
 
-/** Returns the id of the mistake that fits best. Even an unconfirmed one is evidence of which step has the bug. */
-export function bestMatchOf({ diagnoses, unconfirmedMistakes }: TaskResult): string | undefined {
-  return (diagnoses?.[0] ?? unconfirmedMistakes?.[0])?.mistake;
+/** Returns the id of the most likely mistake. An unconfirmed one says nothing of whether a step is begun. */
+export function bestMatchOf({ diagnoses }: TaskResult): string | undefined {
+  return diagnoses?.[0]?.mistake;
 }
 
 /** Whether the mistake that fits best is one that the lesson leaves in the code until the current step. */

@@ -66,11 +66,9 @@ function failingWith(fields: object): TaskResult {
   return { ...result, tests };
 }
 
-test("names the signal of another mistake that matches a mutant, even if the report doesn't name that mistake", () => {
-  const unnamed = steppedResult('+ -');
-  const stolen = { ...unnamed, diagnoses: broad };
+test('names the signal of another mistake that matches a mutant', () => {
+  const stolen = { ...steppedResult('+ -'), diagnoses: broad };
   expect(problemsOf(inStep2, stolen)).toContain(NARROW);
-  expect(problemsOf(inStep2, { ...unnamed, unconfirmedMistakes: broad })).toContain(NARROW);
 });
 
 test("names the signal of an unplanned mistake that matches a checkpoint's failure", () => {

@@ -54,7 +54,7 @@ const diagnosis = (mistake: string): Diagnosis => ({
 
 /** Stores a last run of task 2 that is diagnosed with the given mistakes. */
 async function saveFailingRun(
-  { cause, ...overrides }: Partial<TestResult> & Pick<TaskResult, 'cause'>,
+  { cause, unconfirmedMistakes, ...overrides }: Partial<TestResult> & Pick<TaskResult, 'cause' | 'unconfirmedMistakes'>,
   ...mistakes: readonly string[]
 ): Promise<void> {
   const one: TestResult = {
@@ -68,6 +68,7 @@ async function saveFailingRun(
     ...overrides,
   };
   const result: TaskResult = {
+    ...(unconfirmedMistakes && { unconfirmedMistakes }),
     task: 'task-02-bad',
     title: 'A fixture',
     file: 'tasks/task-02-bad/part.ts',
@@ -106,25 +107,24 @@ test('shows the load error instead of a hint', async () => {
   expect(await hint('3')).toMatch(/^.*task-03.*\n.*part\.ts:1:22 does not compile/);
 });
 
-test('gives three hints for the most likely mistake, then repeats the last with the fix', async () => {
+test('gives the hints for the most likely mistake, then repeats the last with the fix', async () => {
   await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE', 'X-TWO');
   expect(await hint()).toMatchInlineSnapshot(`
-    "task-02 A fixture: hint 1 of 3, a question
+    "task-02 A fixture: hint 1 of 2, the rule
 
-      What about X-ONE?
+      The rule of X-ONE.
 
       The next hint: npx grade hint task-02
     "
   `);
-  expect(await hint('2')).toMatch(/2 of 3.*rule\n\n {2}The rule of X-ONE\./);
-  expect(await hint('2')).toMatch(/3 of 3.*fix\n\n {2}Fix X-ONE\./);
+  expect(await hint('2')).toMatch(/2 of 2.*fix\n\n {2}Fix X-ONE\./);
   const last = await hint('2');
   expect(last).toMatchInlineSnapshot(`
     "task-02 A fixture: the last hint again
 
       Fix X-ONE.
 
-      If it isn't that, it may be that X-TWO was made.
+      If it isn't that, it may be that X-TWO was made. Fix X-TWO.
 
       That was the last hint. Fix it, then grade again: npx grade task-02
     "
@@ -134,26 +134,22 @@ test('gives three hints for the most likely mistake, then repeats the last with 
 
 test('keeps the hint level for the same mistake and resets it for a different one', async () => {
   await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-TWO');
-  expect(await hint('2')).toContain('What about X-TWO?');
-  await saveFailingRun({ failure: { summary: 'wrong in another way' } }, 'X-TWO', 'X-ONE');
   expect(await hint('2')).toContain('The rule of X-TWO.');
+  await saveFailingRun({ failure: { summary: 'wrong in another way' } }, 'X-TWO', 'X-ONE');
+  expect(await hint('2')).toContain('Fix X-TWO.');
   await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
-  expect(await hint('2')).toContain('What about X-ONE?');
+  expect(await hint('2')).toContain('The rule of X-ONE.');
 });
 
 test('--all shows every hint without advancing the hint level', async () => {
   expect(await hint('2', '--all')).toMatchInlineSnapshot(`
     "task-02 A fixture: all hints
 
-      1. A question
-
-      What about X-ONE?
-
-      2. The rule
+      1. The rule
 
       The rule of X-ONE.
 
-      3. The fix
+      2. The fix
 
       Fix X-ONE.
 
@@ -167,12 +163,13 @@ test('--all shows every hint without advancing the hint level', async () => {
       Source: Raft §5.4.2
     "
   `);
-  expect(await hint('2')).toContain('hint 2 of 3');
+  expect(await hint('2')).toContain('hint 2 of 2');
 });
 
-test('lists the common mistakes as things to check when none is confirmed', async () => {
+test('lists the unconfirmed mistakes as things to check, and nothing if there are none', async () => {
   const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
   await saveFailingRun({
+    unconfirmedMistakes: ['X-ONE', 'X-TWO'].map(diagnosis),
     failure: { summary: 'S3 lacks \u001b[2Jentry 2.', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 },
   });
   expect(await hint('2', '--all')).toMatchInlineSnapshot(`
@@ -180,15 +177,15 @@ test('lists the common mistakes as things to check when none is confirmed', asyn
 
       1. Things to check
 
-      The grader can't tell whether your code has one of these common mistakes, so
-      check for them:
+      These common mistakes can cause such a failure. The grader can't tell whether
+      your code has one, so check:
 
       - X-ONE was made.
       - X-TWO was made.
     "
   `);
   await saveFailingRun({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
-  expect(await hint('2', '--all')).toContain('- X-ONE was made.');
+  expect(await hint('2', '--all')).not.toContain('X-ONE');
 });
 
 test('gives no hint for unwritten code or an interrupted run', async () => {
@@ -227,6 +224,7 @@ test('says what a correct solution does in the faulty call', async () => {
   const call = { kind: 'call', proof: 'trial', function: 'part', node: 'S2', number: 3 } as const;
   await saveFailingRun({
     cause,
+    unconfirmedMistakes: [diagnosis('X-ONE')],
     failure: {
       summary: 'It has voted already.',
       place: call,
@@ -240,7 +238,7 @@ test('says what a correct solution does in the faulty call', async () => {
   expect(last).toMatch(/2 of 2, things to check[^]*That was the last hint/);
   expect(first + last).not.toMatch(/voted already|One vote a term/);
   await saveFailingRun({ cause, failure: { summary: 'wrong', cause, place: call } }, 'X-TWO');
-  expect(await hint('2', '--all')).toMatch(new RegExp(`2\\. The rule\\s+${comparison.source}\\s+The rule of X-TWO`));
+  expect(await hint('2', '--all')).toMatch(new RegExp(`1\\. The rule\\s+${comparison.source}\\s+The rule of X-TWO`));
 });
 
 test('handles a removed mistake, corrupt state files and a file edited since grading', async () => {
@@ -248,7 +246,7 @@ test('handles a removed mistake, corrupt state files and a file edited since gra
   expect(await hint('2')).toContain('X-GONE, no longer exists');
   await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
   book.write('.grade/hints.json', '}{');
-  expect(await hint('2')).toContain('hint 1 of 3');
+  expect(await hint('2')).toContain('hint 1 of 2');
   book.write('.grade/last/task-02-bad.json', '}{');
   expect(await hint('2')).toContain('is damaged');
   await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');

@@ -128,7 +128,7 @@ test('fits the report and hints to the window, and shows the rest with m', async
   expectFit(4);
   resize({ columns: 80, rows: 12 });
   press('h');
-  await waitForText(/boom[^]*hint 1 of 3[^]*key h/);
+  await waitForText(/boom[^]*hint 1 of 2[^]*key h/);
   expectFit(12);
   resize({ columns: 200, rows: 8 });
   press('l');
@@ -139,7 +139,7 @@ test('fits the report and hints to the window, and shows the rest with m', async
   resize({ columns: 90, rows: 40 });
   await waitForText(/^The Consensus[^]*q quit\n$/);
   press('m');
-  await waitForText(/Test: part[^]*hint 1 of 3/);
+  await waitForText(/Test: part[^]*hint 1 of 2/);
   expect(screen()).not.toContain('Key m');
 });
 
@@ -150,7 +150,7 @@ test('Escape returns to the failure from a list, a hint, a question and a later 
   for (const [key, text] of [
     ['l', /^The Consensus[^]*Esc goes back/],
     ['c', /in 2 tasks[^]*Esc goes back/],
-    ['h', /hint 1 of 3/],
+    ['h', /hint 1 of 2/],
   ] as const) {
     press(key);
     await waitForText(text);
@@ -199,12 +199,12 @@ test('marks the old screen during a grading, acknowledges a key, and skips no hi
   expect(statusLine()).toContain('Key h: the hint follows this grading.');
   // This save interrupts the grading, so the key waits for the next one.
   save(wrong);
-  await waitForText(/boom[^]*hint 1 of 3/);
+  await waitForText(/boom[^]*hint 1 of 2/);
   for (const key of 'hhhd') press(key);
   await waitForText(/Key h shows a hint|npx grade debug/);
   press('h');
-  await waitForText(/hint \d of 3|last hint/);
-  expect(screen()).toContain('hint 3 of 3');
+  await waitForText(/hint \d of 2|last hint/);
+  expect(screen()).toContain('hint 2 of 2');
 });
 
 test('wraps a syntax error and messages at words, and advises a save', async () => {
@@ -283,7 +283,7 @@ test('responds to the keyboard shortcuts', async () => {
   const { waitForText, screen, press, ended, isListening } = await startWatch(wrong);
   await waitForText('boom');
   press('h');
-  await waitForText('hint 1 of 3');
+  await waitForText('hint 1 of 2');
   press('d');
   await waitForText(/(Key h shows a hint\.|npx grade debug task-01)\n\nn next/);
   press('p');

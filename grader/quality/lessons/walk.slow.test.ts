@@ -5,6 +5,7 @@ import { checkpointSources } from '../../authoring/checkpoints/checkpoint-source
 import { gradeIn } from '../../cli/testing/grade-in.ts';
 import { readLastRun } from '../../progress/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
+import { trapQuestionOf } from '../../results/planned-failure.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { sample } from '../../testing/sample.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
@@ -14,6 +15,8 @@ import { countLines, STEP_SCREEN_LINES_MAX } from '../gallery/screen-file.ts';
 import { releasedTasks } from './released-tasks.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
+/** Three hints and the walkthrough. */
+const HINTS_MAX = 4;
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
 for (const { id } of releasedTasks) copyTask(book, id);
@@ -39,15 +42,15 @@ test.for(sample(releasedTasks).map((task) => [task.id, task] as const))(
       const { result } = await readLastRun(book.root, id);
       expect.soft(result, heading).toEqual(stored.result);
 
-      const walkthrough = `walkthrough.* step ${step}$`;
-      const hints =
-        result && counterexampleOf(result)
-          ? ['hint 1 of 3', 'hint 2 of 3', 'hint 3 of 3', walkthrough]
-          : [`step ${step} is not`, walkthrough];
-      for (const title of hints) {
+      const titles: string[] = [];
+      while (titles.length < HINTS_MAX && !titles.at(-1)?.includes('walkthrough')) {
         const { code, out, err } = await grade('hint', name);
-        expect.soft([code, out.split('\n')[0], err], heading).toEqual([0, expect.stringMatching(title), '']);
+        expect.soft([code, err], heading).toEqual([0, '']);
+        titles.push(out.split('\n')[0] ?? '');
       }
+      const first = result && counterexampleOf(result) ? 'hint 1 of' : `step ${step} is not`;
+      expect.soft(titles[0], heading).toContain(result && trapQuestionOf(result) ? 'hint 1 of 3, a question' : first);
+      expect.soft(titles.at(-1), heading).toMatch(new RegExp(`walkthrough.* step ${step}$`));
 
       expect.soft(await grade('report', name, '--html', '--markdown'), heading).toMatchObject({ code: 0, err: '' });
       for (const page of ['.grade/report.html', '.grade/report.md'])

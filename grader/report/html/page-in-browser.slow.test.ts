@@ -113,11 +113,11 @@ test.runIf(hasBrowser())('the search finds folded results, and gives no hint awa
   await page.keyboard.press('Enter');
   expect(await page.locator('#task-03 .is-found:focus').innerText()).toContain('survives Figure 8');
 
-  await page.fill('nav input', 'could still win');
+  await page.fill('nav input', 'ask for the term');
   expect(await page.locator('#found').innerText()).toContain('Found in a hint.');
-  expect(await page.locator('#found').innerText()).not.toContain('could still win');
+  expect(await page.locator('#found').innerText()).not.toContain('for the term');
   await page.locator('#found button').first().click();
-  expect(await page.locator(':focus').innerText()).toContain('Hint 1 of 2');
+  expect(await page.locator(':focus').innerText()).toContain('Hint 1 of 1');
   expect(await page.locator('.hint[open]').count()).toBe(0);
   expect(problems).toEqual([]);
 });

@@ -21,7 +21,7 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   await grade(page, reference.replace('  void ctx.persist();\n}', '}'));
   expect(await score.innerText()).toMatch(/^1?\d of 20 points/);
   await page.getByRole('button', { name: 'Hint' }).click();
-  await page.getByRole('heading', { name: 'Hint 1 of 3' }).waitFor();
+  await page.getByRole('heading', { name: 'Hint 1 of' }).waitFor();
   await page.getByText('Available offline').waitFor();
 
   await server.close();

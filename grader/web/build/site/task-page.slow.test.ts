@@ -100,8 +100,8 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await page.evaluate(translatedCode)).toEqual([]);
 
     await click(page, 'Hint');
-    await click(page, 'Next hint: the rule');
-    expect(await text(page, '.hints')).toMatch(/Hint 1 of 3: a question[^]*Hint 2 of 3: the rule/);
+    await click(page, 'Next hint: the fix');
+    expect(await text(page, '.hints')).toMatch(/Hint 1 of 2: the rule[^]*Hint 2 of 2: the fix/);
     await expectAccessible(page);
     await page.getByRole('tab', { name: 'Printed' }).click();
     expect(await text(page, '#panel-printed')).toMatch(/appended \d/);
@@ -145,7 +145,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await click(page, 'Hint');
     await click(page, /^Next hint/);
     const shown = await text(page, '.result');
-    expect(shown).toMatch(/\d+ of 20 points[^]*graded by an earlier version[^]*Hint 2 of 3/);
+    expect(shown).toMatch(/\d+ of 20 points[^]*graded by an earlier version[^]*Hint 2 of 2/);
     expect(await page.locator('.result').textContent()).not.toMatch(/\blines? \d|\.ts:\d/);
     expect(await page.locator('.result [data-line], .cm-suspect-line, .cm-excerpt-line').count()).toBe(0);
     expect(problems).toEqual([]);
