@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import type { CallPath } from '../harness/localize/recorder/call-path.ts';
 import type { Failure, Place } from '../harness/suite/outcome.ts';
 import { loadResult } from '../progress/stored-result/load-result.ts';
 import type { StoredFailure } from '../progress/stored-result/migrate-result.ts';
@@ -135,4 +136,28 @@ test('the page tells a screen reader what the mark of the faulty event means', a
   const tasks = [resultWith({ keyEvents, faultyEvent: 2 })];
   const page = await renderReport('html', { tasks }, emptyWorkbook, root);
   expect(page.match(/data-mark="[^"]*">#\d/g)).toEqual([`data-mark="${FAULT_LEAD} here: ">#2`]);
+});
+
+describe('an earlier write', () => {
+  const many = Array.from({ length: 30 }, (_, i) => ({ ...lines[0], line: 21 + i, lastLine: 21 + i, rank: i }));
+  const origin = { name: 'own.acks', value: '{S2: 4}', kind: 'set', line: 7, eras: ['term 2', 'term 4'] };
+  const reader = { ...many.at(-1), origins: [origin], isKept: true };
+  const write = { line: 7, lastLine: 7, depth: 0, text: 'store;', notes: [], rank: 99, isKept: true };
+  const excerpt = [
+    { functions: ['first'], firstLine: 20, isDeciding: true, isAside: true, lines: [...many.slice(0, -1), reader] },
+    { functions: ['note'], firstLine: 5, number: 3, node: 'S1', wrote: { line: 7, name: 'own.acks' }, lines: [write] },
+  ] as readonly CallPath[];
+  const failure = { path: { ...path, chain, excerpt }, place: { ...call, readsEarlierData: true as const } };
+
+  test('is never folded, and the call before it is not said to show the failure', async () => {
+    for (const text of await reportsOf(resultWith(failure))) {
+      expect(text).toContain('own.acks is {S2: 4}, since line 7 set it in term 2. This is term 4.');
+      expect(text).toMatch(/Line 7 wrote own\.acks in event `?#3`?, in note on S1[^]*store;/);
+      expect(text).not.toContain('The failure shows');
+    }
+  });
+
+  test('is left out of a planned failure, whose question it would answer', () => {
+    expect(screenOf(resultWith(failure, { isPlannedFailure: true }, '+ + + -'))).not.toMatch(/term 2|store;/);
+  });
 });

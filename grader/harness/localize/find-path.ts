@@ -58,7 +58,9 @@ export async function findPath(
   const recorded = await withTurns?.includingOrigins(shown);
   if (!recorded) return undefined;
 
-  const graph = new ExecutionGraph(recorded.rerun, statements, (turn) => recorded.originOf(turn));
+  const graphOf = (one: RecordedCase): ExecutionGraph =>
+    new ExecutionGraph(one.rerun, statements, (turn) => one.originOf(turn));
+  const graph = graphOf(recorded);
   const search: PlaceSearch = {
     failure,
     leads,
@@ -69,14 +71,16 @@ export async function findPath(
     isExample,
     isSingleCall: isExample && turns.slice(0, lastTurn + 1).filter(({ entries }) => entries.length > 0).length === 1,
     passWith: (corrections) => recorded.passWith(corrections),
+    states: recorded.turnStates(),
+    graphWith: async (further) => graphOf(await recorded.adding(further)),
   };
   const found = await findPlace(graph, search);
   const { place, suspect, isDoubtful, links } = found;
-  const listings = listFailure(graph, found, search, source);
+  const listings = await listFailure(graph, found, search, source);
   const entry = listings[0]?.entry;
   if (!entry && isExample) return undefined;
-  const moment = entry && momentOf(graph, entry, found, shownTurn);
-  const excerpt = moment ? describeListings(recorded, listings, moment, source) : [];
+  const moment = entry && (place || isExample) ? momentOf(graph, entry, found, shownTurn) : undefined;
+  const excerpt = describeListings(recorded, listings, moment, source);
   const calls = wholePaths(recorded, [...listed, ...(moment ? [moment.turn] : [])], moment);
   const origins = wholePaths(recorded, originTurnsOf(recorded, [...excerpt, ...calls.toReversed()], calls));
   const nearest = links.filter((link) => !passesOn(link)).slice(0, DIAGNOSED_LINKS);

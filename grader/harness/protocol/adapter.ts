@@ -25,6 +25,10 @@ export interface ProtocolAdapter<Types extends ProtocolTypes = ProtocolTypes> ex
   readonly toldFields: readonly string[];
   /** State fields with implementation-defined contents. They are ignored when two solutions are compared. */
   readonly freeFields: readonly string[];
+  /** The free fields, apart from `own`, whose shape the submission chooses. The reference can't read them. */
+  readonly privateFields?: readonly string[];
+  /** If the submission designs its whole state: the fields that a crash loses, which take the place of `own`. */
+  readonly scratchFields?: (state: Types['state']) => readonly string[];
   /** State fields that the node adds to the submission's own. No report shows them. */
   readonly hiddenFields?: readonly string[];
   /** A condensed transcript omits the middle of a step's effects if there are more than this. */

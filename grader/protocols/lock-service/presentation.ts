@@ -66,6 +66,7 @@ function coverageLabels({ event }: StepEvent): string[] {
 export const lockAdapter: ProtocolAdapter = {
   toldFields: [...raftAdapter.toldFields, ...storageDurableFields],
   freeFields: [...raftAdapter.freeFields, 'fences', 'granted'],
+  privateFields: ['machine', 'fences'],
   disk: (disk) =>
     isReplica(disk) ? raftAdapter.disk(disk) : disk['values'] === undefined ? 'nothing' : describeStorage(disk),
   changes: (step) =>

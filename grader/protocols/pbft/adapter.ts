@@ -141,6 +141,7 @@ export const pbftAdapter: ProtocolAdapter = {
   toldFields: ['seq', 'lastExecuted', 'view', 'reported'],
   // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'log', 'sessions', 'replies', 'machine', 'waiting', 'evidence'],
+  privateFields: ['log', 'sessions', 'evidence'],
   notation: messageNotation,
   digested: digestedRequest,
   disk: () => 'nothing',

@@ -88,6 +88,7 @@ export const tendermintAdapter: ProtocolAdapter = {
   toldFields: ['height', 'round', 'step', 'lockedValue', 'lockedRound'],
   // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'log', 'signed', 'later'],
+  privateFields: ['log', 'signed'],
   hiddenFields: ['archive'],
   notation: messageNotation,
   timeout: describeTimeout,

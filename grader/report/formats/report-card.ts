@@ -1,6 +1,7 @@
 import { gradesReferences } from '../../results/grades-references.ts';
 import { namedMistakes } from '../views/slip-hints.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
 import type { Results, TaskResult, TestResult } from '../../results/model.ts';
 import { isFaultyPlace, lineToOpen, placeOf } from '../../results/place.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -109,10 +110,15 @@ function summaryOf({ tasks }: Results, root: string): string {
   return lines.join('\n\n');
 }
 
+function claimAboutCause(task: TaskResult): string {
+  const place = placeOf(task);
+  if (!place || isFaultyPlace(place)) return 'bug is in';
+  return counterexampleOf(task)?.failure.path?.excerpt[0]?.isAside ? 'failure involves' : 'failure shows in';
+}
+
 function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardTask {
   const { problem, cause } = task;
   const [mistake] = namedMistakes(task);
-  const place = placeOf(task);
   const line = lineToOpen(task) ?? cause?.line ?? null;
   const id = shortId(task.task);
   return {
@@ -129,9 +135,7 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
         }
       : cause
         ? {
-            title: escapeText(
-              `the ${place && !isFaultyPlace(place) ? 'failure shows' : 'bug is'} in ${cause.function}`,
-            ),
+            title: escapeText(`the ${claimAboutCause(task)} ${cause.function}`),
             signs: escapeText(cause.did ?? ''),
             line,
           }

@@ -20,7 +20,7 @@ export function pathBlocks(
 ): readonly Block[] {
   const { rows, line, foldedCount } = path;
   const [best] = rows.toSorted((a, b) => a.rank - b.rank);
-  const isKey = (row: PathRow): boolean => row.isMarked || row.rank < KEY_LINES;
+  const isKey = (row: PathRow): boolean => row.isMarked || row.isKept || row.rank < KEY_LINES;
   const titleWith = (name: string | undefined): string =>
     `${path.title}${best && name !== undefined ? ` (${name}:${line})` : ''}${best ? ':' : '.'}`;
   const text = widthOf(titleWith(file)) + 2 <= layout.width ? titleWith(file) : titleWith(file && basename(file));

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
+import type { CallPath } from '../../harness/localize/recorder/call-path.ts';
 import { spansLine } from '../../harness/localize/recorder/statements.ts';
 import type { Failure, Place } from '../../harness/suite/outcome.ts';
 import type { TaskResult } from '../../results/model.ts';
@@ -43,7 +44,11 @@ export function codeView(
       ? `${result.task ?? 'task'}-code-${number}`
       : null;
   const context = { ...pathContextOf(failure), markedLine: markedLineOf(place), anchorOf };
-  const listings = failure.stoppingLine ? [{ functions: [], lines: [failure.stoppingLine] }] : (path?.excerpt ?? []);
+  const listings = failure.stoppingLine
+    ? [{ functions: [], lines: [failure.stoppingLine] }]
+    : result.isPlannedFailure
+      ? withoutWrites(path?.excerpt ?? [])
+      : (path?.excerpt ?? []);
   const digits = Math.max(2, ...listings.flatMap(({ lines }) => lines.map(({ line }) => String(line).length)));
   const claim = result.isPlannedFailure ? 'none' : claimOf(place);
   const excerpt = listings.map((listing, i) =>
@@ -51,7 +56,7 @@ export function codeView(
       ...context,
       digits,
       calls,
-      claim: listing.firstLine === undefined ? 'none' : claim,
+      claim: listing.firstLine === undefined || (i > 0 && listing.isAside) ? 'none' : claim,
       previous: listings[i - 1]?.functions[0],
     }),
   );
@@ -66,6 +71,19 @@ export function codeView(
     originPaths: origins.map((call) => pathView(call, context)),
     location: locationOf(result, place, failure, excerpt, root),
   };
+}
+
+/** An earlier write would answer the lesson's question. */
+function withoutWrites(listings: readonly CallPath[]): readonly CallPath[] {
+  return listings
+    .filter(({ wrote, isAside, isDeciding }) => !wrote && (!isAside || isDeciding))
+    .map((listing) => ({
+      ...listing,
+      lines: listing.lines.map(({ isKept: _, origins = [], ...line }) => ({
+        ...line,
+        origins: origins.filter(({ eras }) => !eras),
+      })),
+    }));
 }
 
 /** A line is marked only if its correction has passed. */

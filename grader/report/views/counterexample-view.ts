@@ -97,7 +97,7 @@ export function counterexampleView(
     setting: escapeText(readableText(settingOf(test))),
     needsSetting: test.suite === FUZZ_TEST.suite || rule === '',
     steps,
-    faultMark: `${FAULT_LEAD} here`,
+    faultMark: `${FAULT_LEAD} here${failure.place?.readsEarlierData ? ' or earlier' : ''}`,
     rule: escapeText(rule),
     picture: !failure.history && failure.picture ? escapeDeep(failure.picture) : null,
     history: failure.history ? historyView(failure.history) : null,
@@ -106,7 +106,11 @@ export function counterexampleView(
 }
 
 function hasExcerpt({ path, wrong }: Failure): boolean {
-  return wrong !== undefined && (path?.excerpt.length ?? 0) > 0;
+  return (
+    wrong !== undefined &&
+    path?.excerpt[0] !== undefined &&
+    (path.excerpt[0].isDeciding === true || !path.excerpt[0].isAside)
+  );
 }
 
 function settingOf(test: FailedTestResult): string {

@@ -5,7 +5,7 @@ const FEW_LINES = 2;
 
 /**
  * Keeps the `count` lines that bear most directly on the failure, and the lines that begin their blocks. A helper without
- * any is left out. Folding a single line gains nothing, because a line says so.
+ * any is left out, but never a line that `isKept`. Folding a single line gains nothing, because a line says so.
  */
 export function foldListings(listings: readonly PathView[], count: number): readonly PathView[] {
   const all = listings.flatMap(({ rows }) => rows);
@@ -14,7 +14,7 @@ export function foldListings(listings: readonly PathView[], count: number): read
     isMarked ? 2 : Number(isFew && (note !== '' || origins.length > 0));
   const byWeight = (rows: readonly PathRow[]): readonly PathRow[] =>
     rows.toSorted((a, b) => weightOf(b) - weightOf(a) || a.rank - b.rank);
-  const nearest = byWeight(all).slice(0, count);
+  const nearest = [...byWeight(all).slice(0, count), ...all.filter(({ isKept }) => isKept)];
   const folded = listings.flatMap((listing, i) => {
     const own = listing.rows.filter((row) => nearest.includes(row));
     const firstCall = byWeight(listing.rows.filter(({ callsHelper }) => callsHelper));

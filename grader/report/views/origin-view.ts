@@ -13,8 +13,13 @@ export interface OriginView {
 
 /** `time` names the origin's call or event, if the reader can look it up. */
 export function describeOrigin(origin: ValueOrigin, time: string): Pick<OriginView, 'lead' | 'write'> {
-  const { name, value, kind, line, isAfterWrite } = origin;
-  const fact = `${name} is ${value}`;
+  const { name, value, kind, line, isAfterWrite, isItem, eras } = origin;
+  const fact = `${name} ${isItem ? 'has' : 'is'} ${value}`;
+  if (eras)
+    return {
+      lead: `${fact}, since `,
+      write: `line ${line} ${isItem ? 'added' : kind} it in ${eras[0]}. This is ${eras[1]}.`,
+    };
   if (kind === 'start') {
     const since = time && ` since the restart in ${time}`;
     const verb = value === 'undefined' ? 'set' : 'changed';

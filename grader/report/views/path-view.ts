@@ -43,6 +43,8 @@ export interface PathRow {
   readonly callsHelper: boolean;
   /** Whether the note may be left out where space is short. */
   readonly isContext: boolean;
+  /** Whether the line stays, however short the listing becomes. */
+  readonly isKept: boolean;
   /** A short window keeps the lowest ranks. */
   readonly rank: number;
 }
@@ -102,18 +104,19 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
       origins: origins.map((origin) => {
         const { lead, write: written } = describeOrigin(origin, timeOf(origin.number));
         const anchor = origin.line === undefined ? null : anchorOf(origin.number);
-        return { lead: escapeText(rename(lead)), write: written, line: origin.line ?? null, anchor };
+        return { lead: escapeText(rename(lead)), write: escapeText(written), line: origin.line ?? null, anchor };
       }),
       resumption: claim ? describeResumption(path, one, timeOf) : '',
       divider: '',
       isMarked,
       callsHelper: one.callsHelper === true,
       isContext: one.isContext === true && !one.iteration,
+      isKept: one.isKept === true,
       rank,
     };
   });
   return {
-    title: escapeText(claim ? titleOfListing(path, context, timeOf) : titleOfWholePath(path, timeOf)),
+    title: escapeText(titleOf(path, context, timeOf)),
     line: rows.some(({ isMarked }) => isMarked) ? (markedLine ?? null) : (path.firstLine ?? rows[0]?.line ?? null),
     foldedCount: 0,
     number: write || timeOf(path.number) === '' ? null : (path.number ?? null),
@@ -176,6 +179,27 @@ function describeResumption({ node }: CallPath, { during, isAfterWrite }: PathLi
     : `it continues ${node === undefined ? 'after' : 'in'} ${time}${node === undefined ? ' has begun' : ''}`;
 }
 
+function titleOf(path: CallPath, context: PathContext, timeOf: TimeOf): string {
+  const { claim, calls = [], rename = (text) => text } = context;
+  const { wrote } = path;
+  if (wrote) return `Line ${wrote.line} wrote ${rename(wrote.name)} ${momentOfWrite(path, calls, timeOf)}`;
+  return claim ? titleOfListing(path, context, timeOf) : titleOfWholePath(path, timeOf);
+}
+
+function momentOfWrite(path: CallPath, calls: readonly CallPath[], timeOf: TimeOf): string {
+  const subject = subjectOf(path);
+  const pass = path.wrote?.pass;
+  if (pass) return pass.nth === undefined ? `earlier, in ${subject}` : `in the ${ordinal(pass.nth)} call of ${subject}`;
+  const occasion = occasionOf(path, timeOf);
+  if (occasion !== '') return `${occasion}, in ${subject}${onNode(path)}`;
+  // The reader knows the example's calls, and not those of a helper.
+  const outer = calls.find(({ number }) => number === path.number) ?? path;
+  const nth = positionAmong(calls, outer);
+  const call =
+    nth === undefined ? `an earlier call of ${subjectOf(outer)}` : `the ${ordinal(nth)} call of ${subjectOf(outer)}`;
+  return `in ${call}${subjectOf(outer) === subject ? '' : `, in ${subject}`}`;
+}
+
 function titleOfWholePath(path: CallPath, timeOf: TimeOf): string {
   const occasion = occasionOf(path, timeOf);
   const place = `${onNode(path)}${occasion && ` ${occasion}`}`;
@@ -185,7 +209,7 @@ function titleOfWholePath(path: CallPath, timeOf: TimeOf): string {
 }
 
 function titleOfListing(path: CallPath, { claim, previous, calls = [] }: PathContext, timeOf: TimeOf): string {
-  const { calledBy, continues, stops, node } = path;
+  const { calledBy, continues, stops, node, isAside } = path;
   const subject = subjectOf(path);
   if (calledBy !== undefined) return `In ${subject}${calledBy === previous ? '' : `, called by ${calledBy}`}`;
   const begun = timeOf(continues?.number);
@@ -194,7 +218,8 @@ function titleOfListing(path: CallPath, { claim, previous, calls = [] }: PathCon
   const nth = occasion === '' ? positionAmong(calls, path) : undefined;
   const call = nth === undefined ? subject : `the ${ordinal(nth)} call of ${subject}`;
   const where = `${call}${onNode(path)}${begun !== '' && node !== undefined ? `, begun in ${begun}` : ''}`;
-  const lead = stops ? 'Your code stops' : CLAIM_LEADS[claim ?? 'none'];
+  const isClaimed = claim !== undefined && !(isAside && claim === 'symptom');
+  const lead = stops ? 'Your code stops' : CLAIM_LEADS[isClaimed ? claim : 'none'];
   if (lead !== '') return `${lead} ${occasion && `${occasion}, `}in ${where}`;
   if (occasion === '') return `In ${where}`;
   if (!occasion.startsWith('in ')) return `In ${where}, ${occasion}`;
@@ -236,10 +261,12 @@ function ordinal(n: number): string {
 
 /** Leaves out the values that the line's origins state. */
 export function noteOf({ notes, remark, origins = [] }: PathLine): string {
-  const stated = origins.map(({ name, value }) => `${name} is ${value}`);
+  // The origin of a value from an earlier era names it without the state's variable.
+  const isStated = (fact: string): boolean =>
+    origins.some(({ name, value, eras }) => [fact, eras && fact.replace(/^\w+\./, '')].includes(`${name} is ${value}`));
   const facts = notes
     .flatMap((note) => note.split('; '))
-    .filter((fact) => !stated.includes(fact))
+    .filter((fact) => !isStated(fact))
     .join('; ');
   return (remark === undefined ? facts : `${facts}${facts === '' ? '' : '. '}Note: ${remark}`).replaceAll('\n', ' ');
 }

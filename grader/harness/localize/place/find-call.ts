@@ -4,9 +4,11 @@ import { isInside, type ExecutionGraph, type Step } from '../chain/execution-gra
 import { followLinks } from '../chain/follow-links.ts';
 import type { Link, ReachedLink } from '../chain/link.ts';
 import { outcomeLinks, startLinks } from '../chain/start-links.ts';
+import { replaces, stateInputsOf } from '../chain/state-inputs.ts';
 import type { Cause, Deviation, Place } from '../findings.ts';
 import type { StatePath } from '../recorder/state-paths.ts';
 import { localNameOf } from '../recorder/statements.ts';
+import type { TurnStates } from '../recorder/turn-states.ts';
 
 /** Data from outside a call matters only if it is this near to the wrong value. */
 const DISTANCE_MAX = 4;
@@ -156,14 +158,26 @@ function privateKeysIn(items: readonly { readonly path?: StatePath | undefined }
  * Whether the fault may lie in an earlier call on the node, although a trial points at this one. The reference ignores
  * data in the learner's own shape, so replacing its reader also cures a write that was wrong or missing.
  */
-export function readsEarlierData(graph: ExecutionGraph, entry: Step, { isAlone, isGrouped, isWait }: Cause): boolean {
+export function readsEarlierData(
+  graph: ExecutionGraph,
+  entry: Step,
+  { isAlone, isGrouped, isWait }: Cause,
+  states: TurnStates,
+): boolean {
   const steps = graph.stepsInside(entry);
   const end = steps.at(-1)?.index ?? entry.index;
   if (isWait || !graph.steps.some(({ node, root, index }) => node === entry.node && root !== entry.root && index < end))
     return false;
   // Functions that can't be tried alone share some data, whichever fields hold it.
   if (isGrouped || !isAlone) return true;
-  return steps.some(({ reads }) => reads.some(({ path, origin }) => path[0] === 'own' && origin?.root !== entry.root));
+  // An object is also read through a variable, or by a method such as `has`.
+  const isReplaced = (path: StatePath, reader: Step): boolean =>
+    steps.some((step) => step.index < reader.index && replaces(step, path));
+  return steps.some(
+    (step) =>
+      step.reads.some(({ path, origin }) => states.isPrivate(path, step.turn) && origin?.root !== entry.root) ||
+      stateInputsOf({ step }).some(({ path }) => states.isPrivate(path, step.turn) && !isReplaced(path, step)),
+  );
 }
 
 function isNear({ distance, isOutcome }: ReachedLink): boolean {

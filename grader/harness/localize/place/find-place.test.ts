@@ -51,10 +51,10 @@ describe('a wrong value that passes through two functions', () => {
     expect((await placeWith(trial({ ...cause, isAlone: true }))).place?.readsEarlierData).toBeUndefined();
   });
 
-  test('has no place without a trial, and an example lists only the call whose check failed', async () => {
+  test('has no place without a trial, and an example lists the call whose check failed, and the write that it reads', async () => {
     const { place, listings } = await placeWith({});
     expect(place).toBeUndefined();
-    expect(listings.map(({ lines }) => formatLines(lines))).toEqual([['3:5 out 0 → 6']]);
+    expect(listings.map(({ lines }) => formatLines(lines))).toEqual([['3:5 out 0 → 6'], ['1:2 slots.x becomes 6']]);
   });
 
   test('has no code in a run without a place', async () => {

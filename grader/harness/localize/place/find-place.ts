@@ -5,6 +5,7 @@ import { followLinks } from '../chain/follow-links.ts';
 import type { ReachedLink } from '../chain/link.ts';
 import type { FailureFacts, Place } from '../findings.ts';
 import { localNameOf, spansLine } from '../recorder/statements.ts';
+import type { TurnStates } from '../recorder/turn-states.ts';
 import { findSlip, type SlipSearch } from '../slips/find-slip.ts';
 import type { Suspect } from '../slips/suspect.ts';
 import {
@@ -22,6 +23,9 @@ export interface PlaceSearch extends Omit<CallEvidence, 'cause' | 'links'>, Pick
   readonly exports: readonly string[];
   /** The line that threw or loops, if any. */
   readonly stoppingLine: number | undefined;
+  readonly states: TurnStates;
+  /** Reruns the case to record further turns. */
+  readonly graphWith: (turns: readonly number[]) => Promise<ExecutionGraph>;
 }
 
 /** A place, with the first step of its call. */
@@ -37,6 +41,8 @@ export interface FoundPlace {
   readonly stop?: Step | undefined;
   /** Set if the trial's call may only have shown another function's fault. */
   readonly isDoubtful?: true;
+  /** That call, and what its outcome depends on. */
+  readonly doubted?: { readonly entry: Step; readonly links: readonly ReachedLink[] };
   /** What the wrong fact depends on, the nearest first. */
   readonly ofFact: readonly ReachedLink[];
   /** Those links, after the ones of the trial's call. */
@@ -69,7 +75,7 @@ export async function findPlace(graph: ExecutionGraph, search: PlaceSearch): Pro
   }
   const isDoubtful = call !== undefined && cause !== undefined && mayShowOthersFault(graph, call.entry, ofCall, cause);
   if (call && cause && !isDoubtful) {
-    const isShared = readsEarlierData(graph, call.entry, cause);
+    const isShared = readsEarlierData(graph, call.entry, cause, search.states);
     return { ...found, place: { ...call, ...(isShared && { readsEarlierData: true }) } };
   }
   const proof = isEndlessLoop(failure) ? 'endless-loop' : 'throw';
@@ -79,5 +85,9 @@ export async function findPlace(graph: ExecutionGraph, search: PlaceSearch): Pro
       : cause
         ? undefined
         : call;
-  return { ...found, ...(place && { place }), ...(isDoubtful && { isDoubtful }) };
+  return {
+    ...found,
+    ...(place && { place }),
+    ...(isDoubtful && { isDoubtful, doubted: { entry: call.entry, links: ofCall } }),
+  };
 }

@@ -66,10 +66,11 @@ export function listCall(
     if (!passOf(frame).steps.includes(step)) return false;
     return frame === entry || (!closed.includes(frame.statement.function) && isOnPass(frame.caller as Step));
   };
-  const ranking = rank(
-    ordered.filter(({ step }) => isOnPass(step)),
-    (step) => frameOf(step) !== entry,
-  );
+  const onPass = ordered.filter(({ step }) => isOnPass(step));
+  /** A helper with a single line only acts for its callers. */
+  const isInWorker = (step: Step): boolean =>
+    frameOf(step) !== entry && passOf(frameOf(step)).steps.filter(hasLine).length > 1;
+  const ranking = rank(withLastAction(onPass, isInWorker), (step) => frameOf(step) !== entry);
   const frames = [entry, ...linksToOpen(ranking).map(({ step }) => frameOf(step))]
     .filter((frame, i, all) => all.findIndex(({ statement }) => statement === frame.statement) === i)
     .slice(0, HELPERS_MAX + 1)
@@ -80,6 +81,18 @@ export function listCall(
   }));
 }
 
+/**
+ * If something is missing, the guard that came closest may be harmless, because no line does it at all. That line would
+ * stand in the helper that acted last, so its action moves up.
+ */
+function withLastAction(links: readonly ReachedLink[], isInWorker: (step: Step) => boolean): readonly ReachedLink[] {
+  const [first, ...rest] = links;
+  const action = rest.find(({ step, isOutcome }) => isOutcome && step.outcome === 'acts' && isInWorker(step));
+  if (!first?.skipped || !action || rest.slice(0, KEY_LINES).some(({ step }) => step.call === action.step.call))
+    return links;
+  return [first, { step: action.step, distance: 1, note: action.step.changes[0]?.text }, ...rest];
+}
+
 /** Returns the links whose helpers are worth listing, the best first. */
 function linksToOpen({ links, nearCount }: Ranking): readonly ReachedLink[] {
   const leading = links.filter((link) => !isTrivial(link)).slice(0, Math.max(nearCount, OPENING_LINES_MIN));
@@ -88,8 +101,15 @@ function linksToOpen({ links, nearCount }: Ranking): readonly ReachedLink[] {
   const isInPassedCheck = ({ caller }: Step): boolean =>
     caller !== undefined &&
     (isPassedCheck(leading.find(({ step }) => step === caller) ?? { step: caller }) || isInPassedCheck(caller));
-  const relevant = leading.filter(({ step }) => !isMissing || !isInPassedCheck(step));
+  const relevant = leading.filter((link) => !(isMissing && isInPassedCheck(link.step)) && !fillsUnwantedAction(link));
   return [...links.filter(({ step }) => step.pitfall), ...relevant];
+}
+
+/** Whether a link only supplies the contents of a message that should not have been sent at all. */
+function fillsUnwantedAction({ parent, step }: ReachedLink): boolean {
+  if (!parent) return false;
+  const isUnwanted = !parent.parent && parent.isOccurrence === true && parent.step.actions.length > 0;
+  return isUnwanted ? step.caller === parent.step && !isComputedCall(parent.step) : fillsUnwantedAction(parent);
 }
 
 /** Whether a step only sends or stores what it is given. */

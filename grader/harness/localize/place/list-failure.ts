@@ -1,33 +1,33 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
-import type { ExecutionGraph, Step } from '../chain/execution-graph.ts';
+import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
+import { startsOf } from '../chain/find-leads.ts';
+import { followLinks } from '../chain/follow-links.ts';
 import type { Link, ReachedLink } from '../chain/link.ts';
 import { ENDLESS_WAIT } from '../recorder/running-statement.ts';
 import { localNameOf, spansLine } from '../recorder/statements.ts';
+import type { FailureListing } from './failure-listing.ts';
 import { linksOfCall } from './find-call.ts';
 import type { FoundPlace, PlaceSearch } from './find-place.ts';
-import { listCall, type Listing } from './list-call.ts';
+import { leftoverWrites, writeReadLater, writesBefore } from './find-writes.ts';
+import { listCall } from './list-call.ts';
+import { isListed, listReader, withWrites } from './list-writes.ts';
 import type { ListedLine } from './listed-line.ts';
-
-export interface FailureListing extends Listing {
-  /** Set for the one line of another call that threw or loops. */
-  readonly stops?: true;
-}
 
 /**
  * Lists the place's call and its helpers. Without a place, an example has few calls, so the one whose check failed is
- * listed. Any choice among the events of a run would be a guess.
+ * listed. Any choice among the events of a run would be a guess, so it gets only the data that it is known to rest on.
  */
-export function listFailure(
+export async function listFailure(
   graph: ExecutionGraph,
   found: FoundPlace,
   search: PlaceSearch,
   source: readonly string[],
-): readonly FailureListing[] {
+): Promise<readonly FailureListing[]> {
   const { place, suspect, stop, ofFact } = found;
   const { failure, exports } = search;
   const { cause } = failure;
   const entry = place?.entry ?? checkedCallOf(graph, found, search);
-  if (!entry) return [];
+  if (!entry) return search.isExample ? [] : listData(graph, found, search, source);
   const isTrialCall = entry.statement.function === localNameOf(cause?.function);
   // A function that fails among the reference's doesn't need the submission's other exports to do so.
   const isAlone = place?.proof === 'trial' && cause?.isAlone && !cause.isGrouped;
@@ -63,7 +63,48 @@ export function listFailure(
     const { isContext: _isContext, ...key } = shown;
     return { ...withNote(key, isEndless ? 'this loop never ends' : 'throws', 'after'), rank: 0 };
   };
-  return listings.map((listing) => ({ ...listing, lines: listing.lines.map(annotate) }));
+  const isAside = !suspect && !showsFailure(graph, entry, found, search);
+  const annotated = listings.map((listing, i) => ({
+    ...listing,
+    lines: listing.lines.map(annotate),
+    ...(i === 0 && isAside && { isAside }),
+  }));
+  if (suspect) return annotated;
+  const ofFailure = ofFact.length > 0 ? ofFact : followLinks(graph, startsOf(graph, search.leads));
+  const later = isAside ? writeReadLater(graph, entry, ofFailure, search) : undefined;
+  const earlier = await writesBefore(graph, entry, links, search);
+  // One further listing is enough, and none is needed if the call's own write leads to the failure.
+  const nearest = earlier.find(({ step, leftover }) => leftover ?? (!later && !isListed(annotated, step)));
+  const listed = earlier.find(({ step }) => isListed(annotated, step));
+  return withWrites(
+    graph,
+    annotated,
+    [later, listed, nearest].filter((write) => write !== undefined),
+    source,
+  );
+}
+
+/** Whether a call throws, produces the wrong fact of a run, or is still running when an example's check fails. */
+function showsFailure(graph: ExecutionGraph, entry: Step, { stop, ofFact }: FoundPlace, search: PlaceSearch): boolean {
+  if (stop) return isInside(stop, entry);
+  if (search.isExample) return graph.stepsInside(entry).some(({ turn }) => turn >= search.lastTurn);
+  const [start] = ofFact;
+  return start !== undefined && !start.skipped && start.step.root === entry.root;
+}
+
+/** Lists a run's reads of data from an earlier era, or else the private data on which a doubted call rests. */
+async function listData(
+  graph: ExecutionGraph,
+  found: FoundPlace,
+  search: PlaceSearch,
+  source: readonly string[],
+): Promise<readonly FailureListing[]> {
+  const { doubted, links } = found;
+  const leftovers = await leftoverWrites(graph, links, search);
+  if (leftovers.length > 0 || !doubted) return withWrites(graph, [], leftovers, source);
+  const writes = await writesBefore(graph, doubted.entry, doubted.links, search);
+  const write = writes.find(({ path, reader }) => search.states.isPrivate(path, reader.step.turn));
+  return write ? withWrites(graph, [listReader(graph, write, source)], [write], source) : [];
 }
 
 function checkedCallOf(graph: ExecutionGraph, { links }: FoundPlace, search: PlaceSearch): Step | undefined {

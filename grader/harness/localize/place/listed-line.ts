@@ -3,6 +3,7 @@ import type { LinkText } from '../chain/describe-link.ts';
 import type { Step } from '../chain/execution-graph.ts';
 import type { PathLine } from '../recorder/call-path.ts';
 import { joinLines, TEXT_LENGTH_MAX } from '../recorder/executed-lines.ts';
+import type { FoundWrite } from './find-writes.ts';
 
 /** Of a longer statement that spans lines, only the line with the value is shown. */
 const JOINED_LENGTH_MAX = 130;
@@ -15,14 +16,16 @@ export interface ListedLine
   extends
     LinkText,
     Required<Pick<PathLine, 'rank'>>,
-    Pick<PathLine, 'iteration' | 'isContext' | 'remark' | 'callsHelper'> {
+    Pick<PathLine, 'iteration' | 'isContext' | 'remark' | 'callsHelper' | 'isKept'> {
   readonly step: Step;
   /** All statements that ran on the line in its pass. */
   readonly executions: readonly Step[];
+  /** The write of an earlier era whose value it reads. */
+  readonly leftover?: FoundWrite;
 }
 
 export function describeListedLine(
-  { step: _, executions, note, ...listed }: ListedLine,
+  { step: _, leftover: _leftover, executions, note, ...listed }: ListedLine,
   source: readonly string[],
 ): PathLine {
   const line = Math.min(...executions.map(({ statement }) => statement.line));
@@ -69,6 +72,6 @@ export function withBlockStarts(
   return all.map((one) => ({ ...one, depth: indents.indexOf(one.depth) }));
 }
 
-function indentOf(text = ''): number {
+export function indentOf(text = ''): number {
   return text.search(/\S/);
 }

@@ -34,6 +34,16 @@ export interface CallPath {
   readonly isLaterCall?: true;
   /** Set after a listing, for the call that threw or never ended, if that is another one. */
   readonly stops?: true;
+  /** Set for a listing of an earlier write, whose value the failure depends on. */
+  readonly wrote?: {
+    readonly line: number;
+    /** The part of the state, such as `own.acks`. */
+    readonly name: string;
+    /** Set if it ran in an earlier pass of the listed call, with the number of its function's call there, if it had several. */
+    readonly pass?: { readonly nth?: number };
+  };
+  /** Set for a listing if the failure shows elsewhere, or if nothing says where. */
+  readonly isAside?: true;
   /** Set in a listing whose function began before this call or event. It has the number of the one that began it. */
   readonly continues?: Pick<CallPath, 'number'>;
   readonly lines: readonly PathLine[];
@@ -80,6 +90,8 @@ export interface PathLine {
   readonly callsHelper?: true;
   /** Set in a listing if the line's notes are only context. */
   readonly isContext?: true;
+  /** Set in a listing if the line wrote a value on which the failure rests, or reads one of an earlier era. It is never folded. */
+  readonly isKept?: true;
 }
 
 /** A value is `created` together with the object that holds it. */
@@ -90,6 +102,8 @@ export interface ValueOrigin {
   /** The expression that read it, and its value unless that is an object. */
   readonly name: string;
   readonly value?: string;
+  /** Set if `value` is one of the items of a Set or array. */
+  readonly isItem?: true;
   /** With `start`, nothing has changed it since its node started, or restarted in event `number`. */
   readonly kind: OriginKind;
   /** Absent if supplied code made the change. */
@@ -98,4 +112,6 @@ export interface ValueOrigin {
   readonly number?: number;
   /** Set if it changed when a write ended, after that event. */
   readonly isAfterWrite?: true;
+  /** Set if it is from an earlier term, ballot, view or round: their names then and now, such as `term 2`. */
+  readonly eras?: readonly [then: string, now: string];
 }

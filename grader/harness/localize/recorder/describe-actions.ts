@@ -46,11 +46,22 @@ export function describeStateChanges(before: StateCopy, after: StateCopy): reado
       return [{ path: [field], text: `${field} changes` }];
     // An array's new or removed items already show that its length has changed.
     const shown = differences.filter(({ path }) => differences.length === 1 || path.at(-1)?.accessor !== '.length');
+    const shift = isShort ? undefined : describeShift(field, before[field], after[field]);
     return shown.map((difference) => ({
       path: [field, ...difference.path.map(({ key }) => pathKeyOf(key))],
-      text: isShort ? `${field} ${from} → ${to}` : describeDifference(field, difference),
+      text: isShort ? `${field} ${from} → ${to}` : (shift ?? describeDifference(field, difference)),
     }));
   });
+}
+
+/** If an array has lost its first items, each of the others would seem to change. */
+function describeShift(field: string, before: unknown, after: unknown): string | undefined {
+  if (!Array.isArray(before) || !Array.isArray(after) || after.length === 0 || after.length >= before.length)
+    return undefined;
+  const isShifted = !isEqual(before[0], after[0]) && isEqual(before.slice(-after.length), after);
+  return isShifted && shouldDescend(before, after)
+    ? `${field} keeps the last ${after.length} of its ${before.length} items`
+    : undefined;
 }
 
 function describeDifference(field: string, { path, before, after }: Difference): string {

@@ -20,6 +20,7 @@ import {
 import { turnsByNode, type RunTurn } from './run-turns.ts';
 import { valueAt, type StatePath } from './state-paths.ts';
 import type { SourceOutline } from './statements.ts';
+import { TurnStates, type TurnState } from './turn-states.ts';
 
 /** The first rerun records this many turns, so that a short case needs no second one. */
 const FIRST_TURNS = 40;
@@ -96,9 +97,28 @@ export class RecordedCase {
     const missing = this.rerun.executions
       .filter(({ turn }) => turns.includes(turn))
       .flatMap(({ turn, reads }) => reads.flatMap((read) => this.#unrecordedChangeOf(read, turn) ?? []));
+    return this.adding(missing);
+  }
+
+  /** Returns a recording that also has these turns. */
+  async adding(turns: readonly number[]): Promise<RecordedCase> {
+    const missing = turns.filter((turn) => !this.#plan.turns.has(turn));
     if (missing.length === 0) return this;
     const added = missing.map((turn) => [turn, REPEATS_MAX.other] as const);
     return (await this.#record(new Map([...this.#plan.turns, ...added]))) ?? this;
+  }
+
+  turnStates(): TurnStates {
+    const { turns, outcome } = this.rerun;
+    const statesOf = (node: NodeId | undefined, turn: number): TurnState | undefined => {
+      const {
+        steps = outcome.steps.filter(({ callNumber }) => callNumber === turn + 1 && !outcome.run),
+        isStart = false,
+      } = this.#runTurns[turn] ?? {};
+      const [before, after] = [steps[0]?.before, steps.at(-1)?.after];
+      return before && after && Object.keys(after).length > 0 ? { node, before, after, isStart } : undefined;
+    };
+    return new TurnStates(turns.map(({ node }, turn) => statesOf(node, turn)));
   }
 
   /** Returns the turn that may have changed a value last, if that turn is not recorded. An example has no trace to ask. */
@@ -324,8 +344,11 @@ function changesValueAt({ steps }: RunTurn, path: StatePath): boolean {
 export function withoutRepeatedOrigins(lines: readonly PathLine[]): readonly PathLine[] {
   const stated = new Set<string>();
   return lines.map(({ origins: all = [], ...line }) => {
-    const origins = all.filter((origin) => !stated.has(JSON.stringify(origin)));
-    for (const origin of origins) stated.add(JSON.stringify(origin));
+    const origins: ValueOrigin[] = [];
+    for (const origin of all) {
+      if (!stated.has(JSON.stringify(origin))) origins.push(origin);
+      stated.add(JSON.stringify(origin));
+    }
     return { ...line, ...(origins.length > 0 && { origins }) };
   });
 }

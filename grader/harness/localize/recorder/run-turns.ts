@@ -1,5 +1,6 @@
 import type { Run } from '../../cluster/simulation.ts';
 import type { Milliseconds, NodeId } from '../../node/node.ts';
+import type { StateCopy } from '../../trace/events.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 
 /** What the trace says about a turn: its event, and then each write that ends before the node's next event. */
@@ -14,8 +15,8 @@ interface RunStep {
   readonly at: Milliseconds;
   /** The fields of the state that it changed. */
   readonly changed: readonly string[];
-  readonly before?: unknown;
-  readonly after?: unknown;
+  readonly before?: StateCopy;
+  readonly after?: StateCopy;
 }
 
 /** Lists each node's turns in order. */

@@ -1,13 +1,17 @@
 import type { WrongFact } from '../../trace/wrong-fact.ts';
 import { ExecutionGraph } from '../chain/execution-graph.ts';
 import { findPlace, type FoundPlace, type PlaceSearch } from '../place/find-place.ts';
-import { listFailure, type FailureListing } from '../place/list-failure.ts';
+import type { FailureListing } from '../place/failure-listing.ts';
+import { listFailure } from '../place/list-failure.ts';
 import type { ListedLine } from '../place/listed-line.ts';
-import { recordCalls, type Call } from './record-calls.ts';
+import { recordCalls, type Call, type RecordedCalls } from './record-calls.ts';
 
 /** Makes the calls in order. A call that follows one on S2 handles its message. */
 export async function graphOfCalls(source: string, state: object, calls: readonly Call[]): Promise<ExecutionGraph> {
-  const { recording, statements } = await recordCalls(source, state, calls);
+  return graphOf(await recordCalls(source, state, calls), calls);
+}
+
+function graphOf({ recording, statements }: RecordedCalls, calls: readonly Call[]): ExecutionGraph {
   return new ExecutionGraph(recording, statements, (turn) => (calls[turn - 1]?.[2] === 'S2' ? turn - 1 : undefined));
 }
 
@@ -23,7 +27,8 @@ export async function placeOfCalls(
   fact: WrongFact,
   search: Partial<PlaceSearch> = {},
 ): Promise<Explanation> {
-  const graph = await graphOfCalls(source, state, calls);
+  const recorded = await recordCalls(source, state, calls);
+  const graph = graphOf(recorded, calls);
   const lastTurn = calls.length - 1;
   const whole: PlaceSearch = {
     failure: { rows: [] },
@@ -35,10 +40,12 @@ export async function placeOfCalls(
     isExample: true,
     isSingleCall: false,
     passWith: () => Promise.resolve(undefined),
+    states: recorded.states,
+    graphWith: () => Promise.resolve(graph),
     ...search,
   };
   const found = await findPlace(graph, whole);
-  return { ...found, listings: listFailure(graph, found, whole, source.split('\n')) };
+  return { ...found, listings: await listFailure(graph, found, whole, source.split('\n')) };
 }
 
 /** Writes each line as `call:line note`, with the calls counted from 1. */

@@ -7,16 +7,19 @@ import type { Callable } from '../../cluster/exchange.ts';
 import { setStepObserver, stepObserver } from '../../cluster/step-observer.ts';
 import type { Message } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
+import type { StateCopy } from '../../trace/events.ts';
 import { connectRecorder } from '../recorder/path-recorder.ts';
 import { CONTROL_RECORDER, isRecording, type Recording } from '../recorder/recording.ts';
 import type { Statement } from '../recorder/statements.ts';
 import type { Correction } from '../recorder/correct-value.ts';
+import { TurnStates, type TurnState } from '../recorder/turn-states.ts';
 
 export type Call = readonly [name: string, input?: unknown, node?: string];
 
 export interface RecordedCalls {
   readonly recording: Recording;
   readonly statements: readonly Statement[];
+  readonly states: TurnStates;
   /** S1's final state, the last call's result, and all messages. */
   readonly outcome: { readonly state: object; readonly result: unknown; readonly sent: readonly Message[] };
 }
@@ -50,10 +53,12 @@ export async function recordCalls(
     },
   };
   const states = { S1: structuredClone(state), S2: structuredClone(state) };
+  const turns: TurnState[] = [];
   let result: unknown;
   for (const [name, input, node = 'S1'] of calls) {
     const earlier = writes.splice(0);
     const own = node === 'S1' ? states.S1 : states.S2;
+    const before = structuredClone(own) as StateCopy;
     stepObserver?.onStep(node, { kind: 'client', message: {} }, own);
     try {
       result = (module[name] as Callable)(own, structuredClone(input), ctx);
@@ -62,9 +67,10 @@ export async function recordCalls(
     }
     for (const resolve of earlier) resolve();
     await Promise.resolve();
+    turns.push({ node, before, after: structuredClone(own) as StateCopy });
   }
   stepObserver?.onPureCall?.();
   const recording = control() as Recording;
   expect(isRecording(recording, statements.length)).toBe(true);
-  return { recording, statements, outcome: { state: states.S1, result, sent } };
+  return { recording, statements, states: new TurnStates(turns), outcome: { state: states.S1, result, sent } };
 }

@@ -117,6 +117,8 @@ function labelOf(name: string, content: object): string {
 export const wholeRaftAdapter = defineAdapter<WholeRaftTypes>({
   toldFields: [],
   freeFields: [],
+  scratchFields: (state: WholeRaftTypes['state']) =>
+    Object.keys(state).filter((field) => !nodeFieldNames.includes(field) && !state.$durable?.includes(field)),
   hiddenFields: nodeFieldNames,
   effectsMax: 6,
   disk: (state) =>
