@@ -17,7 +17,7 @@ export async function applyMutant(design: string, mutant: Mutant | UnnamedMutant
   const name = mutantName(mutant);
   let code = design;
   for (const { find, replace } of edits) {
-    const edited = await replaceSnippet(code, find, replace);
+    const edited = find === '' ? { code: replace } : await replaceSnippet(code, find, replace);
     if ('occurrences' in edited)
       return {
         problem: `${name}: the snippet must occur once in the code, but occurs ${edited.occurrences} times: ${find}`,

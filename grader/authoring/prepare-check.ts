@@ -77,7 +77,8 @@ export async function prepareMistakeCheck(
   const built = await Promise.all(
     candidates.map(async (task) => {
       const files = await readMutantFiles(root, task.id);
-      return { task, files, ...(await buildVariants(root, task, files, folder, { only: [mistake.id], mistakes })) };
+      const options = { only: [mistake.id], mistakes, withUntrusted: true };
+      return { task, files, ...(await buildVariants(root, task, files, folder, options)) };
     }),
   );
   const labels =
@@ -118,7 +119,7 @@ async function prepareTask(
 ): Promise<PreparedTask & { readonly problems: readonly string[] }> {
   const files = await readMutantFiles(root, task.id);
   const [built, contents, starterDrift] = await Promise.all([
-    buildVariants(root, task, files, folder, { mistakes }),
+    buildVariants(root, task, files, folder, { mistakes, withUntrusted: true }),
     contentProblems(root, task),
     starterProblems(root, task),
   ]);
@@ -160,8 +161,8 @@ async function readAllMutantLabels(root: string): Promise<readonly MutantLabel[]
   return files.flat().flatMap(labelsOf);
 }
 
-function labelsOf({ mutants }: MutantFile): readonly MutantLabel[] {
-  return mutants.flatMap((mutant) =>
+function labelsOf({ mutants, untrusted = [] }: MutantFile): readonly MutantLabel[] {
+  return [...mutants, ...untrusted].flatMap((mutant) =>
     'mistake' in mutant ? [{ mistake: mutant.mistake, second: mutant.second ?? false }] : [],
   );
 }

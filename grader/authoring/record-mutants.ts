@@ -32,7 +32,8 @@ export async function mutantsToRecord(
   const wanted = mistakes.filter((one) => one.task !== null && (ids?.includes(one.id) ?? true)).map(({ id }) => id);
   if (wanted.length === 0) return [];
   const files = await readMutantFiles(root, task.id);
-  const { variants, problems } = await buildVariants(root, task, files, folder, { only: wanted, mistakes });
+  const options = { only: wanted, mistakes, withUntrusted: true };
+  const { variants, problems } = await buildVariants(root, task, files, folder, options);
   if (problems.length > 0) throw new UsageError(problems.join('\n'));
   return variants.filter(({ planted }) => planted);
 }

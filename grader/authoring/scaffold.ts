@@ -65,6 +65,7 @@ const outputs = [
   ['task/mistake.ts', ({ id, prefix }) => `${taskFolder(id)}/mistakes/${prefix.toLowerCase()}-half.ts`],
   ['solution/reference.ts', ({ id, slug }) => `${solutionFolder(id)}/${slug}.ts`],
   ['solution/mutants.ts', ({ id }) => `${solutionFolder(id)}/mutants.ts`],
+  ['solution/mutant-outcomes.json', ({ id }) => `${solutionFolder(id)}/mutant-outcomes.json`],
 ] as const satisfies readonly (readonly [string, (values: TemplateValues) => string])[];
 
 /** Creates the folders of a new task. Returns its id, or a message explaining the failure. */

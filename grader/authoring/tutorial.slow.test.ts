@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
-import { emptyWorkbook, type FixtureWorkbook } from '../testing/workbook.ts';
+import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
+import { toolkitIn } from '../runner/toolkit.ts';
+import { emptyWorkbook, realBundle, type FixtureWorkbook } from '../testing/workbook.ts';
+import type { TaskCheck } from './check.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 const task = 'tasks/task-03-commitment';
@@ -13,16 +16,17 @@ type TutorialStep = { path: string; text: string } | { args: string[]; failure: 
 
 /** A code block with its path in the sentence above it, or an indented command with the failure that it announces. */
 const STEP =
-  /`(?<path>(?:tasks|solutions)\/[^`]+\.\w+)`.*\n\n```\w+\n(?<text>[^]*?)^```|^ {4}npx grade (?<command>[^#\n]+)(?:# fails: (?<failure>.+))?/gm;
+  /`(?<path>(?:tasks|solutions)\/[^`]+\.\w+|wrong\.ts)`.*\n\n```\w+\n(?<text>[^]*?)^```|^ {4}npx grade (?<command>[^#\n]+)(?:# fails: (?<failure>.+))?/gm;
 
 const tutorial = readFileSync(join(repository, 'grader/docs/AUTHORING.md'), 'utf8');
 const [, ...sections] = tutorial.split(/^## /m);
-const [extending = '', addingMistake = '', ...creating] = sections;
+const [hinting = '', extending = '', addingMistake = '', ...creating] = sections;
 
 function stepsOf(section: string): readonly TutorialStep[] {
   return [...section.matchAll(STEP)].map(({ groups = {} }) => {
     const { path, text = '', command = '', failure } = groups;
-    return path === undefined ? { args: command.trim().split(' '), failure } : { path, text };
+    const args = command.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', '')) ?? [];
+    return path === undefined ? { args, failure } : { path, text };
   });
 }
 
@@ -69,66 +73,62 @@ test("the tutorial adds a mistake to a shipped task's catalogue", async () => {
   cpSync(join(repository, 'tasks'), join(book.root, 'tasks'), { recursive: true });
   await follow(book, stepsOf(addingMistake).map(withShippedMutants));
   const outcomes = readFileSync(join(book.root, 'solutions/task-03-commitment/mutant-outcomes.json'), 'utf8');
-  expect(JSON.parse(outcomes)).toHaveProperty('L3-UNANIMOUS');
+  expect(JSON.parse(outcomes)).toHaveProperty('L3-ONE-MORE');
 }, 600_000);
 
-test('the tutorial adds a test and a mistake to a shipped task', async () => {
-  const book = emptyWorkbook();
-  cpSync(join(repository, task), join(book.root, task), { recursive: true });
-  cpSync(join(repository, 'tasks/glossary.md'), join(book.root, 'tasks/glossary.md'));
-  book.write(`${task}/README.md`, '# A lesson without links to other tasks\n');
-  // Keep only the unit suite: it is enough to diagnose this mistake, and the other suites are checked elsewhere.
-  const manifest = JSON.parse(readFileSync(join(repository, task, 'task.json'), 'utf8')) as {
-    tests: { suite: string; points: number }[];
-    reaches: string[];
-  };
-  const tests = manifest.tests.filter(({ suite }) => suite === 'unit');
-  const missing = 20 - tests.reduce((sum, { points }) => sum + points, 0);
-  book.write(
-    `${task}/task.json`,
-    JSON.stringify({
-      ...manifest,
-      needs: [],
-      reaches: [],
-      checkpoints: false,
-      tests: tests.map((one, i) => (i === 0 ? { ...one, points: one.points + missing } : one)),
-    }),
-  );
-  for (const unneeded of [
-    `${task}/mistakes`,
-    `${task}/hidden/cluster.test.ts`,
-    `${task}/hidden/exhaustive.test.ts`,
-    'solutions/task-03-commitment/mutants.ts',
-  ])
-    rmSync(join(book.root, unneeded), { recursive: true });
-  const files = stepsOf(extending).filter((step) => 'path' in step);
-  const [command, oneMistake] = stepsOf(extending).filter((step) => 'args' in step);
-  for (const { path, text } of files) book.write(path, text);
+const sandbox = await sandboxForTests(toolkitIn(realBundle()).host);
 
-  const { grade } = gradeIn(book);
-  const { out, err } = await grade(...(command?.args ?? []), '--json');
-  expect(err).toBe('');
-  const { problems, warnings, tasks } = JSON.parse(out) as {
-    warnings: string[];
-    problems: string[];
-    tasks: {
-      designs: { points: number }[];
-      mutants: { mistake: string; killedBy: string[]; alone: string; withCode: string }[];
+test.runIf(sandbox)(
+  'the tutorial adds a hint and a test to a shipped task',
+  async () => {
+    const book = emptyWorkbook();
+    cpSync(join(repository, task), join(book.root, task), { recursive: true });
+    cpSync(join(repository, 'tasks/glossary.md'), join(book.root, 'tasks/glossary.md'));
+    book.write(`${task}/README.md`, '# A lesson without links to other tasks\n');
+    // Keep only the unit suite: it is enough to diagnose this mistake, and the other suites are checked elsewhere.
+    const manifest = JSON.parse(readFileSync(join(repository, task, 'task.json'), 'utf8')) as {
+      tests: { suite: string; points: number }[];
+      reaches: string[];
+    };
+    const tests = manifest.tests.filter(({ suite }) => suite === 'unit');
+    const missing = 20 - tests.reduce((sum, { points }) => sum + points, 0);
+    book.write(
+      `${task}/task.json`,
+      JSON.stringify({
+        ...manifest,
+        needs: [],
+        reaches: [],
+        checkpoints: false,
+        tests: tests.map((one, i) => (i === 0 ? { ...one, points: one.points + missing } : one)),
+      }),
+    );
+    for (const unneeded of [
+      `${task}/mistakes`,
+      `${task}/hidden/cluster.test.ts`,
+      `${task}/hidden/exhaustive.test.ts`,
+      'solutions/task-03-commitment/mutants.ts',
+    ])
+      rmSync(join(book.root, unneeded), { recursive: true });
+    const steps = [...stepsOf(hinting), ...stepsOf(extending)];
+    const check = steps.findLast((step) => 'args' in step);
+    await follow(book, steps.slice(0, -1));
+
+    const { grade } = gradeIn(book);
+    const { out, err } = await grade(...(check?.args ?? []), '--json');
+    expect(err).toBe('');
+    const { problems, warnings, tasks } = JSON.parse(out) as {
+      warnings: string[];
       problems: string[];
-    }[];
-  };
-  expect([...problems, ...warnings, ...tasks.flatMap((one) => one.problems)]).toEqual([]);
-  expect(tasks[0]?.designs.length).toBeGreaterThan(1);
-  expect(new Set(tasks[0]?.designs.map(({ points }) => points))).toEqual(new Set([22]));
-  expect(tasks[0]?.mutants).toHaveLength(2);
-  for (const { killedBy, ...mutant } of tasks[0]?.mutants ?? []) {
-    expect(mutant).toMatchObject({ mistake: 'OURS-THREE', alone: 'OURS-THREE', withCode: 'OURS-THREE' });
-    expect(killedBy).toContain('our-seven');
-  }
+      tasks: TaskCheck[];
+    };
+    expect([...problems, ...warnings, ...tasks.flatMap((one) => one.problems)]).toEqual([]);
+    expect(tasks[0]?.designs.length).toBeGreaterThan(1);
+    expect(new Set(tasks[0]?.designs.map(({ points }) => points))).toEqual(new Set([22]));
+    expect(tasks[0]?.mutants).toMatchObject([{ mistake: 'OURS-SUM', named: 'OURS-SUM' }]);
+    expect(tasks[0]?.mutants[0]?.killedBy).toContain('our-seven');
 
-  for (const { path, text } of files)
-    book.write(path, text.replace("tag: 'three-of-seven'", "tag: ['three-of-seven', 'typo']"));
-  const rejected = await grade(...(oneMistake?.args ?? []), '--json');
-  expect(rejected.out).toMatch(/ours-three\.ts:\d+: unknown row tag “typo”/);
-  expect(rejected.code).toBe(1);
-});
+    book.write(`${task}/commitment.ts`, readFileSync(join(book.root, 'wrong.ts'), 'utf8'));
+    expect((await grade('task-03')).out).toContain('Most likely: the indices are added up');
+  },
+  600_000,
+);

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import type { ManifestTest, Task } from '../results/model.ts';
 import { nameOfTest } from '../results/test-title.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
-import { mutantName } from './mutant.ts';
+import { applyMutant, mutantName } from './mutant.ts';
 import type { Mutant, UnnamedMutant } from '../workbook/mutant-types.ts';
 import type { MutantFile } from './mutant-files.ts';
 import { mutateDesign } from './mutate-design.ts';
@@ -26,6 +26,8 @@ export interface VariantOptions {
   readonly only?: readonly string[];
   /** The catalogue, which has the mistakes' steps. Without it, only finished files are built, and run every test. */
   readonly mistakes?: readonly LoadedMistake[];
+  /** Also builds the untrusted mutants. The caller must grade those in the sandbox. */
+  readonly withUntrusted?: boolean;
 }
 
 /**
@@ -37,7 +39,7 @@ export async function buildVariants(
   { own: _own, ...task }: Task,
   files: readonly MutantFile[],
   folder: string,
-  { only, mistakes }: VariantOptions = {},
+  { only, mistakes, withUntrusted = false }: VariantOptions = {},
 ): Promise<Variants> {
   const designs = designsIn(root, task.id);
   if (designs === null) {
@@ -57,8 +59,8 @@ export async function buildVariants(
     files,
   };
   const mutants = await Promise.all(
-    files.flatMap(({ file, mutants }) =>
-      mutants
+    files.flatMap(({ file, mutants, untrusted = [] }) =>
+      [...mutants, ...(withUntrusted ? untrusted : [])]
         .filter((mutant) => !only || ('mistake' in mutant && only.includes(mutant.mistake)))
         .map((mutant) => mutantVariants(context, file, mutant)),
     ),
@@ -93,8 +95,9 @@ async function starterVariants(root: string, task: Task): Promise<readonly Draft
   return code === null ? [] : [{ kind: 'starter', design: 'starter', code }];
 }
 
-async function writeVariant(task: Task, { code, ...variant }: DraftVariant, submission: string): Promise<Variant> {
+async function writeVariant(base: Task, { code, ...variant }: DraftVariant, submission: string): Promise<Variant> {
   await writeFile(submission, code);
+  const task: Task = variant.isUntrusted ? { ...base, isUntrusted: true } : base;
   if (variant.killedBy) return { ...variant, task: { ...task, submission, selectedTests: variant.killedBy } };
   const { kind, step, isInCheckpoint } = variant;
   const lastStep = kind === 'checkpoint' ? Infinity : (step ?? Infinity);
@@ -123,7 +126,10 @@ async function mutantVariants(
   mutant: Mutant | UnnamedMutant,
 ): Promise<readonly (DraftVariant | string)[]> {
   const { design = REFERENCE, firstSuite } = mutant;
-  const mutated = await mutateDesign(root, designs, file, mutant);
+  const isUntrusted = 'untrusted' in mutant;
+  // A whole file needs no design, and its undeclared names are its own.
+  const isWhole = mutant.edits[0]?.find === '';
+  const mutated = await (isWhole ? applyMutant('', mutant) : mutateDesign(root, designs, file, mutant));
   if ('problem' in mutated) return [mutated.problem];
   if ('about' in mutant && mutant.killedBy) {
     const [about, killedBy] = [mutant.about, mutant.killedBy.map((key) => nameOfTest(key, tests))];
@@ -139,10 +145,11 @@ async function mutantVariants(
   const isEarly = (mutant.step ?? Infinity) < (mistake?.step ?? 1);
   const finished = {
     ...label,
-    design,
+    design: isWhole ? 'a file of its own' : design,
     firstSuite,
     mistake,
     code: mutated.code,
+    ...(isUntrusted && { isUntrusted }),
     ...(isEarly && { isEarly }),
   };
   const step = mutant.step ?? (mistake && inheritedStep(mistake, file, files));
@@ -152,7 +159,7 @@ async function mutantVariants(
     return [
       `${file}: ${mutantName(mutant)}: there is no step ${step}. Correct the \`step\` of the mutant or its mistake.`,
     ];
-  if (design !== REFERENCE) return [{ ...finished, step }];
+  if (design !== REFERENCE || isUntrusted || isWhole) return [{ ...finished, step }];
   if (step === checkpoints.length - 1) return [{ ...finished, step, isInCheckpoint: true }];
   const unfinished = await mutateCheckpoint(checkpoint, mutant);
   if (!unfinished) return [{ ...finished, step }];

@@ -104,6 +104,7 @@ function formatCompileError(error: unknown): string {
 const requiredFields: readonly (keyof Mistake)[] = ['id', 'title'];
 const textFields = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const satisfies readonly (keyof Mistake)[];
 const otherFields = {
+  added: true,
   hints: true,
   fixes: true,
   step: true,

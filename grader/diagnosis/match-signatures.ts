@@ -5,7 +5,7 @@ import { plural } from '../support/plural.ts';
 import { createComparer, type Comparison } from './compare-outcomes.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
 
-export type RecordedMistake = Pick<LoadedMistake, 'id' | 'title' | 'affects' | 'outcomes'>;
+export type RecordedMistake = Pick<LoadedMistake, 'id' | 'title' | 'added' | 'affects' | 'outcomes'>;
 
 /** A mistake, and how the closest of its mutants compares with a file. */
 export interface SignatureMatch extends Comparison {
@@ -29,7 +29,7 @@ export function matchSignatures(
 
 /**
  * Returns the mistake whose wrong values the file gives wherever its mutant fails, or the two that fit equally well.
- * Only `candidates` are named, but all `mistakes` may explain the file's other failures.
+ * A course's own come first. Only `candidates` are named, but all `mistakes` may explain the file's other failures.
  */
 export function nameBySignature(
   result: TaskResult,
@@ -50,8 +50,14 @@ export function nameBySignature(
   const best = exact.filter(({ similarity }) => similarity === exact[0]?.similarity);
   // Many bugs break a rule in the same runs, so without a wrong row, the faulty function must agree too.
   const faulty = shown.failure.cause?.function ?? '';
-  if (best.some(({ hasRows, mistake }) => !hasRows && !mistake.affects?.includes(faulty))) return [];
-  const named = best.some(isPlanned) ? best.filter(isPlanned) : best;
+  const isProven = ({ hasRows, mistake }: SignatureMatch): boolean =>
+    hasRows || (mistake.affects?.includes(faulty) ?? false);
+  // A course's signature also has the course's tests, so it may be less similar although it explains every failure.
+  const explainsAll = ({ sameFailures }: SignatureMatch): boolean => failures.every((one) => sameFailures.includes(one));
+  const added = exact.filter((one) => one.mistake.added && isProven(one) && (best.includes(one) || explainsAll(one)));
+  const shipped = best.filter(({ mistake }) => !mistake.added);
+  const rivals = shipped.some(isPlanned) ? shipped.filter(isPlanned) : shipped;
+  const named = best.every(isProven) && added.length + rivals.length <= NAMED_MAX ? [...added, ...rivals] : added;
   return named.length <= NAMED_MAX ? named.map(diagnosisOf) : [];
 }
 

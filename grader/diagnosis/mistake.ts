@@ -15,6 +15,8 @@ export interface Mistake {
   readonly id: string;
   /** One line on what the code does wrong, printed after "Most likely:". Lower case, without a full stop. */
   readonly title: string;
+  /** Marks a course's own mistake. It is named before the shipped ones that fit equally well. */
+  readonly added?: true;
   /** What to change, and why. It is the last hint, unless there are `hints`. */
   readonly fix?: string;
   /**

@@ -12,7 +12,8 @@ import { suggestMistakes } from './suggest-mistakes.ts';
 
 /**
  * Names the mistakes that explain the counterexample. Signals come first, because they exist for what signatures can't
- * tell. A mistake is left out if it belongs to a later step, or if the faulty function or the chain speaks against it.
+ * tell, unless a course's own signature fits. A mistake is left out if it belongs to a later step, or if the faulty
+ * function or the chain speaks against it.
  */
 export function nameMistakes(
   result: TaskResult,
@@ -28,7 +29,9 @@ export function nameMistakes(
     .filter((one) => mayName(one, result, counterexample.failure));
   const suggested = suggestMistakes(result, counterexample, candidates);
   const bySignals = confirmMistakes(suggested, result, counterexample, candidates);
-  return bySignals.length > 0 ? bySignals : nameBySignature(result, counterexample, candidates, mistakes);
+  const bySignature = nameBySignature(result, counterexample, candidates, mistakes);
+  const isAdded = candidates.some(({ id, added }) => added && id === bySignature[0]?.mistake);
+  return bySignals.length > 0 && !isAdded ? bySignals : bySignature;
 }
 
 function mayName(mistake: Mistake, result: TaskResult, failure: Failure): boolean {

@@ -119,6 +119,8 @@ export interface Task {
   readonly submission: string;
   /** Set if the submission is the task's reference, so that a run counts although the reference fails it. */
   readonly isReference?: true;
+  /** Set if the submission must run in the sandbox, even among others that need none. */
+  readonly isUntrusted?: true;
   /** For a capstone: the earlier tasks whose files it uses. If absent, the references are used. */
   readonly own?: readonly Task[];
   /** Workbook-relative paths of the same file in copies of the task's folder. These are not graded. */

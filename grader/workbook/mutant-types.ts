@@ -49,6 +49,11 @@ export interface Mutant extends MutantBase {
    * can't depend on one spelling.
    */
   readonly second?: true;
+  /**
+   * Marks code that `grade dev mistake` took from a file, which may be a student's. It runs only in the sandbox, is put
+   * into no checkpoint, and is never published.
+   */
+  readonly untrusted?: true;
   /** Offers the mutant as a puzzle, in which a player chooses steps until a rule is violated. */
   readonly puzzle?: PuzzlePlan;
 }
@@ -66,6 +71,7 @@ export interface UnnamedMutant extends MutantBase {
 
 /** Replaces a snippet that must occur in the code exactly once. Layout and comments may differ. */
 export interface Edit {
+  /** Empty to replace the whole file. */
   readonly find: string;
   readonly replace: string;
 }

@@ -1,3 +1,4 @@
+import { WRONG_FILE_LENGTH_MAX } from '../../authoring/add-mistake/limits.ts';
 import type { Task } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { chooseVersion, type Choice, type GradedVersion } from './choose-version.ts';
@@ -7,6 +8,7 @@ import type { Entrant } from '../uploads/download.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
 import { outweighsUnsearched } from './harmless-doubts.ts';
 import type { Hold } from '../marking/holds.ts';
+import { unnamedFailureOf } from '../marking/unnamed-failures.ts';
 import type { SubmittedTask } from '../uploads/read-submission.ts';
 import type { TimedSubmission } from './read-with-history.ts';
 import { withSources } from './with-sources.ts';
@@ -64,6 +66,7 @@ export function settleSubmission(
       print: outcome.print,
       ...(copy.facts && { codeHash, shapeHash, isStarter }),
       ...(timing && { timing }),
+      ...(unnamedFailureOf(result) && copy.source.length <= WRONG_FILE_LENGTH_MAX && { source: copy.source }),
       result: { ...result, ...(copy.neighbours.length > 0 && { ignored: copy.neighbours }) },
     });
   }

@@ -18,10 +18,12 @@ import { latenessNotes } from './feedback.ts';
 import { fillGradebook } from './gradebook.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { groupHolds, groupWarnings } from '../marking/notices.ts';
+import { groupUnnamedFailures, type UnnamedGroup } from '../marking/unnamed-failures.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 import { FAULT_LEAD } from '../../report/views/fault-wording.ts';
 import { titleOf } from '../../results/test-title.ts';
 import { percentOf } from '../../support/percent-of.ts';
+import { mistakeCommandOf, wrongFileOf } from './wrong-files.ts';
 
 /** The class page's template data. Plain JSON; untrusted text has been through `escapeText`. */
 interface ClassView {
@@ -48,6 +50,9 @@ interface ClassView {
   /** The most common mistakes, shown with teaching notes. The rest are in `others`. */
   readonly explain: readonly MistakeView[];
   readonly others: readonly MistakeView[];
+  /** The failures that no mistake names, most common first. The rarer ones are in `moreUnnamed`. */
+  readonly unnamed: readonly UnnamedView[];
+  readonly moreUnnamed: readonly UnnamedView[];
   readonly tasks: readonly TaskView[];
   readonly students: readonly StudentView[];
   readonly hasGradebookMarks: boolean;
@@ -78,8 +83,22 @@ interface MistakeView {
   /** The mistake's first hint. `rule` is the second. */
   readonly question: string;
   readonly rule: string;
+  readonly fix: string;
   readonly why: string;
   readonly source: string;
+}
+
+interface UnnamedView extends Pick<MistakeView, 'count' | 'students'> {
+  /** Such as `task-03 Commitment, step 1`. */
+  readonly task: string;
+  readonly test: string;
+  /** The failing row or scenario. */
+  readonly example: string;
+  readonly got: string;
+  readonly expected: string;
+  /** The code of one of the students, and the command that makes a hint of it. Empty if it was not stored. */
+  readonly file: string;
+  readonly command: string;
 }
 
 interface TaskView {
@@ -117,10 +136,11 @@ interface StudentView extends Link {
 
 const EXPLAINED_MAX = 5;
 
-export function classView(results: ClassResults, mistakes: readonly Mistake[]): ClassView {
+export function classView(results: ClassResults, mistakes: readonly Mistake[], out: string): ClassView {
   const { settings, submissions, tasks, pendingIds } = results;
   const classRules = describeSettings(withoutOthersOverrides(settings, []));
   const mistakeViews = groupByMistake(results, mistakes).map((one) => mistakeView(one, results));
+  const unnamedViews = groupUnnamedFailures(results).map((one) => unnamedView(one, results, out));
   const shardNotice = settings.shard && `This is part ${settings.shard.index} of ${settings.shard.of} of the class.`;
   return {
     title: plural(submissions.length, 'submission'),
@@ -155,6 +175,8 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
     })),
     explain: mistakeViews.slice(0, EXPLAINED_MAX),
     others: mistakeViews.slice(EXPLAINED_MAX),
+    unnamed: unnamedViews.slice(0, EXPLAINED_MAX),
+    moreUnnamed: unnamedViews.slice(EXPLAINED_MAX),
     tasks: tasks.map((task) => taskView(task, results)),
     students: results.rows.flatMap(({ submission, member, decision }) =>
       submission && decision.kind === 'marked'
@@ -205,7 +227,7 @@ function mistakeView(
 ): MistakeView {
   const attempted = submissions.filter((one) => resultOf(one, task));
   const title = tasks.find(({ id }) => id === task)?.manifest.title ?? '';
-  const [question = '', rule = mistake.fix ?? ''] = mistake.hints ?? [];
+  const [question = '', rule = ''] = mistake.hints ?? [];
   return {
     title: mistake.title,
     task: `${shortId(task)} ${title}`,
@@ -214,8 +236,26 @@ function mistakeView(
     students: affected.map(linkTo),
     question,
     rule,
+    fix: mistake.fix ?? '',
     why: mistake.why ?? '',
     source: mistake.source ?? '',
+  };
+}
+
+function unnamedView(group: UnnamedGroup, { submissions }: ClassResults, out: string): UnnamedView {
+  const { task, shown } = group;
+  const { during = '', got, expected = '', summary } = shown.failure;
+  const hasFile = group.source !== undefined;
+  return {
+    task: `${shortId(task.id)} ${task.manifest.title}${shown.step === undefined ? '' : `, step ${shown.step}`}`,
+    count: `${group.submissions.length} of ${submissions.filter((one) => resultOf(one, task.id)).length}`,
+    students: group.submissions.map(linkTo),
+    test: titleOf(shown),
+    example: escapeText(during),
+    got: escapeText(got ?? summary),
+    expected: escapeText(expected),
+    file: hasFile ? wrongFileOf(group) : '',
+    command: hasFile ? escapeText(mistakeCommandOf(group, out)) : '',
   };
 }
 

@@ -5,18 +5,22 @@ import type { Format } from '../../report/formats/formats.ts';
 import type { Task } from '../../results/model.ts';
 import { renderClassPage } from './class-page.ts';
 import { classResults, type ClassResults } from '../marking/class-results.ts';
+import { groupUnnamedFailures } from '../marking/unnamed-failures.ts';
 import { writeFeedback } from './feedback.ts';
 import { fillGradebook, GRADEBOOK_FILE, type Gradebook } from './gradebook.ts';
 import { putFile } from '../storage/put-file.ts';
 import { scoresTable } from './scores-table.ts';
 import type { ClassSettings } from '../storage/settings.ts';
 import { isTestedBy, readCurrent } from '../storage/stored.ts';
+import { writeWrongFiles } from './wrong-files.ts';
 
 export interface WriteRequest {
   /** The workbook's folder. */
   readonly root: string;
   /** Folder of the results. */
   readonly out: string;
+  /** How a command names `out`. Defaults to `out`. */
+  readonly shownOut?: string;
   readonly settings: ClassSettings;
   readonly tasks: readonly Task[];
   readonly mistakes: readonly Mistake[];
@@ -32,6 +36,7 @@ export interface WriteRequest {
 export async function writeResults({
   root,
   out,
+  shownOut = out,
   settings,
   tasks,
   mistakes,
@@ -47,6 +52,7 @@ export async function writeResults({
   await writeFeedback(root, out, results, formats);
   await putFile(join(out, 'scores.csv'), BYTE_ORDER_MARK + scoresTable(results));
   await putFile(join(out, GRADEBOOK_FILE), gradebook?.csv ?? null);
-  await putFile(join(out, 'index.html'), await renderClassPage(results, mistakes, root));
+  await writeWrongFiles(out, groupUnnamedFailures(results));
+  await putFile(join(out, 'index.html'), await renderClassPage(results, mistakes, root, shownOut));
   return { results, gradebook };
 }

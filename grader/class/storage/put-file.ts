@@ -18,7 +18,7 @@ export async function putFile(file: string, text: string | Uint8Array | null): P
 
 /** Removes the temporary files that a killed grader left behind. */
 export async function removeDrafts(out: string): Promise<void> {
-  const files = await glob(['*.draft', '{results,upload}/*.draft', 'students/*/*.draft'], {
+  const files = await glob(['*.draft', '{results,unnamed,upload}/*.draft', 'students/*/*.draft'], {
     cwd: out,
     absolute: true,
     dot: true,

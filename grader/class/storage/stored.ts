@@ -104,6 +104,8 @@ export interface StoredTask {
   readonly isStarter?: boolean | undefined;
   /** The submission time, lateness and penalty, if known. */
   readonly timing?: SubmissionTiming;
+  /** The graded code, if no mistake names its failure. The class page offers it to `grade dev mistake`. */
+  readonly source?: string;
   readonly result: TaskResult;
 }
 

@@ -1,19 +1,42 @@
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
-import type { RunResult, Task } from '../../results/model.ts';
+import { sandboxedHost } from '../../isolate/sandbox.ts';
+import type { RunResult, Task, TaskResult } from '../../results/model.ts';
 import { run, type RunRequest } from '../../runner/run-once.ts';
+import { UsageError } from '../../support/usage-error.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import type { Session } from '../session.ts';
 import { createRunStatus } from '../terminal/run-status.ts';
 
+type RunSettings = Pick<RunRequest, 'host' | 'wanted' | 'children' | 'batchSizeMax' | 'onTest'>;
+
 /**
  * Runs the tasks' tests, optionally filtered by `wanted`, with a live status line. `host` is the command that starts a
- * sandbox for the graded code. On Ctrl-C, returns the results so far.
+ * sandbox for the graded code. An untrusted submission gets one anyway. On Ctrl-C, returns the results so far.
  */
 export async function runWithStatus(
+  session: Session,
+  tasks: readonly Task[],
+  options: SuiteOptions,
+  request: RunSettings = {},
+): Promise<RunResult> {
+  const untrusted = tasks.filter(({ isUntrusted }) => isUntrusted);
+  if (request.host || untrusted.length === 0) return runTogether(session, tasks, options, request);
+  const host = await sandboxedHost(session.toolkit.host);
+  if ('refusal' in host) throw new UsageError(host.refusal);
+  const isolated = await runTogether(session, untrusted, options, { ...request, host });
+  const trusted = tasks.filter(({ isUntrusted }) => !isUntrusted);
+  if (trusted.length === 0 || isolated.interrupted || isolated.graderError !== undefined) return isolated;
+  const others = await runTogether(session, trusted, options, request);
+  const resultOf = (task: Task): TaskResult | undefined =>
+    task.isUntrusted ? isolated.tasks[untrusted.indexOf(task)] : others.tasks[trusted.indexOf(task)];
+  return { ...others, tasks: tasks.flatMap((task) => resultOf(task) ?? []) };
+}
+
+async function runTogether(
   { root, toolkit, terminal }: Session,
   tasks: readonly Task[],
   options: SuiteOptions,
-  request: Pick<RunRequest, 'host' | 'wanted' | 'children' | 'batchSizeMax' | 'onTest'> = {},
+  request: RunSettings,
 ): Promise<RunResult> {
   const status = createRunStatus(terminal, tasks, {
     wanted: request.wanted,

@@ -37,6 +37,8 @@ test("completes a command's options, subcommands and formats", async () => {
   expect(await complete('debug', '3', '--des')).toEqual([]);
   expect(await complete('handout', 'out', '--no-')).toEqual(['--no-walkthroughs', '--no-color']);
   expect(await complete('dev', 'ch')).toEqual(['check']);
+  expect(await complete('dev', 'mi')).toEqual(['mistake']);
+  expect(await complete('dev', 'mistake', '3', '')).toEqual([]);
   expect(await complete('report', '--format', 'gr')).toEqual(['gradescope']);
 });
 
@@ -65,6 +67,7 @@ test('lists the supported shells for an unknown one', async () => {
 
 test.each([
   ...commandWords.filter((word) => word !== 'dev'),
+  'dev mistake',
   'dev check',
   'dev starters',
   'dev outcomes',

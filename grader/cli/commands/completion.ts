@@ -65,14 +65,18 @@ export async function completionsOf(
     ...(command ? [command] : []),
     ...(command === 'dev' && second !== undefined ? [second] : []),
   ]);
+  // Without candidates, the shell offers files.
+  const isAfterTask = command === 'dev' && second === 'mistake' && line.length > 3;
   const candidates = current.startsWith('-')
     ? optionsIn(help)
     : command === 'dev' && second === undefined
       ? [...help.matchAll(/^ {2}npx grade dev (\w+)/gm)].map(([, name = '']) => name)
-      : ((command && argumentWords[command]) ?? [
-          ...(first === '' ? words : []),
-          ...(commandsWithoutTasks.has(first) ? [] : await taskCompletions(session, current)),
-        ]);
+      : isAfterTask
+        ? []
+        : ((command && argumentWords[command]) ?? [
+            ...(first === '' ? words : []),
+            ...(commandsWithoutTasks.has(first) ? [] : await taskCompletions(session, current)),
+          ]);
   return [...new Set(candidates)].filter((word) => word.startsWith(current));
 }
 

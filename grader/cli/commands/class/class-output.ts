@@ -7,6 +7,7 @@ import { FEEDBACK_ZIP, feedbackUploads, REPORT } from '../../../class/output/fee
 import { describeHold } from '../../../class/marking/holds.ts';
 import { describeMarkChanges, readScoreRows } from '../../../class/output/mark-changes.ts';
 import { groupHolds, groupWarnings } from '../../../class/marking/notices.ts';
+import { groupUnnamedFailures } from '../../../class/marking/unnamed-failures.ts';
 import { readSettings, type ClassSettings } from '../../../class/storage/settings.ts';
 import { writeResults, type WriteRequest } from '../../../class/output/write-results.ts';
 import { loadMistakes, type LoadedMistake } from '../../../diagnosis/load-mistakes.ts';
@@ -97,7 +98,12 @@ export async function reportAppeal(
   const { root, cwd, terminal } = session;
   const source = resolve(cwd, folder);
   const attemptedByOthers = (await readGradedTasks(source, request.settings)).flat();
-  const { results } = await writeResults({ ...request, root, attemptedByOthers });
+  const { results } = await writeResults({
+    ...request,
+    root,
+    shownOut: shownPath({ cwd }, request.out),
+    attemptedByOthers,
+  });
   const own = selectResults(results, ids);
   const original = { folder, rows: await readScoreRows(source) };
   printNotices(session, [
@@ -118,10 +124,11 @@ export async function reportClassResults(
   const { shard } = request.settings;
   // A shard's folder covers different students from run to run.
   const earlierScores = shard ? [] : await readScoreRows(request.out);
-  const { results, gradebook } = await writeResults({ ...request, root });
+  const out = shownPath({ cwd }, request.out);
+  const { results, gradebook } = await writeResults({ ...request, root, shownOut: out });
   const { rows, sameCode, settings } = results;
   const topMistakes = groupByMistake(results, request.mistakes).slice(0, MISTAKES_SHOWN_MAX);
-  const out = shownPath({ cwd }, request.out);
+  const unnamed = groupUnnamedFailures(results).filter(({ submissions }) => submissions.length > 1);
   const uploads = shard ? 0 : feedbackUploads(results).size;
   const scores = await readScoreRows(request.out);
   const wrapAll = (notices: readonly string[]): readonly string[] =>
@@ -138,6 +145,9 @@ export async function reportClassResults(
       wrap(`  ${affected.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width),
     ),
     ...wrapAll([
+      ...(unnamed.length > 0
+        ? [`The page lists ${plural(unnamed.length, 'shared failure')} without a hint, and the command that adds one.`]
+        : []),
       ...(sameCode.length > 0 ? [`The page lists ${plural(sameCode.length, 'set')} of files with the same code.`] : []),
       ...(gradebook ? [gradebook.summary] : []),
       ...(uploads > 0 ? [`${FEEDBACK_ZIP}: ${plural(uploads, 'report')}, named for a bulk upload.`] : []),

@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkTask, findHostDifferences, type CodeHostKind, type TaskCheck } from '../../../authoring/check.ts';
-import type { PreparedCheck } from '../../../authoring/prepare-check.ts';
+import type { PreparedCheck, PreparedTask } from '../../../authoring/prepare-check.ts';
 import { mistakeWarnings } from '../../../authoring/mistake-warnings.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../isolate/sandbox.ts';
@@ -21,6 +21,7 @@ import {
   suiteOptions,
   type RunArguments,
 } from '../../options.ts';
+import { runnableVariants } from '../../actions/runnable-variants.ts';
 import { runWithStatus } from '../../actions/run-with-status.ts';
 import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
@@ -124,10 +125,11 @@ async function check(
     : prepareMistakeCheck(root, tasks, folder, mistake));
   const { briefVariants, minimalVariants } = await import('../../../authoring/brief-variants.ts');
   const select = minimal ? minimalVariants : briefVariants;
-  const prepared =
-    args.brief || minimal
-      ? { ...all, tasks: all.tasks.map(({ task, variants }) => ({ task, variants: select(variants) })) }
-      : all;
+  const prepared = { ...all, tasks: [] as PreparedTask[] };
+  for (const { task, variants } of all.tasks) {
+    const runnable = host === 'isolated' ? variants : await runnableVariants(session, variants);
+    prepared.tasks.push({ task, variants: args.brief || minimal ? select(runnable) : runnable });
+  }
   const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
   // The report repeats these problems, but it may be minutes away.
   if (variantCount > 0 && !args.json)

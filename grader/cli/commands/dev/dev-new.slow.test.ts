@@ -26,7 +26,7 @@ test('a new task compiles, is graded as not written and passes `dev check`', asy
   expect(list('tasks/task-41-lease-reads')).toEqual(
     ['README.md', 'contract.ts', 'hidden', 'interview.md', 'lease-reads.ts', 'mistakes', 'task.json'].sort(),
   );
-  expect(list('solutions/task-41-lease-reads')).toEqual(['lease-reads.ts', 'mutants.ts']);
+  expect(list('solutions/task-41-lease-reads')).toEqual(['lease-reads.ts', 'mutant-outcomes.json', 'mutants.ts']);
 
   book.write(
     'tsconfig.new.json',
@@ -51,9 +51,7 @@ test('a new task compiles, is graded as not written and passes `dev check`', asy
   expect((await grade('41')).out).toContain('Most likely: half of the servers count as a majority');
   await grade('report');
   expect(readFileSync(join(book.root, '.grade/report.html'), 'utf8')).toContain('(a mistake in your code)');
-  expect((await grade('hint', '41')).out.replaceAll(/\s+/g, ' ')).toContain(
-    'How many of four servers make a majority?',
-  );
+  expect((await grade('hint', '41', '--all')).out.replaceAll(/\s+/g, ' ')).toContain('Require more than half');
   expect((await grade('reset', '41', '--yes')).code).toBe(0);
 
   const checked = await grade('dev', 'check', '41', '--json');
@@ -63,6 +61,11 @@ test('a new task compiles, is graded as not written and passes `dev check`', asy
     totals: { mutants: 2, killed: 2, named: 2, designs: 1, rejected: 0 },
   });
   expect(checked.code).toBe(0);
+
+  const record = join(book.root, 'solutions/task-41-lease-reads/mutant-outcomes.json');
+  const scaffolded = readFileSync(record, 'utf8');
+  expect((await grade('dev', 'outcomes', '41', '--mutants')).code).toBe(0);
+  expect(readFileSync(record, 'utf8')).toBe(scaffolded);
 });
 
 test('uses the next free task number unless --number is given', async () => {

@@ -44,7 +44,7 @@ function nextSteps(id: string, slug: string): readonly string[] {
     `  2. ${solutionFolder(id)}/${slug}.ts: the reference`,
     '  3. hidden/: the suites',
     `  4. ${solutionFolder(id)}/accepted/: other correct designs`,
-    '  5. mistakes/ and mutants.ts: each common mistake, with two mutants',
+    `  5. mistakes/ and mutants.ts: each mistake's words and edit. Record them: npx grade dev outcomes ${short} --mutants`,
     "  6. README.md and interview.md, and a row in the workbook's README.md",
     `After each step: npx grade dev check ${short}`,
   ];

@@ -7,6 +7,7 @@ import type { Task } from '../../../results/model.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { gradeForRecord, Interrupted } from '../../actions/grade-for-record.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
+import { runnableVariants } from '../../actions/runnable-variants.ts';
 import { devTasksArgument } from '../../options.ts';
 import type { AddCommand, Session } from '../../session.ts';
 
@@ -84,7 +85,7 @@ async function recordMistakes({ session, tasks, folder }: Recording, ids?: reado
     throw new UsageError(`These tasks have no mistake \`${missing}\` with a mutant. Check its id, or add a mutant.`);
   if (variants.length === 0) return reportNothing(session, 'no task has mutants of its own mistakes');
   // One task at a time, so that an interruption loses little.
-  for (const own of Map.groupBy(variants, ({ task }) => task.id).values()) {
+  for (const own of Map.groupBy(await runnableVariants(session, variants), ({ task }) => task.id).values()) {
     const recorded = await recordMutants(own, (some) => gradeForRecord(session, 'mutants', some));
     const files = await writeMutantOutcomes(root, recorded, ids !== undefined);
     const { describeVariant } = await import('../../../authoring/check.ts');

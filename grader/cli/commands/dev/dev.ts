@@ -1,4 +1,5 @@
 import { addDevCheck } from './dev-check.ts';
+import { addDevMistake } from './dev-mistake.ts';
 import { addDevNew } from './dev-new.ts';
 import { addDevOutcomes } from './dev-outcomes.ts';
 import { addDevPuzzles } from './dev-puzzles.ts';
@@ -6,7 +7,14 @@ import { addDevStarters } from './dev-starters.ts';
 import type { AddCommand } from '../../session.ts';
 
 /** The subcommands of `grade dev`, for workbook authors. */
-const commands: readonly AddCommand[] = [addDevCheck, addDevStarters, addDevOutcomes, addDevPuzzles, addDevNew];
+const commands: readonly AddCommand[] = [
+  addDevMistake,
+  addDevCheck,
+  addDevStarters,
+  addDevOutcomes,
+  addDevPuzzles,
+  addDevNew,
+];
 
 export const addDev: AddCommand = (yargs, session, finish) =>
   yargs.command('dev', 'Tools for workbook authors', (dev) => {
