@@ -7,7 +7,7 @@ import { stripComments, type BareCode } from './strip-comments.ts';
 
 export type DerivedEdits = Pick<Mutant, 'design' | 'edits'>;
 
-/** Edits that quote more of a design would break with most updates of it. */
+/** Edits that quote more of a design, or over half of it, would break with most updates of it. */
 const QUOTED_LINES_MAX = 4;
 
 /**
@@ -19,7 +19,8 @@ export async function deriveEdits(source: string, designs: ReadonlyMap<string, s
   const candidates = [...designs]
     .map(([design, text]) => ({ design, text, edits: differingLines(stripComments(text), wrong) }))
     .map((one) => ({ ...one, size: one.edits.flatMap(({ find }) => find.split('\n')).length }))
-    .filter(({ edits, size }) => size <= QUOTED_LINES_MAX && edits.every(({ find }) => find !== ''))
+    .filter(({ text, size }) => size <= Math.min(QUOTED_LINES_MAX, text.split('\n').length / 2))
+    .filter(({ edits }) => edits.every(({ find }) => find !== ''))
     .sort((a, b) => a.size - b.size);
   for (const { design, text, edits } of candidates) {
     const mutated = await applyMutant(text, { about: design, edits });

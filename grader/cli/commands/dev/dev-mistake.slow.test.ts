@@ -215,7 +215,9 @@ describe.runIf(sandbox)('grade dev mistake', () => {
     expect(ownFiles().map(read).join()).toContain('everybodyOfZq');
     for (const path of ['README.md', 'package-lock.json', 'LICENSE', '.gitignore'])
       cpSync(join(repository, path), join(book.root, path));
-    for (const path of await glob(['tasks/*.md', 'tasks/figures/**'], { cwd: repository }))
+    for (const path of await glob(['tasks/*.{md,json}', 'tasks/{comparisons,figures,production}/**'], {
+      cwd: repository,
+    }))
       cpSync(join(repository, path), join(book.root, path));
     const [handout, site] = [join(scratchFolder(), 'hand-out'), join(scratchFolder(), 'site')];
     for (const [edition, folder] of Object.entries({ handout, site })) {
@@ -264,7 +266,7 @@ export const nextCommitIndex = (): number => notWritten('nextCommitIndex');
 
     test.each([
       ['shows a slip instead', design.replace('sort((a, b) => b - a)', 'sort().reverse()')],
-      ['shows the type error in line 2', unfinished('return lastIndex(view as never);')],
+      ['shows the type error in line 2', unfinished('return ballotsIn(view as never);')],
       ['just as code does in which that step is not begun', design.replace(/^ {2}if \(termAt.*\n/m, '')],
     ])(
       'says that the report %s',
