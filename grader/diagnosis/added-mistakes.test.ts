@@ -19,9 +19,9 @@ function mistake(id: string, ...tests: readonly FailedTestResult[]): LoadedMista
   return { id, title: id, task: 'task-01-a', file: '', outcomes, ...(id.startsWith('OURS') && { added: true }) };
 }
 
-function named(mistakes: readonly LoadedMistake[], tests = [shown]): readonly string[] | undefined {
+function named(mistakes: readonly LoadedMistake[], tests = [shown]): readonly string[] {
   const result: TaskResult = { task: 'task-01-a', title: '', file: '', tests, points: 0, maxPoints: 1 };
-  return nameMistakes(result, shown, mistakes).diagnoses?.map((one) => one.mistake);
+  return nameMistakes(result, shown, mistakes).map((one) => one.mistake);
 }
 
 test.each([
@@ -31,7 +31,7 @@ test.each([
   ['OURS-1 OURS-2 OURS-3', ''],
   ['A B C', ''],
 ])('of %s, which fail alike, names "%s"', (ids, expected) => {
-  expect(named(ids.split(' ').map((id) => mistake(id)))?.join(' ')).toBe(expected);
+  expect(named(ids.split(' ').map((id) => mistake(id))).join(' ')).toBe(expected);
 });
 
 test("a course's signature comes before a shipped mistake's signals", () => {

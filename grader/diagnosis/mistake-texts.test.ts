@@ -5,7 +5,8 @@ import { firstStepOf } from '../results/lesson-steps.ts';
 import { loadCatalogue, type LoadedMistake } from './load-mistakes.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const [{ mistakes }, { tasks }] = await Promise.all([loadCatalogue(root), discover(root)]);
+const [catalogue, { tasks }] = await Promise.all([loadCatalogue(root), discover(root)]);
+const mistakes = catalogue.mistakes.filter(({ added }) => !added);
 
 const HINT = { lines: 6, columns: 76 } as const;
 

@@ -27,11 +27,11 @@ test('prints its progress into a pipe, then a table, warnings and totals for a n
   expect(out.replaceAll(warnings, '').replace(/in [\d.]+ s, \d+ ms/, 'in T s, T ms')).toMatchInlineSnapshot(`
     "task-41 One
       1 of 1 correct design has full points: reference
-        mutant    design     kind    killed by  diagnosis  with source
-      ✓ L41-HALF  reference  first   U · ·      correct    correct
-      ✓ L41-HALF  reference  second  U · ·      correct    correct
+        mutant    design     killed by  diagnosis
+      ✓ L41-HALF  reference  U · ·      named
+      ✓ L41-HALF  reference  U · ·      named
 
-    2 mutants: 2 killed, 2 diagnosed correctly (1 of 1 second mutant).
+    2 mutants: 2 killed, 2 named.
     1 correct design: 0 rejected.
     4 variants in T s, T ms each.
     "
@@ -40,7 +40,7 @@ test('prints its progress into a pipe, then a table, warnings and totals for a n
 
 test('--signals lists the signals of each diagnosis, as `signs` in JSON', async () => {
   const { out } = await grade('dev', 'check', 'one', '--signals');
-  expect(out).toContain('task-41: L41-HALF in reference (second mutant)\n  L41-HALF\n    [test] ');
+  expect(out).toContain('task-41: L41-HALF in reference\n  L41-HALF\n    [test] ');
   const json = await grade('dev', 'check', 'one', '--signals', '--brief', '--json');
   expect(JSON.parse(json.out)).toHaveProperty('diagnosed.0.diagnoses.0.signs.0.kind', 'test');
 });
@@ -62,7 +62,7 @@ test('--brief diagnoses one mutant per mistake, and still requires all others to
   );
   const { code, out } = await grade('dev', 'check', 'one', '--brief');
   expect(out).toContain('0 of 1 unnamed mutant killed\n  1 of 2 further named mutants killed');
-  expect(out).toContain('1 mutant: 1 killed, 1 diagnosed correctly');
+  expect(out).toContain('1 mutant: 1 killed, 1 named');
   expect(out.match(/survives/g)).toHaveLength(2);
   expect(code).toBe(1);
 });
@@ -74,7 +74,7 @@ test('--minimal grades the designs and only one mutant per mistake', async () =>
   );
   const { code, out } = await grade('dev', 'check', 'one', '--minimal', '--json');
   const [task] = (JSON.parse(out) as { tasks: unknown[] }).tasks;
-  expect(task).toMatchObject({ mutants: [{ withCode: 'L41-HALF' }], undiagnosed: [], slips: [], problems: [] });
+  expect(task).toMatchObject({ mutants: [{ named: 'L41-HALF' }], undiagnosed: [], slips: [], problems: [] });
   expect(task).toHaveProperty('designs.0.design', 'reference');
   expect(code).toBe(0);
 });
@@ -159,7 +159,7 @@ test.each([
   }));
   writeTemporarily(OUR_MUTANTS, `export const mutants = ${JSON.stringify(mutants)};`);
   const { code, out } = await grade('dev', 'check', '--mistake', 'L41-OURS');
-  expect(out).toContain('2 killed, 2 diagnosed correctly');
+  expect(out).toContain(`2 killed, ${warns ? 0 : 2} named`);
   expect(unwrapped(out).includes("Warning: task-41-one: a learner's report names L41-OURS for none")).toBe(warns);
   expect(code).toBe(0);
 });
@@ -167,7 +167,7 @@ test.each([
 test("--mistake grades only the reference and that mistake's mutants", async () => {
   writeTemporarily(OUR_MUTANTS, `export const mutants = [{ about: 'the same', ${SURVIVING} }];`);
   const { code, out } = await grade('dev', 'check', '--mistake', 'l41-half');
-  expect(out).toMatch(/2 mutants: 2 killed, 2 diagnosed correctly[^]*\n3 variants/);
+  expect(out).toMatch(/2 mutants: 2 killed, 2 named[^]*\n3 variants/);
   expect(out).toMatch(/\nNot checked: [^]*\n {2}npx grade dev check task-41\n$/);
   expect(code).toBe(0);
   expect(await grade('dev', 'check', '--mistake', 'L41-HALT')).toMatchObject({
@@ -250,7 +250,7 @@ test('reports every problem of a broken task', async () => {
     { mistake: 'L41-HALF', edits: [{ find: 'not there', replace: '' }] },
     { mistake: 'L41-HALF', design: 'gone', edits: [] },`,
   );
-  edit(`${solution}/mutants.ts`, 'second: true,', '');
+  book.write(`${task}/mistakes/l41-bare.ts`, "export const mistake = { id: 'L41-BARE', title: 'it is bare' };");
   const { code, out } = await grade('dev', 'check', 'one');
   expect(code).toBe(1);
   const output = out.replaceAll(/\s+/g, ' ');
@@ -265,10 +265,9 @@ test('reports every problem of a broken task', async () => {
     'L41-HALF: the snippet must occur once in the code, but occurs 0 times',
     'mutants.ts refers to L6-NONE, and no file',
     'there is no design gone',
-    'l41-half.ts has no second mutant',
-    'A second mutant has `second: true`',
+    'l41-bare.ts has no mutant',
     'never reaches “elections won”',
-    '3 mutants: 2 killed, 2 diagnosed correctly (0 of 0 second mutants).',
+    '3 mutants: 2 killed, 2 named.',
     '2 correct designs: 1 rejected.',
   ]) {
     expect(output).toContain(message);
