@@ -92,15 +92,17 @@ function createUnknownTest(tests: readonly TestResult[]): (key: string) => boole
   return (key) => stubs.includes(key) || !judged.some((test) => key.startsWith(test));
 }
 
+/** Rows that share a name are told apart by their order. */
 function rowsOf({ rows }: MutantOutcome): Failures {
-  return new Map(
-    Object.entries(rows).flatMap(([test, entries]) =>
-      entries.map((entry) => {
-        const [name = '', ...digests] = entry.split('=');
-        return [rowKey(test, name), digests] as const;
-      }),
-    ),
-  );
+  const failures = new Map<string, readonly string[]>();
+  for (const [test, entries] of Object.entries(rows))
+    for (const entry of entries) {
+      const [name = '', ...digests] = entry.split('=');
+      let key = rowKey(test, name);
+      while (failures.has(key)) key += '+';
+      failures.set(key, digests);
+    }
+  return failures;
 }
 
 function runsOf({ runs = {} }: MutantOutcome): Failures {

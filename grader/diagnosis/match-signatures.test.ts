@@ -60,6 +60,10 @@ test('prefers the mistake that explains more, and then the one with the same mes
   expect(named('a:late', mistake('EARLY', 'a:early'), mistake('LATE', 'a:late'))).toBe('LATE');
 });
 
+test('compares each of several rows that have one name', () => {
+  expect(named('a=1 a=2', mistake('FIRST-DIFFERS', 'a=3 a=2'), mistake('SAME', 'a=1 a=2'))).toBe('SAME');
+});
+
 test('names both of two mistakes with one signature, and none of three', () => {
   const mistakes = ['A', 'B', 'C'].map((id) => mistake(id, 'a=1'));
   expect(named('a=1', ...mistakes.slice(0, 2))).toBe('A,B');
