@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'VR-LONGEST',
-  title: 'logs are not compared by lastNormalView first',
+  title: 'the new primary does not always prefer the log with the highest lastNormalView',
   symptom: "A deposed primary's uncommitted operations replace those that a later view committed.",
   why: 'Within one view the longest log is the best, and all the messages carry the same new view.',
   hints: [

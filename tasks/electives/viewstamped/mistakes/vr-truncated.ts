@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'VR-TRUNCATED',
-  title: 'the log is truncated before a new log has arrived',
+  title: 'operations above the commit number are dropped before a new log has arrived',
   symptom: 'The new primary receives only logs that lack a committed operation, so the operation is lost.',
   why: "Operations beyond the commit number look uncommitted. The paper's state transfer also discards them.",
   hints: [
