@@ -25,7 +25,6 @@ export const mutants: Mutants = [
   {
     mistake: 'LS-LOCAL-CLOCK',
     step: 3,
-    second: true,
     edits: [
       {
         find: 'return expired;',
@@ -39,13 +38,54 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-NOT-OWNER',
-    second: true,
     edits: [{ find: 'lease?.client === client && lease.token === token', replace: 'lease?.client === client' }],
+  },
+  {
+    mistake: 'LS-NOT-OWNER',
+    edits: [{ 'find': 'lease?.client === client && lease.token === token', 'replace': 'lease?.token === token' }],
+  },
+  {
+    mistake: 'LS-NOT-OWNER',
+    edits: [
+      {
+        'find': 'lease?.client === client && lease.token === token',
+        'replace': 'lease !== undefined && (lease.client === client || lease.token === token)',
+      },
+    ],
+  },
+  {
+    mistake: 'LS-NOT-OWNER',
+    edits: [
+      {
+        'find':
+          "case 'renew':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        'replace':
+          "case 'renew':\n      if (lease?.client !== command.client) return { ok: false, error: 'not-holder' };",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-NOT-OWNER',
+    edits: [
+      {
+        'find':
+          "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        'replace':
+          "case 'release':\n      if (lease?.client !== command.client) return { ok: false, error: 'not-holder' };",
+      },
+    ],
   },
   { mistake: 'LS-RETRY', edits: [{ find: 'if (session?.seq === command.seq) return session.result;', replace: '' }] },
   {
     mistake: 'LS-RETRY',
-    second: true,
+    edits: [
+      { 'find': 'if (session?.seq === command.seq) return session.result;', 'replace': '' },
+      { 'find': 'command.seq < session.seq', 'replace': 'command.seq <= session.seq' },
+    ],
+  },
+  { mistake: 'LS-RETRY', edits: [{ 'find': 'return session.result;', 'replace': 'return { ok: true };' }] },
+  {
+    mistake: 'LS-LOCAL-SESSIONS',
     edits: [{ find: "state.machine['sessions']", replace: "state.own['sessions']" }],
   },
   {
@@ -54,8 +94,43 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-TOKEN-RESET',
-    second: true,
     edits: [{ find: 'const token = index;', replace: 'const token = command.seq;' }],
+  },
+  {
+    mistake: 'LS-TOKEN-RESET',
+    edits: [
+      {
+        'find': 'const token = index;',
+        'replace': 'const token = (counts.get(command.lock) ?? 0) + 1;\n      counts.set(command.lock, token);',
+      },
+      {
+        'find': 'const lease = leases.get(command.lock);',
+        'replace':
+          "const lease = leases.get(command.lock);\n  const counts = (state.machine['counts'] ??= new Map()) as Map<string, number>;",
+      },
+      {
+        'find': "'stale' };\n      leases.delete(command.lock);",
+        'replace': "'stale' };\n      leases.delete(command.lock);\n      counts.delete(command.lock);",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-TOKEN-RESET',
+    edits: [
+      {
+        'find': 'const token = index;',
+        'replace': 'const token = (counts.get(command.lock) ?? 0) + 1;\n      counts.set(command.lock, token);',
+      },
+      {
+        'find': 'const lease = leases.get(command.lock);',
+        'replace':
+          "const lease = leases.get(command.lock);\n  const counts = (state.machine['counts'] ??= new Map()) as Map<string, number>;",
+      },
+      {
+        'find': "'not-holder' };\n      leases.delete(command.lock);",
+        'replace': "'not-holder' };\n      leases.delete(command.lock);\n      counts.delete(command.lock);",
+      },
+    ],
   },
   {
     mistake: 'LS-LOCAL-TOKEN',
@@ -68,13 +143,20 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-LOCAL-TOKEN',
-    second: true,
     edits: [
       { find: 'const token = index;', replace: "const token = index - Number((state.own['first'] ??= index)) + 1;" },
     ],
   },
   { mistake: 'LS-STALE-EXPIRY', edits: [{ find: 'lease?.since !== command.since', replace: '!lease' }] },
-  { mistake: 'LS-STALE-EXPIRY', second: true, edits: [{ find: '{ ...lease, since: index,', replace: '{ ...lease,' }] },
+  { mistake: 'LS-STALE-EXPIRY', edits: [{ find: '{ ...lease, since: index,', replace: '{ ...lease,' }] },
+  {
+    mistake: 'LS-STALE-EXPIRY',
+    edits: [{ 'find': 'lease?.since !== command.since', 'replace': 'lease?.token !== command.since' }],
+  },
+  {
+    mistake: 'LS-STALE-EXPIRY',
+    edits: [{ 'find': 'lease?.since !== command.since', 'replace': '!lease || command.since > lease.since' }],
+  },
   {
     mistake: 'LS-INHERITED',
     edits: [
@@ -84,7 +166,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-INHERITED',
-    second: true,
     edits: [
       {
         find: "if (command.op === 'expire') return execute(state, entry);",
@@ -99,7 +180,32 @@ export const mutants: Mutants = [
   { mistake: 'LS-OLD-DEADLINE', edits: [{ find: 'const key = lease.since;', replace: 'const key = lease.token;' }] },
   {
     mistake: 'LS-OLD-DEADLINE',
-    second: true,
+    edits: [{ 'find': 'const key = lease.since;', 'replace': 'const key = lock as never;' }],
+  },
+  {
+    mistake: 'LS-OLD-DEADLINE',
+    edits: [
+      { 'find': 'const key = lease.since;', 'replace': 'const key = lease.token;' },
+      {
+        'find': 'deadlines[key] = previousDeadlines[key] ?? ctx.now() + lease.ttlMs;',
+        'replace': 'deadlines[key] = previousDeadlines[key] ?? ctx.now();',
+      },
+      { 'find': 'ctx.now() >= deadlines[key]', 'replace': 'ctx.now() >= deadlines[key] + lease.ttlMs' },
+    ],
+  },
+  {
+    mistake: 'LS-OLD-DEADLINE',
+    edits: [
+      { 'find': 'const key = lease.since;', 'replace': 'const key = lock as never;' },
+      {
+        'find': 'deadlines[key] = previousDeadlines[key] ?? ctx.now() + lease.ttlMs;',
+        'replace': 'deadlines[key] = previousDeadlines[key] ?? ctx.now();',
+      },
+      { 'find': 'ctx.now() >= deadlines[key]', 'replace': 'ctx.now() >= deadlines[key] + lease.ttlMs' },
+    ],
+  },
+  {
+    mistake: 'LS-RENEW-TTL',
     edits: [{ find: '{ ...lease, since: index, ttlMs: command.ttlMs }', replace: '{ ...lease, since: index }' }],
   },
   {
@@ -108,7 +214,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-UNFENCED',
-    second: true,
     edits: [
       {
         find: "  if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.values",
@@ -117,14 +222,18 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'compares tokens as strings',
-    step: 4,
+    mistake: 'LS-UNFENCED',
     edits: [
       {
         find: 'return token < Number(state.fences[lock] ?? 0);',
         replace: 'return String(token) < String(state.fences[lock] ?? 0);',
       },
     ],
+  },
+  { mistake: 'LS-UNFENCED', edits: [{ 'find': 'state.fences[lock] = token;', 'replace': '' }] },
+  {
+    mistake: 'LS-UNFENCED',
+    edits: [{ 'find': 'state.fences[lock] = token;', 'replace': 'state.fences[lock] ??= token;' }],
   },
   {
     mistake: 'LS-READ-UNFENCED',
@@ -134,7 +243,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-READ-UNFENCED',
-    second: true,
     edits: [
       {
         find: '  raiseFence(state, request, ctx);\n  return { ok: true, value',
@@ -145,7 +253,6 @@ export const mutants: Mutants = [
   { mistake: 'LS-NOT-PERSISTED', edits: [{ find: 'void ctx.persist();', replace: '' }] },
   {
     mistake: 'LS-NOT-PERSISTED',
-    second: true,
     edits: [
       {
         find: '  state.fences[lock] = token;\n  void ctx.persist();',
@@ -153,8 +260,184 @@ export const mutants: Mutants = [
       },
     ],
   },
-  { about: 'rejects the current token', step: 4, edits: [{ find: 'token < Number', replace: 'token <= Number' }] },
-  { about: 'never reports an expiry', step: 3, edits: [{ find: 'previousDeadlines[key] ?? ', replace: '' }] },
+  {
+    mistake: 'LS-NOT-PERSISTED',
+    edits: [
+      {
+        'find': 'state.values[request.lock] = request.value;\n  raiseFence(state, request, ctx);',
+        'replace': 'raiseFence(state, request, ctx);\n  state.values[request.lock] = request.value;',
+      },
+    ],
+  },
+  { mistake: 'LS-EQUAL-TOKEN', edits: [{ find: 'token < Number', replace: 'token <= Number' }] },
+  { mistake: 'LS-NEVER-DUE', edits: [{ find: 'previousDeadlines[key] ?? ', replace: '' }] },
+  {
+    mistake: 'LS-FREE-LOCK',
+    edits: [
+      {
+        'find': 'lease?.client === client && lease.token === token',
+        'replace': 'lease!.client === client && lease!.token === token',
+      },
+    ],
+  },
+  {
+    mistake: 'LS-FREE-LOCK',
+    edits: [{ 'find': 'lease?.since !== command.since', 'replace': 'lease!.since !== command.since' }],
+  },
+  {
+    mistake: 'LS-FREE-LOCK',
+    edits: [{ 'find': 'lease?.since !== command.since', 'replace': 'lease && lease.since !== command.since' }],
+  },
+  {
+    mistake: 'LS-FREE-LOCK',
+    edits: [
+      {
+        'find':
+          "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        'replace':
+          "case 'release':\n      if (lease && !isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-FAILED-CHANGES',
+    edits: [
+      {
+        'find': "if (lease) return { ok: false, error: 'held' };",
+        'replace':
+          "if (lease) {\n        leases.set(command.lock, { ...lease, token: lease.token + 1 });\n        return { ok: false, error: 'held' };\n      }",
+      },
+    ],
+  },
+  { mistake: 'LS-LOCAL-LEASES', edits: [{ 'find': "state.machine['leases']", 'replace': "state.own['leases']" }] },
+  {
+    mistake: 'LS-NOT-FREED',
+    edits: [{ 'find': "'not-holder' };\n      leases.delete(command.lock);", 'replace': "'not-holder' };" }],
+  },
+  {
+    mistake: 'LS-NOT-FREED',
+    edits: [{ 'find': "'stale' };\n      leases.delete(command.lock);", 'replace': "'stale' };" }],
+  },
+  {
+    mistake: 'LS-RENEW-TOKEN',
+    edits: [{ 'find': '{ ...lease, since: index,', 'replace': '{ ...lease, token: index, since: index,' }],
+  },
+  {
+    mistake: 'LS-WRONG-ERROR',
+    edits: [
+      {
+        'find': 'if (lease?.since !== command.since)',
+        'replace': "if (!lease) return { ok: false, error: 'not-holder' };\n      if (lease.since !== command.since)",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-WRONG-ERROR',
+    edits: [
+      {
+        'find':
+          "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        'replace':
+          "case 'release':\n      if (!lease) return { ok: false, error: 'stale' };\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+      },
+      {
+        'find':
+          "case 'renew':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        'replace':
+          "case 'renew':\n      if (!lease) return { ok: false, error: 'stale' };\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-SEQ-PER-LOCK',
+    edits: [
+      { 'find': 'sessions.get(command.client)', 'replace': 'sessions.get(`${command.client} ${command.lock}`)' },
+      { 'find': 'sessions.set(command.client,', 'replace': 'sessions.set(`${command.client} ${command.lock}`,' },
+    ],
+  },
+  {
+    mistake: 'LS-DUE-AT-ONCE',
+    edits: [{ 'find': 'ctx.now() >= deadlines[key]', 'replace': 'ctx.now() < deadlines[key]' }],
+  },
+  { mistake: 'LS-DUE-AT-ONCE', edits: [{ 'find': 'ctx.now() + lease.ttlMs', 'replace': 'ctx.now()' }] },
+  {
+    mistake: 'LS-EXTENDED',
+    edits: [
+      {
+        'find': "if (command.op === 'expire') return execute(state, entry);",
+        'replace':
+          "if (command.op === 'expire') return execute(state, entry);\n  const deadlines = (state.own['deadlines'] ?? {}) as Record<Index, Milliseconds>;\n  if ('ttlMs' in command) delete deadlines[leasesOf(state).get(command.lock)?.since ?? 0];",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-EXPIRE-SINCE',
+    edits: [{ 'find': 'lock, since: lease.since }', 'replace': 'lock, since: lease.token }' }],
+  },
+  {
+    mistake: 'LS-FENCED-STORED',
+    edits: [
+      {
+        'find':
+          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.values[request.lock] = request.value;",
+        'replace':
+          "state.values[request.lock] = request.value;\n  if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-FENCED-STORED',
+    edits: [
+      {
+        'find':
+          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.values[request.lock] = request.value;",
+        'replace':
+          "if (hasStaleToken(state, request)) {\n    state.fences[request.lock] = request.token;\n    return { ok: false, error: 'fenced' };\n  }\n  state.values[request.lock] = request.value;",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-READ-NOT-SAVED',
+    edits: [
+      {
+        'find':
+          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
+        'replace':
+          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.fences[request.lock] = request.token;",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-LATE-READ',
+    edits: [
+      {
+        'find':
+          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
+        'replace': 'raiseFence(state, request, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'LS-LATE-READ',
+    edits: [
+      {
+        'find':
+          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
+        'replace': 'if (!hasStaleToken(state, request)) raiseFence(state, request, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'LS-LATE-READ',
+    edits: [
+      {
+        'find':
+          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
+        'replace':
+          "const read = { ...request, lock: `read ${request.lock}` };\n  if (hasStaleToken(state, read)) return { ok: false, error: 'fenced' };\n  raiseFence(state, read, ctx);\n  if (!hasStaleToken(state, request)) raiseFence(state, request, ctx);",
+      },
+    ],
+  },
   {
     about: 'expires a lease after a quarter of its ttlMs',
     step: 3,
@@ -199,19 +482,19 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'lets the holder acquire its lock again',
+    mistake: 'LS-REACQUIRE',
     edits: [{ find: 'if (lease) return', replace: 'if (lease && lease.client !== command.client) return' }],
   },
   {
-    about: 'saves no session for a failed request',
+    mistake: 'LS-ERROR-NOT-SAVED',
     edits: [{ find: 'sessions.set(', replace: 'if (result.ok) sessions.set(' }],
   },
   {
-    about: 'executes an older request',
+    mistake: 'LS-OLDER-REQUEST',
     edits: [{ find: "if (session && command.seq < session.seq) return { ok: false, error: 'stale' };", replace: '' }],
   },
   {
-    about: 'lets an older request replace the session',
+    mistake: 'LS-OLDER-REQUEST',
     edits: [
       {
         find: 'if (session && command.seq < session.seq)',
@@ -221,7 +504,11 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'reports an expired lease only once',
+    mistake: 'LS-OLDER-REQUEST',
+    edits: [{ 'find': 'session?.seq === command.seq', 'replace': 'session && command.seq <= session.seq' }],
+  },
+  {
+    mistake: 'LS-REPORTED-ONCE',
     edits: [
       {
         find: "state.own['deadlines'] = deadlines;",
@@ -231,26 +518,26 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'reports only one expired lease per call',
-    edits: [{ find: 'return expired;', replace: 'return expired.slice(0, 1);' }],
-  },
-  {
-    about: 'deletes an expired lease in findExpired',
+    mistake: 'LS-REPORTED-ONCE',
     edits: [
       {
-        find: 'return expired;',
-        replace: 'for (const { lock } of expired) leasesOf(state).delete(lock); return expired;',
+        'find': "state.own['deadlines'] = deadlines;",
+        'replace': "for (const { since } of expired) delete deadlines[since];\n  state.own['deadlines'] = deadlines;",
       },
     ],
   },
   {
-    about: 'shares one fence between all locks',
+    mistake: 'LS-FIRST-EXPIRED',
+    edits: [{ find: 'return expired;', replace: 'return expired.slice(0, 1);' }],
+  },
+  {
+    mistake: 'LS-SHARED-FENCE',
     edits: [
       { find: 'Number(state.fences[lock] ?? 0)', replace: 'Math.max(0, ...Object.values(state.fences).map(Number))' },
     ],
   },
   {
-    about: 'persists a write only if its token is new',
+    mistake: 'LS-SAME-TOKEN-LOST',
     edits: [
       {
         find: 'state.fences[lock] = token;',
@@ -259,11 +546,15 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'reads a falsy value as null',
+    mistake: 'LS-READ-VALUE',
     edits: [{ find: 'state.values[request.lock] ?? null', replace: 'state.values[request.lock] || null' }],
   },
   {
-    about: 'raises no fence when it reads a missing value',
+    mistake: 'LS-READ-VALUE',
+    edits: [{ 'find': 'state.values[request.lock] ?? null', 'replace': 'state.values[request.lock]' }],
+  },
+  {
+    mistake: 'LS-EMPTY-READ',
     edits: [
       {
         find: 'raiseFence(state, request, ctx); return { ok: true, value',
@@ -272,15 +563,36 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'sets deadlines only when it applies an entry, so a lease from a snapshot never expires',
+    mistake: 'LS-INHERITED',
     design: 'counter-per-lock',
     edits: [
       { find: '(deadlines(state)[lock] ??= ctx.now() + lease.ttlMs)', replace: 'deadlines(state)[lock] ?? Infinity' },
     ],
   },
   {
-    about: 'stores sessions as properties of a Map',
-    step: 2,
+    mistake: 'LS-INHERITED',
+    edits: [
+      {
+        'find': 'sessions.set(command.client, { seq: command.seq, result });',
+        'replace':
+          "sessions.set(command.client, { seq: command.seq, result });\n  const deadlines = (state.machine['deadlines'] ??= {}) as Record<Index, Milliseconds>;\n  if ('ttlMs' in command) deadlines[entry.index] = _ctx.now() + command.ttlMs;",
+      },
+      { 'find': "(state.own['deadlines']", 'replace': "(state.machine['deadlines']" },
+    ],
+  },
+  {
+    mistake: 'LS-INHERITED',
+    edits: [
+      {
+        'find': 'sessions.set(command.client, { seq: command.seq, result });',
+        'replace':
+          "sessions.set(command.client, { seq: command.seq, result });\n  const deadlines = (state.own['deadlines'] ??= {}) as Record<Index, Milliseconds>;\n  if ('ttlMs' in command) deadlines[entry.index] = _ctx.now() + command.ttlMs;",
+      },
+      { 'find': '?? ctx.now() + lease.ttlMs', 'replace': '?? -Infinity' },
+    ],
+  },
+  {
+    mistake: 'LS-RETRY',
     edits: [
       { find: 'sessions.get(command.client)', replace: 'sessions[command.client]' },
       {

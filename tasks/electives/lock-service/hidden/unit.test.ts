@@ -252,6 +252,12 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
         because: ttlReason,
       }),
       historyRow({
+        name: 'a renewal with the same ttlMs',
+        tags: ['next-lease'],
+        history: heldByC1().poll().wait(300).renew('C1', 1).poll().wait(350).poll().wait(100).poll(),
+        because: ttlReason,
+      }),
+      historyRow({
         name: 'a new holder',
         tags: ['next-lease'],
         history: heldByC1().poll().wait(300).release('C1', 1).acquire('C2').poll().wait(350).poll(),

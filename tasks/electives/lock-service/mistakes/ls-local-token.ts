@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'LS-LOCAL-TOKEN',
-  title: 'tokens decrease after a leader change',
+  title: 'tokens stop rising after a change of leader',
   symptom:
     'A new leader grants a low token. The storage server rejects the new holder, and still accepts the previous holder.',
   why: 'A local counter has the same value on all replicas until one of them starts from a snapshot.',

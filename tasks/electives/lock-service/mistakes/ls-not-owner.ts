@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'LS-NOT-OWNER',
-  title: 'a lock can be released or renewed without holding it',
+  title: "a release or renewal succeeds although its client or its token is not the current holder's",
   symptom: 'A former holder frees the lock of the current one, and a third client acquires it.',
   why: 'A well-behaved client releases only what it acquired. But it may not know that its lease has expired.',
   hints: [

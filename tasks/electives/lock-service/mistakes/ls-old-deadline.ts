@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'LS-OLD-DEADLINE',
-  title: "a new lease keeps the previous lease's deadline or duration",
+  title: "a new lease keeps the previous lease's deadline or starting time",
   symptom: 'A holder loses its lock right after a successful renewal.',
   why: 'The lock and the token are unchanged, so it looks like the same lease.',
   hints: [

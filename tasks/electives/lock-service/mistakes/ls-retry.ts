@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'The reply to an acquire is lost, and the client retries, perhaps at a new leader. What result does the retry get?',
     'A session stores the latest sequence number with its result, and filters duplicates (Raft thesis §6.3).',
-    'Store each client\'s latest seq and result in state.machine, including failures. Check seq before you execute a client\'s command. If it equals the stored seq, return the stored result. If it is lower, return the error "stale".',
+    'Store each client\'s latest seq and result in state.machine, including failures. Check seq before you execute a client\'s command. If it equals the stored seq, return the stored result. If it is lower, return the error "stale". If you use a Map, call get and set: map[client] is not part of its contents.',
   ],
   source: 'Raft thesis §6.3',
   step: 2,
