@@ -13,7 +13,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-ON-COMMIT',
-    second: true,
     edits: [
       {
         find: 'return configurationAt(state, ctx.log.lastIndex(state));',
@@ -33,7 +32,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-KEPT',
-    second: true,
     edits: [
       {
         find: 'return state.baseConfiguration;',
@@ -53,7 +51,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-NO-BASE',
-    second: true,
     edits: [
       {
         find: 'return state.baseConfiguration;',
@@ -67,8 +64,13 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-INDEX',
-    second: true,
     edits: [{ find: 'return { index, servers', replace: 'return { index: index - 1, servers' }],
+  },
+  {
+    mistake: 'MC-INDEX',
+    edits: [
+      { 'find': 'return { index, servers', 'replace': 'return { index: index - state.lastDiscardedIndex - 1, servers' },
+    ],
   },
   {
     mistake: 'MC-SNAPSHOT-LATEST',
@@ -76,7 +78,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-SNAPSHOT-LATEST',
-    second: true,
     edits: [
       {
         find: 'return configurationAt(state, state.lastApplied);',
@@ -95,13 +96,11 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-OUTSIDER',
-    second: true,
     edits: [{ find: 'servers.filter((id) => members.includes(id)).length', replace: 'servers.length' }],
   },
   { mistake: 'MC-NO-CAMPAIGN', edits: [{ find: ' || state.configuration.index > state.commitIndex;', replace: ';' }] },
   {
     mistake: 'MC-NO-CAMPAIGN',
-    second: true,
     edits: [
       {
         find: ' || state.configuration.index > state.commitIndex;',
@@ -112,7 +111,6 @@ export const mutants: Mutants = [
   { mistake: 'MC-DISRUPTION', edits: [{ find: "if (state.role === 'leader') return false;", replace: '' }] },
   {
     mistake: 'MC-DISRUPTION',
-    second: true,
     edits: [
       {
         find: 'return ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;',
@@ -131,11 +129,30 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-MEMBERS-ONLY',
-    second: true,
     edits: [
       {
         find: "if (state.role === 'leader') return false;",
         replace: "if (state.role === 'leader' || !state.configuration.servers.includes(ctx.id)) return false;",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-MEMBERS-ONLY',
+    edits: [
+      {
+        'find': 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
+        'replace':
+          'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin && state.configuration.servers.includes(_request.candidateId)',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-MEMBERS-ONLY',
+    edits: [
+      {
+        'find': 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
+        'replace':
+          'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin || state.configuration.servers.includes(_request.candidateId)',
       },
     ],
   },
@@ -170,7 +187,32 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-OWN-TERM',
-    second: true,
+    edits: [
+      {
+        'find': 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm',
+        'replace': "request.type === 'RemoveServer' && ctx.log.termAt(state, state.commitIndex) !== state.currentTerm",
+      },
+      {
+        'find': 'if (changeOf(state)) return',
+        'replace': 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-OWN-TERM',
+    edits: [
+      {
+        'find': 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm',
+        'replace': "request.type === 'AddServer' && ctx.log.termAt(state, state.commitIndex) !== state.currentTerm",
+      },
+      {
+        'find': 'if (changeOf(state)) return',
+        'replace': 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-OLD-READY',
     edits: [
       { find: 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm', replace: 'state.commitIndex === 0' },
       {
@@ -180,12 +222,25 @@ export const mutants: Mutants = [
     ],
   },
   {
+    mistake: 'MC-OLD-READY',
+    edits: [
+      {
+        'find': 'if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm)',
+        'replace':
+          "state.own['isReady'] ||= ctx.log.termAt(state, state.commitIndex) === state.currentTerm;\n  if (!state.own['isReady'])",
+      },
+      {
+        'find': 'if (changeOf(state)) return',
+        'replace': 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
+      },
+    ],
+  },
+  {
     mistake: 'MC-OVERLAP',
     edits: [{ find: 'if (changeOf(state)) return', replace: 'if (changeOf(state)?.catchUp) return' }],
   },
   {
     mistake: 'MC-OVERLAP',
-    second: true,
     edits: [
       { find: 'if (changeOf(state)) return', replace: 'if (state.configuration.index > state.commitIndex) return' },
     ],
@@ -194,7 +249,6 @@ export const mutants: Mutants = [
   { mistake: 'MC-TOO-EARLY', edits: [{ find: 'matchIndex < round.target', replace: 'matchIndex < 0' }] },
   {
     mistake: 'MC-TOO-EARLY',
-    second: true,
     edits: [{ find: 'ctx.now() - round.startMs <', replace: 'ctx.now() - progress.atMs <' }],
   },
   {
@@ -203,7 +257,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-MOVING-TARGET',
-    second: true,
     edits: [
       { find: 'matchIndex < round.target', replace: 'matchIndex !== state.lastDiscardedIndex + state.log.length' },
     ],
@@ -212,7 +265,11 @@ export const mutants: Mutants = [
     mistake: 'MC-NO-TIMEOUT',
     edits: [{ find: 'matchIndex > catchUp.progress', replace: 'matchIndex >= catchUp.progress' }],
   },
-  { mistake: 'MC-NO-TIMEOUT', second: true, edits: [{ find: 'round.number + 1', replace: 'round.number' }] },
+  { mistake: 'MC-NO-TIMEOUT', edits: [{ find: 'round.number + 1', replace: 'round.number' }] },
+  {
+    mistake: 'MC-NO-TIMEOUT',
+    edits: [{ 'find': "ctx.now() - progress.atMs > STALL_MS ? 'failed' : 'running'", 'replace': "'running'" }],
+  },
   {
     mistake: 'MC-EARLY-REPLY',
     step: 5,
@@ -220,7 +277,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-EARLY-REPLY',
-    second: true,
     edits: [
       {
         find: 'if (state.configuration.index > state.commitIndex) return;',
@@ -229,17 +285,36 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'MC-STEP-DOWN',
+    mistake: 'MC-EARLY-REPLY',
+    edits: [{ 'find': 'if (state.configuration.index > state.commitIndex) return;', 'replace': '' }],
+  },
+  {
+    mistake: 'MC-EARLY-REPLY',
     edits: [
       {
-        find: 'if (state.configuration.index > state.commitIndex) return;',
-        replace: 'if (!change || state.configuration.index > state.commitIndex) return;',
+        'find': 'appendConfiguration(state, remaining, ctx);',
+        'replace': 'appendConfiguration(state, remaining, ctx);\n    return { ok: true };',
       },
     ],
   },
   {
-    mistake: 'MC-STEP-DOWN',
-    second: true,
+    mistake: 'MC-EARLY-REPLY',
+    step: 5,
+    edits: [
+      { 'find': 'delete change.catchUp;\n    }\n    return;', 'replace': 'delete change.catchUp;\n    } else return;' },
+    ],
+  },
+  {
+    mistake: 'MC-EARLIER-REMOVAL',
+    edits: [
+      {
+        'find': 'if (state.configuration.index > state.commitIndex) return;',
+        'replace': 'if (!changeOf(state) || state.configuration.index > state.commitIndex) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-EARLY-STEP-DOWN',
     edits: [
       {
         find: 'if (state.configuration.index > state.commitIndex) return;',
@@ -254,7 +329,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-LEFTOVER',
-    second: true,
     edits: [
       {
         find: "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
@@ -265,28 +339,299 @@ export const mutants: Mutants = [
   },
   { mistake: 'MC-NOT-PERSISTED', edits: [{ find: 'void ctx.persist();', replace: '' }] },
   {
-    about: 'persists before it appends',
-    step: 3,
+    mistake: 'MC-NOT-PERSISTED',
     edits: [
       { find: '  void ctx.persist();\n', replace: '' },
       { find: 'ctx.log.append(', replace: 'void ctx.persist();\nctx.log.append(' },
     ],
   },
   {
-    about: 'treats half of the members as a majority',
-    step: 2,
+    mistake: 'MC-HALF',
     edits: [{ find: '.length > members.length', replace: '.length >= members.length' }],
   },
-  { about: 'removes the last member', step: 3, edits: [{ find: ' || members.length === 1', replace: '' }] },
   {
-    about: 'does not replicate to a new server',
-    step: 5,
+    mistake: 'MC-HALF',
+    edits: [
+      {
+        'find': '2 * servers.filter((id) => members.includes(id)).length > members.length',
+        'replace': 'servers.filter((id) => members.includes(id)).length >= Math.floor(members.length / 2)',
+      },
+    ],
+  },
+  { mistake: 'MC-INVALID', edits: [{ find: ' || members.length === 1', replace: '' }] },
+  {
+    mistake: 'MC-NO-TARGET',
     edits: [{ find: 'return catchUp ?', replace: 'return false ?' }],
   },
   {
-    about: 'keeps the old configuration with a new snapshot',
-    step: 1,
+    mistake: 'MC-SNAPSHOT-BASE',
     edits: [{ find: 'return configurationAt(state, state.lastApplied);', replace: 'return state.baseConfiguration;' }],
+  },
+  {
+    mistake: 'MC-FIRST',
+    edits: [
+      {
+        'find': 'for (let index = last; index > state.lastDiscardedIndex; index--)',
+        'replace': 'for (let index = state.lastDiscardedIndex + 1; index <= last; index++)',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-POSITION',
+    edits: [{ 'find': 'state.log[index - state.lastDiscardedIndex - 1]', 'replace': 'state.log[index - 1]' }],
+  },
+  {
+    mistake: 'MC-POSITION',
+    edits: [
+      {
+        'find': 'configurationAt(state, state.lastApplied)',
+        'replace': 'configurationAt(state, state.lastApplied + state.lastDiscardedIndex)',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-POSITION',
+    edits: [
+      {
+        'find': 'configurationAt(state, ctx.log.lastIndex(state))',
+        'replace': 'configurationAt(state, state.log.length)',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-SKIPPED-END',
+    edits: [{ 'find': 'index > state.lastDiscardedIndex;', 'replace': 'index > state.lastDiscardedIndex + 1;' }],
+  },
+  { mistake: 'MC-SKIPPED-END', edits: [{ 'find': 'let index = last;', 'replace': 'let index = last - 1;' }] },
+  {
+    mistake: 'MC-SKIPPED-END',
+    edits: [
+      {
+        'find': 'configurationAt(state, state.lastApplied)',
+        'replace': 'configurationAt(state, state.lastApplied - 1)',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-SNAPSHOT-COMMIT',
+    edits: [
+      { 'find': 'configurationAt(state, state.lastApplied)', 'replace': 'configurationAt(state, state.commitIndex)' },
+    ],
+  },
+  {
+    mistake: 'MC-LARGE-QUORUM',
+    edits: [
+      {
+        'find': '2 * servers.filter((id) => members.includes(id)).length > members.length',
+        'replace': 'servers.filter((id) => members.includes(id)).length >= members.length / 2 + 1',
+      },
+    ],
+  },
+  { mistake: 'MC-LARGE-QUORUM', edits: [{ 'find': '> members.length', 'replace': '> members.length + 1' }] },
+  { mistake: 'MC-PEERS', edits: [{ 'find': '> members.length', 'replace': '> _ctx.peers.length + 1' }] },
+  {
+    mistake: 'MC-ADDS-ITSELF',
+    edits: [
+      {
+        'find': '2 * servers.filter((id) => members.includes(id)).length',
+        'replace': '2 * (servers.filter((id) => members.includes(id)).length + 1)',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-ADDS-ITSELF',
+    edits: [
+      {
+        'find': 'servers.filter((id) => members.includes(id)).length',
+        'replace': 'members.filter((id) => id === _ctx.id || servers.includes(id)).length',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-OLD-MEMBERS',
+    edits: [
+      {
+        'find': 'const members = state.configuration.servers;\n  return',
+        'replace': 'const members = state.baseConfiguration.servers;\n  return',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-MEMBER-WAITS',
+    edits: [
+      {
+        'find': 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
+        'replace': 'state.configuration.servers.includes(ctx.id) && state.configuration.index > state.commitIndex',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-MEMBER-WAITS',
+    edits: [
+      {
+        'find': 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
+        'replace': 'state.configuration.servers.includes(ctx.id) && state.configuration.index <= state.commitIndex',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-EXACT-COMMIT',
+    edits: [
+      {
+        'find': 'if (state.configuration.index > state.commitIndex) return;',
+        'replace': 'if (state.configuration.index !== state.commitIndex) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-LATE-REPLY',
+    edits: [
+      {
+        'find': 'if (state.configuration.index > state.commitIndex) return;',
+        'replace': 'if (state.configuration.index >= state.commitIndex) return;',
+      },
+    ],
+  },
+  { mistake: 'MC-REPLIES-AGAIN', edits: [{ 'find': "delete state.own['change'];", 'replace': '' }] },
+  {
+    mistake: 'MC-REPLIES-AGAIN',
+    step: 5,
+    edits: [
+      {
+        'find': "finishChange(state, { ok: false, error: 'timeout' }, ctx);",
+        'replace': "ctx.reply({ ok: false, error: 'timeout' }, change.request);",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-WRONG-REQUEST',
+    edits: [{ 'find': 'ctx.reply(reply, change.request)', 'replace': 'ctx.reply(reply)' }],
+  },
+  {
+    mistake: 'MC-NO-CHANGE',
+    edits: [
+      {
+        'find': "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
+        'replace':
+          "ctx.reply({ ok: false, error: 'unknown' }, changeOf(state)!.request);\n  delete state.own['change'];",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-SILENT-STEP-DOWN',
+    edits: [
+      {
+        'find': 'finishChange(state, { ok: true }, ctx);',
+        'replace': 'if (state.configuration.servers.includes(ctx.id)) finishChange(state, { ok: true }, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-KEPT-TARGET',
+    edits: [
+      {
+        'find': "finishChange(state, { ok: false, error: 'timeout' }, ctx);",
+        'replace':
+          "{\n      state.own['learner'] = change.catchUp;\n      finishChange(state, { ok: false, error: 'timeout' }, ctx);\n    }",
+      },
+      {
+        'find': 'const catchUp = changeOf(state)?.catchUp;',
+        'replace': "const catchUp = changeOf(state)?.catchUp ?? (state.own['learner'] as CatchUp | undefined);",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-ROUND-START',
+    edits: [
+      {
+        'find': 'catchUp.round = beginRound(state, round.number + 1, ctx);',
+        'replace': 'catchUp.round = { ...beginRound(state, round.number + 1, ctx), startMs: round.startMs };',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-TOO-EARLY',
+    edits: [
+      {
+        'find': 'catchUp.round = beginRound(state, round.number + 1, ctx);',
+        'replace': 'catchUp.round = { ...beginRound(state, round.number + 1, ctx), target: round.target };',
+      },
+    ],
+  },
+  { mistake: 'MC-APPENDS-AGAIN', edits: [{ 'find': 'delete change.catchUp;', 'replace': '' }] },
+  {
+    mistake: 'MC-UNCOMMITTED-COMMANDS',
+    edits: [
+      {
+        'find': 'const { server } = request;',
+        'replace':
+          "if (state.commitIndex < ctx.log.lastIndex(state)) return { ok: false, error: 'not-ready' };\n  const { server } = request;",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-UNCOMMITTED-COMMANDS',
+    edits: [
+      {
+        'find': 'const { server } = request;',
+        'replace':
+          "if (state.commitIndex < ctx.log.lastIndex(state)) return { ok: false, error: 'busy' };\n  const { server } = request;",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-DISCARDED-TERM',
+    edits: [
+      {
+        'find': 'ctx.log.termAt(state, state.commitIndex)',
+        'replace': 'state.log[state.commitIndex - state.lastDiscardedIndex - 1]?.term',
+      },
+    ],
+    checkpointEdits: [
+      {
+        'find': 'const { server } = request;',
+        'replace':
+          "const committed = state.log[state.commitIndex - state.lastDiscardedIndex - 1];\n  if (committed?.term !== state.currentTerm) return { ok: false, error: 'not-ready' };\n  const { server } = request;",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-INVALID-BLOCKS',
+    edits: [
+      {
+        'find': 'const { server } = request;',
+        'replace':
+          "if (state.own['isBusy']) return { ok: false, error: 'busy' };\n  state.own['isBusy'] = true;\n  const { server } = request;",
+      },
+      {
+        'find': 'if (change) ctx.reply(',
+        'replace': "if (change) delete state.own['isBusy'];\n  if (change) ctx.reply(",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-INVALID-BLOCKS',
+    edits: [
+      {
+        'find': 'const { server } = request;',
+        'replace':
+          "if (state.own['isBusy']) return { ok: false, error: 'busy' };\n  if (request.type === 'AddServer') state.own['isBusy'] = true;\n  const { server } = request;",
+      },
+      {
+        'find': 'if (change) ctx.reply(',
+        'replace': "if (change) delete state.own['isBusy'];\n  if (change) ctx.reply(",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-RESTART',
+    edits: [
+      {
+        'find': 'return configurationAt(state, ctx.log.lastIndex(state));',
+        'replace':
+          'if (state.configuration.servers.length === 0) return state.baseConfiguration;\n  return configurationAt(state, ctx.log.lastIndex(state));',
+      },
+    ],
   },
   {
     about: 'makes isQuorum async',
@@ -299,7 +644,7 @@ export const mutants: Mutants = [
     edits: [{ find: "{ op: 'configure', servers }", replace: "{ op: 'configure', members: servers }" }],
   },
   {
-    about: 'campaigns when its removal is the last committed entry',
+    mistake: 'MC-REMOVED-CAMPAIGNS',
     edits: [
       {
         find: '|| state.configuration.index > state.commitIndex',
@@ -308,23 +653,46 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'admits a RequestVote as the leader',
-    edits: [{ find: "if (state.role === 'leader') return false;", replace: '' }],
+    mistake: 'MC-REMOVED-CAMPAIGNS',
+    edits: [
+      {
+        'find': 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
+        'replace': 'true',
+      },
+    ],
   },
   {
-    about: 'refuses votes for the longest election timeout',
+    mistake: 'MC-VOTE-TIME',
     edits: [{ find: 'raftTiming.electionTimeoutMsMin', replace: 'raftTiming.electionTimeoutMsMax' }],
   },
   {
-    about: 'adds a server that is already a member',
+    mistake: 'MC-VOTE-TIME',
+    edits: [
+      {
+        'find': 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
+        'replace': 'ctx.now() - state.heardAtMs < raftTiming.electionTimeoutMsMin',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-VOTE-TIME',
+    edits: [
+      {
+        'find': 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
+        'replace': 'state.heardAtMs - ctx.now() >= raftTiming.electionTimeoutMsMin',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-INVALID',
     edits: [{ find: "if (members.includes(server)) return { ok: false, error: 'invalid' };", replace: '' }],
   },
   {
-    about: 'removes a server that is not a member',
+    mistake: 'MC-INVALID',
     edits: [{ find: '!members.includes(server) || members.length', replace: 'members.length' }],
   },
   {
-    about: 'reports success only when its whole log is committed',
+    mistake: 'MC-WHOLE-LOG',
     edits: [
       {
         find: 'if (state.configuration.index > state.commitIndex) return;',
@@ -333,15 +701,21 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'steps down only for a removal that began in its own term',
-    edits: [{ find: 'if (change?.catchUp) {', replace: 'if (!change) return; if (change?.catchUp) {' }],
-  },
-  {
-    about: 'gives up on a long round although it makes progress',
+    mistake: 'MC-STALL-CLOCK',
     edits: [{ find: 'ctx.now() - progress.atMs', replace: 'ctx.now() - round.startMs' }],
   },
   {
-    about: 'adds a server after a slow round',
+    mistake: 'MC-STALL-CLOCK',
+    edits: [{ 'find': '{ matchIndex, atMs: ctx.now() }', 'replace': '{ ...catchUp.progress, matchIndex }' }],
+  },
+  {
+    mistake: 'MC-STALL-CLOCK',
+    edits: [
+      { 'find': 'progress: { matchIndex: 0, atMs: ctx.now() }', 'replace': 'progress: { matchIndex: 0, atMs: 0 }' },
+    ],
+  },
+  {
+    mistake: 'MC-TOO-EARLY',
     edits: [
       {
         find: "if (round.number === ROUNDS_MAX) return 'failed';",
@@ -350,28 +724,49 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'MC-NOT-PERSISTED',
-    second: true,
-    step: 5,
-    edits: [{ find: 'void ctx.persist();', replace: 'if (!changeOf(state)) void ctx.persist();' }],
+    mistake: 'MC-TOO-EARLY',
+    edits: [{ 'find': 'ctx.now() - round.startMs < raftTiming.electionTimeoutMsMax', 'replace': 'true' }],
   },
   {
-    about: 'is not ready while any entry is uncommitted',
+    mistake: 'MC-TOO-EARLY',
     edits: [
       {
-        find: "if (changeOf(state)) return { ok: false, error: 'busy' };",
-        replace:
-          "if (changeOf(state)) return { ok: false, error: 'busy' }; if (state.commitIndex < ctx.log.lastIndex(state)) return { ok: false, error: 'not-ready' };",
+        'find':
+          'change.catchUp = { server, round: beginRound(state, 1, ctx), progress: { matchIndex: 0, atMs: ctx.now() } };',
+        'replace': 'appendConfiguration(state, [...members, server], ctx);',
       },
     ],
   },
   {
-    about: 'does not reply if it steps down during a catch-up',
+    mistake: 'MC-TOO-EARLY',
+    edits: [{ 'find': 'target: ctx.log.lastIndex(state)', 'replace': 'target: state.log.length' }],
+  },
+  {
+    mistake: 'MC-TOO-EARLY',
+    edits: [{ 'find': 'target: ctx.log.lastIndex(state)', 'replace': 'target: state.commitIndex' }],
+  },
+  {
+    mistake: 'MC-NOT-PERSISTED',
+    step: 5,
+    edits: [{ find: 'void ctx.persist();', replace: 'if (!changeOf(state)) void ctx.persist();' }],
+  },
+  {
+    mistake: 'MC-LEFTOVER',
+    step: 5,
     edits: [
       {
         find: "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
         replace:
           "if (changeOf(state)?.catchUp) delete state.own['change']; finishChange(state, { ok: false, error: 'unknown' }, ctx);",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-LEFTOVER',
+    edits: [
+      {
+        'find': "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
+        'replace': "delete state.own['change'];",
       },
     ],
   },
@@ -391,8 +786,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'accepts a request while a configuration of an earlier term is uncommitted',
-    step: 5,
+    mistake: 'MC-OVERLAP',
     edits: [
       {
         find: "if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm) return { ok: false, error: 'not-ready' };",
@@ -401,6 +795,19 @@ export const mutants: Mutants = [
     ],
     checkpointEdits: [
       { find: 'changeOf(state) || state.configuration.index > state.commitIndex', replace: 'changeOf(state)' },
+    ],
+  },
+  {
+    mistake: 'MC-OVERLAP',
+    edits: [
+      { 'find': 'if (changeOf(state)) return', 'replace': 'if (false) return' },
+      { 'find': 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm', 'replace': 'false' },
+    ],
+    checkpointEdits: [
+      {
+        'find': 'changeOf(state) || state.configuration.index > state.commitIndex) return',
+        'replace': 'false) return',
+      },
     ],
   },
   {
@@ -414,8 +821,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'ends a round only in an event that raises matchIndex',
-    step: 5,
+    mistake: 'MC-IDLE-ROUND',
     edits: [
       {
         find: 'if (matchIndex > catchUp.progress.matchIndex) catchUp.progress',
@@ -428,8 +834,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'begins the next round only once the log has grown',
-    step: 5,
+    mistake: 'MC-IDLE-ROUND',
     edits: [
       {
         find: 'catchUp.round = beginRound(',
@@ -438,8 +843,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'never ends the first round of a server that already has the whole log',
-    step: 5,
+    mistake: 'MC-IDLE-ROUND',
     edits: [
       {
         find: 'progress: { matchIndex: 0,',
@@ -477,8 +881,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'replies but keeps leading if later entries are committed with its removal',
-    step: 4,
+    mistake: 'MC-STEP-DOWN',
     edits: [
       {
         find: 'if (!state.configuration.servers.includes(ctx.id)) state.role',
@@ -486,5 +889,9 @@ export const mutants: Mutants = [
           'if ((!change || state.commitIndex === state.configuration.index) && !state.configuration.servers.includes(ctx.id)) state.role',
       },
     ],
+  },
+  {
+    mistake: 'MC-STEP-DOWN',
+    edits: [{ 'find': "if (!state.configuration.servers.includes(ctx.id)) state.role = 'follower';", 'replace': '' }],
   },
 ];

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'MC-LEFTOVER',
-  title: 'a change stays in progress after the leader steps down',
+  title: 'a leader that steps down does not both answer and forget its unfinished change',
   symptom:
     'The administrator gets no reply. Or the server resumes the old change in a later term, and skips the checks for starting a change.',
   why: 'state.own is erased by a crash, but not by an election.',

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'An earlier leader may hold a configuration that you have never seen. What must a majority store, so that they refuse to vote for that server? How can you tell that they have stored it?',
     "A leader may append a configuration only after committing an entry of its own term (Ongaro's 2015 correction to the Raft thesis, §4.1).",
-    'At the top of onChangeRequest, return the error "not-ready" unless the entry at commitIndex has currentTerm. Do this for both adding and removing a server.',
+    'At the top of onChangeRequest, return the error "not-ready" unless the entry at commitIndex has currentTerm. The last entry won\'t do: it has that term as soon as the no-op is appended. Do this for both adding and removing a server.',
   ],
   source: 'Raft thesis §4.1, corrected in 2015',
   step: 6,
