@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'VC-EARLY-TIMER',
-  title: 'the timer runs before 2f + 1 replicas have joined the view change',
+  title: 'the timer is started, or left running, before 2f + 1 replicas have joined the view change',
   symptom: 'A single replica times out through one view after another, and the others never catch up with it.',
   why: 'A Raft candidate restarts its timer at once.',
   hints: [

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'VC-FORCED',
-  title: 'f replicas are enough to force a view change',
+  title: 'a replica follows others to a view that fewer than f + 1 of them have reached',
   symptom: 'One faulty replica deposes every correct primary, or picks a view in which it is the primary.',
   why: 'In Raft, one message with a higher term is enough.',
   hints: [

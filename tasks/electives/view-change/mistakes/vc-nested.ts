@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'VC-NESTED',
-  title: 'signatures inside a certificate are not verified',
+  title: 'a signature inside a certificate is not verified',
   symptom: 'A faulty replica invents a certificate from a high view, and it replaces a committed request.',
   why: 'The outer signature is valid, but it only proves who assembled the message.',
   hints: [

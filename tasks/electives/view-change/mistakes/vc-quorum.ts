@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'VC-QUORUM',
-  title: 'a NEW-VIEW is accepted without VIEW-CHANGEs for its view from 2f + 1 replicas',
+  title: 'a NEW-VIEW is accepted without valid VIEW-CHANGEs for its view from 2f + 1 replicas',
   symptom:
     'A faulty primary builds its view from duplicates or old messages, none of which reports the committed request.',
   why: 'Each VIEW-CHANGE is valid on its own.',
