@@ -3,6 +3,13 @@ import type { Mutants } from '#mistake';
 /** The reference also takes snapshots in step 2's runs, so some bugs of step 5 already fail there. */
 const breaksReplication = { step: 2, checkpointEdits: [] };
 
+/** Makes a bug in the snapshots fail step 5 first, because only that step writes large values to a key other than z. */
+const snapshotsOnlyLargeValues = {
+  find: '>= SNAPSHOT_EVERY',
+  replace:
+    ">= SNAPSHOT_EVERY && state.machine.values.entries().some(([key, value]) => key !== 'z' && String(value).length >= 1000)",
+};
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
   {
@@ -157,13 +164,161 @@ export const mutants: Mutants = [
     ],
   },
   {
+    mistake: 'WR-ONE-HEARTBEAT',
+    edits: [{ 'find': "ctx.setTimer('heartbeat', HEARTBEAT_MS);\n  for (const peer", 'replace': 'for (const peer' }],
+    checkpointEdits: [
+      {
+        'find':
+          "function sendHeartbeats(state: State, ctx: Context): void {\n  ctx.setTimer('heartbeat', HEARTBEAT_MS);",
+        'replace': 'function sendHeartbeats(state: State, ctx: Context): void {',
+      },
+      {
+        'find': "ctx.cancelTimer('election');",
+        'replace': "ctx.cancelTimer('election');\n  ctx.setTimer('heartbeat', HEARTBEAT_MS);",
+      },
+    ],
+  },
+  { mistake: 'WR-KEPT-VOTE', edits: [{ 'find': 'state.votedFor = null;', 'replace': '' }] },
+  {
+    mistake: 'WR-CLEARED-VOTE',
+    edits: [{ 'find': 'state.leaderId = from;', 'replace': 'state.leaderId = from;\n  state.votedFor = null;' }],
+    checkpointEdits: [
+      {
+        'find': "'follower';\n  resetElectionTimer(ctx);",
+        'replace': "'follower';\n  state.votedFor = null;\n  resetElectionTimer(ctx);",
+      },
+    ],
+  },
+  {
+    mistake: 'WR-HEARTBEAT-COMMIT',
+    edits: [
+      {
+        'find': 'commitUpTo(state, Math.min(leaderCommit,',
+        'replace': 'if (entries.length > 0) commitUpTo(state, Math.min(leaderCommit,',
+      },
+    ],
+  },
+  {
+    mistake: 'WR-SINGLE-COMMIT',
+    edits: [
+      {
+        'find': 'replicateTo(state, peer, ctx);\n  advanceCommitIndex(state, ctx);',
+        'replace': 'replicateTo(state, peer, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'WR-DURABLE-APPLIED',
+    edits: [
+      { 'find': "'log', 'snapshot']", 'replace': "'log', 'snapshot', 'lastApplied']" },
+      {
+        'find': 'restoreSnapshot(state);\n      return',
+        'replace':
+          'state.machine = copyOf(state.snapshot.machine);\n      state.commitIndex = state.lastApplied;\n      return',
+      },
+    ],
+    checkpointEdits: [{ 'find': "'log']", 'replace': "'log', 'lastApplied']" }],
+  },
+  {
+    mistake: 'WR-LATE-ACK-TERM',
+    edits: [
+      {
+        'find': 'if (rpc.term !== state.currentTerm) return;',
+        'replace': 'if (reply.term !== state.currentTerm) return;',
+      },
+      {
+        'find': 'entries.length), ctx);\n  return { term: state.currentTerm, success: true };',
+        'replace':
+          'entries.length), ctx);\n  const caller = ctx.request;\n  void ctx.after(1).then(() => ctx.reply({ term: state.currentTerm, success: true }, caller));\n  return undefined as never;',
+      },
+    ],
+  },
+  {
+    mistake: 'WR-START-RESETS',
+    edits: [{ 'find': "case 'start':", 'replace': "case 'start':\n      state.currentTerm = 0;" }],
+  },
+  {
+    mistake: 'WR-RETRY-ON-ARRIVAL',
+    edits: [
+      { 'find': 'if (session && request.seq === session.seq) return session.reply;', 'replace': '' },
+      {
+        'find': 'state.waiting.set(lastIndex(state) + 1',
+        'replace':
+          'const known = state.machine.sessions.get(request.clientId);\n  if (known?.seq === request.seq) return known.reply;\n  state.waiting.set(lastIndex(state) + 1',
+      },
+    ],
+  },
+  {
+    mistake: 'WR-ERROR-NOT-STORED',
+    edits: [
+      {
+        'find': 'machine.sessions.set(request.clientId,',
+        'replace': "if (reply.type !== 'error') machine.sessions.set(request.clientId,",
+      },
+    ],
+  },
+  {
+    mistake: 'WR-RETRY-DROPPED',
+    edits: [
+      { 'find': 'interface State {', 'replace': 'interface State { appended?: Map<string, number>;' },
+      {
+        'find': 'state.waiting.set(lastIndex(state) + 1',
+        'replace':
+          "const isExecuted = state.machine.sessions.get(request.clientId)?.seq === request.seq;\n  state.appended ??= new Map();\n  if (request.type !== 'read' && !isExecuted && state.appended.get(request.clientId) === request.seq) return undefined;\n  state.appended.set(request.clientId, request.seq);\n  state.waiting.set(lastIndex(state) + 1",
+      },
+    ],
+  },
+  {
+    mistake: 'WR-LEADER-SESSIONS',
+    edits: [
+      {
+        'find': 'executeOnce(state.machine, entry.request)',
+        'replace':
+          "(state.waiting.has(next) || entry.request.type === 'read' ? executeOnce(state.machine, entry.request) : execute(state.machine.values, entry.request))",
+      },
+    ],
+  },
+  {
+    mistake: 'WR-POSITION',
+    edits: [
+      { 'find': 'let index = lastIndex(state);', 'replace': 'let index = state.log.length;' },
+      snapshotsOnlyLargeValues,
+    ],
+  },
+  {
+    mistake: 'WR-SNAPSHOT-TERM',
+    edits: [{ 'find': '?? state.snapshot.lastIncludedTerm;', 'replace': '?? 0;' }, snapshotsOnlyLargeValues],
+  },
+  {
+    mistake: 'WR-NOT-RESTORED',
+    edits: [
+      {
+        'find': 'restoreSnapshot(state);\n      return',
+        'replace': 'state.commitIndex = state.lastApplied = state.snapshot.lastIncludedIndex;\n      return',
+      },
+      snapshotsOnlyLargeValues,
+    ],
+  },
+  {
+    mistake: 'WR-SNAPSHOT-NOT-SENT',
+    edits: [
+      { 'find': 'ctx.send(peer, rpc);', 'replace': "if (rpc.type === 'AppendEntries') ctx.send(peer, rpc);" },
+      snapshotsOnlyLargeValues,
+    ],
+  },
+  {
+    mistake: 'WR-NO-COMPACTION',
+    edits: [
+      { 'find': 'takeSnapshot(state, ctx);', 'replace': "if (state.role === 'leader') takeSnapshot(state, ctx);" },
+    ],
+  },
+  {
     about: 'draws no random election timeout',
     step: 1,
     edits: [{ find: 'ELECTION_TIMEOUT_MS_MIN + ctx.random() * rangeMs', replace: 'ELECTION_TIMEOUT_MS_MIN + rangeMs' }],
   },
   {
-    about: 'does not restart the election timer as a candidate',
-    step: 1,
+    mistake: 'WR-CANDIDATE-TIMER',
     edits: [
       {
         find: 'void ctx.persist();\n  resetElectionTimer(ctx);\n  const request',
@@ -184,8 +339,7 @@ export const mutants: Mutants = [
     edits: [{ find: "ctx.cancelTimer('heartbeat');", replace: '' }],
   },
   {
-    about: 'takes half of the servers for a majority',
-    step: 1,
+    mistake: 'WR-MAJORITY',
     edits: [{ find: '2 * count > ctx.peers.length + 1', replace: '2 * count >= ctx.peers.length + 1' }],
   },
   {
@@ -194,8 +348,7 @@ export const mutants: Mutants = [
     edits: [{ find: 'state.votes = new Set([ctx.id]);', replace: 'state.votes.add(ctx.id);' }],
   },
   {
-    about: 'counts an acknowledgement from an earlier term',
-    step: 2,
+    mistake: 'WR-OLD-ACK',
     edits: [
       {
         find: 'if (rpc.term !== state.currentTerm) return;',
@@ -228,13 +381,11 @@ export const mutants: Mutants = [
     edits: [{ find: 'if (lastLogTerm !== lastTerm(state)) return lastLogTerm > lastTerm(state);', replace: '' }],
   },
   {
-    about: "compares only the logs' last terms",
-    step: 2,
+    mistake: 'WR-UP-TO-DATE',
     edits: [{ find: 'return lastLogIndex >= lastIndex(state);', replace: 'return true;' }],
   },
   {
-    about: 'takes matchIndex from its own log',
-    step: 2,
+    mistake: 'WR-MATCH-INDEX',
     edits: [{ find: 'rpc.prevLogIndex + rpc.entries.length :', replace: 'lastIndex(state) :' }],
     checkpointEdits: [{ find: 'rpc.prevLogIndex + rpc.entries.length', replace: 'lastIndex(state)' }],
   },
@@ -244,8 +395,7 @@ export const mutants: Mutants = [
     edits: [{ find: 'state.matchIndex[peer] = 0;', replace: 'state.matchIndex[peer] ??= 0;' }],
   },
   {
-    about: "commits beyond the message's entries",
-    step: 2,
+    mistake: 'WR-FOLLOWER-COMMIT',
     edits: [
       { find: 'ENTRIES_PER_MESSAGE = 10', replace: 'ENTRIES_PER_MESSAGE = 3' },
       {
@@ -273,8 +423,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'has no durable term',
-    step: 3,
+    mistake: 'WR-NOT-DURABLE',
     edits: [{ find: "['currentTerm', 'votedFor', 'log', 'snapshot']", replace: "['votedFor', 'log', 'snapshot']" }],
     checkpointEdits: [{ find: "['currentTerm', ", replace: '[' }],
   },
@@ -309,8 +458,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'executes a request with a lower seq',
-    step: 4,
+    mistake: 'WR-LOWER-SEQ',
     edits: [
       {
         find: "if (session && request.seq < session.seq) return { type: 'error', code: OUTCOME_UNKNOWN };",
@@ -319,8 +467,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: "serves reads from the leader's memory",
-    step: 2,
+    mistake: 'WR-STALE-READ',
     firstSuite: 'requests',
     edits: [
       {
@@ -342,8 +489,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: "replies with the result of another leader's entry",
-    step: 2,
+    mistake: 'WR-OTHER-RESULT',
     firstSuite: 'requests',
     edits: [
       {
@@ -516,8 +662,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'counts the votes only when one arrives',
-    step: 1,
+    mistake: 'WR-SINGLE-VOTE',
     edits: [
       {
         find: 'for (const peer of ctx.peers) ctx.send(peer, request);\n  if (isMajority(state.votes.size, ctx)) becomeLeader(state, ctx);',
@@ -532,8 +677,7 @@ export const mutants: Mutants = [
     edits: [{ find: 'countVote(state, ctx.id, ctx);', replace: 'state.votes.add(ctx.id);' }],
   },
   {
-    about: 'keeps its election timer as the leader',
-    step: 1,
+    mistake: 'WR-LEADER-TIMEOUT',
     edits: [{ find: "ctx.cancelTimer('election');", replace: '' }],
   },
   {
@@ -555,8 +699,7 @@ export const mutants: Mutants = [
     edits: [{ find: 'HEARTBEAT_TICKS = 5', replace: 'HEARTBEAT_TICKS = 50' }],
   },
   {
-    about: 'keeps leading when it adopts a higher term',
-    step: 1,
+    mistake: 'WR-KEEPS-LEADING',
     edits: [
       { find: "if (state.role === 'leader') stopLeading(state, ctx);", replace: '' },
       {
@@ -916,8 +1059,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'discards the entries after a snapshot that it installs',
-    step: 5,
+    mistake: 'WR-SNAPSHOT-LOG',
     edits: [
       {
         find: 'replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot',
@@ -1008,8 +1150,7 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'compares a late snapshot with its own snapshot, not with its commit index',
-    step: 5,
+    mistake: 'WR-LATE-SNAPSHOT',
     edits: [
       {
         find: 'snapshot.lastIncludedIndex > state.commitIndex',

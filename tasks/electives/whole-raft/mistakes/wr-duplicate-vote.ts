@@ -19,12 +19,5 @@ export const mistake: Mistake = {
       says: 'a minority elected a leader when messages were duplicated',
       seen: ({ broke, failedScenario }) => failedScenario('duplicated-votes') && broke('ELECTED'),
     },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'a minority elected a leader in a random run',
-      seen: ({ broke, failed }) =>
-        failed('has one leader per term under partitions and lost messages') && broke('ELECTED'),
-    },
   ],
 };
