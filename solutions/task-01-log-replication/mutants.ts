@@ -1,5 +1,17 @@
 import type { Mutants } from '#mistake';
 
+const initNext = 'state.nextIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, nextIndex]));';
+const initMatch = 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, 0]));';
+const entries = 'entries: ctx.log.entriesFrom(state, nextIndex),';
+const leaderCommit = 'leaderCommit: state.commitIndex,';
+const prevLogTerm = 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0';
+const append = 'ctx.log.append(state, { term: state.currentTerm, command: message.command });';
+const confirmed = 'request.prevLogIndex + request.entries.length';
+const raisedNext = 'Math.max(nextIndex, state.matchIndex[from] + 1)';
+const lowerNext = 'state.nextIndex[from] = nextIndex - 1;';
+const isHigherTerm = 'reply.term > state.currentTerm';
+const isNewRejection = 'request.prevLogIndex === nextIndex - 1 && request.prevLogIndex > matchIndex';
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
   {
@@ -24,16 +36,6 @@ export const mutants: Mutants = [
       },
     ],
     checkpointEdits: [{ find: 'request.prevLogIndex + request.entries.length', replace: 'ctx.log.lastIndex(state)' }],
-  },
-  {
-    mistake: 'L1-MATCH-AT-REPLY',
-    edits: [
-      {
-        find: 'state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
-        replace:
-          'state.matchIndex[from] = Math.max(matchIndex, (state.nextIndex[from] ?? 1) - 1 + request.entries.length);',
-      },
-    ],
   },
   {
     mistake: 'L1-MATCH-AT-REPLY',
@@ -87,15 +89,6 @@ export const mutants: Mutants = [
     edits: [
       {
         find: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, 0]));',
-        replace: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, state.matchIndex[peer] ?? 0]));',
-      },
-    ],
-  },
-  {
-    mistake: 'L1-MATCH-INIT',
-    edits: [
-      {
-        find: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, 0]));',
         replace: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, state.commitIndex]));',
       },
     ],
@@ -123,24 +116,6 @@ export const mutants: Mutants = [
 `,
       },
     ],
-  },
-  {
-    about: 'lowers matchIndex together with nextIndex after a rejection',
-    step: 4,
-    edits: [
-      {
-        find: '} else if (request.prevLogIndex === nextIndex - 1 && request.prevLogIndex > matchIndex) {',
-        replace: '} else if (nextIndex > 1) {',
-      },
-      {
-        find: `    state.nextIndex[from] = nextIndex - 1;
-`,
-        replace: `    state.nextIndex[from] = nextIndex - 1;
-    state.matchIndex[from] = Math.min(matchIndex, nextIndex - 2);
-`,
-      },
-    ],
-    checkpointEdits: [],
   },
   {
     mistake: 'L1-STALE-REJECT',
@@ -291,33 +266,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L1-WRONG-PREV',
-    edits: [
-      {
-        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0',
-        replace: 'prevLogTerm: ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0',
-      },
-    ],
-  },
-  {
-    mistake: 'L1-WRONG-PREV',
-    edits: [
-      {
-        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0',
-        replace: 'prevLogTerm: state.currentTerm',
-      },
-    ],
-  },
-  {
-    mistake: 'L1-WRONG-PREV',
-    edits: [
-      {
-        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0',
-        replace: 'prevLogTerm: ctx.log.termAt(state, nextIndex) ?? ctx.log.termAt(state, prevLogIndex) ?? 0',
-      },
-    ],
-  },
-  {
     mistake: 'L1-NO-BACKTRACK',
     edits: [
       {
@@ -402,7 +350,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L1-MATCH-AT-REPLY',
     design: 'conflict-hints',
-    second: true,
     edits: [
       {
         find: 'const confirmedIndex = request.prevLogIndex + request.entries.length;',
@@ -413,7 +360,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L1-MATCH-AT-REPLY',
     design: 'stop-and-wait',
-    second: true,
     edits: [
       {
         find: 'const confirmedIndex = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
@@ -424,7 +370,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L1-MATCH-AT-REPLY',
     design: 'pipelined',
-    second: true,
     edits: [
       {
         find: '    state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
@@ -436,7 +381,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L1-MATCH-AT-REPLY',
     design: 'heartbeat-only',
-    second: true,
     edits: [
       {
         find: 'export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftContext): AppendEntries {',
@@ -456,7 +400,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-MATCH-INIT',
     design: 'conflict-hints',
-    second: true,
     edits: [
       {
         find: 'state.matchIndex[peer] = 0;',
@@ -466,19 +409,7 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   },
   {
     mistake: 'L1-MATCH-INIT',
-    design: 'heartbeat-only',
-    second: true,
-    edits: [
-      {
-        find: 'state.matchIndex[peer] = 0;',
-        replace: 'state.matchIndex[peer] ??= 0;',
-      },
-    ],
-  },
-  {
-    mistake: 'L1-MATCH-INIT',
     design: 'stop-and-wait',
-    second: true,
     edits: [
       {
         find: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, 0]));',
@@ -487,9 +418,12 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     ],
   },
   {
+    mistake: 'L1-MATCH-INIT',
+    edits: [{ find: '[peer, 0]', replace: '[peer, 1]' }],
+  },
+  {
     mistake: 'L1-STALE-REJECT',
     design: 'conflict-hints',
-    second: true,
     edits: [
       {
         find: '    } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1 && request.prevLogIndex > matchIndex) {',
@@ -504,7 +438,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-STALE-REJECT',
     design: 'stop-and-wait',
-    second: true,
     edits: [
       {
         find: `  if (inFlight(state)[from] !== request.prevLogIndex) return;
@@ -524,7 +457,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-STALE-REJECT',
     design: 'heartbeat-only',
-    second: true,
     edits: [
       {
         find: `  } else if (!reply.success && request.prevLogIndex > matchIndex && request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1) {
@@ -538,7 +470,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-STALE-REJECT',
     design: 'pipelined',
-    second: true,
     edits: [
       {
         find: `  if (request.prevLogIndex <= matchIndex) return;
@@ -558,7 +489,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-UNDERFLOW',
     design: 'heartbeat-only',
-    second: true,
     edits: [
       {
         find: `  } else if (!reply.success && request.prevLogIndex > matchIndex && request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1) {
@@ -571,7 +501,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-UNDERFLOW',
     design: 'conflict-hints',
-    second: true,
     edits: [
       {
         find: `    } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1 && request.prevLogIndex > matchIndex) {
@@ -585,7 +514,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-UNDERFLOW',
     design: 'pipelined',
-    second: true,
     edits: [
       {
         find: `  if (request.prevLogIndex <= matchIndex) return;
@@ -608,7 +536,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-OLD-TERM-REPLY',
     design: 'conflict-hints',
-    second: true,
     edits: [
       {
         find: `state.role === 'leader' && request.term === state.currentTerm`,
@@ -619,7 +546,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-OLD-TERM-REPLY',
     design: 'heartbeat-only',
-    second: true,
     edits: [
       {
         find: `state.role !== 'leader' || reply.term !== state.currentTerm || request.term !== reply.term`,
@@ -630,7 +556,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-OLD-TERM-REPLY',
     design: 'pipelined',
-    second: true,
     edits: [
       {
         find: `  if (state.role !== 'leader' || request.term !== state.currentTerm) return;
@@ -643,7 +568,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-CLIENT-TERM',
     design: 'heartbeat-only',
-    second: true,
     edits: [
       {
         find: 'state.log.push({ term: state.currentTerm, command: message.command });',
@@ -654,7 +578,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-CLIENT-TERM',
     design: 'stop-and-wait',
-    second: true,
     edits: [
       {
         find: '{ command }: ClientCommand',
@@ -669,7 +592,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-CLIENT-TERM',
     design: 'conflict-hints',
-    second: true,
     edits: [
       {
         find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
@@ -682,7 +604,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-WRONG-PREV',
     design: 'heartbeat-only',
-    second: true,
     edits: [
       {
         find: `    prevLogIndex: nextIndex - 1,
@@ -694,19 +615,7 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   },
   {
     mistake: 'L1-WRONG-PREV',
-    design: 'pipelined',
-    second: true,
-    edits: [
-      {
-        find: 'prevLogTerm: ctx.log.termAt(state, nextIndex - 1) ?? 0',
-        replace: 'prevLogTerm: ctx.log.termAt(state, lastIndex) ?? 0',
-      },
-    ],
-  },
-  {
-    mistake: 'L1-WRONG-PREV',
     design: 'conflict-hints',
-    second: true,
     edits: [
       {
         find: 'const prevLogIndex = (state.nextIndex[peer] ?? 1) - 1;',
@@ -721,7 +630,6 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   {
     mistake: 'L1-NO-BACKTRACK',
     design: 'stop-and-wait',
-    second: true,
     edits: [
       {
         find: `    state.nextIndex[from] = request.prevLogIndex;
@@ -729,6 +637,17 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
         replace: `    state.nextIndex[from] = request.prevLogIndex + 1;
 `,
       },
+    ],
+  },
+  {
+    mistake: 'L1-NO-BACKTRACK',
+    edits: [
+      { find: isNewRejection, replace: '!reply.success' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = request.prevLogIndex + 1;' },
+    ],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = request.prevLogIndex + 1;' },
     ],
   },
   {
@@ -814,8 +733,17 @@ export function makeAppendEntries(`,
   {
     mistake: 'L1-STALE-SUCCESS',
     design: 'heartbeat-only',
-    second: true,
     edits: [{ find: 'if (confirmedIndex > matchIndex) {', replace: 'if (confirmedIndex !== matchIndex) {' }],
+  },
+  {
+    mistake: 'L1-STALE-SUCCESS',
+    edits: [
+      {
+        find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length)',
+        replace: 'request.prevLogIndex + request.entries.length',
+      },
+      { find: raisedNext, replace: 'state.matchIndex[from] + 1' },
+    ],
   },
   {
     mistake: 'L1-KEPT-VOTE',
@@ -824,7 +752,6 @@ export function makeAppendEntries(`,
   {
     mistake: 'L1-KEPT-VOTE',
     design: 'heartbeat-only',
-    second: true,
     edits: [{ find: 'state.votedFor = null;', replace: 'if (state.votedFor !== ctx.id) state.votedFor = null;' }],
   },
   {
@@ -861,25 +788,6 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: "checks a reply's term before a write, and adopts the term afterwards",
-    step: 6,
-    edits: [
-      { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
-      { find: 'state.currentTerm = reply.term;', replace: 'await ctx.persist();\n    state.currentTerm = reply.term;' },
-    ],
-  },
-  {
-    about: 'reads matchIndex before a write, and updates it from the stale value afterwards',
-    step: 6,
-    edits: [
-      { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
-      {
-        find: 'state.matchIndex[from] = Math.max(',
-        replace: 'await ctx.persist();\n    state.matchIndex[from] = Math.max(',
-      },
-    ],
-  },
-  {
     about: 'retries after a write without checking the term again',
     step: 6,
     edits: [
@@ -900,72 +808,6 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: "uses the batch size as the batch's end index",
-    step: 4,
-    edits: [{ find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'state.log.slice(prevLogIndex, 100)' }],
-  },
-  {
-    about: "sends only the newest entries if they don't all fit in one message",
-    step: 2,
-    edits: [
-      { find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'ctx.log.entriesFrom(state, nextIndex).slice(-64)' },
-    ],
-  },
-  {
-    about: 'steps down when a stale request is rejected in the term that it leads',
-    step: 6,
-    edits: [
-      {
-        find: 'if (reply.term > state.currentTerm) {',
-        replace: 'if (reply.term > request.term && reply.term >= state.currentTerm) {',
-      },
-    ],
-  },
-  {
-    about: 'raises matchIndex to a value recorded in an earlier term',
-    step: 4,
-    edits: [
-      {
-        find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
-        replace:
-          'Math.max(matchIndex, Number(state.own[from] ?? 0), request.prevLogIndex + request.entries.length);\n    state.own[from] = state.matchIndex[from];',
-      },
-    ],
-  },
-  {
-    about: 'treats a rejection as stale because of a matchIndex recorded in an earlier term',
-    step: 4,
-    edits: [
-      {
-        find: 'state.matchIndex[from] + 1);',
-        replace: 'state.matchIndex[from] + 1);\n    state.own[from] = state.matchIndex[from];',
-      },
-      { find: 'request.prevLogIndex > matchIndex)', replace: 'request.prevLogIndex > Number(state.own[from] ?? 0))' },
-    ],
-  },
-  {
-    about: 'ignores a repeated rejection, even if the first one was in an earlier term',
-    step: 4,
-    edits: [
-      {
-        find: '    state.nextIndex[from] = nextIndex - 1;\n',
-        replace:
-          '    if (state.own[`${from} refused ${request.prevLogIndex}`]) return;\n    state.own[`${from} refused ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n',
-      },
-    ],
-  },
-  {
-    about: "limits a message's size, even if no entry then fits",
-    step: 4,
-    edits: [
-      {
-        find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
-        replace:
-          '    entries: ctx.log.entriesFrom(state, nextIndex).filter((_, i, all) => JSON.stringify(all.slice(0, i + 1)).length < 16_384),',
-      },
-    ],
-  },
-  {
     about: 'does not persist when it has no peers',
     step: 5,
     edits: [
@@ -973,17 +815,6 @@ export function makeAppendEntries(`,
         find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
         replace:
           '  ctx.log.append(state, { term: state.currentTerm, command: message.command });\n  if (ctx.peers.length === 0) return;',
-      },
-    ],
-  },
-  {
-    about: 'does not append a get',
-    step: 3,
-    edits: [
-      {
-        find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
-        replace:
-          "  if (message.command.op === 'get') return;\n  ctx.log.append(state, { term: state.currentTerm, command: message.command });",
       },
     ],
   },
@@ -1005,75 +836,6 @@ export function makeAppendEntries(`,
         find: 'reply.term > state.currentTerm',
         replace: "reply.term > state.currentTerm || (state.role !== 'leader' && reply.term === state.currentTerm)",
       },
-    ],
-  },
-  {
-    about: 'resends lost entries only when its log has grown',
-    step: 4,
-    edits: [
-      {
-        find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
-        replace: '    entries: isRepeat ? [] : ctx.log.entriesFrom(state, nextIndex),',
-      },
-      {
-        find: '  const prevLogIndex = nextIndex - 1;\n',
-        replace:
-          '  const prevLogIndex = nextIndex - 1;\n  const range = `${state.currentTerm} ${nextIndex} ${ctx.log.lastIndex(state)}`;\n  const isRepeat = state.own[peer] === range;\n  state.own[peer] = range;\n',
-      },
-    ],
-    // Step 4 counts the lost entry as confirmed, which hides this bug.
-    checkpointEdits: [],
-  },
-  {
-    about: 'keeps the matchIndex of its earlier leadership',
-    edits: [{ find: '[peer, 0]', replace: '[peer, state.matchIndex[peer] ?? 0]' }],
-  },
-  {
-    mistake: 'L1-NEXT-INIT',
-    edits: [{ find: '[peer, nextIndex]', replace: '[peer, state.nextIndex[peer] ?? nextIndex]' }],
-  },
-  {
-    about: 'labels a message with the term of its last entry',
-    edits: [
-      {
-        find: 'term: state.currentTerm, leaderId',
-        replace: 'term: state.log.at(-1)?.term ?? state.currentTerm, leaderId',
-      },
-    ],
-  },
-  {
-    about: 'does not persist a higher term',
-    edits: [{ find: 'void ctx.persist(); return;', replace: 'return;' }],
-  },
-  {
-    about: 'ignores a higher term in the reply to a request of an earlier term',
-    edits: [
-      {
-        find: 'reply.term > state.currentTerm',
-        replace: 'reply.term > state.currentTerm && request.term === state.currentTerm',
-      },
-    ],
-  },
-  {
-    about: 'lets a late success lower nextIndex',
-    edits: [
-      {
-        find: 'Math.max(nextIndex, state.matchIndex[from] + 1)',
-        replace: 'request.prevLogIndex + request.entries.length + 1',
-      },
-    ],
-  },
-  {
-    about: 'learns nothing from a successful heartbeat',
-    edits: [
-      { find: 'if (reply.success) {', replace: 'if (reply.success) { if (request.entries.length === 0) return;' },
-    ],
-  },
-  {
-    about: 'ignores a rejection without hints',
-    design: 'conflict-hints',
-    edits: [
-      { find: 'const hintedIndex =', replace: 'if (reply.conflictIndex === undefined) return; const hintedIndex =' },
     ],
   },
   {
@@ -1102,17 +864,6 @@ export function makeAppendEntries(`,
     edits: [{ find: 'setStreaming(state, from, false); state.nextIndex[from] = matchIndex + 1;', replace: 'return;' }],
   },
   {
-    about: 'follows the hint in a stale rejection',
-    step: 6,
-    edits: [
-      {
-        find: 'if (reply.success) {',
-        replace:
-          'if (reply.conflictIndex !== undefined) { state.nextIndex[from] = Math.min(nextIndex, reply.conflictIndex); } else if (reply.success) {',
-      },
-    ],
-  },
-  {
     about: 'never resends entries while it waits for a reply',
     design: 'stop-and-wait',
     edits: [
@@ -1137,53 +888,18 @@ export function makeAppendEntries(`,
   },
   {
     mistake: 'L1-NEXT-INIT',
-    second: true,
     edits: [{ find: '[peer, nextIndex]', replace: '[peer, nextIndex - 1]' }],
   },
-  {
-    about: 'raises nextIndex by only one after a success',
-    step: 4,
-    edits: [
-      {
-        find: 'Math.max(nextIndex, state.matchIndex[from] + 1)',
-        replace: 'Math.min(nextIndex, state.matchIndex[from]) + 1',
-      },
-    ],
-    checkpointEdits: [
-      { find: 'state.matchIndex[from] + 1', replace: 'Math.min(nextIndex, state.matchIndex[from]) + 1' },
-    ],
-  },
-  {
-    about: 'resets matchIndex after a rejection',
-    step: 4,
-    edits: [
-      {
-        find: 'if (reply.success) {',
-        replace: 'if (!reply.success) state.matchIndex[from] = 0;\n  if (reply.success) {',
-      },
-    ],
-  },
-  {
-    about: 'appends a command after an await, although it has stepped down meanwhile',
-    step: 3,
-    edits: [
-      {
-        find: 'export function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): void {',
-        replace:
-          'export async function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): Promise<void> {\n  await ctx.persist();',
-      },
-    ],
-  },
-  {
-    about: "remembers an entry's term from an earlier leadership",
-    step: 2,
-    edits: [
-      {
-        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0,',
-        replace: 'prevLogTerm: (state.own[prevLogIndex] ??= ctx.log.termAt(state, prevLogIndex) ?? 0) as number,',
-      },
-    ],
-  },
+  ...[
+    '[peer, 1]',
+    '[peer, 0]',
+    '[peer, state.commitIndex + 1]',
+    '[peer, nextIndex + 1]',
+    '[peer, Math.max(1, nextIndex - 1)]',
+  ].map((replace) => ({
+    mistake: 'L1-NEXT-INIT',
+    edits: [{ find: '[peer, nextIndex]', replace }],
+  })),
   {
     about: 'sends no entries to a follower that lacks more than fit into one message',
     step: 5,
@@ -1204,6 +920,760 @@ export function makeAppendEntries(`,
         find: 'if (request.prevLogIndex <= matchIndex) return;',
         replace:
           'if (request.prevLogIndex <= matchIndex) return;\n  if (streamingPeers(state).includes(from) && request.prevLogIndex - matchIndex > 128) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-KEEPS-OLD',
+    edits: [{ find: '[peer, 0]', replace: '[peer, state.matchIndex[peer] ?? 0]' }],
+  },
+  {
+    mistake: 'L1-KEEPS-OLD',
+    design: 'heartbeat-only',
+    edits: [
+      {
+        find: 'state.matchIndex[peer] = 0;',
+        replace: 'state.matchIndex[peer] ??= 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-KEEPS-OLD',
+    edits: [{ find: '[peer, nextIndex]', replace: '[peer, state.nextIndex[peer] ?? nextIndex]' }],
+  },
+  {
+    mistake: 'L1-KEEPS-OLD',
+    edits: [
+      { find: initNext, replace: 'for (const peer of ctx.peers) state.nextIndex[peer] ??= nextIndex;' },
+      { find: initMatch, replace: 'for (const peer of ctx.peers) state.matchIndex[peer] ??= 0;' },
+    ],
+  },
+  {
+    mistake: 'L1-KEEPS-OLD',
+    edits: [
+      { find: initNext, replace: 'for (const peer in ctx.peers) state.nextIndex[peer] = nextIndex;' },
+      { find: initMatch, replace: 'for (const peer in ctx.peers) state.matchIndex[peer] = 0;' },
+    ],
+  },
+  {
+    mistake: 'L1-MATCH-NEGATIVE',
+    edits: [{ find: '[peer, 0]', replace: '[peer, -1]' }],
+  },
+  ...[
+    'entries: state.log.slice(nextIndex),',
+    'entries: ctx.log.entriesFrom(state, Math.max(1, prevLogIndex)),',
+    'entries: ctx.log.entriesFrom(state, prevLogIndex),',
+    'entries: [...state.log],',
+    'entries: state.log.slice(-1),',
+    'entries: ctx.log.entriesFrom(state, nextIndex).slice(-1),',
+  ].map((replace) => ({
+    mistake: 'L1-ENTRIES-START',
+    edits: [{ find: entries, replace }],
+  })),
+  ...[
+    'leaderCommit: ctx.log.lastIndex(state),',
+    'leaderCommit: 0,',
+    'leaderCommit: prevLogIndex,',
+    'leaderCommit: state.matchIndex[peer] ?? 0,',
+    'leaderCommit: undefined as never,',
+  ].map((replace) => ({
+    mistake: 'L1-LEADER-COMMIT',
+    edits: [{ find: leaderCommit, replace }],
+  })),
+  {
+    mistake: 'L1-MESSAGE-TERM',
+    edits: [
+      {
+        find: 'term: state.currentTerm, leaderId',
+        replace: 'term: state.log.at(-1)?.term ?? state.currentTerm, leaderId',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-MESSAGE-TERM',
+    edits: [
+      {
+        find: 'term: state.currentTerm, leaderId',
+        replace: `term: ctx.log.termAt(state, prevLogIndex) ?? 0,
+    leaderId`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-LEADER-ID',
+    edits: [{ find: 'leaderId: ctx.id', replace: 'leaderId: peer' }],
+  },
+  {
+    mistake: 'L1-NEWEST-ONLY',
+    edits: [
+      { find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'ctx.log.entriesFrom(state, nextIndex).slice(-64)' },
+    ],
+  },
+  {
+    mistake: 'L1-LIMIT-EMPTY',
+    edits: [{ find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'state.log.slice(prevLogIndex, 100)' }],
+  },
+  {
+    mistake: 'L1-LIMIT-EMPTY',
+    edits: [
+      {
+        find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
+        replace:
+          '    entries: ctx.log.entriesFrom(state, nextIndex).filter((_, i, all) => JSON.stringify(all.slice(0, i + 1)).length < 16_384),',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-NO-ENTRIES',
+    edits: [{ find: entries, replace: 'entries: [],' }],
+  },
+  {
+    mistake: 'L1-OWN-KEPT',
+    edits: [
+      {
+        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0,',
+        replace: 'prevLogTerm: (state.own[prevLogIndex] ??= ctx.log.termAt(state, prevLogIndex) ?? 0) as number,',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-OWN-KEPT',
+    step: 4,
+    edits: [
+      {
+        find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
+        replace:
+          'Math.max(matchIndex, Number(state.own[from] ?? 0), request.prevLogIndex + request.entries.length);\n    state.own[from] = state.matchIndex[from];',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-OWN-KEPT',
+    step: 4,
+    edits: [
+      {
+        find: 'state.matchIndex[from] + 1);',
+        replace: 'state.matchIndex[from] + 1);\n    state.own[from] = state.matchIndex[from];',
+      },
+      { find: 'request.prevLogIndex > matchIndex)', replace: 'request.prevLogIndex > Number(state.own[from] ?? 0))' },
+    ],
+  },
+  {
+    mistake: 'L1-OWN-KEPT',
+    step: 4,
+    edits: [
+      {
+        find: '    state.nextIndex[from] = nextIndex - 1;\n',
+        replace:
+          '    if (state.own[`${from} refused ${request.prevLogIndex}`]) return;\n    state.own[`${from} refused ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-PREV-TERM',
+    edits: [
+      {
+        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0',
+        replace: 'prevLogTerm: ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-PREV-TERM',
+    edits: [
+      {
+        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0',
+        replace: 'prevLogTerm: state.currentTerm',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-PREV-TERM',
+    edits: [
+      {
+        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0',
+        replace: 'prevLogTerm: ctx.log.termAt(state, nextIndex) ?? ctx.log.termAt(state, prevLogIndex) ?? 0',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-PREV-TERM',
+    design: 'pipelined',
+    edits: [
+      {
+        find: 'prevLogTerm: ctx.log.termAt(state, nextIndex - 1) ?? 0',
+        replace: 'prevLogTerm: ctx.log.termAt(state, lastIndex) ?? 0',
+      },
+    ],
+  },
+  ...[
+    'prevLogTerm: state.log[prevLogIndex]?.term ?? 0',
+    'prevLogTerm: state.log[prevLogIndex]?.term ?? state.currentTerm',
+    'prevLogTerm: ctx.log.termAt(state, prevLogIndex - 1) ?? 0',
+    'prevLogTerm: ctx.log.termAt(state, prevLogIndex) || state.currentTerm',
+  ].map((replace) => ({
+    mistake: 'L1-PREV-TERM',
+    edits: [{ find: prevLogTerm, replace }],
+  })),
+  {
+    mistake: 'L1-PREV-THROWS',
+    edits: [{ find: prevLogTerm, replace: 'prevLogTerm: state.log[prevLogIndex - 1]!.term' }],
+  },
+  {
+    mistake: 'L1-PREV-THROWS',
+    edits: [{ find: prevLogTerm, replace: 'prevLogTerm: state.log[prevLogIndex]!.term' }],
+  },
+  {
+    mistake: 'L1-IGNORES-NEXT',
+    edits: [
+      { find: 'state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1', replace: '(state.nextIndex[peer] ?? 1) + 1' },
+    ],
+  },
+  {
+    mistake: 'L1-IGNORES-NEXT',
+    edits: [
+      {
+        find: 'state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1',
+        replace: 'Math.max(1, (state.nextIndex[peer] ?? 1) - 1)',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-IGNORES-NEXT',
+    step: 4,
+    edits: [{ find: 'state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1', replace: 'ctx.log.lastIndex(state) + 1' }],
+  },
+  {
+    mistake: 'L1-IGNORES-NEXT',
+    edits: [
+      { find: 'state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1', replace: '(state.matchIndex[peer] ?? 0) + 1' },
+    ],
+  },
+  {
+    mistake: 'L1-WHOLE-MESSAGE',
+    edits: [{ find: 'command: message.command', replace: 'command: message as never' }],
+  },
+  {
+    mistake: 'L1-SKIPS-COMMAND',
+    edits: [
+      {
+        find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
+        replace:
+          "  if (message.command.op === 'get') return;\n  ctx.log.append(state, { term: state.currentTerm, command: message.command });",
+      },
+    ],
+  },
+  {
+    mistake: 'L1-OVERWRITES',
+    edits: [
+      {
+        find: append,
+        replace:
+          'state.log[Math.max(0, state.log.length - 1)] = { term: state.currentTerm, command: message.command };',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-NO-APPEND',
+    edits: [{ find: append, replace: '' }],
+  },
+  {
+    mistake: 'L1-APPENDS-EACH',
+    edits: [
+      {
+        find: append,
+        replace:
+          'ctx.peers.forEach(() => ctx.log.append(state, { term: state.currentTerm, command: message.command }));',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-COMMITS-EARLY',
+    edits: [
+      {
+        find: append,
+        replace: `ctx.log.append(state, { term: state.currentTerm, command: message.command });
+  state.commitIndex = ctx.log.lastIndex(state);`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-MATCH-AT-SEND',
+    edits: [
+      {
+        find: append,
+        replace: `ctx.log.append(state, { term: state.currentTerm, command: message.command });
+  for (const peer of ctx.peers) state.matchIndex[peer] = ctx.log.lastIndex(state);`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-APPENDS-LATE',
+    edits: [
+      {
+        find: 'export function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): void {',
+        replace:
+          'export async function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): Promise<void> {\n  await ctx.persist();',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-NEXT-AT-MATCH',
+    edits: [{ find: raisedNext, replace: 'state.matchIndex[from]' }],
+    checkpointEdits: [{ find: 'state.matchIndex[from] + 1', replace: 'state.matchIndex[from]' }],
+  },
+  {
+    mistake: 'L1-NEXT-LAGS',
+    edits: [
+      {
+        find: 'Math.max(nextIndex, state.matchIndex[from] + 1)',
+        replace: 'Math.min(nextIndex, state.matchIndex[from]) + 1',
+      },
+    ],
+    checkpointEdits: [
+      { find: 'state.matchIndex[from] + 1', replace: 'Math.min(nextIndex, state.matchIndex[from]) + 1' },
+    ],
+  },
+  {
+    mistake: 'L1-NEXT-LAGS',
+    edits: [{ find: raisedNext, replace: 'nextIndex' }],
+    checkpointEdits: [{ find: 'state.matchIndex[from] + 1', replace: 'nextIndex' }],
+  },
+  {
+    mistake: 'L1-NEXT-LAGS',
+    edits: [{ find: raisedNext, replace: 'nextIndex + 1' }],
+    checkpointEdits: [{ find: 'state.matchIndex[from] + 1', replace: 'nextIndex + 1' }],
+  },
+  {
+    mistake: 'L1-NEXT-LAGS',
+    edits: [{ find: raisedNext, replace: 'matchIndex + 1' }],
+    checkpointEdits: [
+      {
+        find: 'if (reply.success) {',
+        replace: `const matchIndex = state.matchIndex[from] ?? 0;
+  if (reply.success) {`,
+      },
+      { find: 'state.matchIndex[from] + 1', replace: 'matchIndex + 1' },
+    ],
+  },
+  {
+    mistake: 'L1-NO-MATCH',
+    edits: [
+      {
+        find: 'state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
+        replace: '',
+      },
+      { find: raisedNext, replace: 'Math.max(nextIndex, request.prevLogIndex + request.entries.length + 1)' },
+    ],
+    checkpointEdits: [
+      { find: 'state.matchIndex[from] = ctx.log.lastIndex(state);', replace: '' },
+      { find: 'state.matchIndex[from] + 1', replace: 'ctx.log.lastIndex(state) + 1' },
+    ],
+  },
+  {
+    mistake: 'L1-REJECT-MATCH',
+    edits: [
+      {
+        find: 'if (reply.success) {',
+        replace: 'if (!reply.success) state.matchIndex[from] = 0;\n  if (reply.success) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-REJECT-MATCH',
+    edits: [
+      {
+        find: '} else if (request.prevLogIndex === nextIndex - 1 && request.prevLogIndex > matchIndex) {',
+        replace: '} else if (nextIndex > 1) {',
+      },
+      {
+        find: `    state.nextIndex[from] = nextIndex - 1;
+`,
+        replace: `    state.nextIndex[from] = nextIndex - 1;
+    state.matchIndex[from] = Math.min(matchIndex, nextIndex - 2);
+`,
+      },
+    ],
+    checkpointEdits: [],
+  },
+  {
+    mistake: 'L1-REJECT-MATCH',
+    edits: [
+      {
+        find: lowerNext,
+        replace: `state.nextIndex[from] = nextIndex - 1;
+    state.matchIndex[from] = nextIndex - 2;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-REJECT-MATCH',
+    edits: [
+      {
+        find: lowerNext,
+        replace: `state.nextIndex[from] = nextIndex - 1;
+    state.matchIndex[from] = (state.matchIndex[from] ?? 0) - 1;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-EMPTY-SUCCESS',
+    edits: [
+      { find: 'if (reply.success) {', replace: 'if (reply.success) { if (request.entries.length === 0) return;' },
+    ],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      { find: 'if (reply.success) {', replace: 'if (reply.success) { if (request.entries.length === 0) return;' },
+    ],
+  },
+  {
+    mistake: 'L1-NEEDS-HINT',
+    design: 'conflict-hints',
+    edits: [
+      { find: 'const hintedIndex =', replace: 'if (reply.conflictIndex === undefined) return; const hintedIndex =' },
+    ],
+  },
+  {
+    mistake: 'L1-NEEDS-HINT',
+    edits: [{ find: lowerNext, replace: 'state.nextIndex[from] = reply.conflictIndex ?? nextIndex;' }],
+  },
+  {
+    mistake: 'L1-NEEDS-HINT',
+    edits: [{ find: lowerNext, replace: 'state.nextIndex[from] = reply.conflictIndex!;' }],
+  },
+  {
+    mistake: 'L1-NEEDS-HINT',
+    edits: [
+      { find: isNewRejection, replace: '!reply.success' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = reply.conflictIndex ?? request.prevLogIndex + 1;' },
+    ],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = reply.conflictIndex ?? request.prevLogIndex + 1;' },
+    ],
+  },
+  {
+    mistake: 'L1-NEEDS-HINT',
+    edits: [
+      { find: isNewRejection, replace: '!reply.success' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = reply.conflictIndex ?? nextIndex;' },
+    ],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = reply.conflictIndex ?? nextIndex;' },
+    ],
+  },
+  {
+    mistake: 'L1-REJECT-RAISES',
+    edits: [{ find: lowerNext, replace: 'state.nextIndex[from] = nextIndex + 1;' }],
+  },
+  {
+    mistake: 'L1-STUCK-AT-TWO',
+    edits: [{ find: lowerNext, replace: 'state.nextIndex[from] = Math.max(2, nextIndex - 1);' }],
+  },
+  {
+    mistake: 'L1-FROM-END',
+    edits: [{ find: lowerNext, replace: 'state.nextIndex[from] = ctx.log.lastIndex(state);' }],
+  },
+  {
+    mistake: 'L1-ALL-PEERS',
+    edits: [
+      {
+        find: 'Math.max(nextIndex, state.matchIndex[from] + 1);',
+        replace: `Math.max(nextIndex, state.matchIndex[from] + 1);
+    for (const peer of ctx.peers) state.matchIndex[peer] = state.matchIndex[from] ?? 0;`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'state.matchIndex[from] + 1;',
+        replace: `state.matchIndex[from] + 1;
+    for (const peer of ctx.peers) state.matchIndex[peer] = state.matchIndex[from] ?? 0;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-MATCH-OFF',
+    edits: [{ find: confirmed, replace: 'request.prevLogIndex + request.entries.length + 1' }],
+    checkpointEdits: [
+      {
+        find: 'state.matchIndex[from] = ctx.log.lastIndex(state);',
+        replace: 'state.matchIndex[from] = ctx.log.lastIndex(state) + 1;',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-MATCH-OFF',
+    edits: [{ find: confirmed, replace: 'request.prevLogIndex + request.entries.length - 1' }],
+    checkpointEdits: [
+      {
+        find: 'state.matchIndex[from] = ctx.log.lastIndex(state);',
+        replace: 'state.matchIndex[from] = ctx.log.lastIndex(state) - 1;',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-MATCH-COUNT',
+    edits: [{ find: confirmed, replace: 'request.entries.length' }],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      {
+        find: 'state.matchIndex[from] = ctx.log.lastIndex(state);',
+        replace: 'state.matchIndex[from] = request.entries.length;',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-MATCH-COUNT',
+    edits: [{ find: confirmed, replace: 'matchIndex + request.entries.length' }],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      {
+        find: 'state.matchIndex[from] = ctx.log.lastIndex(state);',
+        replace: 'state.matchIndex[from] = (state.matchIndex[from] ?? 0) + request.entries.length;',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-MATCH-PREV',
+    edits: [{ find: confirmed, replace: 'request.prevLogIndex' }],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      {
+        find: 'state.matchIndex[from] = ctx.log.lastIndex(state);',
+        replace: 'state.matchIndex[from] = request.prevLogIndex;',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-ADDS-UP',
+    edits: [
+      {
+        find: 'state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
+        replace:
+          'state.matchIndex[from] = Math.max(matchIndex, (state.nextIndex[from] ?? 1) - 1 + request.entries.length);',
+      },
+    ],
+    checkpointEdits: [{ find: confirmed, replace: 'nextIndex - 1 + request.entries.length' }],
+  },
+  {
+    mistake: 'L1-PERSIST-FIRST',
+    edits: [
+      {
+        find: `ctx));
+  void ctx.persist();`,
+        replace: 'ctx));',
+      },
+      {
+        find: append,
+        replace: `void ctx.persist();
+  ctx.log.append(state, { term: state.currentTerm, command: message.command });`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-SENT-ONCE',
+    edits: [
+      {
+        find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
+        replace: '    entries: isRepeat ? [] : ctx.log.entriesFrom(state, nextIndex),',
+      },
+      {
+        find: '  const prevLogIndex = nextIndex - 1;\n',
+        replace:
+          '  const prevLogIndex = nextIndex - 1;\n  const range = `${state.currentTerm} ${nextIndex} ${ctx.log.lastIndex(state)}`;\n  const isRepeat = state.own[peer] === range;\n  state.own[peer] = range;\n',
+      },
+    ],
+    // Step 4 counts the lost entry as confirmed, which hides this bug.
+    checkpointEdits: [],
+  },
+  {
+    mistake: 'L1-SENT-ONCE',
+    edits: [
+      { find: entries, replace: 'entries: [],' },
+      {
+        find: 'ctx.send(peer, makeAppendEntries(state, peer, ctx));',
+        replace:
+          'ctx.send(peer, { ...makeAppendEntries(state, peer, ctx), entries: ctx.log.entriesFrom(state, state.nextIndex[peer] ?? 1) });',
+      },
+    ],
+    checkpointEdits: [
+      { find: entries, replace: 'entries: [],' },
+      {
+        find: 'ctx.send(peer, makeAppendEntries(state, peer, ctx));',
+        replace:
+          'ctx.send(peer, { ...makeAppendEntries(state, peer, ctx), entries: ctx.log.entriesFrom(state, state.nextIndex[peer] ?? 1) });',
+      },
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      {
+        find: 'state.matchIndex[from] = ctx.log.lastIndex(state);',
+        replace: 'state.matchIndex[from] = request.prevLogIndex + request.entries.length;',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-TERM-UNSAVED',
+    edits: [{ find: 'void ctx.persist(); return;', replace: 'return;' }],
+  },
+  {
+    mistake: 'L1-TERM-SAVED-EARLY',
+    edits: [
+      { find: 'void ctx.persist(); return;', replace: 'return;' },
+      {
+        find: 'state.currentTerm = reply.term;',
+        replace: `void ctx.persist();
+    state.currentTerm = reply.term;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-TERM-SAVED-EARLY',
+    edits: [
+      { find: 'void ctx.persist(); return;', replace: 'return;' },
+      {
+        find: 'state.votedFor = null;',
+        replace: `void ctx.persist();
+    state.votedFor = null;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L1-OLD-FIRST',
+    edits: [
+      {
+        find: 'reply.term > state.currentTerm',
+        replace: 'reply.term > state.currentTerm && request.term === state.currentTerm',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-REJECTION-TERM',
+    edits: [{ find: isHigherTerm, replace: '!reply.success && reply.term > state.currentTerm' }],
+  },
+  {
+    mistake: 'L1-NO-STEP-DOWN',
+    edits: [{ find: isHigherTerm, replace: 'request.term > state.currentTerm' }],
+  },
+  {
+    mistake: 'L1-KEEPS-TERM',
+    edits: [{ find: 'state.currentTerm = reply.term;', replace: '' }],
+  },
+  {
+    mistake: 'L1-STAYS-LEADER',
+    edits: [{ find: "state.role = 'follower';", replace: '' }],
+  },
+  {
+    mistake: 'L1-EQUAL-TERM',
+    edits: [
+      {
+        find: 'if (reply.term > state.currentTerm) {',
+        replace: 'if (reply.term > request.term && reply.term >= state.currentTerm) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-EQUAL-TERM',
+    edits: [{ find: isHigherTerm, replace: 'reply.term > request.term' }],
+  },
+  {
+    mistake: 'L1-EQUAL-TERM',
+    edits: [{ find: isHigherTerm, replace: 'reply.term !== state.currentTerm' }],
+  },
+  {
+    mistake: 'L1-EQUAL-TERM',
+    step: 4,
+    edits: [{ find: isHigherTerm, replace: 'reply.term >= state.currentTerm' }],
+  },
+  {
+    mistake: 'L1-EQUAL-TERM',
+    step: 4,
+    edits: [
+      {
+        find: isHigherTerm,
+        replace: 'reply.term > state.currentTerm || (!reply.success && reply.term === state.currentTerm)',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-LATE-NEXT',
+    edits: [
+      {
+        find: 'Math.max(nextIndex, state.matchIndex[from] + 1)',
+        replace: 'request.prevLogIndex + request.entries.length + 1',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-FLOOR-AT-MATCH',
+    edits: [
+      { find: isNewRejection, replace: '!reply.success' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = Math.max(matchIndex, nextIndex - 1);' },
+    ],
+  },
+  {
+    mistake: 'L1-STALE-HINT',
+    edits: [
+      {
+        find: 'if (reply.success) {',
+        replace:
+          'if (reply.conflictIndex !== undefined) { state.nextIndex[from] = Math.min(nextIndex, reply.conflictIndex); } else if (reply.success) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-STALE-READ',
+    edits: [
+      { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
+      {
+        find: 'state.matchIndex[from] = Math.max(',
+        replace: 'await ctx.persist();\n    state.matchIndex[from] = Math.max(',
+      },
+    ],
+  },
+  {
+    about: "checks a reply's term before a write, and adopts the term afterwards",
+    step: 6,
+    edits: [
+      { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
+      { find: 'state.currentTerm = reply.term;', replace: 'await ctx.persist();\n    state.currentTerm = reply.term;' },
+    ],
+  },
+  {
+    mistake: 'L1-BELOW-ONE',
+    edits: [
+      { find: isNewRejection, replace: '!reply.success' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = request.prevLogIndex - 1;' },
+    ],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = request.prevLogIndex - 1;' },
+    ],
+  },
+  {
+    mistake: 'L1-BELOW-ONE',
+    edits: [
+      { find: isNewRejection, replace: '!reply.success' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = Math.floor(request.prevLogIndex / 2);' },
+    ],
+    checkpointEdits: [
+      { find: '{ from, reply }', replace: '{ from, request, reply }' },
+      { find: lowerNext, replace: 'state.nextIndex[from] = Math.floor(request.prevLogIndex / 2);' },
+    ],
+  },
+  {
+    mistake: 'L1-SUCCESS-LOWERS',
+    edits: [
+      {
+        find: 'Math.max(nextIndex, state.matchIndex[from] + 1);',
+        replace: `Math.max(nextIndex, state.matchIndex[from] + 1);
+    state.nextIndex[from] = nextIndex - 1;`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'state.matchIndex[from] + 1;',
+        replace: `state.matchIndex[from] + 1;
+    state.nextIndex[from] = nextIndex - 1;`,
       },
     ],
   },

@@ -1,11 +1,4 @@
-import type { Mistake, WrongRow } from '#mistake';
-
-const matchIndexTest = 'sets matchIndex from the request that succeeded';
-
-/** Whether a failed test case left matchIndex higher than the acknowledged request justifies. */
-function isTooHigh({ kind, details: { actual, expected } }: WrongRow): boolean {
-  return kind === 'match-index' && Number(actual) > Number(expected);
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L1-MATCH-AT-REPLY',
@@ -21,28 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, Fig. 2 (matchIndex)',
   step: 5,
   affects: ['onAppendEntriesReply', 'makeAppendEntries', 'onClientCommand'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'matchIndex is too high when the log grows before the reply arrives, or when a reply is duplicated',
-      seen: ({ rows }) => rows({ test: matchIndexTest, tag: 'delayed-or-repeated-reply' }).some(isTooHigh),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'matchIndex is too high even when the reply arrives immediately',
-      seen: ({ rows }) => rows({ tag: 'prompt-reply' }).some(isTooHigh),
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a successful reply raised matchIndex above request.prevLogIndex + request.entries.length',
-      seen: ({ answers }) =>
-        answers.some(
-          ({ request, match: [before, after] }) =>
-            after > before && after > request.prevLogIndex + request.entries.length,
-        ),
-    },
-  ],
 };

@@ -14,27 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.1, §5.3',
   step: 6,
   affects: ['onAppendEntriesReply'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a successful reply from term 2 raised matchIndex in term 4',
-      seen: ({ rows }) =>
-        rows({
-          test: 'steps down on a higher term and ignores replies from old terms',
-          tag: 'old-term-success',
-          kind: 'match-index-changed',
-        }).some(({ details: { before, after } }) => before === 0 && Number(after) > 0),
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a reply to a request from an earlier term raised matchIndex',
-      seen: ({ answers }) =>
-        answers.some(
-          ({ request, before, after, match }) =>
-            request.term < before.currentTerm && after.currentTerm === before.currentTerm && match[1] > match[0],
-        ),
-    },
-  ],
 };

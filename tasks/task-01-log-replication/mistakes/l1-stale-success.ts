@@ -1,7 +1,4 @@
-import type { Mistake, WrongRow } from '#mistake';
-
-const isTooLow = ({ kind, details: { actual, expected } }: WrongRow): boolean =>
-  kind === 'match-index' && Number(actual) > 0 && Number(actual) < Number(expected);
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L1-STALE-SUCCESS',
@@ -17,22 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft Fig. 2 (matchIndex)',
   step: 6,
   affects: ['onAppendEntriesReply'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'matchIndex is too low after the reply to an older request',
-      seen: ({ rows }) => rows({ tag: 'late-confirmation' }).some(isTooLow),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a successful reply lowered matchIndex to the end of its request',
-      seen: ({ answers }) =>
-        answers.some(
-          ({ reply, request, match: [before, after] }) =>
-            reply.success && after < before && after === request.prevLogIndex + request.entries.length,
-        ),
-    },
-  ],
 };

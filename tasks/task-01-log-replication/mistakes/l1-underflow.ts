@@ -1,7 +1,4 @@
-import type { Mistake, WrongRow } from '#mistake';
-
-const isBelowOne = ({ kind, details: { next } }: WrongRow): boolean =>
-  kind === 'next-not-above-match' && Number(next) < 1;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L1-UNDERFLOW',
@@ -17,27 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, Fig. 2 (nextIndex)',
   step: 6,
   affects: ['onAppendEntriesReply'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'nextIndex is below 1 after repeated rejections',
-      seen: ({ rows }) =>
-        rows({ test: 'keeps its progress when a reply is late or duplicated', tag: 'repeated-refusals' }).some(
-          isBelowOne,
-        ),
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a rejection lowered nextIndex below 1',
-      seen: ({ answers }) => answers.some(({ reply, next }) => !reply.success && next[0] >= 1 && next[1] < 1),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'a late rejection lowered nextIndex to matchIndex or below',
-      seen: ({ rows }) => rows({ tag: 'late-refusal', kind: 'next-not-above-match' }).length > 0,
-    },
-  ],
 };
