@@ -10,6 +10,16 @@ const mergeEntries = `  const firstNew = entries.findIndex((entry, i) => ctx.log
 `;
 const accept = 'return { term: state.currentTerm, success: true };';
 const persistAndAccept = `if (mustPersist) void ctx.persist();\n  ${accept}`;
+const rejectStale = 'if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };';
+const mismatch = 'ctx.log.termAt(state, prevLogIndex) !== prevLogTerm';
+const follow = "state.role = 'follower';";
+const ifHigherTerm = 'if (message.term > state.currentTerm) {';
+const differs = 'ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term';
+const truncate = 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);';
+const truncateInStep2 = 'ctx.log.truncateFrom(state, prevLogIndex + 1);';
+const append = 'ctx.log.append(state, ...entries.slice(firstNew));';
+const commit = 'state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));';
+const lastVerified = 'const lastVerified = prevLogIndex + entries.length;';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
@@ -72,17 +82,6 @@ export const mutants: Mutants = [
       {
         find: accept,
         replace: `if (entries.length > 0) ctx.log.truncateFrom(state, prevLogIndex + entries.length + 1);\n  ${accept}`,
-      },
-    ],
-  },
-  {
-    mistake: 'L2-TRUNC-STALE',
-    step: 2,
-    edits: [
-      {
-        find: mergeEntries,
-        replace: `${mergeEntries}  if (entries.length === 0 && ctx.log.lastIndex(state) > prevLogIndex) { ctx.log.truncateFrom(state, prevLogIndex + 1); mustPersist = true; }
-`,
       },
     ],
   },
@@ -156,18 +155,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L2-REPLY-FIRST',
-    edits: [
-      {
-        find: `    if (mustPersist) void ctx.persist();
-    return {`,
-        replace: `    ctx.reply({ term: state.currentTerm, success: false });
-    if (mustPersist) void ctx.persist();
-    return {`,
-      },
-    ],
-  },
-  {
-    mistake: 'L2-REPLY-FIRST',
     puzzle: {
       name: 'never-written',
       wrong: 'A follower acknowledges new entries without persisting them.',
@@ -184,72 +171,6 @@ export const mutants: Mutants = [
       },
     ],
   },
-  {
-    mistake: 'L2-REPLY-FIRST',
-    edits: [
-      {
-        find: `    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;`,
-        replace: '    ctx.log.append(state, ...entries.slice(firstNew));',
-      },
-    ],
-  },
-  {
-    mistake: 'L2-REPLY-FIRST',
-    edits: [
-      {
-        find: '(firstNew));\n    mustPersist = true;',
-        replace: '(firstNew));\n    mustPersist ||= index > previousLastIndex;',
-      },
-      {
-        find: '  let mustPersist = false;',
-        replace: '  let mustPersist = false; const previousLastIndex = ctx.log.lastIndex(state);',
-      },
-    ],
-  },
-  {
-    mistake: 'L2-REPLY-FIRST',
-    edits: [
-      {
-        find: `    state.votedFor = null;
-    mustPersist = true;`,
-        replace: '    state.votedFor = null;',
-      },
-    ],
-  },
-  {
-    mistake: 'L2-REPLY-FIRST',
-    edits: [
-      {
-        find: `    if (mustPersist) void ctx.persist();
-    return {`,
-        replace: '    return {',
-      },
-    ],
-  },
-  {
-    mistake: 'L2-REPLY-FIRST',
-    edits: [
-      {
-        find: persistAndAccept,
-        replace: accept,
-      },
-      {
-        find: '  const firstNew =',
-        replace: `  void ctx.persist();
-  const firstNew =`,
-      },
-    ],
-  },
-  {
-    mistake: 'L2-REPLY-FIRST',
-    edits: [
-      {
-        find: persistAndAccept,
-        replace: `if (firstNew >= 0) void ctx.persist();\n  ${accept}`,
-      },
-    ],
-  },
   ...[
     'state.log[prevLogIndex]?.term !== prevLogTerm',
     'prevLogIndex > 0 && state.log[prevLogIndex]?.term !== prevLogTerm',
@@ -261,7 +182,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-FROM-ZERO',
     design: 'spliced-array',
-    second: true,
     edits: [
       {
         find: 'state.log[prevLogIndex - 1]?.term === prevLogTerm',
@@ -293,16 +213,6 @@ export const mutants: Mutants = [
       {
         find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
         replace: 'if (prevLogIndex > ctx.log.lastIndex(state)) {',
-      },
-    ],
-  },
-  {
-    mistake: 'L2-LENGTH-ONLY',
-    edits: [
-      {
-        find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
-        replace:
-          'if (prevLogIndex > ctx.log.lastIndex(state) || (ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0) < prevLogTerm) {',
       },
     ],
   },
@@ -426,21 +336,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L2-TRUNC-STALE',
-    step: 2,
-    design: 'rebuilt-array',
-    second: true,
-    edits: [
-      {
-        find: `  const hasAllEntries = entries.every((entry, i) => log[prevLogIndex + i]?.term === entry.term);
-  return hasAllEntries ? log : [...log.slice(0, prevLogIndex), ...entries];`,
-        replace: '  return log.slice(0, prevLogIndex).concat(entries);',
-      },
-    ],
-  },
-  {
-    mistake: 'L2-TRUNC-STALE',
     design: 'spliced-array',
-    second: true,
     edits: [
       {
         find: `    for (let i = 0; i < entries.length; i++) {
@@ -460,29 +356,8 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L2-TRUNC-STALE',
-    step: 2,
-    design: 'async-persist',
-    second: true,
-    edits: [
-      {
-        find: `  let index = prevLogIndex;
-  for (const entry of entries) {
-    index++;
-    const existingTerm = ctx.log.termAt(state, index);
-    if (existingTerm === entry.term) continue;
-    if (existingTerm !== undefined) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, entry);
-  }`,
-        replace: `  if (ctx.log.lastIndex(state) > prevLogIndex) ctx.log.truncateFrom(state, prevLogIndex + 1);
-  for (const entry of entries) ctx.log.append(state, entry);`,
-      },
-    ],
-  },
-  {
     mistake: 'L2-STALE-TAIL',
     design: 'rebuilt-array',
-    second: true,
     edits: [
       {
         find: `  const hasAllEntries = entries.every((entry, i) => log[prevLogIndex + i]?.term === entry.term);
@@ -495,7 +370,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-STALE-TAIL',
     design: 'spliced-array',
-    second: true,
     edits: [
       {
         find: `      state.log.splice(position, state.log.length - position, ...entries.slice(i));
@@ -509,7 +383,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-STALE-TAIL',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: `    if (existingTerm === entry.term) continue;
@@ -523,7 +396,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-COMMIT-LASTLOG',
     design: 'spliced-array',
-    second: true,
     edits: [
       {
         find: 'Math.min(leaderCommit, prevLogIndex + entries.length)',
@@ -534,7 +406,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-COMMIT-LASTLOG',
     design: 'rebuilt-array',
-    second: true,
     edits: [
       {
         find: 'Math.max(state.commitIndex, Math.min(matchIndex, message.leaderCommit))',
@@ -545,7 +416,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-COMMIT-LASTLOG',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: 'const lastVerified = message.prevLogIndex + message.entries.length;',
@@ -554,9 +424,16 @@ export const mutants: Mutants = [
     ],
   },
   {
+    mistake: 'L2-COMMIT-LASTLOG',
+    edits: [{ find: commit, replace: 'state.commitIndex = message.leaderCommit;' }],
+  },
+  {
+    mistake: 'L2-COMMIT-LASTLOG',
+    edits: [{ find: commit, replace: 'state.commitIndex = Math.min(message.leaderCommit, ctx.log.lastIndex(state));' }],
+  },
+  {
     mistake: 'L2-REPLY-FIRST',
     design: 'spliced-array',
-    second: true,
     edits: [
       {
         find: `  void ctx.persist();
@@ -576,19 +453,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L2-REPLY-FIRST',
-    design: 'rebuilt-array',
-    second: true,
-    edits: [
-      {
-        find: 'if (state.currentTerm !== before.term || state.log !== before.log) void ctx.persist();',
-        replace: 'if (state.log.length !== before.log.length) void ctx.persist();',
-      },
-    ],
-  },
-  {
-    mistake: 'L2-REPLY-FIRST',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: `  mergeEntries(state, message, ctx);
@@ -602,22 +467,8 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L2-REPLY-FIRST',
-    design: 'spliced-array',
-    second: true,
-    edits: [
-      {
-        find: `  void ctx.persist();
-`,
-        replace: `  if (isConsistent) void ctx.persist();
-`,
-      },
-    ],
-  },
-  {
     mistake: 'L2-LENGTH-ONLY',
     design: 'spliced-array',
-    second: true,
     edits: [
       {
         find: 'const isConsistent = prevLogIndex === 0 || state.log[prevLogIndex - 1]?.term === prevLogTerm;',
@@ -628,7 +479,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-LENGTH-ONLY',
     design: 'rebuilt-array',
-    second: true,
     edits: [
       {
         find: 'termAt(state.log, message.prevLogIndex) === message.prevLogTerm;',
@@ -639,7 +489,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-LENGTH-ONLY',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: 'ctx.log.termAt(state, message.prevLogIndex) !== message.prevLogTerm',
@@ -650,7 +499,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-HEARTBEAT-SKIP',
     design: 'spliced-array',
-    second: true,
     edits: [
       {
         find: 'const isConsistent = prevLogIndex === 0 ||',
@@ -661,7 +509,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-HEARTBEAT-SKIP',
     design: 'rebuilt-array',
-    second: true,
     edits: [
       {
         find: 'const success = termAt(state.log, message.prevLogIndex) === message.prevLogTerm;',
@@ -673,7 +520,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L2-HEARTBEAT-SKIP',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: `  state.role = 'follower';
@@ -809,11 +655,40 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   {
     mistake: 'L2-SPENT-VOTE',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: "  state.role = 'follower';",
         replace: "  if (state.role !== 'follower') Object.assign(state, { role: 'follower', votedFor: null });",
+      },
+    ],
+  },
+  {
+    mistake: 'L2-SPENT-VOTE',
+    edits: [
+      {
+        find: follow,
+        replace: `state.role = 'follower';
+  state.votedFor = null;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-SPENT-VOTE',
+    edits: [
+      {
+        find: follow,
+        replace: `if (state.role !== 'follower') state.votedFor = null;
+  state.role = 'follower';`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-SPENT-VOTE',
+    edits: [
+      {
+        find: accept,
+        replace: `state.votedFor = null;
+  return { term: state.currentTerm, success: true };`,
       },
     ],
   },
@@ -828,7 +703,6 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   {
     mistake: 'L2-STILL-CANDIDATE',
     design: 'answers-last',
-    second: true,
     edits: [
       {
         find: `    state.votedFor = null;
@@ -837,28 +711,6 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
         replace: `    state.votedFor = null;
     state.role = 'follower';
   }`,
-      },
-    ],
-  },
-  {
-    about: 'detects conflicts by comparing commands instead of terms',
-    step: 3,
-    edits: [
-      {
-        find: '(entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term',
-        replace: '(entry, i) => JSON.stringify(state.log[prevLogIndex + i]?.command) !== JSON.stringify(entry.command)',
-      },
-    ],
-  },
-  {
-    about: 'detects a conflict only if both the term and the command differ',
-    step: 3,
-    design: 'rebuilt-array',
-    edits: [
-      {
-        find: '(entry, i) => log[prevLogIndex + i]?.term === entry.term',
-        replace:
-          '(entry, i) => log[prevLogIndex + i]?.term === entry.term || JSON.stringify(log[prevLogIndex + i]?.command) === JSON.stringify(entry.command)',
       },
     ],
   },
@@ -886,16 +738,6 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'persists a higher term before clearing its vote',
-    step: 5,
-    edits: [
-      {
-        find: '    state.votedFor = null;\n    mustPersist = true;',
-        replace: '    void ctx.persist();\n    state.votedFor = null;',
-      },
-    ],
-  },
-  {
     about: 'awaits between the consistency check and the append',
     step: 3,
     design: 'rebuilt-array',
@@ -905,17 +747,6 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
         find: 'state.log = success ? mergedLog(state.log, message) : state.log.slice(0, lengthAfterRejection(state.log, message));',
         replace:
           'await ctx.persist(); state.log = success ? mergedLog(state.log, message) : state.log.slice(0, lengthAfterRejection(state.log, message));',
-      },
-    ],
-  },
-  {
-    about: "rejects a conflicting previous entry before it checks the message's term",
-    step: 1,
-    edits: [
-      {
-        find: '  let mustPersist = false;\n',
-        replace:
-          '  if ((ctx.log.termAt(state, message.prevLogIndex) ?? message.prevLogTerm) !== message.prevLogTerm) return { term: message.term, success: false };\n  let mustPersist = false;\n',
       },
     ],
   },
@@ -936,117 +767,6 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'appends at most 32 entries, but confirms all of them',
-    step: 2,
-    edits: [{ find: 'entries.slice(firstNew)', replace: 'entries.slice(firstNew, firstNew + 32)' }],
-  },
-  {
-    about: 'keeps its vote from an earlier term if that vote was for the new leader',
-    step: 1,
-    edits: [
-      { find: 'state.votedFor = null', replace: 'if (state.votedFor !== message.leaderId) state.votedFor = null' },
-    ],
-  },
-  {
-    about: 'updates commitIndex only if the message has entries',
-    step: 4,
-    edits: [
-      {
-        find: '  state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
-        replace:
-          '  if (message.entries.length > 0)\n    state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
-      },
-    ],
-  },
-  {
-    about: 'steps down for a leader of an earlier term',
-    edits: [
-      {
-        find: 'if (message.term < state.currentTerm)',
-        replace: "state.role = 'follower'; if (message.term < state.currentTerm)",
-      },
-    ],
-  },
-  {
-    about: "stays a candidate in the leader's term if the logs differ",
-    edits: [
-      {
-        find: "state.role = 'follower';",
-        replace:
-          "if (mustPersist || ctx.log.termAt(state, message.prevLogIndex) === message.prevLogTerm) state.role = 'follower';",
-      },
-    ],
-  },
-  {
-    about: 'lets a late message lower commitIndex',
-    edits: [
-      {
-        find: 'Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified))',
-        replace:
-          'message.leaderCommit > state.commitIndex ? Math.min(message.leaderCommit, lastVerified) : state.commitIndex',
-      },
-    ],
-  },
-  {
-    about: 'raises commitIndex on a rejected message',
-    edits: [
-      {
-        find: '!== prevLogTerm) {',
-        replace:
-          '!== prevLogTerm) { state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, prevLogIndex - 1, state.log.length));',
-      },
-    ],
-  },
-  {
-    about: "persists entries only if the log's length changes",
-    edits: [
-      { find: 'const firstNew =', replace: 'const { length } = state.log; const firstNew =' },
-      {
-        find: '...entries.slice(firstNew)); mustPersist = true;',
-        replace: '...entries.slice(firstNew)); mustPersist ||= state.log.length !== length;',
-      },
-    ],
-  },
-  {
-    about: 'does not persist a higher term when it rejects the message',
-    edits: [{ find: '!== prevLogTerm) { if (mustPersist) void ctx.persist();', replace: '!== prevLogTerm) {' }],
-  },
-  {
-    about: 'hints at the end of its log although an earlier entry conflicts',
-    step: 1,
-    edits: [
-      {
-        find: 'return { conflictTerm, conflictIndex };',
-        replace: 'return { conflictTerm, conflictIndex: ctx.log.lastIndex(state) + 1 };',
-      },
-    ],
-  },
-  {
-    about: 'hints at the entry after the first one of the conflicting term',
-    step: 1,
-    edits: [
-      {
-        find: 'return { conflictTerm, conflictIndex };',
-        replace: 'return { conflictTerm, conflictIndex: conflictIndex + 1 };',
-      },
-    ],
-  },
-  {
-    about: 'hints at the entry after prevLogIndex if its log is too short',
-    step: 1,
-    edits: [{ find: 'conflictIndex: ctx.log.lastIndex(state) + 1', replace: 'conflictIndex: index + 1' }],
-  },
-  {
-    about: "sends the leader's prevLogTerm as conflictTerm",
-    step: 1,
-    edits: [
-      {
-        find: '...conflictHints(state, prevLogIndex, ctx)',
-        replace: '...conflictHints(state, prevLogIndex, ctx), conflictTerm: prevLogTerm',
-      },
-    ],
-  },
-  {
     'about': 'stores at most 1,024 entries of a message, but confirms all',
     'firstSuite': 'cluster',
     'edits': [
@@ -1057,20 +777,833 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'saves the new entries over the old ones, and deletes the rest in a second write',
-    step: 5,
-    firstSuite: 'cluster',
+    mistake: 'L2-CHECK-FIRST',
     edits: [
       {
-        find: 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
-        replace:
-          'if (ctx.log.lastIndex(state) > prevLogIndex + entries.length) { state.log = [...state.log.slice(0, index - 1), ...entries.slice(firstNew), ...state.log.slice(prevLogIndex + entries.length)];\nvoid ctx.persist(); } if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
+        find: ifHigherTerm,
+        replace: `if (ctx.log.termAt(state, message.prevLogIndex) !== message.prevLogTerm) return { term: state.currentTerm, success: false };
+  if (message.term > state.currentTerm) {`,
       },
     ],
   },
   {
-    about: 'saves a log without the matching entries while it repairs a conflict',
-    step: 5,
+    mistake: 'L2-CHECK-FIRST',
+    edits: [
+      {
+        find: "state.role = 'follower';",
+        replace:
+          "if (mustPersist || ctx.log.termAt(state, message.prevLogIndex) === message.prevLogTerm) state.role = 'follower';",
+      },
+    ],
+  },
+  {
+    mistake: 'L2-CHECK-FIRST',
+    edits: [
+      {
+        find: follow,
+        replace: "if (ctx.log.termAt(state, message.prevLogIndex) === message.prevLogTerm) state.role = 'follower';",
+      },
+    ],
+  },
+  {
+    mistake: 'L2-CHECK-FIRST',
+    edits: [
+      {
+        find: '  let mustPersist = false;\n',
+        replace:
+          '  if ((ctx.log.termAt(state, message.prevLogIndex) ?? message.prevLogTerm) !== message.prevLogTerm) return { term: message.term, success: false };\n  let mustPersist = false;\n',
+      },
+    ],
+  },
+  ...[
+    'state.log[prevLogIndex - 1]!.term !== prevLogTerm',
+    'prevLogIndex > 0 && state.log[prevLogIndex - 1]!.term !== prevLogTerm',
+    'prevLogIndex > state.log.length || state.log[prevLogIndex - 1]!.term !== prevLogTerm',
+  ].map((replace) => ({
+    mistake: 'L2-MISSING-THROWS',
+    edits: [{ find: mismatch, replace }],
+  })),
+  {
+    mistake: 'L2-MISSING-PASSES',
+    edits: [{ find: mismatch, replace: '(ctx.log.termAt(state, prevLogIndex) ?? prevLogTerm) !== prevLogTerm' }],
+  },
+  {
+    mistake: 'L2-ZERO-REJECTED',
+    edits: [{ find: mismatch, replace: 'state.log[prevLogIndex - 1]?.term !== prevLogTerm' }],
+  },
+  {
+    mistake: 'L2-NO-CHECK',
+    edits: [{ find: mismatch, replace: 'prevLogIndex < 0' }],
+  },
+  {
+    mistake: 'L2-TERM-ORDER',
+    edits: [{ find: mismatch, replace: '(ctx.log.termAt(state, prevLogIndex) ?? -1) < prevLogTerm' }],
+  },
+  {
+    mistake: 'L2-TERM-ORDER',
+    edits: [{ find: mismatch, replace: '(ctx.log.termAt(state, prevLogIndex) ?? Infinity) > prevLogTerm' }],
+  },
+  {
+    mistake: 'L2-TERM-ORDER',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
+        replace:
+          'if (prevLogIndex > ctx.log.lastIndex(state) || (ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0) < prevLogTerm) {',
+      },
+    ],
+  },
+  ...[
+    'ctx.log.termAt(state, ctx.log.lastIndex(state)) !== prevLogTerm',
+    'ctx.log.lastIndex(state) !== prevLogIndex || ctx.log.termAt(state, prevLogIndex) !== prevLogTerm',
+    'ctx.log.lastIndex(state) < prevLogIndex || ctx.log.termAt(state, ctx.log.lastIndex(state)) !== prevLogTerm',
+  ].map((replace) => ({
+    mistake: 'L2-LAST-ENTRY',
+    edits: [{ find: mismatch, replace }],
+  })),
+  {
+    mistake: 'L2-LAST-REJECTED',
+    edits: [
+      {
+        find: mismatch,
+        replace: 'prevLogIndex >= state.log.length || ctx.log.termAt(state, prevLogIndex) !== prevLogTerm',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-LAST-REJECTED',
+    edits: [
+      {
+        find: mismatch,
+        replace:
+          '(prevLogIndex > 0 && prevLogIndex >= state.log.length) || ctx.log.termAt(state, prevLogIndex) !== prevLogTerm',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-ENTRY-BEFORE',
+    edits: [{ find: mismatch, replace: 'ctx.log.termAt(state, prevLogIndex - 1) !== prevLogTerm' }],
+  },
+  {
+    mistake: 'L2-ENTRY-BEFORE',
+    edits: [{ find: mismatch, replace: 'prevLogIndex > 0 && ctx.log.termAt(state, prevLogIndex - 1) !== prevLogTerm' }],
+  },
+  {
+    mistake: 'L2-WRONG-TERM',
+    edits: [{ find: mismatch, replace: 'ctx.log.termAt(state, prevLogIndex) !== message.term' }],
+  },
+  {
+    mistake: 'L2-WRONG-TERM',
+    edits: [{ find: mismatch, replace: 'prevLogIndex > 0 && ctx.log.termAt(state, prevLogIndex) !== message.term' }],
+  },
+  {
+    mistake: 'L2-STALE-LEADER',
+    edits: [
+      {
+        find: 'if (message.term < state.currentTerm)',
+        replace: "state.role = 'follower'; if (message.term < state.currentTerm)",
+      },
+    ],
+  },
+  {
+    mistake: 'L2-STALE-LEADER',
+    edits: [{ find: rejectStale, replace: '' }],
+  },
+  {
+    mistake: 'L2-STALE-LEADER',
+    edits: [
+      { find: rejectStale, replace: '' },
+      { find: ifHigherTerm, replace: 'if (message.term !== state.currentTerm) {' },
+    ],
+  },
+  {
+    mistake: 'L2-SAME-TERM',
+    edits: [{ find: 'message.term < state.currentTerm', replace: 'message.term <= state.currentTerm' }],
+  },
+  {
+    mistake: 'L2-REPLY-TERM',
+    edits: [
+      {
+        find: rejectStale,
+        replace: 'if (message.term < state.currentTerm) return { term: message.term, success: false };',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-REPLY-TERM',
+    edits: [
+      {
+        find: ifHigherTerm,
+        replace: `const term = state.currentTerm;
+  if (message.term > state.currentTerm) {`,
+      },
+      { find: accept, replace: 'return { term, success: true };' },
+      { find: 'term: state.currentTerm, success: false, ...', replace: 'term, success: false, ...' },
+    ],
+  },
+  {
+    mistake: 'L2-REPLY-TERM',
+    edits: [
+      {
+        find: ifHigherTerm,
+        replace: `const term = state.currentTerm;
+  if (message.term > state.currentTerm) {`,
+      },
+      { find: 'term: state.currentTerm, success: false, ...', replace: 'term, success: false, ...' },
+    ],
+  },
+  {
+    mistake: 'L2-KEPT-VOTE',
+    edits: [{ find: 'state.votedFor = null;', replace: '' }],
+  },
+  {
+    mistake: 'L2-KEPT-VOTE',
+    edits: [
+      { find: 'state.votedFor = null', replace: 'if (state.votedFor !== message.leaderId) state.votedFor = null' },
+    ],
+  },
+  {
+    mistake: 'L2-VOTES-LEADER',
+    edits: [{ find: 'state.votedFor = null;', replace: 'state.votedFor = message.leaderId;' }],
+  },
+  {
+    mistake: 'L2-NO-ADOPT',
+    edits: [{ find: 'state.currentTerm = message.term;', replace: '' }],
+  },
+  {
+    mistake: 'L2-NO-ADOPT',
+    edits: [{ find: ifHigherTerm, replace: 'if (message.term < state.currentTerm) {' }],
+  },
+  ...[
+    '',
+    "if (state.role === 'candidate') state.role = 'follower';",
+    "if (state.role === 'leader') state.role = 'follower';",
+  ].map((replace) => ({
+    mistake: 'L2-KEEPS-ROLE',
+    edits: [{ find: follow, replace }],
+  })),
+  {
+    mistake: 'L2-BAD-HINT',
+    edits: [
+      {
+        find: 'return { conflictTerm, conflictIndex };',
+        replace: 'return { conflictTerm, conflictIndex: ctx.log.lastIndex(state) + 1 };',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-BAD-HINT',
+    edits: [
+      {
+        find: 'return { conflictTerm, conflictIndex };',
+        replace: 'return { conflictTerm, conflictIndex: conflictIndex + 1 };',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-BAD-HINT',
+    edits: [{ find: 'conflictIndex: ctx.log.lastIndex(state) + 1', replace: 'conflictIndex: index + 1' }],
+  },
+  {
+    mistake: 'L2-BAD-HINT',
+    edits: [
+      {
+        find: '...conflictHints(state, prevLogIndex, ctx)',
+        replace: '...conflictHints(state, prevLogIndex, ctx), conflictTerm: prevLogTerm',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-TRUNC-EARLY',
+    edits: [{ find: truncate, replace: 'ctx.log.truncateFrom(state, index - 1);' }],
+    checkpointEdits: [{ find: truncateInStep2, replace: 'ctx.log.truncateFrom(state, prevLogIndex);' }],
+  },
+  {
+    mistake: 'L2-TRUNC-EARLY',
+    edits: [{ find: truncate, replace: 'ctx.log.truncateFrom(state, Math.max(1, index - 1));' }],
+    checkpointEdits: [{ find: truncateInStep2, replace: 'ctx.log.truncateFrom(state, Math.max(1, prevLogIndex));' }],
+  },
+  {
+    mistake: 'L2-TRUNC-EARLY',
+    edits: [
+      { find: truncate, replace: 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index - 1);' },
+    ],
+  },
+  {
+    mistake: 'L2-TRUNC-LATE',
+    edits: [{ find: truncate, replace: 'ctx.log.truncateFrom(state, index + 1);' }],
+    checkpointEdits: [{ find: truncateInStep2, replace: 'ctx.log.truncateFrom(state, prevLogIndex + 2);' }],
+  },
+  {
+    mistake: 'L2-NO-TRUNC',
+    edits: [{ find: truncate, replace: '' }],
+    checkpointEdits: [{ find: truncateInStep2, replace: '' }],
+  },
+  {
+    mistake: 'L2-LAST-KEPT',
+    edits: [{ find: 'index <= ctx.log.lastIndex(state)', replace: 'index < ctx.log.lastIndex(state)' }],
+    checkpointEdits: [
+      {
+        find: truncateInStep2,
+        replace: 'if (prevLogIndex + 1 < ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, prevLogIndex + 1);',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-HEARTBEAT-TRUNC',
+    design: 'rebuilt-array',
+    edits: [
+      {
+        find: `  const hasAllEntries = entries.every((entry, i) => log[prevLogIndex + i]?.term === entry.term);
+  return hasAllEntries ? log : [...log.slice(0, prevLogIndex), ...entries];`,
+        replace: '  return log.slice(0, prevLogIndex).concat(entries);',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-HEARTBEAT-TRUNC',
+    design: 'async-persist',
+    edits: [
+      {
+        find: `  let index = prevLogIndex;
+  for (const entry of entries) {
+    index++;
+    const existingTerm = ctx.log.termAt(state, index);
+    if (existingTerm === entry.term) continue;
+    if (existingTerm !== undefined) ctx.log.truncateFrom(state, index);
+    ctx.log.append(state, entry);
+  }`,
+        replace: `  if (ctx.log.lastIndex(state) > prevLogIndex) ctx.log.truncateFrom(state, prevLogIndex + 1);
+  for (const entry of entries) ctx.log.append(state, entry);`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-HEARTBEAT-TRUNC',
+    edits: [
+      {
+        find: mergeEntries,
+        replace: `${mergeEntries}  if (entries.length === 0 && ctx.log.lastIndex(state) > prevLogIndex) { ctx.log.truncateFrom(state, prevLogIndex + 1); mustPersist = true; }
+`,
+      },
+    ],
+    checkpointEdits: [{ find: 'if (entries.length > 0) {', replace: 'if (entries.length >= 0) {' }],
+  },
+  {
+    mistake: 'L2-STORE-FIRST',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
+        replace: `if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {
+    if (entries.length > 0) {
+      ctx.log.truncateFrom(state, prevLogIndex + 1);
+      ctx.log.append(state, ...entries);
+    }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-SOME-ENTRIES',
+    edits: [{ find: append, replace: 'ctx.log.append(state, ...entries.slice(firstNew, firstNew + 1));' }],
+    checkpointEdits: [
+      { find: 'ctx.log.append(state, ...entries);', replace: 'ctx.log.append(state, ...entries.slice(0, 1));' },
+    ],
+  },
+  {
+    mistake: 'L2-SOME-ENTRIES',
+    edits: [{ find: append, replace: 'ctx.log.append(state, ...entries.slice(firstNew, -1));' }],
+    checkpointEdits: [
+      { find: 'ctx.log.append(state, ...entries);', replace: 'ctx.log.append(state, ...entries.slice(0, -1));' },
+    ],
+  },
+  {
+    mistake: 'L2-SOME-ENTRIES',
+    edits: [{ find: 'entries.slice(firstNew)', replace: 'entries.slice(firstNew, firstNew + 32)' }],
+  },
+  {
+    mistake: 'L2-CONFLICT-ONLY',
+    edits: [
+      {
+        find: truncate,
+        replace: `const hasConflict = index <= ctx.log.lastIndex(state);
+    ctx.log.truncateFrom(state, index);`,
+      },
+      { find: append, replace: 'ctx.log.append(state, ...entries.slice(hasConflict ? firstNew + 1 : firstNew));' },
+    ],
+    checkpointEdits: [
+      {
+        find: truncateInStep2,
+        replace: `const hasConflict = prevLogIndex < ctx.log.lastIndex(state);
+    ctx.log.truncateFrom(state, prevLogIndex + 1);`,
+      },
+      {
+        find: 'ctx.log.append(state, ...entries);',
+        replace: 'ctx.log.append(state, ...entries.slice(hasConflict ? 1 : 0));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-MISSING-SKIPPED',
+    edits: [{ find: differs, replace: '(ctx.log.termAt(state, prevLogIndex + 1 + i) ?? entry.term) !== entry.term' }],
+    checkpointEdits: [
+      {
+        find: 'if (entries.length > 0) {',
+        replace: 'if (entries.length > 0 && prevLogIndex < ctx.log.lastIndex(state)) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-RESTAMP',
+    edits: [
+      {
+        find: append,
+        replace:
+          'ctx.log.append(state, ...entries.slice(firstNew).map((entry) => ({ ...entry, term: message.term })));',
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'ctx.log.append(state, ...entries);',
+        replace: 'ctx.log.append(state, ...entries.map((entry) => ({ ...entry, term: message.term })));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-FIRST-NEW',
+    edits: [{ find: 'firstNew >= 0', replace: 'firstNew > 0' }],
+    checkpointEdits: [
+      {
+        find: 'if (entries.length > 0) {',
+        replace: 'if (entries.length > 0 && ctx.log.termAt(state, prevLogIndex + 1) === entries[0]?.term) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-LOOP-INDEX',
+    edits: [{ find: differs, replace: 'ctx.log.termAt(state, prevLogIndex + i) !== entry.term' }],
+  },
+  {
+    mistake: 'L2-LOOP-INDEX',
+    edits: [
+      { find: differs, replace: 'ctx.log.termAt(state, prevLogIndex + i) !== entry.term' },
+      { find: 'const index = prevLogIndex + 1 + firstNew;', replace: 'const index = prevLogIndex + firstNew;' },
+    ],
+  },
+  {
+    mistake: 'L2-LOOP-INDEX',
+    edits: [
+      { find: differs, replace: 'ctx.log.termAt(state, prevLogIndex + 2 + i) !== entry.term' },
+      { find: 'const index = prevLogIndex + 1 + firstNew;', replace: 'const index = prevLogIndex + 2 + firstNew;' },
+    ],
+  },
+  {
+    mistake: 'L2-LOOP-INDEX',
+    edits: [
+      {
+        find: mergeEntries,
+        replace: `for (const [i, entry] of entries.entries()) {
+    if (ctx.log.termAt(state, prevLogIndex + i) === entry.term) continue;
+    ctx.log.truncateFrom(state, prevLogIndex + i);
+    ctx.log.append(state, entry);
+  }
+  mustPersist ||= entries.length > 0;
+`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: `if (entries.length > 0) {
+    ctx.log.truncateFrom(state, prevLogIndex + 1);
+    ctx.log.append(state, ...entries);
+  }`,
+        replace: `for (const [i, entry] of entries.entries()) {
+    if (ctx.log.termAt(state, prevLogIndex + i) === entry.term) continue;
+    ctx.log.truncateFrom(state, prevLogIndex + i);
+    ctx.log.append(state, entry);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-NO-OFFSET',
+    edits: [
+      {
+        find: mergeEntries,
+        replace: `for (const [i, entry] of entries.entries()) {
+    if (ctx.log.termAt(state, i + 1) === entry.term) continue;
+    ctx.log.truncateFrom(state, i + 1);
+    ctx.log.append(state, entry);
+  }
+  mustPersist ||= entries.length > 0;
+`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: `if (entries.length > 0) {
+    ctx.log.truncateFrom(state, prevLogIndex + 1);
+    ctx.log.append(state, ...entries);
+  }`,
+        replace: `for (const [i, entry] of entries.entries()) {
+    if (ctx.log.termAt(state, i + 1) === entry.term) continue;
+    ctx.log.truncateFrom(state, i + 1);
+    ctx.log.append(state, entry);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-BY-COMMAND',
+    edits: [
+      {
+        find: '(entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term',
+        replace: '(entry, i) => JSON.stringify(state.log[prevLogIndex + i]?.command) !== JSON.stringify(entry.command)',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-BY-COMMAND',
+    design: 'rebuilt-array',
+    edits: [
+      {
+        find: '(entry, i) => log[prevLogIndex + i]?.term === entry.term',
+        replace:
+          '(entry, i) => log[prevLogIndex + i]?.term === entry.term || JSON.stringify(log[prevLogIndex + i]?.command) === JSON.stringify(entry.command)',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-BY-IDENTITY',
+    edits: [{ find: differs, replace: 'state.log[prevLogIndex + i] !== entry' }],
+  },
+  {
+    mistake: 'L2-DUPLICATES',
+    edits: [{ find: append, replace: 'ctx.log.append(state, ...entries);' }],
+  },
+  {
+    mistake: 'L2-DUPLICATES',
+    edits: [
+      {
+        find: 'if (firstNew >= 0) {',
+        replace: `if (firstNew < 0) ctx.log.append(state, ...entries);
+  if (firstNew >= 0) {`,
+      },
+      { find: append, replace: 'ctx.log.append(state, ...entries);' },
+    ],
+  },
+  {
+    mistake: 'L2-DUPLICATES',
+    edits: [
+      {
+        find: 'if (firstNew >= 0) {',
+        replace: `if (firstNew < 0) ctx.log.append(state, ...entries);
+  if (firstNew >= 0) {`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-DUPLICATES',
+    edits: [
+      {
+        find: mergeEntries,
+        replace: `  if (entries.length > 0) {
+    if (ctx.log.termAt(state, prevLogIndex + 1) !== entries[0]?.term) ctx.log.truncateFrom(state, prevLogIndex + 1);
+    ctx.log.append(state, ...entries);
+    mustPersist = true;
+  }
+`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-FIRST-ONLY',
+    edits: [{ find: differs, replace: 'i === 0 && ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term' }],
+  },
+  {
+    mistake: 'L2-NONE-FOUND',
+    edits: [{ find: 'firstNew >= 0', replace: 'entries.length > 0' }],
+  },
+  {
+    mistake: 'L2-MESSAGE-TERM',
+    edits: [{ find: differs, replace: 'ctx.log.termAt(state, prevLogIndex + 1 + i) !== message.term' }],
+  },
+  {
+    mistake: 'L2-TRUNC-PREV',
+    edits: [
+      {
+        find: truncate,
+        replace: 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, prevLogIndex + 1);',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-TRUNC-PREV',
+    edits: [{ find: truncate, replace: 'ctx.log.truncateFrom(state, prevLogIndex + 1);' }],
+  },
+  {
+    mistake: 'L2-FIGURE-2',
+    edits: [
+      {
+        find: 'Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified))',
+        replace:
+          'message.leaderCommit > state.commitIndex ? Math.min(message.leaderCommit, lastVerified) : state.commitIndex',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-COMMIT-FALLS',
+    edits: [{ find: commit, replace: 'state.commitIndex = Math.min(message.leaderCommit, lastVerified);' }],
+  },
+  {
+    mistake: 'L2-COMMIT-SKIPPED',
+    edits: [
+      {
+        find: '  state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
+        replace:
+          '  if (message.entries.length > 0)\n    state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-COMMIT-SKIPPED',
+    edits: [
+      {
+        find: commit,
+        replace:
+          'if (firstNew >= 0) state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-COMMIT-SKIPPED',
+    edits: [
+      {
+        find: commit,
+        replace:
+          'if (entries.length === 0 || firstNew >= 0) state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-COMMIT-NOT-NEW',
+    edits: [
+      {
+        find: 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
+        replace:
+          'if (index <= ctx.log.lastIndex(state)) { ctx.log.truncateFrom(state, index);\nctx.log.append(state, ...entries.slice(firstNew));\nvoid ctx.persist();\nreturn { term: state.currentTerm, success: true }; }',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-COMMIT-NOT-NEW',
+    edits: [
+      {
+        find: commit,
+        replace:
+          'if (firstNew < 0) state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-COMMIT-NOT-NEW',
+    edits: [
+      {
+        find: commit,
+        replace:
+          'if (entries.length === 0) state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-COMMIT-REJECTED',
+    edits: [
+      {
+        find: '!== prevLogTerm) {',
+        replace:
+          '!== prevLogTerm) { state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, prevLogIndex - 1, state.log.length));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-COMMIT-REJECTED',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
+        replace: `state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, prevLogIndex + entries.length));
+  if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {`,
+      },
+    ],
+  },
+  ...[
+    'const lastVerified = prevLogIndex;',
+    'const lastVerified = entries.length;',
+    'const lastVerified = prevLogIndex + entries.length - 1;',
+    'const lastVerified = prevLogIndex + (firstNew < 0 ? 0 : entries.length - firstNew);',
+  ].map((replace) => ({
+    mistake: 'L2-VERIFIED-LOW',
+    edits: [{ find: lastVerified, replace }],
+  })),
+  {
+    mistake: 'L2-VERIFIED-HIGH',
+    edits: [{ find: lastVerified, replace: 'const lastVerified = prevLogIndex + entries.length + 1;' }],
+  },
+  ...[
+    'state.commitIndex = Math.max(state.commitIndex, lastVerified);',
+    'state.commitIndex = Math.max(state.commitIndex, message.leaderCommit, lastVerified);',
+    'if (message.leaderCommit > state.commitIndex) state.commitIndex = Math.max(message.leaderCommit, lastVerified);',
+    'if (message.leaderCommit > state.commitIndex) state.commitIndex = Math.max(state.commitIndex, lastVerified);',
+  ].map((replace) => ({
+    mistake: 'L2-PAST-LEADER',
+    edits: [{ find: commit, replace }],
+  })),
+  {
+    mistake: 'L2-ALL-OR-NOTHING',
+    edits: [
+      {
+        find: commit,
+        replace:
+          'if (message.leaderCommit <= lastVerified) state.commitIndex = Math.max(state.commitIndex, message.leaderCommit);',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-REJECT-UNSAVED',
+    edits: [{ find: '!== prevLogTerm) { if (mustPersist) void ctx.persist();', replace: '!== prevLogTerm) {' }],
+  },
+  {
+    mistake: 'L2-REJECT-UNSAVED',
+    edits: [
+      {
+        find: `    if (mustPersist) void ctx.persist();
+    return {`,
+        replace: '    return {',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-REJECT-UNSAVED',
+    design: 'spliced-array',
+    edits: [
+      {
+        find: `  void ctx.persist();
+`,
+        replace: `  if (isConsistent) void ctx.persist();
+`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-REJECT-UNSAVED',
+    edits: [
+      {
+        find: `    if (mustPersist) void ctx.persist();
+    return {`,
+        replace: `    ctx.reply({ term: state.currentTerm, success: false });
+    if (mustPersist) void ctx.persist();
+    return {`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-TERM-UNSAVED',
+    edits: [
+      {
+        find: `    state.votedFor = null;
+    mustPersist = true;`,
+        replace: '    state.votedFor = null;',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-TERM-UNSAVED',
+    edits: [
+      {
+        find: persistAndAccept,
+        replace: `if (firstNew >= 0) void ctx.persist();\n  ${accept}`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-TERM-UNSAVED',
+    design: 'rebuilt-array',
+    edits: [
+      {
+        find: 'if (state.currentTerm !== before.term || state.log !== before.log) void ctx.persist();',
+        replace: 'if (state.log.length !== before.log.length) void ctx.persist();',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-LOG-UNSAVED',
+    edits: [
+      {
+        find: `    ctx.log.append(state, ...entries.slice(firstNew));
+    mustPersist = true;`,
+        replace: '    ctx.log.append(state, ...entries.slice(firstNew));',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-REPLACED-UNSAVED',
+    edits: [
+      { find: 'const firstNew =', replace: 'const { length } = state.log; const firstNew =' },
+      {
+        find: '...entries.slice(firstNew)); mustPersist = true;',
+        replace: '...entries.slice(firstNew)); mustPersist ||= state.log.length !== length;',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-REPLACED-UNSAVED',
+    edits: [
+      {
+        find: '(firstNew));\n    mustPersist = true;',
+        replace: '(firstNew));\n    mustPersist ||= index > previousLastIndex;',
+      },
+      {
+        find: '  let mustPersist = false;',
+        replace: '  let mustPersist = false; const previousLastIndex = ctx.log.lastIndex(state);',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-APPEND-UNSAVED',
+    edits: [
+      {
+        find: `if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
+    ctx.log.append(state, ...entries.slice(firstNew));
+    mustPersist = true;`,
+        replace: `mustPersist ||= index <= ctx.log.lastIndex(state);
+    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
+    ctx.log.append(state, ...entries.slice(firstNew));`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-WRITE-EARLY',
+    edits: [
+      {
+        find: persistAndAccept,
+        replace: accept,
+      },
+      {
+        find: '  const firstNew =',
+        replace: `  void ctx.persist();
+  const firstNew =`,
+      },
+    ],
+  },
+  {
+    mistake: 'L2-WRITE-EARLY',
+    edits: [
+      {
+        find: '    state.votedFor = null;\n    mustPersist = true;',
+        replace: '    void ctx.persist();\n    state.votedFor = null;',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-HALF-DONE',
     firstSuite: 'cluster',
     edits: [
       {
@@ -1081,8 +1614,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'saves the cleared vote before the new term',
-    step: 5,
+    mistake: 'L2-HALF-DONE',
     firstSuite: 'cluster',
     edits: [
       {
@@ -1093,13 +1625,23 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    about: 'does not raise commitIndex for a message that replaces entries',
-    step: 4,
+    mistake: 'L2-HALF-DONE',
+    firstSuite: 'cluster',
     edits: [
       {
         find: 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
         replace:
-          'if (index <= ctx.log.lastIndex(state)) { ctx.log.truncateFrom(state, index);\nctx.log.append(state, ...entries.slice(firstNew));\nvoid ctx.persist();\nreturn { term: state.currentTerm, success: true }; }',
+          'if (ctx.log.lastIndex(state) > prevLogIndex + entries.length) { state.log = [...state.log.slice(0, index - 1), ...entries.slice(firstNew), ...state.log.slice(prevLogIndex + entries.length)];\nvoid ctx.persist(); } if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
+      },
+    ],
+  },
+  {
+    mistake: 'L2-LOWER-KEPT',
+    edits: [{ find: differs, replace: '(ctx.log.termAt(state, prevLogIndex + 1 + i) ?? 0) < entry.term' }],
+    checkpointEdits: [
+      {
+        find: 'if (entries.length > 0) {',
+        replace: 'if ((ctx.log.termAt(state, prevLogIndex + 1) ?? 0) < (entries[0]?.term ?? 0)) {',
       },
     ],
   },

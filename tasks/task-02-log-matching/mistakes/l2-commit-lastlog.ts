@@ -1,9 +1,4 @@
-import type { Mistake, WrongRow } from '#mistake';
-
-const commitIndexTest = 'never raises commitIndex past the last entry that a message verifies';
-
-const isTooHigh = ({ kind, field, value, should }: WrongRow): boolean =>
-  kind === 'state' && field === 'commitIndex' && Number(value) > Number(should);
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L2-COMMIT-LASTLOG',
@@ -14,35 +9,9 @@ export const mistake: Mistake = {
   hints: [
     "A heartbeat arrives with prevLogIndex 1 and leaderCommit 3, and your log has three entries. Which of them do you know to be the same as the leader's?",
     "A follower may raise commitIndex only up to the last entry that this message has verified (Raft Fig. 2, AppendEntries RPC, receiver 5). Later entries may conflict with the leader's log (§5.3).",
-    "Take the smaller of leaderCommit and prevLogIndex + entries.length, and raise commitIndex to it if it is higher. Don't use the length of your log.",
+    'Take the smaller of leaderCommit and prevLogIndex + entries.length, and raise commitIndex to it if it is higher. The paper\'s "last new entry" is the message\'s last entry, not the end of your log.',
   ],
   source: 'Raft Fig. 2 (receiver 5)',
   step: 4,
   affects: ['onAppendEntries'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'commitIndex is above the last entry that the message verifies',
-      seen: ({ rows }) => rows({ test: commitIndexTest, tag: 'commit-beyond-verified' }).some(isTooHigh),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'commitIndex is also higher than leaderCommit',
-      seen: ({ rows }) => rows({ test: commitIndexTest, tag: 'commit-within-verified' }).some(isTooHigh),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a server set commitIndex above prevLogIndex + entries.length',
-      seen: ({ appends }) =>
-        appends.some(
-          ({ message, before, after }) =>
-            after.commitIndex > before.commitIndex &&
-            after.commitIndex > message.prevLogIndex + message.entries.length &&
-            after.commitIndex <= message.leaderCommit,
-        ),
-    },
-  ],
 };

@@ -14,30 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft Fig. 2 (persistent state)',
   step: 5,
   affects: ['onAppendEntries'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the follower replies before it persists, or never persists',
-      seen: ({ rows }) => rows({ test: 'persists its state before it replies', kind: 'reply-before-write' }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: -4,
-      says: 'the follower deleted entries that did not conflict with the message',
-      seen: ({ appends }) => appends.some(({ lostEntries }) => lostEntries),
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a server replied while its new entries or its new term were only in memory',
-      seen: ({ broke, appends }) => broke('DUR') && appends.some(({ wasUnwritten }) => wasUnwritten),
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a server sent a message before the state that it confirms was on disk',
-      seen: ({ broke }) => broke('DUR'),
-    },
-  ],
 };

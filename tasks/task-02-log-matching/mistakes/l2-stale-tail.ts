@@ -1,19 +1,4 @@
-import type { Mistake, WrongRow } from '#mistake';
-
-type Entry = { readonly term: number; readonly command?: { readonly key?: string } };
-
-/**
- * Whether a failed test case kept an entry that should have been replaced or deleted. The follower's original entry at
- * index i has the key `k<i>`.
- */
-function keepsStaleEntry({ kind, field, value, should }: WrongRow): boolean {
-  if (kind !== 'state' || field !== 'log' || !Array.isArray(value) || !Array.isArray(should)) return false;
-  const [actual, expected] = [value as Entry[], should as Entry[]];
-  return actual.some((entry, i) => entry.term !== expected[i]?.term && entry.command?.key === `k${i + 1}`);
-}
-
-const isLogTooShort = ({ kind, field, value, should }: WrongRow): boolean =>
-  kind === 'state' && field === 'log' && Array.isArray(value) && Array.isArray(should) && value.length < should.length;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L2-STALE-TAIL',
@@ -29,25 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, Fig. 2 (receiver 3, 4)',
   step: 2,
   affects: ['onAppendEntries'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a conflicting entry, or an entry after it, is still in the log',
-      seen: ({ rows }) => rows().some(keepsStaleEntry),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: "the follower fails to append to an empty log, or deletes entries that don't conflict",
-      seen: ({ rows }) =>
-        rows({ tag: 'first-entry' }).length > 0 || rows({ tag: 'shorter-message' }).some(isLogTooShort),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a server accepted new entries but kept old entries that come after a conflict',
-      seen: ({ appends }) => appends.some(({ keptConflict }) => keptConflict),
-    },
-  ],
 };

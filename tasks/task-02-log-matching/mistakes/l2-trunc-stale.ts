@@ -1,15 +1,4 @@
-import type { Mistake, WrongRow } from '#mistake';
-
-type Entry = { readonly term: number };
-
-/** Whether the log in a failed test case (`value`) is the expected one (`should`) with some entries missing. */
-function lacksEntries({ kind, field, value, should }: WrongRow): boolean {
-  if (kind !== 'state' || field !== 'log' || !Array.isArray(value) || !Array.isArray(should)) return false;
-  const [actual, expected] = [value as Entry[], should as Entry[]];
-  let matched = 0;
-  for (const { term } of expected) if (actual[matched]?.term === term) matched++;
-  return actual.length < expected.length && matched === actual.length;
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L2-TRUNC-STALE',
@@ -25,24 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, Fig. 2 (receiver 3)',
   step: 3,
   affects: ['onAppendEntries'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: "a late, shorter message made the follower delete entries that don't conflict with it",
-      seen: ({ rows }) => rows({ tag: 'shorter-message' }).some(lacksEntries),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: "a server deleted entries that don't conflict with the message",
-      seen: ({ appends }) => appends.some(({ lostEntries }) => lostEntries),
-    },
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a heartbeat made the follower delete entries',
-      seen: ({ rows }) => rows({ tag: 'heartbeat' }).some(lacksEntries),
-    },
-  ],
 };
