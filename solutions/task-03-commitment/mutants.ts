@@ -5,6 +5,10 @@ const indices = 'voters.map((voter) => (voter === self ? lastDurableSelf : (matc
 const commitRule = `if (quorumIndex <= commitIndex) return commitIndex;
   if (termAt(quorumIndex) !== currentTerm) return commitIndex;
   return quorumIndex;`;
+const sort = 'indices.sort((a, b) => b - a);';
+const pick = 'return indices[majority - 1] ?? 0;';
+const quorumIndex = 'const quorumIndex = quorumMatch(view);';
+const termCheck = 'termAt(quorumIndex) !== currentTerm';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
@@ -47,10 +51,6 @@ export const mutants: Mutants = [
     mistake: 'L3-HALF',
     design: 'descending-scan',
     edits: [{ find: '2 * count > view.voters.length', replace: '2 * count >= view.voters.length' }],
-  },
-  {
-    mistake: 'L3-SELF',
-    edits: [{ find: indices, replace: 'voters.map((voter) => matchIndex[voter] ?? 0)' }],
   },
   {
     mistake: 'L3-SELF',
@@ -159,7 +159,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-OLD-TERM',
     design: 'ascending-scan',
-    second: true,
     edits: [
       {
         find: `  let committed = view.commitIndex;
@@ -174,7 +173,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-OLD-TERM',
     design: 'followers-alone',
-    second: true,
     edits: [
       {
         find: '(count, index) => count >= majority && view.termAt(index) === view.currentTerm',
@@ -184,7 +182,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L3-OLD-TERM',
-    second: true,
     edits: [
       {
         find: 'termAt(quorumIndex) !== currentTerm',
@@ -195,7 +192,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-SORT-LEX',
     design: 'ascending-scan',
-    second: true,
     edits: [
       {
         find: `  const indices = [...lastIndexByVoter(view).values()];
@@ -210,7 +206,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-SORT-LEX',
     design: 'followers-alone',
-    second: true,
     edits: [
       {
         find: `  const majority = (view.voters.length >> 1) + 1;
@@ -223,7 +218,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-HALF',
     design: 'ascending-scan',
-    second: true,
     edits: [
       {
         find: 'while (indices.filter((lastIndex) => lastIndex > index).length > view.voters.length / 2) index++;',
@@ -234,7 +228,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-HALF',
     design: 'followers-alone',
-    second: true,
     edits: [
       {
         find: `  const majority = (view.voters.length >> 1) + 1;
@@ -246,20 +239,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L3-SELF',
-    design: 'ascending-scan',
-    second: true,
-    edits: [
-      {
-        find: `  if (view.voters.includes(view.self)) byVoter.set(view.self, view.lastDurableSelf);
-`,
-        replace: '',
-      },
-    ],
-  },
-  {
-    mistake: 'L3-SELF',
     design: 'descending-scan',
-    second: true,
     edits: [
       {
         find: '  return view.voters.filter(',
@@ -270,7 +250,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-SELF',
     design: 'followers-alone',
-    second: true,
     edits: [
       {
         find: 'counts[index] = (counts[index] ?? 0) + 1;',
@@ -279,8 +258,17 @@ export const mutants: Mutants = [
     ],
   },
   {
+    mistake: 'L3-SELF',
+    edits: [
+      {
+        find: indices,
+        replace:
+          '[lastDurableSelf, ...voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0)))]',
+      },
+    ],
+  },
+  {
     mistake: 'L3-BREAK-EARLY',
-    second: true,
     edits: [
       {
         find: commitRule,
@@ -294,7 +282,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-BREAK-EARLY',
     design: 'followers-alone',
-    second: true,
     edits: [
       {
         find: '  return Math.max(view.commitIndex, n);',
@@ -306,7 +293,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-SELF-VOLATILE',
     design: 'descending-scan',
-    second: true,
     edits: [
       {
         find: 'voter === view.self ? view.lastDurableSelf : (view.matchIndex[voter] ?? 0)) >= index',
@@ -317,7 +303,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L3-SELF-VOLATILE',
     design: 'followers-alone',
-    second: true,
     edits: [
       {
         find: `voter === view.self ? view.lastDurableSelf : (view.matchIndex[voter] ?? 0);
@@ -325,6 +310,20 @@ export const mutants: Mutants = [
         replace: `voter === view.self ? Math.max(view.lastDurableSelf, ...Object.values(view.matchIndex)) : (view.matchIndex[voter] ?? 0);
     for`,
       },
+    ],
+  },
+  {
+    mistake: 'L3-SELF-VOLATILE',
+    edits: [
+      { find: indices, replace: 'voters.map((voter) => (voter === self ? Infinity : (matchIndex[voter] ?? 0)))' },
+      { find: pick, replace: 'return voters.length === 1 ? lastDurableSelf : (indices[majority - 1] ?? 0);' },
+    ],
+  },
+  {
+    mistake: 'L3-SELF-VOLATILE',
+    edits: [
+      { find: indices, replace: 'Object.values(matchIndex)' },
+      { find: pick, replace: 'return indices[majority - 2] ?? 0;' },
     ],
   },
   {
@@ -387,7 +386,6 @@ function copiesByIndex(`,
   {
     mistake: 'L3-BACKWARDS',
     design: 'followers-alone',
-    second: true,
     edits: [{ find: 'return Math.max(view.commitIndex, n);', replace: 'return n > 0 ? n : view.commitIndex;' }],
   },
   {
@@ -402,7 +400,6 @@ function copiesByIndex(`,
   {
     mistake: 'L3-LEADER-FIRST',
     design: 'descending-scan',
-    second: true,
     edits: [
       {
         find: 'return Math.max(view.lastDurableSelf, ...Object.values(view.matchIndex));',
@@ -411,8 +408,22 @@ function copiesByIndex(`,
     ],
   },
   {
+    mistake: 'L3-LEADER-FIRST',
+    edits: [
+      {
+        find: pick,
+        replace:
+          'return voters.length === 1 ? lastDurableSelf : Math.min(Object.values(matchIndex).sort((a, b) => b - a)[majority - 2] ?? 0, lastDurableSelf);',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-LEADER-FIRST',
+    step: 2,
+    edits: [{ find: quorumIndex, replace: 'const quorumIndex = Math.min(quorumMatch(view), view.lastDurableSelf);' }],
+  },
+  {
     mistake: 'L3-SORT-LEX',
-    second: true,
     edits: [
       {
         find: `  indices.sort((a, b) => b - a);
@@ -424,8 +435,11 @@ function copiesByIndex(`,
     ],
   },
   {
+    mistake: 'L3-SORT-LEX',
+    edits: [{ find: sort, replace: 'indices.sort();' }],
+  },
+  {
     mistake: 'L3-OLD-TERM',
-    second: true,
     edits: [
       {
         find: 'termAt(quorumIndex) !== currentTerm',
@@ -434,14 +448,8 @@ function copiesByIndex(`,
     ],
   },
   {
-    about: 'assumes that the first voter is the leader',
-    step: 1,
-    edits: [
-      {
-        find: 'voters.map((voter) => (voter === self ?',
-        replace: 'voters.map((voter) => (voter === (voters[0] ?? self) ?',
-      },
-    ],
+    mistake: 'L3-OLD-TERM',
+    edits: [{ find: termCheck, replace: '(termAt(quorumIndex) ?? 0) < currentTerm - 1' }],
   },
   {
     about: 'stores indices in 16 bits',
@@ -482,8 +490,268 @@ function copiesByIndex(`,
     edits: [{ find: 'Math.floor(voters.length / 2) + 1', replace: 'Math.min(5, Math.floor(voters.length / 2) + 1)' }],
   },
   {
-    about: 'commits the whole log in a cluster of one server',
+    about: "compares the majority's index and commitIndex as text",
+    step: 2,
+    edits: [{ find: 'quorumIndex <= commitIndex', replace: 'String(quorumIndex) <= String(commitIndex)' }],
+  },
+  {
+    mistake: 'L3-ASCENDING',
+    edits: [{ find: sort, replace: 'indices.sort((a, b) => a - b);' }],
+  },
+  {
+    mistake: 'L3-TOO-FAR',
+    edits: [{ find: pick, replace: 'return indices[majority] ?? 0;' }],
+  },
+  {
+    mistake: 'L3-TOO-FAR',
+    edits: [{ find: pick, replace: 'return indices[majority] ?? indices.at(-1) ?? 0;' }],
+  },
+  {
+    mistake: 'L3-ROUNDS-UP',
+    edits: [{ find: majority, replace: 'const majority = Math.ceil(voters.length / 2) + 1;' }],
+  },
+  {
+    mistake: 'L3-FRACTION',
+    edits: [{ find: majority, replace: 'const majority = voters.length / 2 + 1;' }],
+  },
+  {
+    mistake: 'L3-TWICE',
+    edits: [
+      {
+        find: indices,
+        replace:
+          '[lastDurableSelf, ...voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0)))]',
+      },
+      { find: majority, replace: 'const majority = Math.floor(indices.length / 2) + 1;' },
+    ],
+  },
+  {
+    mistake: 'L3-NO-LEADER',
+    edits: [{ find: indices, replace: 'voters.map((voter) => matchIndex[voter] ?? 0)' }],
+  },
+  {
+    mistake: 'L3-NO-LEADER',
+    design: 'ascending-scan',
+    edits: [
+      {
+        find: `  if (view.voters.includes(view.self)) byVoter.set(view.self, view.lastDurableSelf);
+`,
+        replace: '',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-NO-LEADER',
+    edits: [
+      { find: indices, replace: 'Object.values(matchIndex)' },
+      { find: majority, replace: 'const majority = Math.floor(indices.length / 2) + 1;' },
+    ],
+  },
+  {
+    mistake: 'L3-FOLLOWERS-TRIED',
+    edits: [
+      {
+        find: pick,
+        replace:
+          'return Math.max(0, ...Object.values(matchIndex).filter((index) => index <= (indices[majority - 1] ?? 0)));',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-EXACT-INDEX',
+    edits: [
+      {
+        find: pick,
+        replace: 'return indices.find((index) => indices.filter((other) => other === index).length >= majority) ?? 0;',
+      },
+    ],
+  },
+  ...[
+    'return Math.max(0, (indices[majority - 1] ?? 0) - 1);',
+    'return (indices[majority - 1] ?? 0) - 1;',
+    'return indices.find((index) => indices.filter((other) => other > index).length >= majority) ?? 0;',
+  ].map((replace) => ({
+    mistake: 'L3-LAST-NOT-COUNTED',
+    edits: [{ find: pick, replace }],
+  })),
+  {
+    mistake: 'L3-PAST-MAJORITY',
+    edits: [{ find: pick, replace: 'return (indices[majority - 1] ?? 0) + 1;' }],
+  },
+  {
+    mistake: 'L3-FIXED-MAJORITY',
+    edits: [{ find: majority, replace: 'const majority = 3;' }],
+  },
+  {
+    mistake: 'L3-FIXED-MAJORITY',
+    edits: [{ find: majority, replace: 'const majority = 2;' }],
+  },
+  {
+    mistake: 'L3-FIRST-VOTER',
+    edits: [
+      {
+        find: 'voters.map((voter) => (voter === self ?',
+        replace: 'voters.map((voter) => (voter === (voters[0] ?? self) ?',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-UNSORTED',
+    edits: [{ find: sort, replace: '' }],
+  },
+  {
+    mistake: 'L3-ALL-SERVERS',
+    edits: [{ find: pick, replace: 'return Math.min(...indices);' }],
+  },
+  {
+    mistake: 'L3-ANY-SERVER',
+    edits: [{ find: pick, replace: 'return Math.max(...indices);' }],
+  },
+  {
+    mistake: 'L3-SKIPS-EMPTY',
+    edits: [
+      {
+        find: indices,
+        replace: 'voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0))).filter(Boolean)',
+      },
+      { find: majority, replace: 'const majority = Math.floor(indices.length / 2) + 1;' },
+    ],
+  },
+  {
+    mistake: 'L3-DISTINCT',
+    edits: [
+      {
+        find: indices,
+        replace: '[...new Set(voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0))))]',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-ONE-PER-CALL',
+    edits: [{ find: quorumIndex, replace: 'const quorumIndex = Math.min(quorumMatch(view), commitIndex + 1);' }],
+  },
+  {
+    mistake: 'L3-SHIFTED',
+    edits: [{ find: quorumIndex, replace: 'const quorumIndex = quorumMatch(view) - 1;' }],
+  },
+  {
+    mistake: 'L3-SHIFTED',
+    edits: [{ find: quorumIndex, replace: 'const quorumIndex = quorumMatch(view) + 1;' }],
+  },
+  {
+    mistake: 'L3-SHIFTED',
+    edits: [
+      {
+        find: quorumIndex,
+        replace: 'const quorumIndex = quorumMatch(view) + (view.termAt(quorumMatch(view) + 1) === undefined ? 0 : 1);',
+      },
+    ],
+  },
+  ...[
+    'const quorumIndex = Math.max(0, ...Object.values(view.matchIndex));',
+    'const quorumIndex = Math.max(view.lastDurableSelf, ...Object.values(view.matchIndex));',
+    'const quorumIndex = view.lastDurableSelf;',
+  ].map((replace) => ({
+    mistake: 'L3-NO-QUORUM',
+    edits: [{ find: quorumIndex, replace }],
+  })),
+  {
+    mistake: 'L3-RECOUNT',
+    edits: [{ find: quorumIndex, replace: 'const quorumIndex = quorumMatch({ ...view, lastDurableSelf: 0 });' }],
+  },
+  {
+    mistake: 'L3-NEVER-RISES',
+    edits: [
+      {
+        find: 'if (quorumIndex <= commitIndex) return commitIndex;',
+        replace: 'if (quorumIndex >= commitIndex) return commitIndex;',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-RETURNS-ZERO',
+    edits: [
+      {
+        find: 'if (quorumIndex <= commitIndex) return commitIndex;',
+        replace: 'if (quorumIndex <= commitIndex) return 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-RETURNS-ZERO',
+    edits: [
+      {
+        find: 'if (quorumIndex <= commitIndex) return commitIndex;',
+        replace: 'if (quorumIndex < commitIndex) return 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-RETURNS-ZERO',
     step: 3,
+    edits: [
+      {
+        find: 'if (termAt(quorumIndex) !== currentTerm) return commitIndex;',
+        replace: 'if (termAt(quorumIndex) !== currentTerm) return 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-SKIPS-NEXT',
+    edits: [{ find: 'quorumIndex <= commitIndex', replace: 'quorumIndex <= commitIndex + 1' }],
+  },
+  {
+    mistake: 'L3-LAST-TERM',
+    edits: [{ find: termCheck, replace: 'termAt(view.lastDurableSelf) !== currentTerm' }],
+  },
+  {
+    mistake: 'L3-LAST-TERM',
+    edits: [
+      {
+        find: quorumIndex,
+        replace: `let last = 0;
+  while (termAt(last + 1) !== undefined) last++;
+  const quorumIndex = quorumMatch(view);`,
+      },
+      { find: termCheck, replace: 'termAt(last) !== currentTerm' },
+    ],
+  },
+  {
+    mistake: 'L3-COMMITTED-TERM',
+    edits: [{ find: termCheck, replace: 'termAt(commitIndex) !== currentTerm' }],
+    checkpointEdits: [
+      {
+        find: 'return quorumIndex;',
+        replace: 'return view.termAt(commitIndex) === view.currentTerm ? quorumIndex : commitIndex;',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-TERM-INDEX',
+    edits: [{ find: termCheck, replace: 'termAt(quorumIndex - 1) !== currentTerm' }],
+  },
+  {
+    mistake: 'L3-TERM-INDEX',
+    edits: [{ find: termCheck, replace: 'termAt(quorumIndex + 1) !== currentTerm' }],
+    checkpointEdits: [
+      {
+        find: 'return quorumIndex;',
+        replace: 'return view.termAt(quorumIndex + 1) === view.currentTerm ? quorumIndex : commitIndex;',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-TERM-NEVER',
+    edits: [{ find: termCheck, replace: '(termAt(quorumIndex) ?? 0) <= currentTerm' }],
+    checkpointEdits: [
+      {
+        find: 'return quorumIndex;',
+        replace: 'return (view.termAt(quorumIndex) ?? 0) > view.currentTerm ? quorumIndex : commitIndex;',
+      },
+    ],
+  },
+  {
+    mistake: 'L3-SPECIAL-CASE',
     edits: [
       {
         find: '  const quorumIndex = quorumMatch(view);',
@@ -493,7 +761,7 @@ function copiesByIndex(`,
     ],
   },
   {
-    about: 'commits an entry of an earlier term if every server has it',
+    mistake: 'L3-SPECIAL-CASE',
     edits: [
       {
         find: 'termAt(quorumIndex) !== currentTerm',
@@ -503,8 +771,19 @@ function copiesByIndex(`,
     ],
   },
   {
-    about: "compares the majority's index and commitIndex as text",
-    step: 2,
-    edits: [{ find: 'quorumIndex <= commitIndex', replace: 'String(quorumIndex) <= String(commitIndex)' }],
+    mistake: 'L3-NEWEST-TERM',
+    edits: [{ find: termCheck, replace: 'termAt(quorumIndex) !== termAt(view.lastDurableSelf)' }],
+  },
+  {
+    mistake: 'L3-NEWEST-TERM',
+    edits: [
+      {
+        find: quorumIndex,
+        replace: `let last = 0;
+  while (termAt(last + 1) !== undefined) last++;
+  const quorumIndex = quorumMatch(view);`,
+      },
+      { find: termCheck, replace: 'termAt(quorumIndex) !== termAt(last)' },
+    ],
   },
 ];

@@ -1,25 +1,4 @@
-import type { Evidence, Mistake, WrongRow } from '#mistake';
-
-/** Returns the last index on each server's disk in a failed test case, leader first. */
-const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
-
-const testsQuorumMatch = ({ tags }: WrongRow): boolean => tags.includes('quorum-match');
-const leaderDiskLags = ({ tags }: WrongRow): boolean => tags.includes('leader-disk-lags');
-
-/** Returns the highest index that a majority would have if the leader's disk had every entry. */
-function quorumIndexIgnoringLeaderDisk([, ...peers]: readonly number[]): number | undefined {
-  return [Infinity, ...peers].sort((a, b) => b - a)[Math.floor((peers.length + 1) / 2)];
-}
-
-/** Whether the wrong results match a count that includes entries that the leader has not written to disk yet. */
-function countsUnpersistedEntries({ rows }: Evidence): boolean {
-  const quorumFailures = rows().filter(testsQuorumMatch);
-  const commitsTooEarly = rows().some((row) => leaderDiskLags(row) && Number(row.value) > Number(row.should));
-  return (
-    (commitsTooEarly || quorumFailures.length > 0) &&
-    quorumFailures.every((row) => row.value === quorumIndexIgnoringLeaderDisk(lastIndicesOf(row)))
-  );
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L3-SELF-VOLATILE',
@@ -35,32 +14,4 @@ export const mistake: Mistake = {
   source: 'Thesis §10.2.1',
   step: 1,
   affects: ['nextCommitIndex', 'quorumMatch'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the results count entries that the leader has not yet written to disk',
-      seen: countsUnpersistedEntries,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: "the results are also wrong when the leader's disk is up to date",
-      seen: ({ rows }) =>
-        rows().some((row) =>
-          testsQuorumMatch(row)
-            ? row.value !== quorumIndexIgnoringLeaderDisk(lastIndicesOf(row))
-            : !leaderDiskLags(row) && Number(row.value) > Number(row.should),
-        ),
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a leader committed an entry by counting its own copy, which was not on disk yet',
-      seen: ({ commits }) =>
-        commits.some(
-          ({ hasOwnCopy, copies, servers }) => !hasOwnCopy && 2 * copies <= servers && 2 * (copies + 1) > servers,
-        ),
-    },
-  ],
 };

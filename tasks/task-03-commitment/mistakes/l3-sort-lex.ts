@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   hints: [
     'What does [9, 10, 2].sort() give in JavaScript?',
     'A majority of the servers must have an index that is numerically at least commitIndex (Raft Fig. 2, last rule for leaders).',
-    'Pass sort() a numeric comparator such as (a, b) => a - b, or count copies without sorting.',
+    'Pass sort() a numeric comparator, because it compares strings without one. (a, b) => b - a puts the highest index first.',
   ],
   source: 'Raft Fig. 2',
   step: 1,
