@@ -1,5 +1,43 @@
 import type { Mutants } from '#mistake';
 
+const differs = 'canonicalString(values.get(command.key)) !== canonicalString(command.expected)';
+const ifMissing = 'if (!values.has(command.key))';
+const ifFound = 'return values.has(command.key) ?';
+const put = `values.set(command.key, command.value);
+      return OK;
+    case 'get':`;
+const casWrite = `values.set(command.key, command.value);
+      return OK;
+    case 'noop':`;
+const remove = 'values.delete(command.key);';
+const unknown = "return { ok: false, error: 'unknown operation' };";
+const anotherValue = "return { ok: false, error: 'another value' };";
+const digest = 'return canonicalString(Object.fromEntries(values));';
+const report = 'ctx.apply(index, entry, result);';
+const raise = 'state.lastApplied = index;';
+const run = 'applyCommand(state.machine, { index, command: entry.command })';
+const loop = 'while (state.lastApplied < state.commitIndex) {';
+const loopInStep2 = 'while (state.lastApplied < ctx.log.lastIndex(state)) {';
+const isOutOfOrder = 'index !== expectedIndex';
+const count = 'store.lastApplied = index;';
+const copy = 'structuredClone(values.get(command.key))';
+const wholeLoop = `while (state.lastApplied < state.commitIndex) {
+    const index = state.lastApplied + 1;
+    const entry = ctx.log.entriesFrom(state, index)[0];
+    if (!entry) return;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`;
+const wholeLoopInStep2 = `while (state.lastApplied < ctx.log.lastIndex(state)) {
+    const index = state.lastApplied + 1;
+    const entry = ctx.log.entriesFrom(state, index)[0];
+    if (!entry) return;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`;
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
   {
@@ -41,7 +79,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L4-UNCOMMITTED',
     design: 'bare-object',
-    second: true,
     edits: [
       { find: '.slice(0, Math.max(0, commitIndex - lastApplied));', replace: ';' },
       { find: 'const { lastApplied, commitIndex } = state;', replace: 'const { lastApplied } = state;' },
@@ -50,13 +87,11 @@ export const mutants: Mutants = [
   {
     mistake: 'L4-UNCOMMITTED',
     design: 'single-drain',
-    second: true,
     edits: [{ find: 'index <= state.commitIndex; index++', replace: 'index <= ctx.log.lastIndex(state); index++' }],
   },
   {
     mistake: 'L4-UNCOMMITTED',
     design: 'copy-on-write',
-    second: true,
     edits: [
       {
         find: '  while (state.commitIndex > state.lastApplied) {',
@@ -68,11 +103,37 @@ export const mutants: Mutants = [
   {
     mistake: 'L4-UNCOMMITTED',
     design: 'one-by-one',
-    second: true,
     edits: [
       {
         find: '    while (state.lastApplied < state.commitIndex) {',
         replace: '    while (ctx.log.termAt(state, state.lastApplied + 1) !== undefined) {',
+      },
+    ],
+  },
+  ...[
+    "while (state.lastApplied < (state.role === 'leader' ? ctx.log.lastIndex(state) : state.commitIndex)) {",
+    "while (state.lastApplied < (state.role === 'leader' ? state.commitIndex : ctx.log.lastIndex(state))) {",
+    `if (state.lastApplied >= state.commitIndex) return;
+  while (state.lastApplied < ctx.log.lastIndex(state)) {`,
+  ].map((replace) => ({
+    mistake: 'L4-UNCOMMITTED',
+    edits: [{ find: loop, replace }],
+  })),
+  {
+    mistake: 'L4-UNCOMMITTED',
+    edits: [{ find: loop, replace: 'while (state.lastApplied < (state.commitIndex || ctx.log.lastIndex(state))) {' }],
+  },
+  {
+    mistake: 'L4-UNCOMMITTED',
+    edits: [
+      {
+        find: wholeLoop,
+        replace: `for (const entry of ctx.log.entriesFrom(state, state.lastApplied + 1).slice(0, state.commitIndex)) {
+    const index = state.lastApplied + 1;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
       },
     ],
   },
@@ -128,7 +189,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L4-THROW',
     design: 'single-drain',
-    second: true,
     edits: [
       {
         find: '  return operation?.(store.table, command as never) ?? { ok: false, error: `cannot ${command.op}` };',
@@ -139,7 +199,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L4-THROW',
     design: 'one-by-one',
-    second: true,
     edits: [
       {
         find: `  try {
@@ -154,24 +213,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L4-THROW',
-    design: 'copy-on-write',
-    second: true,
-    edits: [
-      {
-        find: `  store.table = table;
-  store.applied = index;
-`,
-        replace: `  if (!result.ok) return result;
-  store.table = table;
-  store.applied = index;
-`,
-      },
-    ],
-  },
-  {
-    mistake: 'L4-THROW',
     design: 'bare-object',
-    second: true,
     edits: [
       {
         find: '    if (!(command.key in cells)) return { ok: false, error: `${command.key} is not there` };\n',
@@ -179,21 +221,9 @@ export const mutants: Mutants = [
       },
     ],
   },
-
   {
-    mistake: 'L4-NONDET',
-    edits: [
-      { find: 'return canonicalString(Object.fromEntries(values));', replace: 'return canonicalString([...values]);' },
-    ],
-  },
-  {
-    mistake: 'L4-NONDET',
-    edits: [
-      {
-        find: 'return canonicalString(Object.fromEntries(values));',
-        replace: 'return canonicalString([...values].sort(([a], [b]) => a.localeCompare(b)));',
-      },
-    ],
+    mistake: 'L4-THROW',
+    edits: [{ find: "return { ok: false, error: 'no such key' };", replace: "throw new Error('no such key');" }],
   },
   {
     mistake: 'L4-NONDET',
@@ -232,38 +262,8 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L4-NONDET',
-    design: 'copy-on-write',
-    second: true,
-    edits: [
-      {
-        find: `  const position = rows.findIndex(([other]) => other > key);
-  return rows.toSpliced(position < 0 ? rows.length : position, 0, [key, frozenCopy(value)]);`,
-        replace: '  return [...rows, [key, frozenCopy(value)]];',
-      },
-    ],
-  },
-  {
-    mistake: 'L4-NONDET',
-    design: 'bare-object',
-    second: true,
-    edits: [{ find: 'return fields.sort(([a], [b]) => (a < b ? -1 : 1));', replace: 'return fields;' }],
-  },
-  {
-    mistake: 'L4-NONDET',
-    design: 'single-drain',
-    second: true,
-    edits: [
-      {
-        find: 'const keys = [...table.keys()].sort();',
-        replace: 'const keys = [...table.keys()].sort(new Intl.Collator().compare);',
-      },
-    ],
-  },
-  {
-    mistake: 'L4-NONDET',
     step: 2,
     design: 'one-by-one',
-    second: true,
     edits: [
       {
         find: '      const result = await ctx.execute(state.machine, { index, command: entry.command });\n',
@@ -301,24 +301,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'raises lastApplied before the state machine has finished the command',
-    step: 4,
-    edits: [
-      {
-        find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
-        replace: 'export async function applyCommitted(state: RaftState, ctx: RaftContext): Promise<void> {',
-      },
-      {
-        find: `    const result = applyCommand(state.machine, { index, command: entry.command });
-    state.lastApplied = index;
-`,
-        replace: `    state.lastApplied = index;
-    const result = await ctx.execute(state.machine, { index, command: entry.command });
-`,
-      },
-    ],
-  },
-  {
     mistake: 'L4-REENTRANT',
     edits: [
       {
@@ -341,7 +323,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L4-REENTRANT',
     design: 'single-drain',
-    second: true,
     edits: [
       {
         find: `  if (state.own['isDraining']) return;
@@ -355,7 +336,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L4-REENTRANT',
     design: 'single-drain',
-    second: true,
     step: 4,
     edits: [
       {
@@ -370,7 +350,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L4-REENTRANT',
     design: 'one-by-one',
-    second: true,
     edits: [
       { find: '  return ctx.runExclusive(async () => {', replace: '  return (async () => {' },
       {
@@ -381,18 +360,6 @@ export const mutants: Mutants = [
   })();
 }`,
       },
-    ],
-  },
-  {
-    about: 'raises lastApplied, and applies the entry after an await',
-    step: 4,
-    design: 'bare-object',
-    edits: [
-      {
-        find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
-        replace: 'export async function applyCommitted(state: RaftState, ctx: RaftContext): Promise<void> {',
-      },
-      { find: '    state.lastApplied++;\n', replace: '    state.lastApplied++;\n    await ctx.after(1);\n' },
     ],
   },
 
@@ -440,7 +407,6 @@ function canonicalString(`,
   {
     mistake: 'L4-ALIAS',
     design: 'bare-object',
-    second: true,
     edits: [
       {
         find: 'const copy = <T>(value: T): T => structuredClone(value);',
@@ -451,7 +417,6 @@ function canonicalString(`,
   {
     mistake: 'L4-ALIAS',
     design: 'copy-on-write',
-    second: true,
     edits: [
       { find: '[key, frozenCopy(value)]);', replace: '[key, value]);' },
       { find: '{ ok: true, value: frozenCopy(current[1]) }', replace: '{ ok: true, value: current[1] }' },
@@ -461,14 +426,12 @@ function canonicalString(`,
   {
     mistake: 'L4-ALIAS',
     design: 'one-by-one',
-    second: true,
     edits: [{ find: 'structuredClone(current)', replace: 'current' }],
   },
   {
     mistake: 'L4-ALIAS',
     step: 1,
     design: 'single-drain',
-    second: true,
     edits: [
       {
         find: '  const operation = Object.hasOwn(',
@@ -477,6 +440,24 @@ function canonicalString(`,
   const operation = Object.hasOwn(`,
       },
       { find: 'if (table.get(key) !== canonicalJson(expected))', replace: 'if (table.get(key) !== expected)' },
+    ],
+  },
+  {
+    mistake: 'L4-ALIAS',
+    edits: [
+      { find: copy, replace: 'values.get(command.key)' },
+      {
+        find: put,
+        replace: `values.set(command.key, structuredClone(command.value));
+      return OK;
+    case 'get':`,
+      },
+      {
+        find: casWrite,
+        replace: `values.set(command.key, structuredClone(command.value));
+      return OK;
+    case 'noop':`,
+      },
     ],
   },
 
@@ -515,7 +496,6 @@ function canonicalString(`,
   {
     mistake: 'L4-FOLLOWER-REPLY',
     design: 'single-drain',
-    second: true,
     edits: [
       {
         find: '    ctx.apply(index, entry, result);\n',
@@ -526,7 +506,6 @@ function canonicalString(`,
   {
     mistake: 'L4-FOLLOWER-REPLY',
     design: 'bare-object',
-    second: true,
     edits: [
       {
         find: 'ctx.apply(state.lastApplied, entry, applyCommand(state.machine, { index: state.lastApplied, command: entry.command }));',
@@ -539,7 +518,6 @@ function canonicalString(`,
   {
     mistake: 'L4-FOLLOWER-REPLY',
     design: 'copy-on-write',
-    second: true,
     edits: [
       {
         find: '    if (entry) ctx.apply(state.lastApplied, entry, applyCommand(state.machine, { index: state.lastApplied, command: entry.command }));\n',
@@ -579,11 +557,6 @@ function canonicalString(`,
     ],
   },
   {
-    about: 'depends on the field order of an object inside an array',
-    step: 1,
-    edits: [{ find: 'value.map(canonicalString)', replace: 'value.map((item) => JSON.stringify(item))' }],
-  },
-  {
     about: 'deletes the last key when asked to delete a missing key',
     step: 1,
     design: 'copy-on-write',
@@ -595,59 +568,9 @@ function canonicalString(`,
     ],
   },
   {
-    about: 'keeps its busy flag set during a write after its last entry',
-    step: 4,
-    design: 'single-drain',
-    edits: [
-      { find: "state.own['isDraining'] = false;", replace: "await ctx.persist(); state.own['isDraining'] = false;" },
-    ],
-  },
-  {
-    about: 'joins keys and values in the digest with characters that a key may contain',
-    step: 3,
-    edits: [
-      {
-        find: 'return canonicalString(Object.fromEntries(values));',
-        replace:
-          "return [...values.keys()].sort().map((key) => key + '=' + canonicalString(values.get(key))).join(';');",
-      },
-    ],
-  },
-  {
     about: "doesn't quote field names in the digest",
     step: 1,
     edits: [{ find: '${JSON.stringify(key)}:', replace: '${key}:' }],
-  },
-  {
-    about: 'rejects a command without a key before it records the index',
-    step: 1,
-    edits: [
-      {
-        find: '  store.lastApplied = index;\n  return runCommand(',
-        replace:
-          "  if (command.op !== 'noop' && !('key' in command)) return { ok: false, error: 'no key' };\n  store.lastApplied = index;\n  return runCommand(",
-      },
-    ],
-  },
-  {
-    about: 'looks up operations in an object that has inherited properties',
-    step: 1,
-    edits: [
-      {
-        find: "      return { ok: false, error: 'unknown operation' };",
-        replace: "      return (command as Command).op in {} ? OK : { ok: false, error: 'unknown operation' };",
-      },
-    ],
-  },
-  {
-    about: 'applies at most 256 entries per call',
-    step: 4,
-    edits: [
-      {
-        find: 'while (state.lastApplied < state.commitIndex)',
-        replace: 'for (let count = 0; count < 256 && state.lastApplied < state.commitIndex; count++)',
-      },
-    ],
   },
   {
     about: 'accepts a get out of order',
@@ -671,68 +594,6 @@ function canonicalString(`,
     edits: [{ find: 'return JSON.stringify(value);', replace: 'return JSON.stringify(value.slice(0, 256));' }],
   },
   {
-    about: 'treats a missing key as null in a cas',
-    edits: [
-      { find: 'if (!values.has(command.key))', replace: 'if (!values.has(command.key) && command.expected !== null)' },
-      { find: 'canonicalString(values.get(command.key))', replace: 'canonicalString(values.get(command.key) ?? null)' },
-    ],
-  },
-  {
-    about: 'returns the old value from a delete',
-    edits: [
-      {
-        find: 'values.delete(command.key); return OK;',
-        replace:
-          '{ const value = values.get(command.key) ?? null; values.delete(command.key); return { ok: true, value: structuredClone(value) }; }',
-      },
-    ],
-  },
-  {
-    about: 'includes the last index in the digest',
-    edits: [
-      {
-        find: 'canonicalString(Object.fromEntries(values))',
-        replace: 'canonicalString(Object.fromEntries(values)) + (machine as unknown as Store).lastApplied',
-      },
-    ],
-  },
-  {
-    about: 'leaves keys with the value null out of the digest',
-    edits: [
-      {
-        find: 'Object.fromEntries(values)',
-        replace: 'Object.fromEntries([...values].filter(([, value]) => value !== null))',
-      },
-    ],
-  },
-  {
-    about: 'loses the key __proto__ in the digest',
-    edits: [{ find: 'Object.fromEntries(values)', replace: 'Object.assign({}, Object.fromEntries(values))' }],
-  },
-  {
-    about: 'applies nothing as a candidate',
-    step: 4,
-    edits: [
-      {
-        find: 'state.lastApplied < state.commitIndex',
-        replace: "state.lastApplied < state.commitIndex && state.role !== 'candidate'",
-      },
-    ],
-  },
-  {
-    about: 'advances its index before it throws',
-    edits: [{ find: 'store.lastApplied + 1;', replace: '++store.lastApplied;' }],
-  },
-  {
-    about: 'does not report a no-op',
-    edits: [
-      {
-        find: 'ctx.apply(index, entry, result);',
-        replace: "if (entry.command.op !== 'noop') ctx.apply(index, entry, result);",
-      },
-    ],
-  },
-  {
     about: 'reads lastApplied before it has the lock',
     design: 'one-by-one',
     edits: [
@@ -753,8 +614,757 @@ function canonicalString(`,
     ],
   },
   {
-    about: 'reads uncommitted entries ahead, and applies them after they were replaced',
+    about: 'applies uncommitted entries as a single server',
     step: 4,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace:
+          "while (state.lastApplied < (ctx.peers.length === 0 && state.role === 'leader' ? ctx.log.lastIndex(state) : state.commitIndex)) {",
+      },
+    ],
+  },
+  {
+    mistake: 'L4-CAS-IDENTITY',
+    edits: [{ find: differs, replace: 'values.get(command.key) !== command.expected' }],
+  },
+  {
+    mistake: 'L4-CAS-IDENTITY',
+    edits: [{ find: differs, replace: 'values.get(command.key) != command.expected' }],
+  },
+  {
+    mistake: 'L4-CAS-ORDER',
+    edits: [{ find: differs, replace: 'JSON.stringify(values.get(command.key)) !== JSON.stringify(command.expected)' }],
+  },
+  {
+    mistake: 'L4-CAS-ORDER',
+    edits: [{ find: 'value.map(canonicalString)', replace: 'value.map((item) => JSON.stringify(item))' }],
+  },
+  {
+    mistake: 'L4-CAS-TEXT',
+    edits: [{ find: differs, replace: 'String(values.get(command.key)) !== String(command.expected)' }],
+  },
+  {
+    mistake: 'L4-CAS-OPERAND',
+    edits: [{ find: differs, replace: 'canonicalString(values.get(command.key)) !== canonicalString(command.value)' }],
+  },
+  {
+    mistake: 'L4-CAS-INVERTED',
+    edits: [
+      { find: differs, replace: 'canonicalString(values.get(command.key)) === canonicalString(command.expected)' },
+    ],
+  },
+  {
+    mistake: 'L4-CAS-NO-WRITE',
+    edits: [
+      {
+        find: casWrite,
+        replace: `return OK;
+    case 'noop':`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-CAS-NO-WRITE',
+    edits: [
+      {
+        find: casWrite,
+        replace: `values.set(command.key, command.expected);
+      return OK;
+    case 'noop':`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-CAS-ALWAYS',
+    edits: [
+      {
+        find: anotherValue,
+        replace: `{
+        values.set(command.key, command.value);
+        return { ok: false, error: 'another value' };
+      }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-CAS-ALWAYS',
+    edits: [{ find: anotherValue, replace: ';' }],
+  },
+  {
+    mistake: 'L4-CAS-QUIET',
+    edits: [{ find: anotherValue, replace: 'return OK;' }],
+  },
+  {
+    mistake: 'L4-CAS-QUIET',
+    edits: [{ find: anotherValue, replace: 'return { ok: true, value: false };' }],
+  },
+  {
+    mistake: 'L4-CAS-FALSY',
+    edits: [{ find: ifMissing, replace: 'if (!values.get(command.key))' }],
+  },
+  {
+    mistake: 'L4-CAS-FALSY',
+    edits: [{ find: ifMissing, replace: 'if ((values.get(command.key) ?? null) === null)' }],
+  },
+  {
+    mistake: 'L4-CAS-MISSING',
+    edits: [
+      { find: 'if (!values.has(command.key))', replace: 'if (!values.has(command.key) && command.expected !== null)' },
+      { find: 'canonicalString(values.get(command.key))', replace: 'canonicalString(values.get(command.key) ?? null)' },
+    ],
+  },
+  {
+    mistake: 'L4-CAS-MISSING',
+    edits: [
+      { find: "if (!values.has(command.key)) return { ok: false, error: 'no such key' };", replace: '' },
+      {
+        find: differs,
+        replace:
+          'values.has(command.key) && canonicalString(values.get(command.key)) !== canonicalString(command.expected)',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-GET-FALSY',
+    edits: [{ find: ifFound, replace: 'return values.get(command.key) ?' }],
+  },
+  {
+    mistake: 'L4-GET-MISSING',
+    edits: [{ find: '} : OK;', replace: '} : { ok: true, value: undefined };' }],
+  },
+  {
+    mistake: 'L4-GET-MISSING',
+    edits: [{ find: '} : OK;', replace: "} : { ok: false, error: 'no such key' };" }],
+  },
+  {
+    mistake: 'L4-RESULT-VALUE',
+    edits: [
+      {
+        find: 'values.delete(command.key); return OK;',
+        replace:
+          '{ const value = values.get(command.key) ?? null; values.delete(command.key); return { ok: true, value: structuredClone(value) }; }',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-RESULT-VALUE',
+    edits: [
+      {
+        find: put,
+        replace: `values.set(command.key, command.value);
+      return { ok: true, value: command.value };
+    case 'get':`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-RESULT-VALUE',
+    edits: [
+      {
+        find: put,
+        replace: `{
+      const value = values.get(command.key) ?? null;
+      values.set(command.key, command.value);
+      return { ok: true, value };
+    }
+    case 'get':`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-RESULT-VALUE',
+    edits: [
+      {
+        find: casWrite,
+        replace: `values.set(command.key, command.value);
+      return { ok: true, value: command.value };
+    case 'noop':`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-RESULT-VALUE',
+    edits: [
+      {
+        find: casWrite,
+        replace: `values.set(command.key, command.value);
+      return { ok: true, value: true };
+    case 'noop':`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-RESULT-VALUE',
+    edits: [
+      {
+        find: 'values.delete(command.key); return OK;',
+        replace: 'return { ok: true, value: values.delete(command.key) };',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-DELETE-FAILS',
+    edits: [{ find: remove, replace: "if (!values.delete(command.key)) return { ok: false, error: 'no such key' };" }],
+  },
+  {
+    mistake: 'L4-DELETE-KEEPS',
+    edits: [{ find: remove, replace: '' }],
+  },
+  {
+    mistake: 'L4-PUT-KEEPS',
+    edits: [
+      {
+        find: put,
+        replace: `if (!values.has(command.key)) values.set(command.key, command.value);
+      return OK;
+    case 'get':`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-FALLS-THROUGH',
+    edits: [{ find: 'values.delete(command.key); return OK;', replace: 'values.delete(command.key);' }],
+  },
+  {
+    mistake: 'L4-FALLS-THROUGH',
+    edits: [
+      {
+        find: put,
+        replace: `values.set(command.key, command.value);
+      
+    case 'get':`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-NOOP',
+    edits: [
+      {
+        find: `case 'noop':
+      return OK;`,
+        replace: '',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-NOOP',
+    edits: [
+      {
+        find: `case 'noop':
+      return OK;`,
+        replace: `case 'noop':
+      return undefined as never;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-UNKNOWN-OK',
+    edits: [{ find: unknown, replace: 'return OK;' }],
+  },
+  {
+    mistake: 'L4-UNKNOWN-OK',
+    edits: [{ find: unknown, replace: 'return undefined as never;' }],
+  },
+  {
+    mistake: 'L4-INHERITED',
+    edits: [
+      {
+        find: "      return { ok: false, error: 'unknown operation' };",
+        replace: "      return (command as Command).op in {} ? OK : { ok: false, error: 'unknown operation' };",
+      },
+    ],
+  },
+  {
+    mistake: 'L4-INHERITED',
+    edits: [
+      {
+        find: ifFound,
+        replace: `if (command.key in {}) return { ok: true, value: ({} as Record<string, Plain>)[command.key] };
+      return values.has(command.key) ?`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-WRONG-ENTRY',
+    edits: [{ find: 'ctx.log.entriesFrom(state, index)[0]', replace: 'state.log[index]' }],
+  },
+  {
+    mistake: 'L4-WRONG-ENTRY',
+    edits: [
+      {
+        find: 'ctx.log.entriesFrom(state, index)[0]',
+        replace: 'ctx.log.entriesFrom(state, Math.max(1, index - 1))[0]',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-REAPPLIES',
+    edits: [
+      {
+        find: wholeLoop,
+        replace: `for (const [i, entry] of state.log.slice(0, state.commitIndex).entries()) {
+    const index = i + 1;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: wholeLoopInStep2,
+        replace: `for (const [i, entry] of state.log.slice(0, ctx.log.lastIndex(state)).entries()) {
+    const index = i + 1;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-REAPPLIES',
+    edits: [
+      {
+        find: wholeLoop,
+        replace: `for (const entry of state.log.slice(Math.max(0, state.lastApplied - 1), state.commitIndex)) {
+    const index = state.lastApplied + 1;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: wholeLoopInStep2,
+        replace: `for (const entry of state.log.slice(Math.max(0, state.lastApplied - 1), ctx.log.lastIndex(state))) {
+    const index = state.lastApplied + 1;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-REAPPLIES',
+    edits: [
+      {
+        find: wholeLoop,
+        replace: `const first = Math.max(1, state.lastApplied);
+  for (const [i, entry] of state.log.slice(first - 1, state.commitIndex).entries()) {
+    const index = first + i;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: wholeLoopInStep2,
+        replace: `const first = Math.max(1, state.lastApplied);
+  for (const [i, entry] of state.log.slice(first - 1, ctx.log.lastIndex(state)).entries()) {
+    const index = first + i;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-LOOP-POSITION',
+    edits: [
+      {
+        find: wholeLoop,
+        replace: `for (const [i, entry] of state.log.slice(state.lastApplied, state.commitIndex).entries()) {
+    const index = i + 1;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: wholeLoopInStep2,
+        replace: `for (const [i, entry] of state.log.slice(state.lastApplied, ctx.log.lastIndex(state)).entries()) {
+    const index = i + 1;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-LOOP-POSITION',
+    edits: [
+      {
+        find: wholeLoop,
+        replace: `for (const [i, entry] of state.log.slice(state.lastApplied, state.commitIndex).entries()) {
+    const index = state.lastApplied + 1 + i;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: wholeLoopInStep2,
+        replace: `for (const [i, entry] of state.log.slice(state.lastApplied, ctx.log.lastIndex(state)).entries()) {
+    const index = state.lastApplied + 1 + i;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-NOT-RAISED',
+    edits: [
+      {
+        find: wholeLoop,
+        replace: `const first = state.lastApplied + 1;
+  for (const [i, entry] of state.log.slice(first - 1, state.commitIndex).entries()) {
+    const index = first + i;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: wholeLoopInStep2,
+        replace: `const first = state.lastApplied + 1;
+  for (const [i, entry] of state.log.slice(first - 1, ctx.log.lastIndex(state)).entries()) {
+    const index = first + i;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-FAILURE-STOPS',
+    edits: [
+      {
+        find: raise,
+        replace: `if (!result.ok) return;
+    state.lastApplied = index;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-FAILURE-STOPS',
+    edits: [
+      {
+        find: report,
+        replace: `ctx.apply(index, entry, result);
+    if (!result.ok) return;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-FAILURE-STOPS',
+    edits: [
+      {
+        find: report,
+        replace: `ctx.apply(index, entry, result);
+    if (!result.ok) {
+      state.lastApplied--;
+      return;
+    }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-UNREPORTED',
+    edits: [
+      {
+        find: 'ctx.apply(index, entry, result);',
+        replace: "if (entry.command.op !== 'noop') ctx.apply(index, entry, result);",
+      },
+    ],
+  },
+  ...[
+    'if (result.ok) ctx.apply(index, entry, result);',
+    '',
+    'if (index === state.commitIndex) ctx.apply(index, entry, result);',
+  ].map((replace) => ({
+    mistake: 'L4-UNREPORTED',
+    edits: [{ find: report, replace }],
+  })),
+  {
+    mistake: 'L4-REPORT-INDEX',
+    edits: [{ find: report, replace: 'ctx.apply(index - 1, entry, result);' }],
+  },
+  {
+    mistake: 'L4-REPORT-INDEX',
+    edits: [{ find: report, replace: 'ctx.apply(index + 1, entry, result);' }],
+  },
+  {
+    mistake: 'L4-OTHER-STORE',
+    edits: [{ find: run, replace: 'applyCommand(structuredClone(state.machine), { index, command: entry.command })' }],
+  },
+  {
+    mistake: 'L4-OTHER-STORE',
+    edits: [
+      {
+        find: loop,
+        replace: `const machine = { ...(newMachine() as object), lastApplied: state.lastApplied };
+  while (state.lastApplied < state.commitIndex) {`,
+      },
+      { find: run, replace: 'applyCommand(machine, { index, command: entry.command })' },
+    ],
+    checkpointEdits: [
+      {
+        find: loopInStep2,
+        replace: `const machine = newMachine();
+  while (state.lastApplied < ctx.log.lastIndex(state)) {`,
+      },
+      { find: run, replace: 'applyCommand(machine, { index, command: entry.command })' },
+    ],
+  },
+  {
+    mistake: 'L4-ONE-PER-CALL',
+    edits: [
+      {
+        find: report,
+        replace: `ctx.apply(index, entry, result);
+    return;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-ONE-PER-CALL',
+    step: 4,
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex)',
+        replace: 'for (let count = 0; count < 256 && state.lastApplied < state.commitIndex; count++)',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-STOPS-SHORT',
+    edits: [{ find: loop, replace: 'while (state.lastApplied + 1 < state.commitIndex) {' }],
+    checkpointEdits: [{ find: loopInStep2, replace: 'while (state.lastApplied + 1 < ctx.log.lastIndex(state)) {' }],
+  },
+  {
+    mistake: 'L4-STOPS-SHORT',
+    edits: [
+      {
+        find: wholeLoop,
+        replace: `const first = state.lastApplied + 1;
+  for (const [i, entry] of state.log.slice(first - 1, state.commitIndex).entries()) {
+    const index = first + i;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index - 1;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: wholeLoopInStep2,
+        replace: `const first = state.lastApplied + 1;
+  for (const [i, entry] of state.log.slice(first - 1, ctx.log.lastIndex(state)).entries()) {
+    const index = first + i;
+    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index - 1;
+    ctx.apply(index, entry, result);
+  }`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-SOME-ROLES',
+    step: 4,
+    edits: [
+      {
+        find: 'state.lastApplied < state.commitIndex',
+        replace: "state.lastApplied < state.commitIndex && state.role !== 'candidate'",
+      },
+    ],
+  },
+  {
+    mistake: 'L4-SOME-ROLES',
+    edits: [
+      {
+        find: 'const index = state.lastApplied + 1;',
+        replace: `if (state.role !== 'leader') return;
+    const index = state.lastApplied + 1;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-SOME-ROLES',
+    edits: [
+      {
+        find: 'const index = state.lastApplied + 1;',
+        replace: `if (state.role === 'leader') return;
+    const index = state.lastApplied + 1;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-RAISED-EARLY',
+    edits: [
+      {
+        find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
+        replace: 'export async function applyCommitted(state: RaftState, ctx: RaftContext): Promise<void> {',
+      },
+      {
+        find: `    const result = applyCommand(state.machine, { index, command: entry.command });
+    state.lastApplied = index;
+`,
+        replace: `    state.lastApplied = index;
+    const result = await ctx.execute(state.machine, { index, command: entry.command });
+`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-RAISED-EARLY',
+    design: 'bare-object',
+    edits: [
+      {
+        find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
+        replace: 'export async function applyCommitted(state: RaftState, ctx: RaftContext): Promise<void> {',
+      },
+      { find: '    state.lastApplied++;\n', replace: '    state.lastApplied++;\n    await ctx.after(1);\n' },
+    ],
+  },
+  {
+    mistake: 'L4-SAME-DIGEST',
+    edits: [{ find: digest, replace: 'return JSON.stringify(values);' }],
+  },
+  {
+    mistake: 'L4-DIGEST-HISTORY',
+    edits: [
+      {
+        find: 'canonicalString(Object.fromEntries(values))',
+        replace: 'canonicalString(Object.fromEntries(values)) + (machine as unknown as Store).lastApplied',
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'const store = machine as unknown as Store;',
+        replace: `const store = machine as unknown as Store & { count?: number };
+  store.count = (store.count ?? 0) + 1;`,
+      },
+      {
+        find: digest,
+        replace: 'return canonicalString([Object.fromEntries(values), (machine as { count?: number }).count ?? 0]);',
+      },
+    ],
+  },
+  ...[
+    'return JSON.stringify([...values].sort(([a], [b]) => (a < b ? -1 : 1)));',
+    'return JSON.stringify([...values].sort());',
+    'return JSON.stringify([...values].sort(([a], [b]) => a.localeCompare(b)));',
+    "return [...values].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, value]) => `${key}=${JSON.stringify(value)}`).join(',');",
+  ].map((replace) => ({
+    mistake: 'L4-NESTED-ORDER',
+    edits: [{ find: digest, replace }],
+  })),
+  {
+    mistake: 'L4-UNQUOTED',
+    edits: [
+      {
+        find: 'return canonicalString(Object.fromEntries(values));',
+        replace:
+          "return [...values.keys()].sort().map((key) => key + '=' + canonicalString(values.get(key))).join(';');",
+      },
+    ],
+  },
+  {
+    mistake: 'L4-UNQUOTED',
+    edits: [
+      {
+        find: digest,
+        replace:
+          "return [...values].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, value]) => `${key}=${String(value)}`).join(',');",
+      },
+    ],
+  },
+  {
+    mistake: 'L4-UNQUOTED',
+    edits: [{ find: digest, replace: 'return [...values].sort(([a], [b]) => (a < b ? -1 : 1)).join();' }],
+  },
+  {
+    mistake: 'L4-PARTIAL-DIGEST',
+    edits: [{ find: digest, replace: 'return canonicalString([...values.keys()].sort());' }],
+  },
+  {
+    mistake: 'L4-PARTIAL-DIGEST',
+    edits: [{ find: digest, replace: 'return canonicalString([...values.values()].map(canonicalString).sort());' }],
+  },
+  {
+    mistake: 'L4-DIGEST-SKIPS',
+    edits: [
+      {
+        find: 'Object.fromEntries(values)',
+        replace: 'Object.fromEntries([...values].filter(([, value]) => value !== null))',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-DIGEST-SKIPS',
+    edits: [{ find: 'Object.fromEntries(values)', replace: 'Object.assign({}, Object.fromEntries(values))' }],
+  },
+  {
+    mistake: 'L4-DIGEST-SKIPS',
+    edits: [
+      { find: 'Object.fromEntries(values)', replace: 'Object.fromEntries([...values].filter(([, value]) => value))' },
+    ],
+  },
+  {
+    mistake: 'L4-TOMBSTONE',
+    edits: [{ find: remove, replace: 'values.set(command.key, null);' }],
+  },
+  {
+    mistake: 'L4-OWN-TERM',
+    edits: [{ find: 'if (!entry) return;', replace: 'if (!entry || entry.term !== state.currentTerm) return;' }],
+  },
+  {
+    mistake: 'L4-MISSES-COMMITS',
+    design: 'single-drain',
+    edits: [
+      { find: "state.own['isDraining'] = false;", replace: "await ctx.persist(); state.own['isDraining'] = false;" },
+    ],
+  },
+  {
+    mistake: 'L4-MISSES-COMMITS',
+    edits: [
+      {
+        find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
+        replace: `export async function applyCommitted(state: RaftState, ctx: RaftContext): Promise<void> {
+  if (state.own['isBusy']) return;
+  state.own['isBusy'] = true;
+  const { commitIndex } = state;`,
+      },
+      { find: loop, replace: 'while (state.lastApplied < commitIndex) {' },
+      { find: run, replace: 'await ctx.execute(state.machine, { index, command: entry.command })' },
+      {
+        find: 'ctx.apply(index, entry, result); }',
+        replace: `ctx.apply(index, entry, result);
+  }
+  state.own['isBusy'] = false;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-READS-AHEAD',
     firstSuite: 'cluster',
     edits: [
       {
@@ -777,15 +1387,298 @@ function canonicalString(`,
     ],
   },
   {
-    about: 'applies uncommitted entries as a single server',
-    step: 4,
-    firstSuite: 'cluster',
+    mistake: 'L4-SHALLOW-COPY',
     edits: [
       {
-        find: 'while (state.lastApplied < state.commitIndex) {',
+        find: copy,
         replace:
-          "while (state.lastApplied < (ctx.peers.length === 0 && state.role === 'leader' ? ctx.log.lastIndex(state) : state.commitIndex)) {",
+          "((value: Plain) => (Array.isArray(value) ? [...value] : value && typeof value === 'object' ? { ...value } : value) as Plain)(values.get(command.key))",
       },
     ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    edits: [
+      { find: count, replace: '' },
+      {
+        find: 'return runCommand(store.values, command);',
+        replace: `const result = runCommand(store.values, command);
+  if (result.ok) store.lastApplied = index;
+  return result;`,
+      },
+    ],
+    checkpointEdits: [
+      { find: '{ command }:', replace: '{ index, command }:' },
+      {
+        find: 'const store = machine as unknown as Store;',
+        replace: `const store = machine as unknown as Store & { lastApplied?: Index };
+  if (index !== (store.lastApplied ?? 0) + 1) throw new RangeError(\`entry \${index} is out of order\`);`,
+      },
+      {
+        find: 'return runCommand(store.values, command);',
+        replace: `const result = runCommand(store.values, command);
+  if (result.ok) store.lastApplied = index;
+  return result;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    edits: [
+      {
+        find: '  store.lastApplied = index;\n  return runCommand(',
+        replace:
+          "  if (command.op !== 'noop' && !('key' in command)) return { ok: false, error: 'no key' };\n  store.lastApplied = index;\n  return runCommand(",
+      },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    design: 'copy-on-write',
+    edits: [
+      {
+        find: `  store.table = table;
+  store.applied = index;
+`,
+        replace: `  if (!result.ok) return result;
+  store.table = table;
+  store.applied = index;
+`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    edits: [
+      { find: count, replace: '' },
+      {
+        find: 'return runCommand(store.values, command);',
+        replace: `const result = runCommand(store.values, command);
+  if (result.ok) store.lastApplied = index;
+  return result;`,
+      },
+      { find: 'new RangeError(', replace: 'new Error(' },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    edits: [
+      { find: count, replace: '' },
+      {
+        find: 'return runCommand(store.values, command);',
+        replace: `const result = runCommand(store.values, command);
+  if (command.op !== 'noop') store.lastApplied = index;
+  return result;`,
+      },
+      { find: 'new RangeError(', replace: 'new Error(' },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    edits: [
+      { find: count, replace: '' },
+      {
+        find: 'return runCommand(store.values, command);',
+        replace: `const result = runCommand(store.values, command);
+  if (command.op !== 'noop' && command.op !== 'get') store.lastApplied = index;
+  return result;`,
+      },
+      { find: 'new RangeError(', replace: 'new Error(' },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    edits: [
+      { find: count, replace: '' },
+      {
+        find: 'return runCommand(store.values, command);',
+        replace: `const result = runCommand(store.values, command);
+  if (result.ok || command.op !== 'cas') store.lastApplied = index;
+  return result;`,
+      },
+      { find: 'new RangeError(', replace: 'new Error(' },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    edits: [
+      { find: count, replace: '' },
+      {
+        find: 'return runCommand(store.values, command);',
+        replace: `const result = runCommand(store.values, command);
+  if (result.ok || command.op === 'cas') store.lastApplied = index;
+  return result;`,
+      },
+      { find: 'new RangeError(', replace: 'new Error(' },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-NOT-RAISED',
+    edits: [
+      { find: count, replace: '' },
+      { find: 'new RangeError(', replace: 'new Error(' },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-START',
+    edits: [{ find: ', lastApplied: 0', replace: ', lastApplied: 1' }],
+    checkpointEdits: [
+      { find: '{ command }:', replace: '{ index, command }:' },
+      {
+        find: 'const store = machine as unknown as Store;',
+        replace: `const store = machine as unknown as Store & { lastApplied?: Index };
+  if (index !== (store.lastApplied ?? 1) + 1) throw new RangeError(\`entry \${index} is out of order\`);
+  store.lastApplied = index;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-INDEX-START',
+    edits: [
+      { find: ', lastApplied: 0', replace: ', lastApplied: 1' },
+      { find: 'new RangeError(', replace: 'new Error(' },
+    ],
+  },
+  {
+    mistake: 'L4-CHANGES-FIRST',
+    edits: [{ find: 'store.lastApplied + 1;', replace: '++store.lastApplied;' }],
+  },
+  {
+    mistake: 'L4-CHANGES-FIRST',
+    edits: [
+      {
+        find: 'const expectedIndex = store.lastApplied + 1;',
+        replace: `const expectedIndex = store.lastApplied + 1;
+  store.lastApplied = index;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-CHANGES-FIRST',
+    edits: [
+      {
+        find: 'const expectedIndex = store.lastApplied + 1;',
+        replace: `const expectedIndex = store.lastApplied + 1;
+  if (index !== expectedIndex) runCommand(store.values, command);`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-CHANGES-FIRST',
+    edits: [
+      { find: 'store.lastApplied + 1;', replace: '++store.lastApplied;' },
+      { find: 'new RangeError(', replace: 'new Error(' },
+    ],
+  },
+  {
+    mistake: 'L4-ALLOWS-GAP',
+    edits: [{ find: isOutOfOrder, replace: 'index < expectedIndex' }],
+  },
+  {
+    mistake: 'L4-ALLOWS-REPEAT',
+    edits: [{ find: isOutOfOrder, replace: 'index > expectedIndex' }],
+  },
+  {
+    mistake: 'L4-ALLOWS-REPEAT',
+    edits: [{ find: isOutOfOrder, replace: 'index > expectedIndex || index < store.lastApplied' }],
+  },
+  {
+    mistake: 'L4-ALLOWS-FIRST',
+    edits: [{ find: isOutOfOrder, replace: 'store.lastApplied && index !== expectedIndex' }],
+  },
+  {
+    mistake: 'L4-RETURNS-ERROR',
+    edits: [
+      {
+        find: 'throw new RangeError(`expected entry ${expectedIndex}, but got entry ${index}`);',
+        replace: "return { ok: false, error: 'out of order' };",
+      },
+    ],
+  },
+  {
+    mistake: 'L4-BUSY-FLAG',
+    edits: [
+      {
+        find: loop,
+        replace: `if (state.own['isBusy']) return;
+  state.own['isBusy'] = true;
+  while (state.lastApplied < state.commitIndex) {`,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: loopInStep2,
+        replace: `if (state.own['isBusy']) return;
+  state.own['isBusy'] = true;
+  while (state.lastApplied < ctx.log.lastIndex(state)) {`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-BUSY-FLAG',
+    edits: [
+      {
+        find: loop,
+        replace: `if (state.own['isBusy']) return;
+  state.own['isBusy'] = true;
+  if (state.lastApplied >= state.commitIndex) return;
+  while (state.lastApplied < state.commitIndex) {`,
+      },
+      {
+        find: 'ctx.apply(index, entry, result); }',
+        replace: `ctx.apply(index, entry, result);
+  }
+  state.own['isBusy'] = false;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L4-KEY-ORDER',
+    edits: [
+      { find: 'return canonicalString(Object.fromEntries(values));', replace: 'return canonicalString([...values]);' },
+    ],
+  },
+  {
+    mistake: 'L4-KEY-ORDER',
+    edits: [
+      {
+        find: 'return canonicalString(Object.fromEntries(values));',
+        replace: 'return canonicalString([...values].sort(([a], [b]) => a.localeCompare(b)));',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-KEY-ORDER',
+    design: 'copy-on-write',
+    edits: [
+      {
+        find: `  const position = rows.findIndex(([other]) => other > key);
+  return rows.toSpliced(position < 0 ? rows.length : position, 0, [key, frozenCopy(value)]);`,
+        replace: '  return [...rows, [key, frozenCopy(value)]];',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-KEY-ORDER',
+    design: 'bare-object',
+    edits: [{ find: 'return fields.sort(([a], [b]) => (a < b ? -1 : 1));', replace: 'return fields;' }],
+  },
+  {
+    mistake: 'L4-KEY-ORDER',
+    design: 'single-drain',
+    edits: [
+      {
+        find: 'const keys = [...table.keys()].sort();',
+        replace: 'const keys = [...table.keys()].sort(new Intl.Collator().compare);',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-KEY-ORDER',
+    edits: [{ find: digest, replace: 'return JSON.stringify([...values]);' }],
+  },
+  {
+    mistake: 'L4-KEY-ORDER',
+    edits: [{ find: digest, replace: 'return JSON.stringify(Object.fromEntries(values));' }],
   },
 ];

@@ -271,6 +271,8 @@ export async function collisionRows(
     (fields) =>
       digestRow({
         name: `two ${label}, compared with a single one: ${canonicalText(fields)}`,
+        // The row differs between solutions, so it can't be part of a mistake's signature.
+        tags: ['generated'],
         steps: [...twoPuts, '=', ...removals, ...putsOf(fields), '≠'],
         because:
           "Different contents need different digests, even if a key or string contains the digest's own separators.",

@@ -475,6 +475,12 @@ test('applies and reports each entry once, and sends no replies', async () => {
       ...failingCommands.map((example) => logRow({ ...example, tags: ['failing-command'] })),
       // The same commands, repeated once a second, must have the same results.
       repeatedRoundsRow(6),
+      growingLogRow({
+        name: 'a command depends on a put from an earlier call',
+        steps: round,
+        commits: [2, 4],
+        because: 'Every call must run its commands on state.machine, which holds the data from the earlier calls.',
+      }),
     ],
   });
   // The replies to clients come from other code, whatever the server's role.

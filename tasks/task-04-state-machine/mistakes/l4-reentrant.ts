@@ -1,18 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether the code is correct as long as calls don't overlap. `rows` returns the failed unit test cases. */
-const isCorrectWithoutOverlap = ({ rows, applies, broke, found }: Evidence): boolean =>
-  rows({ withoutTag: 'overlapping-calls' }).length === 0 &&
-  applies.every(({ isCommitted }) => isCommitted) &&
-  !broke('REPLIES') &&
-  !found('G-NONDET');
-
-/**
- * Whether two apply loops appear to have overlapped. The slower one passes the state machine an entry that is already
- * applied, which causes an unhandled rejection.
- */
-const hasOverlappingCalls = (evidence: Evidence): boolean =>
-  isCorrectWithoutOverlap(evidence) && evidence.errors.some(({ isUnawaited }) => isUnawaited);
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L4-REENTRANT',
@@ -28,32 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft Fig. 2 (rules for all servers)',
   step: 2,
   affects: ['applyCommitted'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the entries are applied correctly, except when two calls overlap',
-      seen: ({ rows }) =>
-        rows({ tag: 'overlapping-calls' }).length > 0 && rows({ withoutTag: 'overlapping-calls' }).length === 0,
-    },
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'while one call was waiting, a second call passed the same entry to the state machine',
-      seen: hasOverlappingCalls,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a server applied an entry twice without a restart, although single calls are correct',
-      seen: (evidence) => isCorrectWithoutOverlap(evidence) && evidence.applies.some(({ isAgain }) => isAgain),
-    },
-    {
-      kind: 'trace',
-      weight: 1,
-      says: 'the failing call of applyCommitted had paused at an await',
-      seen: ({ cause }) =>
-        cause?.function === 'applyCommitted' && (cause.order ?? []).some(({ kind }) => kind === 'wait'),
-    },
-  ],
 };

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L4-THROW',
-  title: 'a failing command stops the state machine, or is skipped',
+  title: 'a failing command throws or is skipped, instead of counting as applied with a failure result',
   symptom:
     'A cas fails, or an operation is unknown, and the state machine throws. The server gets stuck at that entry, even after a restart. Or it skips the entry silently, and the client never gets a result.',
   why: "Throwing is the usual way to report a failure. But this command stays in every server's log, and every server must be able to continue after it.",

@@ -1,20 +1,4 @@
-import type { Evidence, Mistake, WrongRow } from '#mistake';
-
-const applyCommittedTest = 'applies only committed entries, in log order';
-
-/** Whether a failed test case advanced lastApplied beyond commitIndex. */
-function isLastAppliedTooHigh({ kind, field, value, should }: WrongRow): boolean {
-  return kind === 'state' && field === 'lastApplied' && Number(value) > Number(should);
-}
-
-/** Whether a failed test case reported an entry beyond commitIndex as applied. */
-function reportsUncommittedEntry({ kind, details: { actual = [], expected = [] } }: WrongRow): boolean {
-  const highest = (indices: unknown): number => Math.max(0, ...(indices as readonly number[]));
-  return kind === 'applied-indices' && highest(actual) > highest(expected);
-}
-
-const appliesUncommitted = ({ rows }: Evidence): boolean =>
-  rows({ test: applyCommittedTest }).some((row) => isLastAppliedTooHigh(row) || reportsUncommittedEntry(row));
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L4-UNCOMMITTED',
@@ -25,23 +9,9 @@ export const mistake: Mistake = {
   hints: [
     "The state machine can't undo a command. Up to which index is the log certain never to change, and where does your code stop applying?",
     'A server applies the next entry only while lastApplied < commitIndex (Raft Fig. 2, rules for all servers; §5.3). The length of the log does not matter.',
-    'End the loop at commitIndex, on leaders and on followers. When lastApplied equals commitIndex, nothing is left to apply.',
+    'End the loop at commitIndex, on leaders and on followers. Test lastApplied < commitIndex before each entry: when the two are equal, nothing is left to apply.',
   ],
   source: 'Raft §5.3, Fig. 2 (rules for all servers)',
   step: 4,
   affects: ['applyCommitted'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'the code applied entries beyond commitIndex',
-      seen: appliesUncommitted,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a server applied an entry beyond its commitIndex',
-      seen: ({ applies }) => applies.some(({ isCommitted }) => !isCommitted),
-    },
-  ],
 };
