@@ -1,5 +1,22 @@
 import type { Mutants } from '#mistake';
 
+const isCurrentTerm = 'message.term === state.currentTerm;';
+const canVote = 'state.votedFor === null || state.votedFor === message.candidateId';
+const compareLogs = 'isUpToDate(message, logEnd(state, ctx))';
+const adopt = 'if (message.term > state.currentTerm) adoptTerm(state, message.term);';
+const reply = 'return { term: state.currentTerm, voteGranted };';
+const hasChanged = 'state.currentTerm !== before.term || state.votedFor !== before.vote';
+const request = 'term: state.currentTerm, candidateId: ctx.id, ...logEnd(state, ctx)';
+const hasMajority = 'state.votesGranted.length * 2 > clusterSize';
+const isHigherReply = 'reply.term > state.currentTerm';
+const adoptReplyTerm = 'adoptTerm(state, reply.term);';
+const addVote = 'if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];';
+const compareTerms =
+  'if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;';
+const compareLengths = 'candidate.lastLogIndex >= voter.lastLogIndex';
+const lastTerm = 'ctx.log.termAt(state, lastLogIndex) ?? 0';
+const ownVote = 'state.votesGranted = [ctx.id];';
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
   // L5-LONGER-WINS
@@ -52,7 +69,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-LONGER-WINS',
     design: 'pre-vote',
-    second: true,
     edits: [
       {
         find: `  candidate.lastLogTerm > voter.lastLogTerm ||
@@ -65,7 +81,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-LONGER-WINS',
     design: 'votes-by-term',
-    second: true,
     edits: [
       {
         find: '.map(({ lastLogTerm, lastLogIndex }) => [lastLogTerm, lastLogIndex] as const);',
@@ -101,17 +116,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L5-TERM-ONLY',
-    // Step 1 compares no terms.
-    checkpointEdits: [],
-    edits: [
-      {
-        find: 'isUpToDate(message, logEnd(state, ctx));',
-        replace: 'isUpToDate({ ...message, lastLogTerm: message.term }, logEnd(state, ctx));',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-TERM-ONLY',
     edits: [
       {
         find: 'canVote && isUpToDate(message, logEnd(state, ctx));',
@@ -122,20 +126,11 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-TERM-ONLY',
     design: 'sticky',
-    second: true,
     edits: [{ find: '  return candidate.lastLogIndex >= voter.lastLogIndex;', replace: '  return true;' }],
   },
   {
     mistake: 'L5-TERM-ONLY',
-    design: 'async-persist',
-    second: true,
-    edits: [
-      {
-        find: 'if (!isUpToDate(message, logEnd(state, ctx))) return false;',
-        replace: `const { lastLogTerm, lastLogIndex } = logEnd(state, ctx);
-  if (message.term < lastLogTerm || (message.term === lastLogTerm && message.lastLogIndex < lastLogIndex)) return false;`,
-      },
-    ],
+    edits: [{ find: compareTerms, replace: 'if (candidate.lastLogTerm >= voter.lastLogTerm) return true;' }],
   },
 
   // L5-STRICT
@@ -160,7 +155,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-STRICT',
     design: 'votes-by-term',
-    second: true,
     edits: [
       {
         find: 'return a[0] === b[0] ? a[1] < b[1] : a[0] < b[0];',
@@ -171,7 +165,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-STRICT',
     design: 'async-persist',
-    second: true,
     edits: [{ find: 'indexDifference >= 0', replace: 'indexDifference > 0' }],
   },
 
@@ -237,23 +230,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L5-VOTE-VOLATILE',
-    edits: [
-      {
-        find: 'export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {',
-        replace:
-          'export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {',
-      },
-      { find: '  if (voteGranted) {\n', replace: '  if (voteGranted) {\n    await ctx.persist();\n' },
-      {
-        find: '  if (state.currentTerm !== before.term || state.votedFor !== before.vote) void ctx.persist();\n',
-        replace: '  else if (state.currentTerm !== before.term) await ctx.persist();\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-VOTE-VOLATILE',
     design: 'sticky',
-    second: true,
     edits: [
       {
         find: `    state.votedFor = candidateId;
@@ -266,7 +243,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-VOTE-VOLATILE',
     design: 'votes-by-term',
-    second: true,
     edits: [
       {
         find: `  void ctx.persist();
@@ -279,34 +255,10 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-VOTE-VOLATILE',
     design: 'asked-by-rpc',
-    second: true,
     edits: [
       {
         find: '    state.votedFor = message.candidateId;\n    mustPersist = true;\n',
         replace: '    state.votedFor = message.candidateId;\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-VOTE-VOLATILE',
-    design: 'async-persist',
-    second: true,
-    edits: [
-      {
-        find: `  const voteGranted = tryGrantVote(state, message, ctx);
-  const { currentTerm } = state;
-  if (currentTerm !== ctx.disk['currentTerm'] || voteGranted) await ctx.persist();
-`,
-        replace: `  const mayVote = tryGrantVote(state, message, ctx);
-  const { currentTerm } = state;
-  if (currentTerm !== ctx.disk['currentTerm'] || mayVote) await ctx.persist();
-  const voteGranted = mayVote && currentTerm === state.currentTerm;
-  if (voteGranted) state.votedFor = message.candidateId;
-`,
-      },
-      {
-        find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
-        replace: '  resetElectionTimer(ctx);',
       },
     ],
   },
@@ -334,23 +286,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L5-NO-ADOPT',
-    step: 4,
-    edits: [
-      {
-        find: `  if (reply.term > state.currentTerm) {
-    adoptTerm(state, reply.term);
-    void ctx.persist();
-    return;
-  }
-`,
-        replace: '',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-NO-ADOPT',
     design: 'sticky',
-    second: true,
     edits: [
       { find: '  if (!isUpToDate(message, logEnd(state, ctx))) return { term, voteGranted: false };\n', replace: '' },
       {
@@ -363,7 +299,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-NO-ADOPT',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n  if ((state',
@@ -378,17 +313,6 @@ export const mutants: Mutants = [
         find: 'if ((state.votedFor ?? message.candidateId) !== message.candidateId) return false;',
         replace:
           'if (message.term === state.currentTerm && (state.votedFor ?? message.candidateId) !== message.candidateId) return false;',
-      },
-    ],
-  },
-
-  // L5-COUNT-REPLIES
-  {
-    mistake: 'L5-COUNT-REPLIES',
-    edits: [
-      {
-        find: '  if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];',
-        replace: '  state.votesGranted = [...state.votesGranted, from];',
       },
     ],
   },
@@ -411,83 +335,11 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L5-COUNT-REPLIES',
-    edits: [
-      {
-        find: '  if (!reply.voteGranted) return;',
-        replace: '',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-COUNT-REPLIES',
-    edits: [
-      {
-        find: '  if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];\n  winIfMajority(state, ctx);',
-        replace: `  const votes = ((state.own['votes'] as number | undefined) ?? 1) + 1;
-  state.own['votes'] = votes;
-  if (votes * 2 > ctx.peers.length + 1) state.role = 'leader';`,
-      },
-      {
-        find: '  state.votesGranted = [ctx.id];\n',
-        replace: "  state.votesGranted = [ctx.id];\n  state.own['votes'] = 1;\n",
-      },
-    ],
-  },
-  {
-    mistake: 'L5-COUNT-REPLIES',
-    edits: [
-      {
-        find: '  state.votesGranted = [ctx.id];\n',
-        replace: '  state.votesGranted = [...new Set([...state.votesGranted, ctx.id])];\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-COUNT-REPLIES',
-    design: 'async-persist',
-    second: true,
-    edits: [
-      {
-        find: '  if (!isCurrent || !reply.voteGranted || state.votesGranted.includes(from)) return;',
-        replace: '  if (!isCurrent || !reply.voteGranted) return;',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-COUNT-REPLIES',
     design: 'sticky',
-    second: true,
     edits: [
       {
         find: "state.role === 'candidate' && reply.voteGranted && request.term === state.currentTerm",
         replace: "state.role === 'candidate' && reply.voteGranted && request.term <= state.currentTerm",
-      },
-    ],
-  },
-  {
-    mistake: 'L5-COUNT-REPLIES',
-    design: 'pre-vote',
-    second: true,
-    edits: [
-      {
-        find: '  if (!state.votesGranted.includes(from)) state.votesGranted.push(from);',
-        replace: '  state.votesGranted.push(from);',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-COUNT-REPLIES',
-    design: 'async-persist',
-    edits: [
-      {
-        find: 'votesGranted: [ctx.id] });',
-        replace: 'votesGranted: [...new Set([...state.votesGranted, ctx.id])] });',
-      },
-      // This await is harmless, so the diagnosis must not blame it.
-      {
-        find: '  const voteGranted = tryGrantVote(',
-        replace:
-          '  if (message.term > state.currentTerm) {\n    adoptTerm(state, message.term);\n    await ctx.persist();\n  }\n  const voteGranted = tryGrantVote(',
       },
     ],
   },
@@ -554,7 +406,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-VOTE-FORGOTTEN',
     design: 'votes-by-term',
-    second: true,
     edits: [
       {
         find: '  if (term <= state.currentTerm) return false;',
@@ -565,7 +416,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-VOTE-FORGOTTEN',
     design: 'sticky',
-    second: true,
     edits: [
       {
         find: '  if (term > state.currentTerm) {\n    stepDown(state, term);',
@@ -577,7 +427,6 @@ export const mutants: Mutants = [
     mistake: 'L5-VOTE-FORGOTTEN',
     step: 4,
     design: 'asked-by-rpc',
-    second: true,
     edits: [
       {
         find: '  if (!wasGranted) return;',
@@ -585,6 +434,11 @@ export const mutants: Mutants = [
           "  if (!wasGranted) {\n    if (state.role !== 'leader') adoptTerm(state, state.currentTerm);\n    return;\n  }",
       },
     ],
+  },
+  {
+    mistake: 'L5-VOTE-FORGOTTEN',
+    step: 4,
+    edits: [{ find: isHigherReply, replace: 'reply.term >= state.currentTerm' }],
   },
 
   // L5-TIMER
@@ -620,7 +474,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-TIMER',
     design: 'sticky',
-    second: true,
     edits: [
       {
         find: '    stepDown(state, term);\n    void ctx.persist();\n  }\n  if (state.votedFor',
@@ -632,11 +485,19 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-TIMER',
     design: 'asked-by-rpc',
-    second: true,
     edits: [
       {
         find: '  if (voteGranted) resetElectionTimer(ctx);',
         replace: "  if (voteGranted || state.role === 'follower') resetElectionTimer(ctx);",
+      },
+    ],
+  },
+  {
+    mistake: 'L5-TIMER',
+    edits: [
+      {
+        find: '  if (voteGranted) {',
+        replace: '  if (message.term < state.currentTerm) resetElectionTimer(ctx);\n  if (voteGranted) {',
       },
     ],
   },
@@ -665,45 +526,26 @@ export const mutants: Mutants = [
       { find: '  const before = { term: state.currentTerm, vote: state.votedFor };\n', replace: '' },
     ],
   },
-
-  // Shared mistakes.
   {
     mistake: 'L5-VOTE-VOLATILE',
-    design: 'async-persist',
+    step: 3,
     edits: [
       {
-        find: `  const voteGranted = tryGrantVote(state, message, ctx);
-  const { currentTerm } = state;
-`,
-        replace: `  const voteGranted = tryGrantVote(state, message, ctx);
-  const { currentTerm } = state;
-  if (voteGranted) {
-    await ctx.persist();
-    state.votedFor = message.candidateId;
-  }
-`,
+        find: 'state.votedFor = ctx.id;',
+        replace: `void ctx.persist();
+  state.votedFor = ctx.id;`,
       },
       {
-        find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
-        replace: '  resetElectionTimer(ctx);',
+        find: `void ctx.persist();
+  for (const peer`,
+        replace: 'for (const peer',
       },
     ],
   },
   {
     mistake: 'L5-VOTE-VOLATILE',
-    second: true,
-    edits: [
-      {
-        find: 'export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {',
-        replace:
-          'export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {',
-      },
-      { find: '  if (voteGranted) {\n', replace: '  if (voteGranted) {\n    await ctx.persist();\n' },
-      {
-        find: '  if (state.currentTerm !== before.term || state.votedFor !== before.vote) void ctx.persist();\n',
-        replace: '  if (state.currentTerm !== before.term || state.votedFor !== before.vote) await ctx.persist();\n',
-      },
-    ],
+    step: 3,
+    edits: [{ find: '[ctx.id];\n  void', replace: '[ctx.id];\n  if (ctx.peers.length > 0) void' }],
   },
   {
     mistake: 'G-HIDDEN-STATE',
@@ -762,7 +604,6 @@ export const mutants: Mutants = [
     mistake: 'L5-HALF',
     step: 4,
     design: 'sticky',
-    second: true,
     edits: [{ find: 'Math.floor((ctx.peers.length + 1) / 2) + 1', replace: 'Math.ceil((ctx.peers.length + 1) / 2)' }],
   },
   // L5-NEW-TERM-ONLY
@@ -779,7 +620,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-NEW-TERM-ONLY',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: '  if (message.term < state.currentTerm) return false;',
@@ -801,33 +641,11 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L5-APART',
-    edits: [
-      {
-        find: `  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
-  return candidate.lastLogIndex >= voter.lastLogIndex;`,
-        replace: '  return candidate.lastLogTerm > voter.lastLogTerm || candidate.lastLogIndex >= voter.lastLogIndex;',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-APART',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: 'return termDifference > 0 || (termDifference === 0 && indexDifference >= 0);',
         replace: 'return termDifference >= 0 && indexDifference >= 0;',
-      },
-    ],
-  },
-  {
-    mistake: 'L5-APART',
-    design: 'pre-vote',
-    second: true,
-    edits: [
-      {
-        find: '(candidate.lastLogTerm === voter.lastLogTerm && candidate.lastLogIndex >= voter.lastLogIndex)',
-        replace: 'candidate.lastLogIndex >= voter.lastLogIndex',
       },
     ],
   },
@@ -845,19 +663,25 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-LONE',
     design: 'asked-by-rpc',
-    second: true,
     edits: [{ find: "  if (ctx.peers.length === 0) state.role = 'leader';\n", replace: '' }],
   },
   {
     mistake: 'L5-LONE',
     design: 'sticky',
-    second: true,
     edits: [
       {
         find: "  const isAlone = ctx.peers.length === 0;\n  state.role = isAlone ? 'leader' : 'candidate';",
         replace: "  state.role = 'candidate';",
       },
     ],
+  },
+  {
+    mistake: 'L5-LONE',
+    edits: [{ find: hasMajority, replace: 'state.votesGranted.length > Math.floor(clusterSize / 2) + 1' }],
+  },
+  {
+    mistake: 'L5-LONE',
+    edits: [{ find: hasMajority, replace: 'state.votesGranted.length >= clusterSize / 2 + 1' }],
   },
 
   // L5-REFUSED
@@ -876,7 +700,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-REFUSED',
     design: 'asked-by-rpc',
-    second: true,
     edits: [
       {
         find: '  if (!wasGranted) return;',
@@ -903,8 +726,17 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-LEADER-KEPT',
     design: 'votes-by-term',
-    second: true,
     edits: [{ find: "role: 'follower', leaderId: null }", replace: "role: 'follower' }" }],
+  },
+  {
+    mistake: 'L5-LEADER-KEPT',
+    step: 4,
+    edits: [
+      {
+        find: adoptReplyTerm,
+        replace: "Object.assign(state, { currentTerm: reply.term, votedFor: null, role: 'follower' });",
+      },
+    ],
   },
 
   // L5-NO-WAIT
@@ -921,7 +753,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-NO-WAIT',
     design: 'async-persist',
-    second: true,
     edits: [
       {
         find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
@@ -939,19 +770,6 @@ export const mutants: Mutants = [
         find: '  if (message.term > state.currentTerm)',
         replace:
           "  if (state.role === 'leader') return { term: state.currentTerm, voteGranted: false };\n  if (message.term > state.currentTerm)",
-      },
-    ],
-  },
-  {
-    mistake: 'L5-NO-ADOPT',
-    step: 4,
-    design: 'votes-by-term',
-    second: true,
-    edits: [
-      {
-        find: '  if (adoptTermIfHigher(state, answer.reply.term)) void ctx.persist();',
-        replace:
-          "  if (state.role === 'leader') return;\n  if (adoptTermIfHigher(state, answer.reply.term)) void ctx.persist();",
       },
     ],
   },
@@ -979,7 +797,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-TERM-AFTER-WAIT',
     design: 'async-persist',
-    second: true,
     edits: [
       { find: "  if (state.currentTerm !== term || state.role !== 'candidate') return;\n", replace: '' },
       {
@@ -995,25 +812,7 @@ export const mutants: Mutants = [
   {
     mistake: 'L5-UNRECORDED',
     design: 'async-persist',
-    second: true,
     edits: [{ find: '  state.votedFor = message.candidateId;\n', replace: '' }],
-  },
-  {
-    about: 'awaits the write of a higher term, and then votes without checking the term again',
-    step: 2,
-    design: 'async-persist',
-    edits: [
-      { find: '  if (message.term < state.currentTerm) return false;\n', replace: '' },
-      {
-        find: '  const voteGranted = tryGrantVote(state, message, ctx);',
-        replace: `  if (message.term < state.currentTerm) return { term: state.currentTerm, voteGranted: false };
-  if (message.term > state.currentTerm) {
-    adoptTerm(state, message.term);
-    await ctx.persist();
-  }
-  const voteGranted = tryGrantVote(state, message, ctx);`,
-      },
-    ],
   },
   ...[
     { about: 'counts a vote from an earlier term', find: ' && request.term === state.currentTerm', replace: '' },
@@ -1035,22 +834,6 @@ export const mutants: Mutants = [
       edit,
     ],
   })),
-  {
-    about: "checks a reply's term before a write, and adopts the term afterwards",
-    step: 4,
-    edits: [
-      { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
-      { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
-    ],
-  },
-  {
-    about: 'counts the votes after a write without checking the term again',
-    step: 4,
-    edits: [
-      { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
-      { find: '[...state.votesGranted, from];', replace: '[...state.votesGranted, from]; await ctx.persist();' },
-    ],
-  },
   {
     about: 'compares the logs before a write, and adopts the term afterwards',
     step: 4,
@@ -1096,16 +879,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'resets the timer only for a vote that comes with a new term',
-    step: 6,
-    edits: [
-      {
-        find: '    resetElectionTimer(ctx);',
-        replace: "    if (state.currentTerm !== ctx.disk['currentTerm']) resetElectionTimer(ctx);",
-      },
-    ],
-  },
-  {
     about: 'gives up after three rejections, even if they are duplicates',
     step: 4,
     edits: [
@@ -1132,72 +905,6 @@ export const mutants: Mutants = [
     step: 2,
     design: 'sticky',
     edits: [{ find: 'heardAtMs < ELECTION_TIMEOUT_MS_MIN', replace: 'heardAtMs < 2 * ELECTION_TIMEOUT_MS_MIN' }],
-  },
-  {
-    about: 'waits a fixed time after a vote',
-    step: 6,
-    edits: [{ find: '    resetElectionTimer(ctx);', replace: "    ctx.setTimer('election', 200);" }],
-  },
-  {
-    about: 'resets the timer when it rejects a stale request',
-    step: 6,
-    edits: [
-      {
-        find: '  if (voteGranted) {',
-        replace: '  if (message.term < state.currentTerm) resetElectionTimer(ctx);\n  if (voteGranted) {',
-      },
-    ],
-  },
-  {
-    about: 'does not persist its term when it has no peers',
-    step: 3,
-    edits: [{ find: '[ctx.id];\n  void', replace: '[ctx.id];\n  if (ctx.peers.length > 0) void' }],
-  },
-  {
-    about: 'skips the log comparison for the candidate that it last voted for',
-    step: 1,
-    // Checkpoint 1 has no `before`.
-    checkpointEdits: [],
-    edits: [
-      {
-        find: 'const voteGranted = isCurrentTerm && canVote && isUpToDate(message, logEnd(state, ctx));',
-        replace:
-          'const voteGranted = isCurrentTerm && canVote && (before.vote === message.candidateId || isUpToDate(message, logEnd(state, ctx)));',
-      },
-    ],
-  },
-  {
-    about: 'rejects a repeated request from the candidate that it voted for',
-    step: 1,
-    edits: [{ find: ' || state.votedFor === message.candidateId', replace: '' }],
-  },
-  {
-    about: 'ignores a higher term in a reply once it leads',
-    edits: [
-      { find: 'reply.term > state.currentTerm', replace: "reply.term > state.currentTerm && state.role !== 'leader'" },
-    ],
-  },
-  {
-    about: 'ignores a higher term in a reply as a follower',
-    edits: [
-      {
-        find: 'reply.term > state.currentTerm',
-        replace: "reply.term > state.currentTerm && state.role !== 'follower'",
-      },
-    ],
-  },
-  {
-    about: 'does not persist a higher term from a reply',
-    edits: [{ find: 'adoptTerm(state, reply.term); void ctx.persist();', replace: 'adoptTerm(state, reply.term);' }],
-  },
-  {
-    about: 'persists only if votedFor has changed',
-    edits: [
-      {
-        find: 'state.currentTerm !== before.term || state.votedFor !== before.vote',
-        replace: 'state.votedFor !== before.vote',
-      },
-    ],
   },
   {
     about: 'asks at most four peers for their votes',
@@ -1268,29 +975,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L5-NO-RETRY',
-    second: true,
     edits: [{ find: 'state.currentTerm += 1;', replace: "if (state.role !== 'candidate') state.currentTerm += 1;" }],
-  },
-  {
-    about: 'grants a stale request from the candidate that has its vote',
-    step: 1,
-    edits: [
-      {
-        find: 'message.term === state.currentTerm;',
-        replace: 'message.term === state.currentTerm || state.votedFor === message.candidateId;',
-      },
-    ],
-  },
-  {
-    about: 'does not ask the previous leader for its vote',
-    step: 3,
-    edits: [
-      { find: 'state.currentTerm += 1;', replace: 'const oldLeader = state.leaderId;\n  state.currentTerm += 1;' },
-      {
-        find: 'for (const peer of ctx.peers) {',
-        replace: 'for (const peer of ctx.peers) {\n    if (peer === oldLeader) continue;',
-      },
-    ],
   },
   {
     'about': 'votes for a log that is over 1,024 entries longer, whatever its last term',
@@ -1300,27 +985,6 @@ export const mutants: Mutants = [
         'find': 'return candidate.lastLogTerm > voter.lastLogTerm;',
         'replace':
           'return candidate.lastLogTerm > voter.lastLogTerm || candidate.lastLogIndex > voter.lastLogIndex + 1024;',
-      },
-    ],
-  },
-  {
-    about: 'saves the cleared vote before the new term',
-    step: 2,
-    edits: [
-      {
-        find: 'if (message.term > state.currentTerm) adoptTerm(state, message.term);',
-        replace:
-          'if (message.term > state.currentTerm) { if (state.votedFor !== null) { state.votedFor = null;\nvoid ctx.persist(); } adoptTerm(state, message.term); }',
-      },
-    ],
-  },
-  {
-    about: 'wins as a single server without recording its vote',
-    step: 3,
-    edits: [
-      {
-        find: 'state.votedFor = ctx.id;',
-        replace: 'if (ctx.peers.length > 0) state.votedFor = ctx.id;',
       },
     ],
   },
@@ -1359,6 +1023,706 @@ export const mutants: Mutants = [
   if (!reply.voteGranted) return;`,
       },
       { find: 'state.currentTerm = term;', replace: "state.currentTerm = term;\n  delete state.own['refusers'];" },
+    ],
+  },
+  {
+    mistake: 'L5-STALE-REQUEST',
+    edits: [{ find: isCurrentTerm, replace: 'true;' }],
+  },
+  {
+    mistake: 'L5-STALE-REQUEST',
+    edits: [
+      {
+        find: 'message.term === state.currentTerm;',
+        replace: 'message.term === state.currentTerm || state.votedFor === message.candidateId;',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-LOWER-ADOPTED',
+    edits: [{ find: adopt, replace: 'if (message.term !== state.currentTerm) adoptTerm(state, message.term);' }],
+  },
+  {
+    mistake: 'L5-OLD-VOTE',
+    edits: [{ find: 'state.votedFor = null;', replace: '' }],
+  },
+  {
+    mistake: 'L5-OLD-VOTE',
+    edits: [
+      { find: 'const canVote = state.votedFor === null || state.votedFor === message.candidateId;', replace: '' },
+      {
+        find: adopt,
+        replace: `const canVote = state.votedFor === null || state.votedFor === message.candidateId;
+  if (message.term > state.currentTerm) adoptTerm(state, message.term);`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-REPEAT',
+    edits: [{ find: ' || state.votedFor === message.candidateId', replace: '' }],
+  },
+  {
+    mistake: 'L5-SECOND-VOTE',
+    edits: [{ find: canVote, replace: 'true' }],
+  },
+  {
+    mistake: 'L5-SWAPPED',
+    edits: [{ find: compareLogs, replace: 'isUpToDate(logEnd(state, ctx), message)' }],
+  },
+  {
+    mistake: 'L5-SWAPPED',
+    edits: [{ find: compareLengths, replace: 'candidate.lastLogIndex <= voter.lastLogIndex' }],
+  },
+  {
+    mistake: 'L5-NO-LOG-CHECK',
+    edits: [{ find: ' && isUpToDate(message, logEnd(state, ctx))', replace: '' }],
+  },
+  {
+    mistake: 'L5-NO-LOG-CHECK',
+    // Checkpoint 1 has no `before`.
+    checkpointEdits: [],
+    edits: [
+      {
+        find: 'const voteGranted = isCurrentTerm && canVote && isUpToDate(message, logEnd(state, ctx));',
+        replace:
+          'const voteGranted = isCurrentTerm && canVote && (before.vote === message.candidateId || isUpToDate(message, logEnd(state, ctx)));',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-NO-LOG-CHECK',
+    edits: [
+      {
+        find: 'canVote && isUpToDate(message, logEnd(state, ctx))',
+        replace: 'canVote && (state.votedFor === null || isUpToDate(message, logEnd(state, ctx)))',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-REPLY-TERM',
+    edits: [
+      {
+        find: adopt,
+        replace: `const term = state.currentTerm;
+  if (message.term > state.currentTerm) adoptTerm(state, message.term);`,
+      },
+      { find: reply, replace: 'return { term, voteGranted };' },
+    ],
+  },
+  {
+    mistake: 'L5-REPLY-TERM',
+    edits: [{ find: reply, replace: 'return { term: message.term, voteGranted };' }],
+  },
+  {
+    mistake: 'L5-VOTE-ON-REJECT',
+    edits: [
+      {
+        find: 'if (voteGranted) {',
+        replace: `if (isCurrentTerm && canVote) state.votedFor = message.candidateId;
+  if (voteGranted) {`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-VOTE-ON-REJECT',
+    edits: [
+      {
+        find: 'if (voteGranted) {',
+        replace: `if (isCurrentTerm) state.votedFor = message.candidateId;
+  if (voteGranted) {`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-VOTE-ON-REJECT',
+    edits: [
+      {
+        find: 'if (voteGranted) {',
+        replace: `state.votedFor = message.candidateId;
+  if (voteGranted) {`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-REJECT-CLEARS',
+    edits: [
+      {
+        find: 'if (voteGranted) {',
+        replace: `if (!voteGranted) state.votedFor = null;
+  if (voteGranted) {`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-OWN-INDEX',
+    edits: [
+      { find: 'const lastLogIndex = ctx.log.lastIndex(state);', replace: 'const lastLogIndex = state.log.length - 1;' },
+    ],
+  },
+  {
+    mistake: 'L5-OWN-INDEX',
+    edits: [
+      { find: 'const lastLogIndex = ctx.log.lastIndex(state);', replace: 'const lastLogIndex = state.log.length + 1;' },
+    ],
+  },
+  {
+    mistake: 'L5-EMPTY-LOG',
+    edits: [{ find: lastTerm, replace: 'state.log.at(-1)!.term' }],
+  },
+  {
+    mistake: 'L5-KEEPS-TERM',
+    edits: [
+      { find: 'state.currentTerm = term;', replace: '' },
+      { find: isCurrentTerm, replace: 'message.term >= state.currentTerm;' },
+    ],
+  },
+  ...[
+    '',
+    "if (state.role === 'leader') state.role = 'follower';",
+    "if (state.role === 'candidate') state.role = 'follower';",
+  ].map((replace) => ({
+    mistake: 'L5-KEEPS-ROLE',
+    edits: [{ find: "state.role = 'follower';", replace }],
+  })),
+  {
+    mistake: 'L5-KEEPS-ROLE',
+    edits: [
+      { find: "state.role = 'follower';", replace: '' },
+      {
+        find: 'state.votedFor = message.candidateId;',
+        replace: `state.votedFor = message.candidateId;
+    state.role = 'follower';`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-TERM-UNSAVED',
+    edits: [
+      {
+        find: 'state.currentTerm !== before.term || state.votedFor !== before.vote',
+        replace: 'state.votedFor !== before.vote',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-TERM-UNSAVED',
+    edits: [{ find: hasChanged, replace: 'voteGranted' }],
+  },
+  {
+    mistake: 'L5-HALF-SAVED',
+    edits: [
+      {
+        find: 'if (message.term > state.currentTerm) adoptTerm(state, message.term);',
+        replace:
+          'if (message.term > state.currentTerm) { if (state.votedFor !== null) { state.votedFor = null;\nvoid ctx.persist(); } adoptTerm(state, message.term); }',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-VOTE-AFTER-WAIT',
+    design: 'async-persist',
+    edits: [
+      { find: '  if (message.term < state.currentTerm) return false;\n', replace: '' },
+      {
+        find: '  const voteGranted = tryGrantVote(state, message, ctx);',
+        replace: `  if (message.term < state.currentTerm) return { term: state.currentTerm, voteGranted: false };
+  if (message.term > state.currentTerm) {
+    adoptTerm(state, message.term);
+    await ctx.persist();
+  }
+  const voteGranted = tryGrantVote(state, message, ctx);`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-VOTE-AFTER-WAIT',
+    edits: [
+      {
+        find: 'export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {',
+        replace:
+          'export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {',
+      },
+      { find: '  if (voteGranted) {\n', replace: '  if (voteGranted) {\n    await ctx.persist();\n' },
+      {
+        find: '  if (state.currentTerm !== before.term || state.votedFor !== before.vote) void ctx.persist();\n',
+        replace: '  if (state.currentTerm !== before.term || state.votedFor !== before.vote) await ctx.persist();\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-VOTE-AFTER-WAIT',
+    design: 'async-persist',
+    edits: [
+      {
+        find: `  const voteGranted = tryGrantVote(state, message, ctx);
+  const { currentTerm } = state;
+`,
+        replace: `  const voteGranted = tryGrantVote(state, message, ctx);
+  const { currentTerm } = state;
+  if (voteGranted) {
+    await ctx.persist();
+    state.votedFor = message.candidateId;
+  }
+`,
+      },
+      {
+        find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
+        replace: '  resetElectionTimer(ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-VOTES-KEPT',
+    edits: [{ find: ownVote, replace: 'state.votesGranted = [...state.votesGranted, ctx.id];' }],
+  },
+  {
+    mistake: 'L5-VOTES-KEPT',
+    step: 4,
+    edits: [
+      {
+        find: '  state.votesGranted = [ctx.id];\n',
+        replace: '  state.votesGranted = [...new Set([...state.votesGranted, ctx.id])];\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-VOTES-KEPT',
+    step: 4,
+    design: 'async-persist',
+    edits: [
+      {
+        find: 'votesGranted: [ctx.id] });',
+        replace: 'votesGranted: [...new Set([...state.votesGranted, ctx.id])] });',
+      },
+      // This await is harmless, so the diagnosis must not blame it.
+      {
+        find: '  const voteGranted = tryGrantVote(',
+        replace:
+          '  if (message.term > state.currentTerm) {\n    adoptTerm(state, message.term);\n    await ctx.persist();\n  }\n  const voteGranted = tryGrantVote(',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-OWN-UNCOUNTED',
+    edits: [{ find: ownVote, replace: 'state.votesGranted = [];' }],
+  },
+  {
+    mistake: 'L5-OWN-UNRECORDED',
+    edits: [{ find: 'state.votedFor = ctx.id;', replace: '' }],
+  },
+  {
+    mistake: 'L5-OWN-UNRECORDED',
+    edits: [{ find: 'state.votedFor = ctx.id;', replace: 'state.votedFor = null;' }],
+  },
+  {
+    mistake: 'L5-OWN-UNRECORDED',
+    edits: [
+      {
+        find: 'state.votedFor = ctx.id;',
+        replace: 'if (ctx.peers.length > 0) state.votedFor = ctx.id;',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-NO-NEW-TERM',
+    edits: [{ find: 'state.currentTerm += 1;', replace: '' }],
+  },
+  {
+    mistake: 'L5-NOT-CANDIDATE',
+    edits: [{ find: "state.role = 'candidate';", replace: '' }],
+  },
+  ...[
+    'term: state.currentTerm - 1, candidateId: ctx.id, ...logEnd(state, ctx)',
+    'term: state.currentTerm + 1, candidateId: ctx.id, ...logEnd(state, ctx)',
+    'term: state.currentTerm, candidateId: peer, ...logEnd(state, ctx)',
+    'term: state.currentTerm, candidateId: ctx.id, ...logEnd(state, ctx), lastLogTerm: state.currentTerm',
+    'term: state.currentTerm, candidateId: ctx.id, ...logEnd(state, ctx), lastLogTerm: state.currentTerm - 1',
+    'term: state.currentTerm, candidateId: ctx.id, ...logEnd(state, ctx), lastLogIndex: state.commitIndex',
+    'term: state.currentTerm, candidateId: ctx.id, ...logEnd(state, ctx), lastLogIndex: state.log.length - 1',
+  ].map((replace) => ({
+    mistake: 'L5-REQUEST-FIELD',
+    edits: [{ find: request, replace }],
+  })),
+  {
+    mistake: 'L5-SKIPS-PEER',
+    edits: [
+      { find: 'state.currentTerm += 1;', replace: 'const oldLeader = state.leaderId;\n  state.currentTerm += 1;' },
+      {
+        find: 'for (const peer of ctx.peers) {',
+        replace: 'for (const peer of ctx.peers) {\n    if (peer === oldLeader) continue;',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-SKIPS-PEER',
+    edits: [{ find: 'of ctx.peers', replace: 'of ctx.peers.slice(1)' }],
+  },
+  {
+    mistake: 'L5-TOO-MANY',
+    step: 4,
+    edits: [{ find: hasMajority, replace: 'state.votesGranted.length === clusterSize' }],
+  },
+  {
+    mistake: 'L5-TOO-MANY',
+    step: 4,
+    edits: [
+      {
+        find: hasMajority,
+        replace: 'state.votesGranted.length >= Math.min(clusterSize, Math.ceil(clusterSize / 2) + 1)',
+      },
+    ],
+  },
+  ...[
+    'state.votesGranted.length >= ctx.peers.length / 2',
+    'state.votesGranted.length >= Math.floor(clusterSize / 2)',
+    '(state.votesGranted.length + 1) * 2 > clusterSize',
+  ].map((replace) => ({
+    mistake: 'L5-TOO-FEW',
+    edits: [{ find: hasMajority, replace }],
+  })),
+  {
+    mistake: 'L5-OLD-FIRST',
+    edits: [{ find: isHigherReply, replace: 'request.term === state.currentTerm && reply.term > state.currentTerm' }],
+  },
+  {
+    mistake: 'L5-ROLE-FIRST',
+    edits: [
+      { find: 'reply.term > state.currentTerm', replace: "reply.term > state.currentTerm && state.role !== 'leader'" },
+    ],
+  },
+  {
+    mistake: 'L5-ROLE-FIRST',
+    edits: [
+      {
+        find: 'reply.term > state.currentTerm',
+        replace: "reply.term > state.currentTerm && state.role !== 'follower'",
+      },
+    ],
+  },
+  {
+    mistake: 'L5-ROLE-FIRST',
+    design: 'votes-by-term',
+    edits: [
+      {
+        find: '  if (adoptTermIfHigher(state, answer.reply.term)) void ctx.persist();',
+        replace:
+          "  if (state.role === 'leader') return;\n  if (adoptTermIfHigher(state, answer.reply.term)) void ctx.persist();",
+      },
+    ],
+  },
+  {
+    mistake: 'L5-ROLE-FIRST',
+    edits: [{ find: isHigherReply, replace: "state.role === 'candidate' && reply.term > state.currentTerm" }],
+  },
+  {
+    mistake: 'L5-REPLY-IGNORED',
+    edits: [
+      {
+        find: `  if (reply.term > state.currentTerm) {
+    adoptTerm(state, reply.term);
+    void ctx.persist();
+    return;
+  }
+`,
+        replace: '',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-REPLY-UNSAVED',
+    edits: [{ find: 'adoptTerm(state, reply.term); void ctx.persist();', replace: 'adoptTerm(state, reply.term);' }],
+  },
+  ...[
+    "Object.assign(state, { votedFor: null, role: 'follower', leaderId: null });",
+    "Object.assign(state, { currentTerm: reply.term, role: 'follower', leaderId: null });",
+    'Object.assign(state, { currentTerm: reply.term, votedFor: null, leaderId: null });',
+    "Object.assign(state, { currentTerm: reply.term, role: 'follower' });",
+    "Object.assign(state, { role: 'follower' });",
+  ].map((replace) => ({
+    mistake: 'L5-PARTIAL-STEP-DOWN',
+    edits: [{ find: adoptReplyTerm, replace }],
+  })),
+  {
+    mistake: 'L5-CHECKS-EARLY',
+    edits: [
+      {
+        find: `if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];
+  winIfMajority(state, ctx);`,
+        replace: `winIfMajority(state, ctx);
+  if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-NEVER-WINS',
+    edits: [
+      {
+        find: addVote,
+        replace:
+          'if (!state.votesGranted.includes(request.candidateId)) state.votesGranted = [...state.votesGranted, request.candidateId];',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-DUPLICATE-VOTES',
+    edits: [
+      {
+        find: '  if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];',
+        replace: '  state.votesGranted = [...state.votesGranted, from];',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-DUPLICATE-VOTES',
+    edits: [
+      {
+        find: '  if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];\n  winIfMajority(state, ctx);',
+        replace: `  const votes = ((state.own['votes'] as number | undefined) ?? 1) + 1;
+  state.own['votes'] = votes;
+  if (votes * 2 > ctx.peers.length + 1) state.role = 'leader';`,
+      },
+      {
+        find: '  state.votesGranted = [ctx.id];\n',
+        replace: "  state.votesGranted = [ctx.id];\n  state.own['votes'] = 1;\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L5-DUPLICATE-VOTES',
+    design: 'async-persist',
+    edits: [
+      {
+        find: '  if (!isCurrent || !reply.voteGranted || state.votesGranted.includes(from)) return;',
+        replace: '  if (!isCurrent || !reply.voteGranted) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-DUPLICATE-VOTES',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: '  if (!state.votesGranted.includes(from)) state.votesGranted.push(from);',
+        replace: '  state.votesGranted.push(from);',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-COUNTS-REJECTIONS',
+    edits: [
+      {
+        find: '  if (!reply.voteGranted) return;',
+        replace: '',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-COUNT-AFTER-WAIT',
+    edits: [
+      { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
+      { find: '[...state.votesGranted, from];', replace: '[...state.votesGranted, from]; await ctx.persist();' },
+    ],
+  },
+  {
+    mistake: 'L5-OWN-LAST-TERM',
+    step: 3,
+    edits: [{ find: lastTerm, replace: 'state.log[lastLogIndex]?.term ?? 0' }],
+  },
+  {
+    mistake: 'L5-OWN-LAST-TERM',
+    edits: [
+      { find: compareLogs, replace: 'isUpToDate(message, { ...logEnd(state, ctx), lastLogTerm: state.currentTerm })' },
+    ],
+    checkpointEdits: [
+      {
+        find: 'return candidate.lastLogIndex >= voter.lastLogIndex;',
+        replace: `if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
+  return candidate.lastLogIndex >= voter.lastLogIndex;`,
+      },
+      { find: compareLogs, replace: 'isUpToDate(message, { ...logEnd(state, ctx), lastLogTerm: state.currentTerm })' },
+    ],
+  },
+  {
+    mistake: 'L5-OWN-LAST-TERM',
+    edits: [{ find: compareLogs, replace: 'isUpToDate(message, { ...logEnd(state, ctx), lastLogTerm: before.term })' }],
+  },
+  {
+    mistake: 'L5-OWN-LAST-TERM',
+    edits: [
+      {
+        find: compareLogs,
+        replace: 'isUpToDate(message, { ...logEnd(state, ctx), lastLogTerm: state.log[state.log.length]?.term ?? 0 })',
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'return candidate.lastLogIndex >= voter.lastLogIndex;',
+        replace: `if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
+  return candidate.lastLogIndex >= voter.lastLogIndex;`,
+      },
+      {
+        find: compareLogs,
+        replace: 'isUpToDate(message, { ...logEnd(state, ctx), lastLogTerm: state.log[state.log.length]?.term ?? 0 })',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-OWN-LAST-TERM',
+    step: 5,
+    edits: [
+      {
+        find: compareLogs,
+        replace:
+          'isUpToDate(message, { ...logEnd(state, ctx), lastLogTerm: ctx.log.termAt(state, state.log.length - 1) ?? 0 })',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-TERMS-REVERSED',
+    edits: [
+      {
+        find: compareTerms,
+        replace: 'if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm < voter.lastLogTerm;',
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'return candidate.lastLogIndex >= voter.lastLogIndex;',
+        replace: `if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm < voter.lastLogTerm;
+  return candidate.lastLogIndex >= voter.lastLogIndex;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-OLDER-PASSES',
+    edits: [
+      {
+        find: `  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
+  return candidate.lastLogIndex >= voter.lastLogIndex;`,
+        replace: '  return candidate.lastLogTerm > voter.lastLogTerm || candidate.lastLogIndex >= voter.lastLogIndex;',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-OLDER-PASSES',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: '(candidate.lastLogTerm === voter.lastLogTerm && candidate.lastLogIndex >= voter.lastLogIndex)',
+        replace: 'candidate.lastLogIndex >= voter.lastLogIndex',
+      },
+    ],
+  },
+  {
+    mistake: 'L5-ELECTION-TERM',
+    // Step 1 compares no terms.
+    edits: [
+      {
+        find: 'isUpToDate(message, logEnd(state, ctx));',
+        replace: 'isUpToDate({ ...message, lastLogTerm: message.term }, logEnd(state, ctx));',
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'return candidate.lastLogIndex >= voter.lastLogIndex;',
+        replace: `if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
+  return candidate.lastLogIndex >= voter.lastLogIndex;`,
+      },
+      { find: compareLogs, replace: 'isUpToDate({ ...message, lastLogTerm: message.term }, logEnd(state, ctx))' },
+    ],
+  },
+  {
+    mistake: 'L5-ELECTION-TERM',
+    design: 'async-persist',
+    edits: [
+      {
+        find: 'if (!isUpToDate(message, logEnd(state, ctx))) return false;',
+        replace: `const { lastLogTerm, lastLogIndex } = logEnd(state, ctx);
+  if (message.term < lastLogTerm || (message.term === lastLogTerm && message.lastLogIndex < lastLogIndex)) return false;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L5-TIMER-NEW-TERM',
+    edits: [
+      {
+        find: '    resetElectionTimer(ctx);',
+        replace: "    if (state.currentTerm !== ctx.disk['currentTerm']) resetElectionTimer(ctx);",
+      },
+    ],
+  },
+  {
+    mistake: 'L5-FIXED-TIMER',
+    edits: [{ find: '    resetElectionTimer(ctx);', replace: "    ctx.setTimer('election', 200);" }],
+  },
+  {
+    about: 'awaits a write before it records its vote, and never saves that vote',
+    step: 2,
+    edits: [
+      {
+        find: 'export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {',
+        replace:
+          'export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {',
+      },
+      { find: '  if (voteGranted) {\n', replace: '  if (voteGranted) {\n    await ctx.persist();\n' },
+      {
+        find: '  if (state.currentTerm !== before.term || state.votedFor !== before.vote) void ctx.persist();\n',
+        replace: '  else if (state.currentTerm !== before.term) await ctx.persist();\n',
+      },
+    ],
+  },
+  {
+    about: 'records its vote only after the write',
+    step: 2,
+    design: 'async-persist',
+    edits: [
+      {
+        find: `  const voteGranted = tryGrantVote(state, message, ctx);
+  const { currentTerm } = state;
+  if (currentTerm !== ctx.disk['currentTerm'] || voteGranted) await ctx.persist();
+`,
+        replace: `  const mayVote = tryGrantVote(state, message, ctx);
+  const { currentTerm } = state;
+  if (currentTerm !== ctx.disk['currentTerm'] || mayVote) await ctx.persist();
+  const voteGranted = mayVote && currentTerm === state.currentTerm;
+  if (voteGranted) state.votedFor = message.candidateId;
+`,
+      },
+      {
+        find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
+        replace: '  resetElectionTimer(ctx);',
+      },
+    ],
+  },
+  {
+    about: "checks a reply's term before a write, and adopts the term afterwards",
+    step: 4,
+    edits: [
+      { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
+      { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
+    ],
+  },
+  {
+    mistake: 'L5-COMMITTED-END',
+    edits: [
+      { find: 'const lastLogIndex = ctx.log.lastIndex(state);', replace: 'const lastLogIndex = state.commitIndex;' },
+    ],
+  },
+  {
+    mistake: 'L5-REQUEST-TERM',
+    edits: [{ find: adoptReplyTerm, replace: 'adoptTerm(state, request.term);' }],
+  },
+  {
+    mistake: 'L5-WRITE-EARLY',
+    edits: [
+      {
+        find: adopt,
+        replace: `if (message.term > state.currentTerm) {
+    void ctx.persist();
+    adoptTerm(state, message.term);
+  }`,
+      },
+      { find: hasChanged, replace: 'voteGranted' },
     ],
   },
 ];

@@ -1,9 +1,9 @@
 import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L5-APART',
-  title: 'last term and log length are compared independently instead of in order',
+  title: 'a log with a higher last term is rejected for being shorter',
   symptom:
-    'With && between the two comparisons, a log with a higher last term is rejected for being shorter, so perhaps no server can win. With ||, a long log with an old last term wins and overwrites committed entries.',
+    'With && between the two comparisons, a log with a higher last term is rejected for being shorter, so perhaps no server can win.',
   why: '“At least as up-to-date” sounds like two conditions. But the length counts only if the last terms are equal.',
   hints: [
     'One log has the terms [1 1 1], and the other has [1 2]. Which server may vote for the other? What does your comparison return in each direction?',

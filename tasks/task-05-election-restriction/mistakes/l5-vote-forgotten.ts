@@ -1,29 +1,4 @@
-import type { Evidence, Mistake, WrongRow } from '#mistake';
-
-const oneVoteTest = 'votes only for the first acceptable candidate of each term';
-
-const isWronglyGranted = ({ kind, field, value, should }: WrongRow): boolean =>
-  kind === 'result' && field === 'voteGranted' && value === true && should === false;
-const comparesLogs = ({ inputs }: WrongRow): boolean => 'byLength' in inputs;
-const clearsVote = ({ kind, field, value }: WrongRow): boolean =>
-  kind === 'state' && field === 'votedFor' && value === null;
-
-/**
- * Whether the failed test cases show a vote being cleared within its term. Code that never checks votedFor makes a
- * different mistake.
- */
-function forgetsVote({ rows }: Evidence): boolean {
-  const failures = [
-    ...rows({ test: oneVoteTest, withoutTag: 'vote-initially-available' }),
-    ...rows({ tag: 'after-replies' }),
-    ...rows({ tag: 'wins-alone' }),
-  ].filter((row) => !comparesLogs(row));
-  const ignoresVotedFor = failures.some((row) => isWronglyGranted(row) && row.tags.includes('second-candidate'));
-  return (
-    failures.some(clearsVote) ||
-    (!ignoresVotedFor && failures.some((row) => isWronglyGranted(row) && !row.tags.includes('old-term-request')))
-  );
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L5-VOTE-FORGOTTEN',
@@ -47,40 +22,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (persistent state, RequestVote RPC)',
   step: 1,
   affects: ['onRequestVote', 'onVoteReply', 'startElection'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a server that has voted can vote again in the same term',
-      seen: forgetsVote,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: "a server's vote changed while its term stayed the same",
-      seen: ({ votes }) => votes.forgotten.length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -3,
-      says: 'the tests for one vote per term fail, but not because votedFor is cleared',
-      seen: (evidence) => evidence.failed(oneVoteTest) && !forgetsVote(evidence),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the server rejects candidates that should get its vote',
-      seen: ({ rows }) =>
-        rows().some(
-          ({ kind, field, value, should }) =>
-            kind === 'result' && field === 'voteGranted' && value === false && should === true,
-        ),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the server votes for a second candidate in the same term',
-      seen: ({ rows }) => rows({ tag: 'second-candidate' }).some(isWronglyGranted),
-    },
-  ],
 };
