@@ -1,15 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const holeFillingTest = 'fills gaps in the log with no-ops';
-
-/**
- * Whether a new leader re-proposes reported slots correctly, but not the gaps between them. A TypeError counts too,
- * since the code may throw on an empty slot or on the replies for it.
- */
-const leavesHoles = ({ rows }: Evidence): boolean =>
-  rows({ test: holeFillingTest }).some(
-    ({ kind, details }) => kind === 'slot-not-proposed' || (kind === 'error' && details['name'] === 'TypeError'),
-  );
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L14-HOLE',
@@ -31,18 +20,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §3',
   step: 7,
   affects: ['startPrepare', 'onPromise'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the new leader does not fill gaps between the reported slots',
-      seen: leavesHoles,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'when the run ended, a leader had an empty slot before slots that it had accepted',
-      seen: ({ broke, replicas }) => broke('LIVE') && replicas.holes.length > 0,
-    },
-  ],
 };

@@ -1,7 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether a test case failed because a new leader re-proposed a value under a ballot other than its own. */
-const reusesOldBallot = ({ rows }: Evidence): boolean => rows({ kind: 'wrong-ballot' }).length > 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L14-OLD-BALLOT',
@@ -21,18 +18,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (phase 2 (a)), §3',
   step: 4,
   affects: ['startPrepare', 'onPromise', 'propose'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: "the new leader proposes under a ballot that isn't its own",
-      seen: reusesOldBallot,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a server sent an accept request under a ballot that it had not started',
-      seen: ({ replicas }) => replicas.proposed.some(({ isOwn }) => !isOwn),
-    },
-  ],
 };

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L14-RETRY-RESULT',
-  title: 'the retry of a failed request does not get the original failure',
+  title: 'a retry does not get the original result of its request',
   symptom: 'A cas fails, its reply is lost, and the client is told that its retry succeeded.',
   why: 'A duplicate runs as a no-op, whose result is at hand. Or a failure is not stored, because it changed nothing.',
   hints: [

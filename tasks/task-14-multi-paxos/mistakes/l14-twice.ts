@@ -1,14 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const exactlyOnceTest = 'executes a request once, even if it is chosen in several slots';
-
-/**
- * Whether the test cases show a request that is chosen in two slots being executed twice, while slots are otherwise
- * executed correctly.
- */
-const executesDuplicate = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: exactlyOnceTest, tag: 'duplicate-request', kind: 'wrong-result' }).length > 0 &&
-  !failed('executes chosen commands in slot order');
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L14-TWICE',
@@ -28,18 +18,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Moderately Complex §2',
   step: 1,
   affects: ['learn'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica executes a duplicate request again in its second slot',
-      seen: executesDuplicate,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a duplicate request got a different result in its second slot',
-      seen: ({ broke, replicas }) => broke('RESULT') && replicas.repeated.length > 0,
-    },
-  ],
 };

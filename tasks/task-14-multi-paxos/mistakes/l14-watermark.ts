@@ -1,15 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether a follower, on learning that a slot is chosen, uses a value that it accepted under another ballot. `rows`
- * returns the failed test cases.
- */
-const learnsStaleValue = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'other-value-accepted', kind: 'wrong-value-learned' }).length > 0;
-
-/** Whether a leader counts votes correctly, but its `chosenUpTo` covers slots that were chosen under another ballot. */
-const announcesOtherBallotsSlots = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'chosen-elsewhere' }).length > 0 && rows({ tag: 'counts-five-servers' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L14-WATERMARK',
@@ -37,24 +26,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2, §2.3',
   step: 5,
   affects: ['onDecide', 'onAccepted', 'onHeartbeat'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a follower treats a value that it accepted under another ballot as chosen',
-      seen: learnsStaleValue,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the leader announces a slot as chosen under its own ballot, although another ballot chose it',
-      seen: announcesOtherBallotsSlots,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: "after a leader's message, a server learned a value that it had accepted under another ballot",
-      seen: ({ replicas }) => replicas.learnedOld.length > 0,
-    },
-  ],
 };
