@@ -1,18 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether the proposer adds up acceptances from different ballots, but passes the test cases with too few acceptors.
- */
-const countsAcrossBallots = ({ rows }: Evidence): boolean =>
-  rows({ tag: ['votes-across-ballots', 'different-values'] }).some(
-    ({ kind, field }) => kind === 'state' && field === 'chosen',
-  ) && rows({ tag: 'too-few-acceptors' }).length === 0;
-
-/** Whether proposing fails only when the promises report the same value under two ballots. */
-const treatsReportedValueAsChosen = ({ rows }: Evidence): boolean => {
-  const failedRows = rows({ test: 'sends the same accept request to at least a majority' });
-  return failedRows.length > 0 && failedRows.every(({ tags }) => tags.includes('reported-under-two-ballots'));
-};
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L12-CROSS-BALLOT',
@@ -27,30 +13,18 @@ export const mistake: Mistake = {
       'together?',
     'A value is chosen only when a majority of the acceptors has accepted it under the same ballot (Paxos Made ' +
       'Simple §2.2, §2.3).',
-    'A value is chosen only by a majority of acceptances under one ballot. Record each acceptance with its acceptor and its ballot, and count only those of the same ballot, using ctx.compare. To use a ballot as a record key, convert it with keyOf(n): otherwise every object becomes “[object Object]”.',
+    'Record each acceptance with its acceptor and its ballot, and count only those of the same ballot, using ctx.compare. The node never clears state.votes, so it can still hold votes of earlier ballots. To use a ballot as a record key, convert it with keyOf(n): otherwise every object becomes “[object Object]”.',
   ],
   fixes: {
-    onAccepted:
-      'Record each acceptance with its acceptor and its ballot. Count only acceptances of the same ballot, using ctx.compare. To use a ballot as a record key, convert it with keyOf(n): otherwise every object becomes “[object Object]”.',
-    startAccept:
+    'onAccepted':
+      'Record each acceptance with its acceptor and its ballot. Count only acceptances of the same ballot, using ctx.compare: the node never clears state.votes. To use a ballot as a record key, convert it with keyOf(n): otherwise every object becomes “[object Object]”.',
+    'startAccept':
       'Leave it to onAccepted to announce a value. Promises that report the same value may report it under different ballots. If you use ctx.rpc, pass each vote to onAccepted with the ballot from its reply, because state.ballot may have changed.',
   },
   source: 'Paxos Made Simple §2.2, §2.3',
   step: 5,
   affects: ['onAccepted', 'startAccept'],
   signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the proposer learns a value that has no majority under any single ballot',
-      seen: countsAcrossBallots,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the proposer treats a value as chosen when promises report it under two different ballots',
-      seen: treatsReportedValueAsChosen,
-    },
     {
       kind: 'trace',
       weight: 3,

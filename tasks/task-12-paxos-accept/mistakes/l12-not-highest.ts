@@ -1,15 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const valueChoiceTest = 'picks the value of the highest ballot reported in the promises';
-
-/**
- * Whether the proposer picks the wrong one of several reported values, but is correct when only one is reported. In the
- * test cases, the proposer's own value is the string 'own'.
- */
-const picksLowerBallotValue = ({ rows }: Evidence): boolean =>
-  rows({ test: valueChoiceTest, withoutTag: 'falsy-value' }).some(
-    ({ value }) => typeof value === 'string' && value !== 'own',
-  ) && rows({ test: valueChoiceTest, tag: 'one-accepted-value' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L12-NOT-HIGHEST',
@@ -29,20 +18,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P2c)',
   step: 1,
   affects: ['chooseValue', 'onAccept'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'chooseValue returns the value of a ballot that is not the highest',
-      seen: picksLowerBallotValue,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: "a proposer's promises reported two ballots, and it proposed the value of the lower one",
-      seen: ({ broke, paxos }) =>
-        (broke('P2C') || broke('AGREE')) &&
-        paxos.proposals.some(({ wasToldThis, isHighest }) => wasToldThis && !isHighest),
-    },
-  ],
 };

@@ -1,20 +1,8 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const valueChoiceTest = 'picks the value of the highest ballot reported in the promises';
-
-/** Whether the proposer picks its own value ('own' in the test cases) although an acceptor has reported another. */
-const proposesOwnValue = ({ rows }: Evidence): boolean =>
-  rows({ test: valueChoiceTest, tag: 'one-accepted-value' }).some(({ value }) => value === 'own') ||
-  rows({
-    test: 'sends the same accept request to at least a majority',
-    tag: 'one-accepted-value',
-    kind: 'wrong-proposal',
-    details: { value: 'own' },
-  }).length > 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L12-OWN-VALUE',
-  title: 'the proposer ignores the promises and proposes its own value',
+  title: 'the proposer uses its own value, although a promise reports an accepted one',
   symptom:
     'A value is chosen, and then the next proposer gets its own value chosen as well. The two proposers learn ' +
     'different values.',
@@ -37,26 +25,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P2c)',
   step: 1,
   affects: ['chooseValue', 'startAccept'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the proposer uses its own value, although a promise reports another',
-      seen: proposesOwnValue,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the proposer does use a value that a promise reports',
-      seen: (evidence) => !proposesOwnValue(evidence),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a proposer proposed its own value, although a promise had reported an accepted value',
-      seen: ({ broke, paxos }) =>
-        (broke('P2C') || broke('AGREE')) &&
-        paxos.proposals.some(({ isOwn, wasTold, wasToldThis }) => isOwn && wasTold && !wasToldThis),
-    },
-  ],
 };

@@ -1,11 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const acceptTest = 'accepts a ballot unless it has promised a higher one';
-
-/** Whether the test cases show an acceptor that rejects the ballot it has promised, but accepts higher ones. */
-const rejectsPromisedBallot = ({ rows }: Evidence): boolean =>
-  rows({ test: acceptTest, tag: 'equal-promise' }).length > 0 &&
-  rows({ test: acceptTest, tag: 'lower-promise' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L12-STRICT',
@@ -25,18 +18,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P1a, phase 2 (b))',
   step: 3,
   affects: ['onAccept'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'onAccept rejects the promised ballot, but accepts a higher one',
-      seen: rejectsPromisedBallot,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'an acceptor did not accept the ballot that it had promised',
-      seen: ({ paxos }) => paxos.accepts.some(({ order, isAccepted }) => order === 'equal' && !isAccepted),
-    },
-  ],
 };
