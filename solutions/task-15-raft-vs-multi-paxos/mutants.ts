@@ -2,6 +2,332 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
+  // L15-EMPTY-AS-REPLICATION
+  {
+    mistake: 'L15-EMPTY-AS-REPLICATION',
+    edits: [{ find: "requestType === 'AppendEntries' || ", replace: '' }],
+  },
+  {
+    mistake: 'L15-EMPTY-AS-REPLICATION',
+    design: 'by-kinds',
+    edits: [
+      { find: "(Array.isArray(request['entries']) && request['entries'].length > 0)", replace: "'entries' in request" },
+    ],
+  },
+  {
+    mistake: 'L15-EMPTY-AS-REPLICATION',
+    edits: [
+      {
+        find: "requestType === 'AppendEntries' || requestType === 'decide'",
+        replace: "requestType === 'AppendEntries'",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-EMPTY-AS-REPLICATION',
+    edits: [
+      {
+        find: "return mayBeEmpty && !requestHasEntries ? 'heartbeat' : 'replication';",
+        replace: "return 'replication';",
+      },
+    ],
+  },
+
+  // L15-HEARTBEATS
+  {
+    mistake: 'L15-HEARTBEATS',
+    step: 3,
+    design: 'without-helpers',
+    edits: [
+      {
+        find: "messagesOfKind('replication', phase, adapter);",
+        replace:
+          "[...messagesOfKind('replication', phase, adapter), ...(trace.spec.stack === 'raft' ? messagesOfKind('heartbeat', phase, adapter) : [])];",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-HEARTBEATS',
+    edits: [{ find: "if (requestType === 'heartbeat') return 'heartbeat';", replace: '' }],
+  },
+  {
+    mistake: 'L15-HEARTBEATS',
+    design: 'one-pass',
+    edits: [
+      {
+        find: "        return entries.length > 0 ? 'replication' : 'heartbeat';",
+        replace: "        return sent.request || entries.length > 0 ? 'replication' : 'heartbeat';",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-HEARTBEATS',
+    design: 'slow-disks',
+    edits: [
+      {
+        find: "{ prepare: 'election', heartbeat: 'heartbeat', decide: ({ slot }) => slot !== undefined }",
+        replace: "{ prepare: 'election' }",
+      },
+    ],
+  },
+
+  // L15-FETCH-AS-HEARTBEAT
+  {
+    mistake: 'L15-FETCH-AS-HEARTBEAT',
+    edits: [
+      { find: "requestType === 'decide'", replace: "requestType === 'decide' || requestType === 'InstallSnapshot'" },
+    ],
+  },
+  {
+    mistake: 'L15-FETCH-AS-HEARTBEAT',
+    edits: [
+      {
+        find: "requestType === 'AppendEntries' || requestType === 'decide'",
+        replace: "requestType === 'AppendEntries' || requestType === 'decide' || requestType === 'catchUp'",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-FETCH-AS-HEARTBEAT',
+    edits: [
+      {
+        find: "requestType === 'AppendEntries' || requestType === 'decide'",
+        replace:
+          "requestType === 'AppendEntries' || requestType === 'decide' || requestType === 'catchUp' || requestType === 'InstallSnapshot'",
+      },
+    ],
+  },
+
+  // L15-REPLY-KIND
+  {
+    mistake: 'L15-REPLY-KIND',
+    edits: [
+      {
+        find: 'const { requestType, requestHasEntries } = readMessage(sent);',
+        replace: 'const { requestType, entries } = readMessage(sent);\nconst requestHasEntries = entries.length > 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-REPLY-KIND',
+    edits: [
+      {
+        find: 'const { requestType, requestHasEntries } = readMessage(sent);',
+        replace: 'const { requestType, entries } = readMessage(sent);',
+      },
+      {
+        find: "return mayBeEmpty && !requestHasEntries ? 'heartbeat' : 'replication';",
+        replace:
+          "return entries.length > 0 || requestType === 'InstallSnapshot' || requestType === 'catchUp' ? 'replication' : 'heartbeat';",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-REPLY-KIND',
+    edits: [
+      {
+        find: 'const { requestType, requestHasEntries } = readMessage(sent);',
+        replace:
+          "const { requestType, requestHasEntries } = readMessage(sent);\nif (readMessage(sent).isReply) return 'heartbeat';",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-REPLY-KIND',
+    edits: [
+      {
+        find: 'const { requestType, requestHasEntries } = readMessage(sent);',
+        replace:
+          "const { requestType, requestHasEntries } = readMessage(sent);\nif (readMessage(sent).isReply) return 'replication';",
+      },
+    ],
+  },
+
+  // L15-ELECTION-TYPE
+  {
+    mistake: 'L15-ELECTION-TYPE',
+    edits: [
+      { find: "requestType === 'RequestVote' || requestType === 'prepare'", replace: "requestType === 'RequestVote'" },
+    ],
+  },
+  {
+    mistake: 'L15-ELECTION-TYPE',
+    edits: [
+      { find: "requestType === 'RequestVote' || requestType === 'prepare'", replace: "requestType === 'prepare'" },
+    ],
+  },
+  {
+    mistake: 'L15-ELECTION-TYPE',
+    edits: [
+      { find: "requestType === 'RequestVote' || requestType === 'prepare'", replace: "requestType === 'RequestVote'" },
+      {
+        find: "requestType === 'AppendEntries' || requestType === 'decide'",
+        replace: "requestType === 'AppendEntries' || requestType === 'decide' || requestType === 'prepare'",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-ELECTION-TYPE',
+    edits: [
+      { find: "requestType === 'RequestVote' || requestType === 'prepare'", replace: "requestType === 'prepare'" },
+      {
+        find: "requestType === 'AppendEntries' || requestType === 'decide'",
+        replace: "requestType === 'AppendEntries' || requestType === 'decide' || requestType === 'RequestVote'",
+      },
+    ],
+  },
+
+  // L15-PROMISE-AS-REPLICATION
+  {
+    mistake: 'L15-PROMISE-AS-REPLICATION',
+    edits: [
+      {
+        find: 'const { requestType, requestHasEntries } = readMessage(sent);',
+        replace:
+          "const { requestType, requestHasEntries } = readMessage(sent);\nif (readMessage(sent).entries.length > 0) return 'replication';",
+      },
+    ],
+  },
+
+  // L15-DECIDE-AS-HEARTBEAT
+  {
+    mistake: 'L15-DECIDE-AS-HEARTBEAT',
+    edits: [
+      {
+        find: "return mayBeEmpty && !requestHasEntries ? 'heartbeat' : 'replication';",
+        replace:
+          "if (requestType === 'decide') return 'heartbeat';\nreturn mayBeEmpty && !requestHasEntries ? 'heartbeat' : 'replication';",
+      },
+    ],
+  },
+
+  // L15-PRE-VOTE-KIND
+  {
+    mistake: 'L15-PRE-VOTE-KIND',
+    edits: [
+      {
+        find: 'const { requestType, requestHasEntries } = readMessage(sent);',
+        replace:
+          "const { requestType, requestHasEntries } = readMessage(sent);\nif (readMessage(sent).isPreVote) return 'heartbeat';",
+      },
+    ],
+  },
+
+  // L15-PRE-VOTE-ATTEMPT
+  {
+    mistake: 'L15-PRE-VOTE-ATTEMPT',
+    edits: [{ find: ' && !isPreVote', replace: '' }],
+  },
+
+  // L15-REPLY-ATTEMPT
+  {
+    mistake: 'L15-REPLY-ATTEMPT',
+    edits: [{ find: ' && !isReply', replace: '' }],
+  },
+  {
+    mistake: 'L15-REPLY-ATTEMPT',
+    edits: [
+      {
+        find: "purposeOf(sent) === 'election' && !isReply && !isPreVote ? stamp : undefined",
+        replace: "purposeOf(sent) === 'election' ? stamp : undefined",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-REPLY-ATTEMPT',
+    edits: [
+      {
+        find: "purposeOf(sent) === 'election' && !isReply && !isPreVote ? stamp : undefined",
+        replace: "purposeOf(sent) === 'election' && !(isReply && isPreVote) ? stamp : undefined",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-REPLY-ATTEMPT',
+    edits: [{ find: ' && !isReply', replace: " && (!isReply || readMessage(sent).requestType === 'RequestVote')" }],
+  },
+  {
+    mistake: 'L15-REPLY-ATTEMPT',
+    edits: [{ find: ' && !isReply', replace: " && (!isReply || readMessage(sent).requestType === 'prepare')" }],
+  },
+
+  // L15-ANY-ATTEMPT
+  {
+    mistake: 'L15-ANY-ATTEMPT',
+    edits: [
+      {
+        find: "purposeOf(sent) === 'election' && !isReply && !isPreVote ? stamp : undefined",
+        replace: '!isReply && !isPreVote ? stamp : undefined',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-ANY-ATTEMPT',
+    edits: [
+      {
+        find: "purposeOf(sent) === 'election' && !isReply",
+        replace: "(purposeOf(sent) === 'election' || readMessage(sent).requestType === 'AppendEntries') && !isReply",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-ANY-ATTEMPT',
+    edits: [
+      {
+        find: "purposeOf(sent) === 'election' && !isReply",
+        replace: "(purposeOf(sent) === 'election' || readMessage(sent).requestType === 'accept') && !isReply",
+      },
+    ],
+  },
+
+  // L15-MISSED-ATTEMPT
+  {
+    mistake: 'L15-MISSED-ATTEMPT',
+    edits: [
+      {
+        find: "purposeOf(sent) === 'election' && !isReply && !isPreVote ? stamp : undefined",
+        replace: "readMessage(sent).requestType === 'RequestVote' && !isReply && !isPreVote ? stamp : undefined",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-MISSED-ATTEMPT',
+    edits: [
+      {
+        find: "purposeOf(sent) === 'election' && !isReply && !isPreVote ? stamp : undefined",
+        replace: "readMessage(sent).requestType === 'prepare' && !isReply && !isPreVote ? stamp : undefined",
+      },
+    ],
+  },
+
+  // L15-NULL-ATTEMPT
+  {
+    mistake: 'L15-NULL-ATTEMPT',
+    edits: [{ find: '? stamp : undefined', replace: '? stamp : null' }],
+  },
+
+  // L15-REPLY-ENTRIES
+  {
+    mistake: 'L15-REPLY-ENTRIES',
+    edits: [
+      {
+        find: 'export const multiPaxos: ReplicatedLog = { kindOf(sent: Sent) { return purposeOf(sent); }, entriesIn(sent: Sent) { return readMessage(sent).entries;',
+        replace:
+          'export const multiPaxos: ReplicatedLog = {\nkindOf(sent: Sent) {\nreturn purposeOf(sent);\n},\nentriesIn(sent: Sent) {\nreturn readMessage(sent).isReply ? [] : readMessage(sent).entries;',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-REPLY-ENTRIES',
+    edits: [
+      {
+        find: 'export const multiPaxos: ReplicatedLog = { kindOf(sent: Sent) { return purposeOf(sent); }, entriesIn(sent: Sent) { return readMessage(sent).entries;',
+        replace:
+          "export const multiPaxos: ReplicatedLog = {\nkindOf(sent: Sent) {\nreturn purposeOf(sent);\n},\nentriesIn(sent: Sent) {\nreturn purposeOf(sent) === 'replication' ? readMessage(sent).entries : [];",
+      },
+    ],
+  },
+
   // L15-HARDCODED
   {
     mistake: 'L15-HARDCODED',
@@ -44,7 +370,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L15-HARDCODED',
     design: 'one-pass',
-    second: true,
     edits: [
       {
         find: 'roundTripsToCommit: ms / entries / this.#roundTripMs }',
@@ -56,7 +381,6 @@ export const mutants: Mutants = [
     mistake: 'L15-HARDCODED',
     step: 5,
     design: 'slow-disks',
-    second: true,
     edits: [
       {
         find: 'const samples = measured.map((item) => (item[phase] as',
@@ -68,15 +392,12 @@ export const mutants: Mutants = [
     mistake: 'L15-HARDCODED',
     step: 4,
     design: 'slow-disks',
-    second: true,
     edits: [{ find: '      messages: change.length,', replace: '      messages: 2 * (spec.n - 1) + 6,' }],
   },
-
   {
     mistake: 'L15-HARDCODED',
     step: 4,
     design: 'by-kinds',
-    second: true,
     edits: [
       {
         find: '      entriesCarried: count(counted, ({ carried }) => carried.length),',
@@ -85,64 +406,227 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-UNFAIR
+  // L15-ROUND-TRIP
   {
-    mistake: 'L15-UNFAIR',
-    edits: [{ find: "'raft', options", replace: "'raft', { ...options, tuning: { batch: 4 } }" }],
+    mistake: 'L15-ROUND-TRIP',
+    edits: [{ find: 'tookMs / roundTripMs', replace: 'tookMs / 16' }],
   },
   {
-    mistake: 'L15-UNFAIR',
-    edits: [{ find: "'multi-paxos', options", replace: "'multi-paxos', { ...options, tuning: { patience: 2 } }" }],
-  },
-  {
-    mistake: 'L15-UNFAIR',
-    design: 'without-helpers',
+    mistake: 'L15-ROUND-TRIP',
     edits: [
       {
-        find: 'lab.run({ ...conditions, stack, seed })',
-        replace: "lab.run({ ...conditions, stack, seed, tuning: stack === 'raft' ? { writeMs: 8 } : { writeMs: 0 } })",
+        find: 'sumBy(commits, ({ tookMs }) => tookMs / roundTripMs) / commits.length',
+        replace: 'sumBy(commits, ({ tookMs }) => tookMs) / commits.length',
       },
     ],
   },
   {
-    mistake: 'L15-UNFAIR',
-    design: 'without-helpers',
+    mistake: 'L15-ROUND-TRIP',
+    edits: [{ find: 'tookMs / roundTripMs', replace: 'tookMs / (roundTripMs / 2)' }],
+  },
+  {
+    mistake: 'L15-ROUND-TRIP',
+    edits: [{ find: 'tookMs / roundTripMs', replace: 'tookMs / (2 * roundTripMs)' }],
+  },
+
+  // L15-PER-COMMIT
+  {
+    mistake: 'L15-PER-COMMIT',
+    edits: [{ find: 'sumBy(commits, (commit) => commit.commands)', replace: 'commits.length' }],
+  },
+  {
+    mistake: 'L15-PER-COMMIT',
+    edits: [{ find: 'replication.length / commands', replace: 'replication.length / commits.length' }],
+  },
+  {
+    mistake: 'L15-PER-COMMIT',
     edits: [
       {
-        find: 'lab.run({ ...conditions, stack, seed })',
-        replace:
-          "lab.run({ ...conditions, stack, seed, faults: stack === 'raft' ? conditions.faults : { ...conditions.faults, loss: 0 } })",
+        find: 'sumBy(replication, ({ bytes }) => bytes) / commands',
+        replace: 'sumBy(replication, ({ bytes }) => bytes) / commits.length',
       },
     ],
   },
   {
-    mistake: 'L15-UNFAIR',
-    design: 'one-pass',
-    second: true,
+    mistake: 'L15-PER-COMMIT',
+    edits: [{ find: 'heartbeats.length / commands', replace: 'heartbeats.length / commits.length' }],
+  },
+
+  // L15-PER-SUBMITTED
+  {
+    mistake: 'L15-PER-SUBMITTED',
+    edits: [
+      { find: '{ messages, commits }: RunPhase', replace: '{ messages, commits, submitted }: RunPhase' },
+      { find: 'sumBy(commits, (commit) => commit.commands)', replace: 'submitted' },
+    ],
+  },
+
+  // L15-OTHER-KINDS
+  {
+    mistake: 'L15-OTHER-KINDS',
+    edits: [{ find: "messages.filter(({ kind }) => kind === 'replication')", replace: 'messages' }],
+  },
+  {
+    mistake: 'L15-OTHER-KINDS',
     edits: [
       {
-        find: 'lab.run({ stack, n, workload, faults, tuning, seed })',
-        replace: "lab.run({ stack, n, workload, faults, seed, ...(stack === 'raft' ? { tuning } : {}) })",
+        find: "messages.filter(({ kind }) => kind === 'replication')",
+        replace: "messages.filter(({ kind }) => kind !== 'heartbeat')",
       },
     ],
   },
   {
-    mistake: 'L15-UNFAIR',
-    design: 'slow-disks',
-    second: true,
+    mistake: 'L15-OTHER-KINDS',
     edits: [
       {
-        find: "traces.raft.push(await lab.run({ ...conditions, seed, stack: 'raft' }))",
-        replace: "traces.raft.push(await lab.run({ ...rest, seed, stack: 'raft' }))",
+        find: "messages.filter(({ kind }) => kind === 'replication')",
+        replace: "messages.filter(({ kind }) => kind !== 'election')",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-OTHER-KINDS',
+    edits: [
+      {
+        find: 'sumBy(replication, ({ bytes }) => bytes) / commands',
+        replace: 'sumBy(messages, ({ bytes }) => bytes) / commands',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-OTHER-KINDS',
+    edits: [{ find: 'replication.length / commands', replace: 'messages.length / commands' }],
+  },
+
+  // L15-ELECTIONS-AS-HEARTBEATS
+  {
+    mistake: 'L15-ELECTIONS-AS-HEARTBEATS',
+    edits: [
+      {
+        find: "messages.filter(({ kind }) => kind === 'heartbeat')",
+        replace: "messages.filter(({ kind }) => kind !== 'replication')",
       },
     ],
   },
 
+  // L15-NOT-PER-COMMAND
   {
-    mistake: 'L15-UNFAIR',
-    design: 'by-kinds',
-    second: true,
-    edits: [{ find: 'tuning: { delayMs: 6 } });', replace: "tuning: { delayMs: stack === 'raft' ? 6 : 10 } });" }],
+    mistake: 'L15-NOT-PER-COMMAND',
+    edits: [{ find: 'replication.length / commands', replace: 'replication.length' }],
+  },
+  {
+    mistake: 'L15-NOT-PER-COMMAND',
+    edits: [
+      {
+        find: 'sumBy(replication, ({ bytes }) => bytes) / commands',
+        replace: 'sumBy(replication, ({ bytes }) => bytes)',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-NOT-PER-COMMAND',
+    edits: [{ find: 'heartbeats.length / commands', replace: 'heartbeats.length' }],
+  },
+
+  // L15-BYTES-PER-MESSAGE
+  {
+    mistake: 'L15-BYTES-PER-MESSAGE',
+    edits: [
+      {
+        find: 'sumBy(replication, ({ bytes }) => bytes) / commands',
+        replace: 'sumBy(replication, ({ bytes }) => bytes) / replication.length',
+      },
+    ],
+  },
+
+  // L15-TIME-PER-COMMAND
+  {
+    mistake: 'L15-TIME-PER-COMMAND',
+    edits: [
+      {
+        find: 'sumBy(commits, ({ tookMs }) => tookMs / roundTripMs) / commits.length',
+        replace: 'sumBy(commits, ({ tookMs }) => tookMs) / commands / roundTripMs',
+      },
+    ],
+  },
+
+  // L15-TIME-NOT-MEAN
+  {
+    mistake: 'L15-TIME-NOT-MEAN',
+    edits: [
+      {
+        find: 'sumBy(commits, ({ tookMs }) => tookMs / roundTripMs) / commits.length',
+        replace: 'sumBy(commits, ({ tookMs }) => tookMs) / roundTripMs',
+      },
+    ],
+  },
+
+  // L15-ROUNDED
+  {
+    mistake: 'L15-ROUNDED',
+    edits: [
+      {
+        find: 'sumBy(commits, ({ tookMs }) => tookMs / roundTripMs) / commits.length',
+        replace: 'Math.round(sumBy(commits, ({ tookMs }) => tookMs / roundTripMs) / commits.length)',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-ROUNDED',
+    edits: [
+      {
+        find: 'sumBy(commits, ({ tookMs }) => tookMs / roundTripMs) / commits.length',
+        replace: 'Math.ceil(sumBy(commits, ({ tookMs }) => tookMs / roundTripMs) / commits.length)',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-ROUNDED',
+    edits: [{ find: 'replication.length / commands', replace: 'Math.round(replication.length / commands)' }],
+  },
+  {
+    mistake: 'L15-ROUNDED',
+    edits: [
+      { find: 'replication.length / commands', replace: 'Math.round((100 * replication.length) / commands) / 100' },
+    ],
+  },
+
+  // L15-STEADY-PHASE
+  {
+    mistake: 'L15-STEADY-PHASE',
+    edits: [{ find: 'measureSteadyPhase(phases.steady', replace: 'measureSteadyPhase(phases.beforeCrash' }],
+  },
+  {
+    mistake: 'L15-STEADY-PHASE',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: "const end = trace.events.findIndex(({ kind }) => kind === 'deafened');",
+        replace: "const end = trace.events.findIndex(({ kind }) => kind === 'crashed');",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-STEADY-PHASE',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: 'trace.events.slice(start, end);',
+        replace:
+          'trace.events.filter(({ at }) => at >= (trace.events[start]?.at ?? 0) && at < (trace.events[end]?.at ?? 0));',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-STEADY-PHASE',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: 'trace.events.slice(start, end);',
+        replace:
+          'trace.events.filter(({ at }) => at >= (trace.events[start]?.at ?? 0) && at <= (trace.events[end]?.at ?? 0));',
+      },
+    ],
   },
 
   // L15-PHASE1-ONLY
@@ -168,7 +652,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L15-PHASE1-ONLY',
     design: 'one-pass',
-    second: true,
     edits: [
       {
         find: "      case 'sent':\n        return this.#send(event);\n",
@@ -180,7 +663,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L15-PHASE1-ONLY',
     design: 'slow-disks',
-    second: true,
     edits: [
       {
         find: "  const change = messagesIn(events.slice(crash, end), log).filter(({ messageKind }) => messageKind !== 'heartbeat');",
@@ -189,11 +671,9 @@ export const mutants: Mutants = [
       },
     ],
   },
-
   {
     mistake: 'L15-PHASE1-ONLY',
     design: 'by-kinds',
-    second: true,
     edits: [
       {
         find: '  return { steady: events.slice(first, deafened), before: events.slice(0, crash), change: events.slice(crash, firstNewCommit + 1) };',
@@ -238,7 +718,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L15-PER-ENTRY',
     design: 'one-pass',
-    second: true,
     edits: [
       {
         find: '      this.#change.messages++;',
@@ -249,7 +728,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L15-PER-ENTRY',
     design: 'slow-disks',
-    second: true,
     edits: [
       {
         find: '      messages: change.length,',
@@ -258,11 +736,9 @@ export const mutants: Mutants = [
       },
     ],
   },
-
   {
     mistake: 'L15-PER-ENTRY',
     design: 'by-kinds',
-    second: true,
     edits: [
       {
         find: '      entriesCarried: count(counted, ({ carried }) => carried.length),',
@@ -280,6 +756,243 @@ export const mutants: Mutants = [
         replace: 'sumBy(replication, ({ entries }) => Math.max(1, entries.length)) / commands',
       },
     ],
+  },
+
+  // L15-CHANGE-HEARTBEATS
+  {
+    mistake: 'L15-CHANGE-HEARTBEATS',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: "adapter.kindOf(sent) !== 'heartbeat'",
+        replace: "trace.spec.stack === 'multi-paxos' || adapter.kindOf(sent) !== 'heartbeat'",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-CHANGE-HEARTBEATS',
+    edits: [{ find: 'messages: messages.length,', replace: 'messages: change.messages.length,' }],
+  },
+
+  // L15-ZERO-STAMP
+  {
+    mistake: 'L15-ZERO-STAMP',
+    edits: [{ find: 'attempt !== undefined', replace: 'attempt' }],
+  },
+
+  // L15-OLD-AS-RESTAMPED
+  {
+    mistake: 'L15-OLD-AS-RESTAMPED',
+    edits: [{ find: 'isOld && hasNewStamp', replace: 'isOld' }],
+  },
+  {
+    mistake: 'L15-OLD-AS-RESTAMPED',
+    design: 'without-helpers',
+    edits: [{ find: 'of later) { if (stamp === null) continue;', replace: 'of later) {' }],
+  },
+  {
+    mistake: 'L15-OLD-AS-RESTAMPED',
+    design: 'without-helpers',
+    edits: [{ find: 'stampsByEntry.get(key) ?? new Set()', replace: 'new Set<string>()' }],
+  },
+
+  // L15-NEW-AS-RESTAMPED
+  {
+    mistake: 'L15-NEW-AS-RESTAMPED',
+    edits: [{ find: 'isOld && hasNewStamp', replace: 'hasNewStamp' }],
+  },
+
+  // L15-UNCOMMITTED-PHASE
+  {
+    mistake: 'L15-UNCOMMITTED-PHASE',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: 'committedIn(beforeCrash).length',
+        replace: "beforeCrash.filter(({ kind }) => kind === 'answered').length",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-UNCOMMITTED-PHASE',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: 'committedIn(beforeCrash)',
+        replace: "committedIn(beforeCrash.slice(0, beforeCrash.findIndex(({ kind }) => kind === 'deafened')))",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-UNCOMMITTED-PHASE',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: 'askedIn(beforeCrash).length - committedIn(beforeCrash).length',
+        replace: `askedIn(beforeCrash.slice(beforeCrash.findIndex(({ kind }) => kind === 'deafened'))).filter(
+      ({ entry }) => !beforeCrash.some((event) => event.kind === 'answered' && event.ok && event.entry === entry),
+    ).length`,
+      },
+    ],
+  },
+  {
+    mistake: 'L15-UNCOMMITTED-PHASE',
+    edits: [{ find: 'phases.untilNewCommit, phases.beforeCrash', replace: 'phases.untilNewCommit, phases.steady' }],
+  },
+  {
+    mistake: 'L15-UNCOMMITTED-PHASE',
+    edits: [
+      {
+        find: 'beforeCrash.submitted - beforeCrash.commits.length',
+        replace: 'change.submitted - change.commits.length',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-UNCOMMITTED-PHASE',
+    edits: [
+      {
+        find: 'phases.untilNewCommit, phases.beforeCrash',
+        replace: 'phases.untilNewCommit, { ...phases.beforeCrash, commits: phases.steady.commits }',
+      },
+    ],
+  },
+
+  // L15-ELECTION-KEY
+  {
+    mistake: 'L15-ELECTION-KEY',
+    edits: [{ find: '[from, attempt]', replace: 'attempt' }],
+  },
+  {
+    mistake: 'L15-ELECTION-KEY',
+    edits: [{ find: '[from, attempt]', replace: 'from' }],
+  },
+
+  // L15-UNCOMMITTED-COMMANDS
+  {
+    mistake: 'L15-UNCOMMITTED-COMMANDS',
+    edits: [
+      {
+        find: 'beforeCrash.submitted - beforeCrash.commits.length',
+        replace: 'beforeCrash.commits.reduce((left, { commands }) => left - commands, beforeCrash.submitted)',
+      },
+    ],
+  },
+
+  // L15-ELECTION-MESSAGES
+  {
+    mistake: 'L15-ELECTION-MESSAGES',
+    edits: [
+      { find: 'countDistinct(attempts.map(({ from, attempt }) => [from, attempt]))', replace: 'attempts.length' },
+    ],
+  },
+
+  // L15-RESTAMPED-TWICE
+  {
+    mistake: 'L15-RESTAMPED-TWICE',
+    edits: [{ find: 'countDistinct(restamped.map(({ at }) => at))', replace: 'restamped.length' }],
+  },
+  {
+    mistake: 'L15-RESTAMPED-TWICE',
+    edits: [{ find: 'countDistinct(restamped.map(({ at }) => at))', replace: 'countDistinct(restamped)' }],
+  },
+
+  // L15-CHANGE-WITHOUT-ELECTION
+  {
+    mistake: 'L15-CHANGE-WITHOUT-ELECTION',
+    edits: [
+      {
+        find: 'entriesCarried: carried.length,',
+        replace: 'entriesCarried: carried.length - sumBy(elections, ({ entries }) => entries.length),',
+      },
+    ],
+  },
+
+  // L15-CARRIED-ONCE
+  {
+    mistake: 'L15-CARRIED-ONCE',
+    edits: [
+      {
+        find: 'entriesCarried: carried.length,',
+        replace: 'entriesCarried: countDistinct(carried.map(({ at }) => at)),',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-CARRIED-ONCE',
+    edits: [
+      {
+        find: 'entriesCarried: carried.length,',
+        replace: 'entriesCarried: messages.filter(({ entries }) => entries.length > 0).length,',
+      },
+    ],
+  },
+
+  // L15-ELECTION-ENTRIES
+  {
+    mistake: 'L15-ELECTION-ENTRIES',
+    edits: [
+      {
+        find: 'sumBy(elections, ({ entries }) => entries.length)',
+        replace: 'sumBy(attempts, ({ entries }) => entries.length)',
+      },
+    ],
+  },
+
+  // L15-UNFAIR
+  {
+    mistake: 'L15-UNFAIR',
+    edits: [{ find: "'raft', options", replace: "'raft', { ...options, tuning: { batch: 4 } }" }],
+  },
+  {
+    mistake: 'L15-UNFAIR',
+    edits: [{ find: "'multi-paxos', options", replace: "'multi-paxos', { ...options, tuning: { patience: 2 } }" }],
+  },
+  {
+    mistake: 'L15-UNFAIR',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: 'lab.run({ ...conditions, stack, seed })',
+        replace: "lab.run({ ...conditions, stack, seed, tuning: stack === 'raft' ? { writeMs: 8 } : { writeMs: 0 } })",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-UNFAIR',
+    design: 'without-helpers',
+    edits: [
+      {
+        find: 'lab.run({ ...conditions, stack, seed })',
+        replace:
+          "lab.run({ ...conditions, stack, seed, faults: stack === 'raft' ? conditions.faults : { ...conditions.faults, loss: 0 } })",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-UNFAIR',
+    design: 'one-pass',
+    edits: [
+      {
+        find: 'lab.run({ stack, n, workload, faults, tuning, seed })',
+        replace: "lab.run({ stack, n, workload, faults, seed, ...(stack === 'raft' ? { tuning } : {}) })",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-UNFAIR',
+    design: 'slow-disks',
+    edits: [
+      {
+        find: "traces.raft.push(await lab.run({ ...conditions, seed, stack: 'raft' }))",
+        replace: "traces.raft.push(await lab.run({ ...rest, seed, stack: 'raft' }))",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-UNFAIR',
+    design: 'by-kinds',
+    edits: [{ find: 'tuning: { delayMs: 6 } });', replace: "tuning: { delayMs: stack === 'raft' ? 6 : 10 } });" }],
   },
 
   // L15-ONE-SEED
@@ -316,7 +1029,6 @@ export const mutants: Mutants = [
     mistake: 'L15-ONE-SEED',
     step: 6,
     design: 'one-pass',
-    second: true,
     edits: [
       {
         find: 'pairs.every(([a, b]) => predicate(a, b))',
@@ -327,7 +1039,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L15-ONE-SEED',
     design: 'slow-disks',
-    second: true,
     edits: [
       {
         find: 'for (const seed of [...seeds, highest + 1, highest + 2]) {',
@@ -335,11 +1046,9 @@ export const mutants: Mutants = [
       },
     ],
   },
-
   {
     mistake: 'L15-ONE-SEED',
     design: 'by-kinds',
-    second: true,
     edits: [
       {
         find: '  const value = sorted.length % 2 === 1 ?',
@@ -348,110 +1057,9 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-HEARTBEATS
+  // L15-OWN-SEEDS
   {
-    mistake: 'L15-HEARTBEATS',
-    edits: [{ find: "requestType === 'AppendEntries' || ", replace: '' }],
-  },
-  {
-    mistake: 'L15-HEARTBEATS',
-    step: 3,
-    design: 'without-helpers',
-    edits: [
-      {
-        find: "messagesOfKind('replication', phase, adapter);",
-        replace:
-          "[...messagesOfKind('replication', phase, adapter), ...(trace.spec.stack === 'raft' ? messagesOfKind('heartbeat', phase, adapter) : [])];",
-      },
-    ],
-  },
-  {
-    mistake: 'L15-HEARTBEATS',
-    edits: [{ find: "if (requestType === 'heartbeat') return 'heartbeat';", replace: '' }],
-  },
-  {
-    mistake: 'L15-HEARTBEATS',
-    step: 4,
-    design: 'without-helpers',
-    edits: [
-      {
-        find: "adapter.kindOf(sent) !== 'heartbeat'",
-        replace: "trace.spec.stack === 'multi-paxos' || adapter.kindOf(sent) !== 'heartbeat'",
-      },
-    ],
-  },
-  {
-    mistake: 'L15-HEARTBEATS',
-    design: 'one-pass',
-    second: true,
-    edits: [
-      {
-        find: "        return entries.length > 0 ? 'replication' : 'heartbeat';",
-        replace: "        return sent.request || entries.length > 0 ? 'replication' : 'heartbeat';",
-      },
-    ],
-  },
-  {
-    mistake: 'L15-HEARTBEATS',
-    design: 'slow-disks',
-    second: true,
-    edits: [
-      {
-        find: "{ prepare: 'election', heartbeat: 'heartbeat', decide: ({ slot }) => slot !== undefined }",
-        replace: "{ prepare: 'election' }",
-      },
-    ],
-  },
-  {
-    mistake: 'L15-HEARTBEATS',
-    design: 'by-kinds',
-    second: true,
-    edits: [
-      { find: "(Array.isArray(request['entries']) && request['entries'].length > 0)", replace: "'entries' in request" },
-    ],
-  },
-
-  // Bugs without a mistake id.
-  {
-    about: 'assumes the duration of a round trip',
-    step: 3,
-    edits: [{ find: 'tookMs / roundTripMs', replace: 'tookMs / 16' }],
-  },
-  {
-    about: 'overlooks the ballot 0',
-    step: 4,
-    edits: [{ find: 'attempt !== undefined', replace: 'attempt' }],
-  },
-  {
-    about: 'counts every old entry as re-stamped',
-    step: 4,
-    edits: [{ find: 'isOld && hasNewStamp', replace: 'isOld' }],
-  },
-  {
-    about: 'counts a new entry as re-stamped',
-    step: 4,
-    edits: [{ find: 'isOld && hasNewStamp', replace: 'hasNewStamp' }],
-  },
-  {
-    about: "doesn't count an entry as uncommitted if it was rejected before the crash",
-    step: 4,
-    design: 'without-helpers',
-    edits: [
-      {
-        find: 'committedIn(beforeCrash).length',
-        replace: "beforeCrash.filter(({ kind }) => kind === 'answered').length",
-      },
-    ],
-  },
-  {
-    about: 'sorts the samples of a median as strings',
-    step: 5,
-    design: 'one-pass',
-    edits: [{ find: '[...samples].sort((a, b) => a - b)', replace: '[...samples].sort()' }],
-  },
-  {
-    about: 'assumes that the seeds are consecutive',
-    step: 5,
+    mistake: 'L15-OWN-SEEDS',
     design: 'without-helpers',
     edits: [
       {
@@ -460,6 +1068,90 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    mistake: 'L15-OWN-SEEDS',
+    edits: [
+      {
+        find: 'const ofRaft =',
+        replace: 'options = { ...options, seeds: options.seeds.map((_, i) => i + 1) };\nconst ofRaft =',
+      },
+    ],
+  },
+
+  // L15-NOT-AWAITED
+  {
+    mistake: 'L15-NOT-AWAITED',
+    edits: [
+      {
+        find: "await benchmarkStack('multi-paxos', options, lab, measure)",
+        replace: "benchmarkStack('multi-paxos', options, lab, measure) as unknown as typeof ofRaft",
+      },
+    ],
+  },
+
+  // L15-STACKS-SWAPPED
+  {
+    mistake: 'L15-STACKS-SWAPPED',
+    edits: [{ find: 'buildReport(ofRaft, ofMultiPaxos', replace: 'buildReport(ofMultiPaxos, ofRaft' }],
+  },
+  {
+    mistake: 'L15-STACKS-SWAPPED',
+    edits: [{ find: "benchmarkStack('multi-paxos'", replace: "benchmarkStack('raft'" }],
+  },
+
+  // L15-NOT-EVERY-SEED
+  {
+    mistake: 'L15-NOT-EVERY-SEED',
+    edits: [
+      {
+        find: "if (pairs.every((pair) => pair.raft === pair.multiPaxos)) return 'same';",
+        replace:
+          "const gap = sumBy(pairs, (pair) => pair.raft - pair.multiPaxos);\nif (gap !== 0) return gap < 0 ? 'less' : 'more';\nif (pairs.every((pair) => pair.raft === pair.multiPaxos)) return 'same';",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-NOT-EVERY-SEED',
+    edits: [
+      {
+        find: 'pairs.every((pair) => pair.raft < pair.multiPaxos',
+        replace: 'pairs.some((pair) => pair.raft < pair.multiPaxos',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-NOT-EVERY-SEED',
+    edits: [
+      {
+        find: "if (pairs.every((pair) => pair.raft === pair.multiPaxos)) return 'same';",
+        replace: "if (pairs.some((pair) => pair.raft === pair.multiPaxos)) return 'same';",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-NOT-EVERY-SEED',
+    edits: [{ find: 'pair.raft < pair', replace: 'pair.raft <= pair' }],
+  },
+  {
+    mistake: 'L15-NOT-EVERY-SEED',
+    edits: [{ find: 'pair.raft > pair', replace: 'pair.raft >= pair' }],
+  },
+  {
+    mistake: 'L15-NOT-EVERY-SEED',
+    edits: [
+      { find: 'pair.raft < pair.multiPaxos', replace: 'pair.raft <= pair.multiPaxos' },
+      { find: 'pair.raft > pair.multiPaxos', replace: 'pair.raft >= pair.multiPaxos' },
+    ],
+  },
+  {
+    mistake: 'L15-NOT-EVERY-SEED',
+    edits: [
+      { find: "pair.raft < pair.multiPaxos)) return 'less'", replace: "pair.raft < pair.multiPaxos)) return 'more'" },
+      { find: "pair.raft > pair.multiPaxos)) return 'more'", replace: "pair.raft > pair.multiPaxos)) return 'less'" },
+    ],
+  },
+
+  // Bugs without a named mistake.
   {
     about: 'treats preVote: false as a pre-vote',
     step: 2,
@@ -478,17 +1170,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'overlooks commits between deafened and crashed',
-    step: 4,
-    design: 'without-helpers',
-    edits: [
-      {
-        find: 'committedIn(beforeCrash)',
-        replace: "committedIn(beforeCrash.slice(0, beforeCrash.findIndex(({ kind }) => kind === 'deafened')))",
-      },
-    ],
-  },
-  {
     about: 'treats a difference below 0.004 as a tie',
     step: 6,
     design: 'without-helpers',
@@ -501,45 +1182,9 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'counts a snapshot as a heartbeat',
-    edits: [
-      { find: "requestType === 'decide'", replace: "requestType === 'decide' || requestType === 'InstallSnapshot'" },
-    ],
-  },
-  {
-    about: 'counts a pre-vote as an attempt',
-    edits: [{ find: ' && !isPreVote', replace: '' }],
-  },
-  {
-    about: 'divides by entries instead of commands',
-    edits: [{ find: 'sumBy(commits, (commit) => commit.commands)', replace: 'commits.length' }],
-  },
-  {
-    about: 'counts two candidates of one term as one election',
-    edits: [{ find: '[from, attempt]', replace: 'attempt' }],
-  },
-  {
-    about: 'counts an entry without a stamp as re-stamped',
-    design: 'without-helpers',
-    edits: [{ find: 'of later) { if (stamp === null) continue;', replace: 'of later) {' }],
-  },
-  {
-    about: "remembers only an entry's last stamp before the crash",
-    design: 'without-helpers',
-    edits: [{ find: 'stampsByEntry.get(key) ?? new Set()', replace: 'new Set<string>()' }],
-  },
-  {
     about: 'depends on the order of fields',
     design: 'without-helpers',
     edits: [{ find: 'withSortedKeys(field) : field', replace: 'field : field' }],
-  },
-  {
-    about: 'claims less although one seed is a tie',
-    edits: [{ find: 'pair.raft < pair', replace: 'pair.raft <= pair' }],
-  },
-  {
-    about: 'claims more although one seed is a tie',
-    edits: [{ find: 'pair.raft > pair', replace: 'pair.raft >= pair' }],
   },
   {
     about: 'counts the proxies in the first run only',
@@ -557,26 +1202,9 @@ export const mutants: Mutants = [
     edits: [{ find: '[...seeds, highest + 1', replace: '[...seeds.slice(1), highest + 1' }],
   },
   {
-    about: "doesn't count an entry as uncommitted if it was submitted in the steady phase",
-    step: 4,
-    design: 'without-helpers',
-    edits: [
-      {
-        find: 'askedIn(beforeCrash).length - committedIn(beforeCrash).length',
-        replace: `askedIn(beforeCrash.slice(beforeCrash.findIndex(({ kind }) => kind === 'deafened'))).filter(
-      ({ entry }) => !beforeCrash.some((event) => event.kind === 'answered' && event.ok && event.entry === entry),
-    ).length`,
-      },
-    ],
-  },
-  {
-    about: 'subtracts the committed commands, instead of the committed entries, from the submitted entries',
-    step: 4,
-    edits: [
-      {
-        find: 'beforeCrash.submitted - beforeCrash.commits.length',
-        replace: 'beforeCrash.commits.reduce((left, { commands }) => left - commands, beforeCrash.submitted)',
-      },
-    ],
+    about: 'sorts the samples of a median as strings',
+    step: 5,
+    design: 'one-pass',
+    edits: [{ find: '[...samples].sort((a, b) => a - b)', replace: '[...samples].sort()' }],
   },
 ];

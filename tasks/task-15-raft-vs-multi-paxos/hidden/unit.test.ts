@@ -436,6 +436,13 @@ test('measures the cost of replication in the steady phase', async () => {
         because: 'The cost of an entry with four commands is divided equally among the commands.',
       }),
       metricsRow({
+        name: 'one entry with two commands, and heartbeats',
+        trace: traceOf('raft', [...raftStartup, ...oneEntry, ...heartbeatRound, ...raftEnding(2)], 2),
+        metrics: steadyMetrics,
+        explains: perCommandMetrics,
+        because: 'The heartbeats are divided by the committed commands too, like the replication messages.',
+      }),
+      metricsRow({
         name: 'two entries with three commands each',
         trace: traceOf(
           'raft',

@@ -3,7 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L15-HEARTBEATS',
   step: 1,
-  title: 'heartbeats or resent messages count for one stack and not for the other',
+  title: 'heartbeats are counted as replication, or are not counted alike for both stacks',
   symptom:
     'One stack seems to need many more messages per command, especially when entries arrive slowly. The report ' +
     "counts an idle leader's heartbeats as part of the cost of entries.",
@@ -13,8 +13,7 @@ export const mistake: Mistake = {
   hints: [
     'Let the clients wait ten seconds between two entries. For which of your two stacks does the number of messages per command grow?',
     "Raft's heartbeats are AppendEntries that carry no log entries (Raft §5.2). A fair comparison classifies the messages of both sides by the same rule.",
-    'Classify by the request. It is a heartbeat if it carries no entries or snapshot, and asks for no vote, ' +
-      'promise or missing entries. `requestHasEntries` from readMessage also works for a reply.',
+    "Classify by the request: a requestType of 'heartbeat' is always a heartbeat, and so is an AppendEntries or a decide without entries. requestHasEntries from readMessage also works for a reply.",
   ],
   fixes: {
     measure:

@@ -16,4 +16,5 @@ export const mistake: Mistake = {
     'Pass the same `options` to benchmarkStack for both stacks. If you call lab.run yourself, change only `stack` and `seed`.',
   ],
   source: 'Howard & Mortier 2020',
+  affects: ['runComparison'],
 };
