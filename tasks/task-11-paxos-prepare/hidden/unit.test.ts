@@ -601,6 +601,7 @@ test('retries with a higher ballot than the nack reports', async () => {
   const [startFirst, b1] = await attemptAfter();
   const b2 = await makeBallot(b1, 'C2');
   const b4 = await makeBallot(await makeBallot(b2, 'C2'), 'C2');
+  const [startSecond] = await attemptAfter(startFirst);
   const [startAgain, b5] = await attemptAfter(startFirst, nack('prepare', b1, b4));
   // A nack from either phase must raise the next ballot, and a late one must not lower it.
   await table({
@@ -629,6 +630,12 @@ test('retries with a higher ballot than the nack reports', async () => {
         calls: [startFirst, nack('prepare', b1, b4), startAgain, nack('prepare', b1, b2)],
         retriesAbove: b5,
         because: 'A late nack must not lower the next ballot: a proposer never reuses a ballot.',
+      }),
+      retryRow({
+        name: 'a late nack for the previous attempt reports a ballot above the current one',
+        calls: [startFirst, startSecond, nack('prepare', b1, b4)],
+        retriesAbove: b4,
+        because: 'The acceptor still holds the promise in its nack, whichever attempt that nack answers.',
       }),
     ],
   });

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L11-COMPARE',
-  title: 'ballots are not compared by round first and then by name',
+  title: 'ballots are not ordered by round first, as a number, and then by name',
   symptom:
     "Round 10 compares as lower than round 9, or two different ballots compare as equal. Then proposers can't " +
     'get above an old ballot, or an acceptor honours the wrong promise.',

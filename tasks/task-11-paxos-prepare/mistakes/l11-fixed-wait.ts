@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'All proposers run the same code, so they can stay in step. What could make one of them keep quiet until the other has finished, without any message between them?',
     'A rejected proposer waits for a random time before it retries. Then one proposer usually finishes before the other starts again (Paxos Made Simple §2.4).',
-    'Wherever you set the retry timer, compute a new random wait, such as 100 + Math.floor(ctx.random() * 200) ms. If you also set that timer after a nack, make that wait random too.',
+    'Wherever you set the retry timer, even after a nack, compute a new random wait, such as 100 + Math.floor(ctx.random() * 200) ms. ctx.random() is below 1, so multiply it before you round.',
   ],
   source: 'Paxos Made Simple §2.4',
   step: 7,

@@ -26,45 +26,4 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (phase 1 (b))',
   step: 3,
   affects: ['onPrepare', 'onPromise'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'onPrepare replies with the wrong acceptedN or acceptedV',
-      seen: ({ rows }) =>
-        rows({
-          test: 'reports the accepted ballot and value in its promise',
-          kind: 'result',
-          field: ['acceptedN', 'acceptedV'],
-        }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'onPrepare changes state.acceptedN or state.acceptedV',
-      seen: ({ rows }) =>
-        rows({
-          test: 'reports the accepted ballot and value in its promise',
-          kind: 'state',
-          field: ['acceptedN', 'acceptedV'],
-        }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'onPromise does not pass acceptedN and acceptedV to phase 2 unchanged',
-      seen: ({ rows }) =>
-        rows({
-          test: 'starts phase 2 exactly once, after a majority promises the ballot',
-          kind: 'wrong-promise-passed-on',
-          details: { isMissing: false },
-        }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: "a promise did not report the acceptor's accepted ballot and value",
-      seen: ({ paxos }) => paxos.promises.some(({ hides }) => hides),
-    },
-  ],
 };

@@ -1,7 +1,5 @@
 import type { Mistake } from '#mistake';
 
-const persistenceTest = 'persists a promise before replying';
-
 export const mistake: Mistake = {
   id: 'L11-VOLATILE',
   title: 'the acceptor sends a promise before persisting it',
@@ -22,12 +20,6 @@ export const mistake: Mistake = {
   step: 6,
   affects: ['onPrepare'],
   signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'onPrepare replies before it persists, or never persists',
-      seen: ({ rows }) => rows({ test: persistenceTest, kind: 'reply-before-write' }).length > 0,
-    },
     {
       kind: 'trace',
       weight: 3,
