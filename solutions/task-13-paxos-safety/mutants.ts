@@ -2,6 +2,314 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
+  // L13-PROMISE-ORDER
+  {
+    mistake: 'L13-PROMISE-ORDER',
+    edits: [
+      {
+        find: "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);",
+        replace:
+          "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);\n  if (event) {\n    const witness = indicesWhere(earlier, (other) => other.type === 'promise' && other.from === event.from && other.n >= event.n);\n    if (witness.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness };\n  }",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-PROMISE-ORDER',
+    design: 'safe-votes',
+    edits: [
+      {
+        find: "  if (event.type === 'promise') return undefined;\n",
+        replace:
+          "  if (event.type === 'promise') return (ledger.promised[event.from] ?? 0) >= event.n ? 'PROMISE-MONO' : undefined;\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-PROMISE-ORDER',
+    edits: [
+      {
+        find: "if (event?.type === 'accepted') return",
+        replace:
+          "if (event?.type === 'promise') {\nconst witness = indicesWhere(earlier, (other) => other.type === 'promise' && other.from === event.from && other.n > event.n);\nif (witness.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness };\n}\nif (event?.type === 'accepted') return",
+      },
+    ],
+  },
+
+  // L13-REPEATED-PROPOSAL
+  {
+    mistake: 'L13-REPEATED-PROPOSAL',
+    edits: [{ find: ' && event.v !== v', replace: '' }],
+  },
+  {
+    mistake: 'L13-REPEATED-PROPOSAL',
+    design: 'depth-first',
+    edits: [
+      {
+        find: 'other.event.n === event.n && !Object.is(other.event.v, event.v));\n    if (conflict)',
+        replace: 'other.event.n === event.n);\n    if (conflict)',
+      },
+    ],
+  },
+
+  // L13-TOO-STRONG
+  {
+    mistake: 'L13-TOO-STRONG',
+    design: 'layers',
+    edits: [
+      {
+        find: '  const choices = choicesOf(acceptors, [...events, event]);\n',
+        replace:
+          "  if (!events.some((other) => other.type === 'promise' && other.from === event.from && other.n === event.n)) return 'PROMISE-MONO';\n  const choices = choicesOf(acceptors, [...events, event]);\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-TOO-STRONG',
+    edits: [
+      {
+        find: 'const higherPromises = indicesWhere(',
+        replace:
+          "if (!earlier.some((event) => event.type === 'promise' && event.from === from && event.n === n)) return { ok: false, violated: 'PROMISE-MONO', step, witness: [] };\nconst higherPromises = indicesWhere(",
+      },
+    ],
+  },
+
+  // L13-LAST-PROMISE
+  {
+    mistake: 'L13-LAST-PROMISE',
+    edits: [
+      {
+        find: 'event.from === from && event.n > n',
+        replace:
+          "event.from === from && event.n > n && event === earlier.findLast((other) => other.type === 'promise' && other.from === from)",
+      },
+    ],
+  },
+
+  // L13-OTHERS-PROMISE
+  {
+    mistake: 'L13-OTHERS-PROMISE',
+    edits: [
+      {
+        find: 'witness: higherPromises',
+        replace: "witness: indicesWhere(earlier, (event) => event.type === 'promise' && event.n > n)",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-OTHERS-PROMISE',
+    edits: [
+      {
+        find: "event.type === 'promise' && event.from === from && event.n > n",
+        replace: "event.type === 'promise' && event.n > n",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-OTHERS-PROMISE',
+    edits: [
+      {
+        find: "event.type === 'promise' && event.from === from && event.n > n",
+        replace: "event.type === 'promise' && event.n > n",
+      },
+      { find: 'witness: higherPromises', replace: 'witness: higherPromises.slice(0, 1)' },
+    ],
+  },
+
+  // L13-FIRST-PROMISE
+  {
+    mistake: 'L13-FIRST-PROMISE',
+    edits: [
+      {
+        find: "event.type === 'promise' && event.from === from && event.n > n",
+        replace:
+          "event.type === 'promise' && event.from === from && event.n > n && event === earlier.find((other) => other.type === 'promise' && other.from === from)",
+      },
+    ],
+  },
+
+  // L13-EQUAL-PROMISE
+  {
+    mistake: 'L13-EQUAL-PROMISE',
+    edits: [{ find: 'event.n > n', replace: 'event.n >= n' }],
+  },
+  {
+    mistake: 'L13-EQUAL-PROMISE',
+    edits: [
+      { find: 'event.n > n', replace: 'event.n >= n' },
+      { find: 'witness: higherPromises', replace: 'witness: higherPromises.slice(0, 1)' },
+    ],
+  },
+  {
+    mistake: 'L13-EQUAL-PROMISE',
+    edits: [
+      { find: 'event.n > n', replace: 'event.n >= n' },
+      { find: 'witness: higherPromises', replace: 'witness: higherPromises.slice(-1)' },
+    ],
+  },
+
+  // L13-PROMISE-REVERSED
+  {
+    mistake: 'L13-PROMISE-REVERSED',
+    edits: [{ find: 'event.n > n', replace: 'event.n < n' }],
+  },
+  {
+    mistake: 'L13-PROMISE-REVERSED',
+    edits: [{ find: 'event.n > n', replace: 'event.n !== n' }],
+  },
+  {
+    mistake: 'L13-PROMISE-REVERSED',
+    edits: [
+      { find: 'event.n > n', replace: 'event.n !== n' },
+      { find: 'witness: higherPromises', replace: 'witness: higherPromises.slice(-1)' },
+    ],
+  },
+
+  // L13-LATER-PROMISE
+  {
+    mistake: 'L13-LATER-PROMISE',
+    edits: [
+      {
+        find: "if (event?.type === 'accepted') return",
+        replace:
+          "if (event?.type === 'accepted') {\nconst witness = indicesWhere(events, (other) => other.type === 'promise' && other.from === event.from && other.n > event.n);\nif (witness.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness };\n}\nif (event?.type === 'accepted') return",
+      },
+    ],
+  },
+
+  // L13-INDEX-ZERO
+  {
+    mistake: 'L13-INDEX-ZERO',
+    edits: [{ find: 'higherPromises.length > 0', replace: 'higherPromises.some((index) => index > 0)' }],
+  },
+
+  // L13-NO-PROMISE-CHECK
+  {
+    mistake: 'L13-NO-PROMISE-CHECK',
+    edits: [{ find: 'higherPromises.length > 0', replace: 'higherPromises.length < 0' }],
+  },
+
+  // L13-NO-VALUE-CHECK
+  {
+    mistake: 'L13-NO-VALUE-CHECK',
+    edits: [{ find: 'conflicts.length > 0', replace: 'conflicts.length < 0' }],
+  },
+  {
+    mistake: 'L13-NO-VALUE-CHECK',
+    edits: [
+      {
+        find: "event.type === 'accept' && event.n === n && event.v !== v",
+        replace: "event.type === 'accepted' && event.n === n && event.v !== v",
+      },
+    ],
+  },
+
+  // L13-VERDICT-LOST
+  {
+    mistake: 'L13-VERDICT-LOST',
+    edits: [{ find: 'if (violation) return violation;', replace: 'if (violation) break;' }],
+  },
+
+  // L13-FALSY-PROPOSAL
+  {
+    mistake: 'L13-FALSY-PROPOSAL',
+    edits: [
+      {
+        find: "event.type === 'accept' && event.n === n && event.v !== v",
+        replace: "event.type === 'accept' && event.n === n && event.v !== v && Boolean(event.v)",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-FALSY-PROPOSAL',
+    edits: [
+      {
+        find: "event.type === 'accept' && event.n === n && event.v !== v",
+        replace: "event.type === 'accept' && event.n === n && event.v !== v && event.v !== null",
+      },
+    ],
+  },
+
+  // L13-LOOSE-VALUES
+  {
+    mistake: 'L13-LOOSE-VALUES',
+    edits: [
+      {
+        find: "event.type === 'accept' && event.n === n && event.v !== v",
+        replace: "event.type === 'accept' && event.n === n && event.v != v",
+      },
+    ],
+  },
+
+  // L13-ANY-BALLOT-PROPOSAL
+  {
+    mistake: 'L13-ANY-BALLOT-PROPOSAL',
+    edits: [
+      {
+        find: "event.type === 'accept' && event.n === n && event.v !== v",
+        replace: "event.type === 'accept' && event.v !== v",
+      },
+    ],
+  },
+
+  // L13-LAST-PROPOSAL
+  {
+    mistake: 'L13-LAST-PROPOSAL',
+    edits: [
+      {
+        find: "event.type === 'accept' && event.n === n && event.v !== v",
+        replace:
+          "event.type === 'accept' && event.n === n && event.v !== v && event === earlier.findLast(({ type }) => type === 'accept')",
+      },
+    ],
+  },
+
+  // L13-WITNESS
+  {
+    mistake: 'L13-WITNESS',
+    edits: [{ find: 'witness: higherPromises', replace: 'witness: [step]' }],
+  },
+  {
+    mistake: 'L13-WITNESS',
+    edits: [{ find: 'witness: conflicts', replace: 'witness: [step]' }],
+  },
+  {
+    mistake: 'L13-WITNESS',
+    edits: [
+      { find: 'witness: higherPromises', replace: 'witness: higherPromises.map((index) => earlier[index]?.n ?? 0)' },
+    ],
+  },
+  {
+    mistake: 'L13-WITNESS',
+    edits: [{ find: 'witness: conflicts', replace: 'witness: [n]' }],
+  },
+  {
+    mistake: 'L13-WITNESS',
+    edits: [
+      {
+        find: 'witness: higherPromises',
+        replace: "witness: [earlier.findIndex((event) => event.type === 'promise' && event.from === from)]",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-WITNESS',
+    edits: [
+      {
+        find: 'witness: higherPromises',
+        replace: "witness: [earlier.findLastIndex((event) => event.type === 'promise' && event.from === from)]",
+      },
+    ],
+  },
+
+  // L13-WRONG-STEP
+  {
+    mistake: 'L13-WRONG-STEP',
+    edits: [
+      { find: 'if (violation) return violation;', replace: 'if (violation) return { ...violation, step: step + 1 };' },
+    ],
+  },
+
   // L13-CURRENT-STATE
   {
     mistake: 'L13-CURRENT-STATE',
@@ -26,7 +334,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-CURRENT-STATE',
     design: 'layers',
-    second: true,
     edits: [
       {
         find: "  const votes = events.filter((other) => other.type === 'accepted');\n  const isChosen",
@@ -38,7 +345,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-CURRENT-STATE',
     design: 'depth-first',
-    second: true,
     edits: [
       {
         find: '    group.add(event.from);\n',
@@ -70,7 +376,6 @@ export const mutants: Mutants = [
     mistake: 'L13-CURRENT-STATE',
     step: 5,
     design: 'depth-first',
-    second: true,
     edits: [
       {
         find: 'if (visit(next.state, [...events, ...next.happened])) return true;',
@@ -95,7 +400,6 @@ export const mutants: Mutants = [
     mistake: 'L13-CURRENT-STATE',
     step: 5,
     design: 'safe-votes',
-    second: true,
     edits: [
       {
         find: 'filter(({ ledger }) => chosenValues(acceptors, ledger).length > 0)',
@@ -130,7 +434,6 @@ export const mutants: Mutants = [
     mistake: 'L13-TWICE',
     step: 5,
     design: 'depth-first',
-    second: true,
     edits: [
       {
         find: 'new Set(votes.filter(({ event }) => event.n === n && Object.is(event.v, v)).map(({ event }) => event.from)).size * 2',
@@ -157,7 +460,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-CROSS-BALLOT',
     design: 'depth-first',
-    second: true,
     edits: [
       {
         find: '(voters[`${event.n} ${JSON.stringify(event.v)}`] ??= new Set());',
@@ -168,10 +470,511 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-CROSS-BALLOT',
     design: 'layers',
-    second: true,
     edits: [
       { find: 'other.from === id && other.n === n && other.v === v', replace: 'other.from === id && other.v === v' },
     ],
+  },
+  {
+    mistake: 'L13-CROSS-BALLOT',
+    step: 5,
+    edits: [
+      {
+        find: 'if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;',
+        replace:
+          "const votes = visit.history.filter((event) => event.type === 'accepted');\nif (votes.some(({ v }) => isMajority(model.acceptors, votes.filter((vote) => vote.v === v).map(({ from }) => from)))) statesWithChoice++;",
+      },
+    ],
+  },
+
+  // L13-VOTE-AS-CHOICE
+  {
+    mistake: 'L13-VOTE-AS-CHOICE',
+    edits: [
+      {
+        find: 'if (!thisChoice) return undefined;',
+        replace:
+          "const differing = indicesWhere(earlier, (event) => event.type === 'accepted' && event.v !== vote.v);\n  if (differing.length > 0) return { ok: false, violated: 'AGREE', step, witness: differing };\n  if (!thisChoice) return undefined;",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-VOTE-AS-CHOICE',
+    edits: [
+      {
+        find: 'const thisChoice = choices.find(({ indices }) => indices.includes(step));',
+        replace:
+          'const thisChoice = choices.find(({ indices }) => indices.includes(step)) ?? { v: vote.v, indices: [step] };',
+      },
+    ],
+  },
+
+  // L13-HALF
+  {
+    mistake: 'L13-HALF',
+    step: 5,
+    design: 'depth-first',
+    edits: [{ find: '.size * 2 > acceptors.length', replace: '.size * 2 >= acceptors.length' }],
+  },
+  {
+    mistake: 'L13-HALF',
+    edits: [
+      {
+        find: '({ voters }) => isMajority(acceptors, voters)',
+        replace: '({ voters }) => 2 * voters.size >= acceptors.length',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-HALF',
+    edits: [{ find: '({ voters }) => isMajority(acceptors, voters)', replace: '({ voters }) => voters.size >= 2' }],
+  },
+  {
+    mistake: 'L13-HALF',
+    edits: [
+      {
+        find: '({ voters }) => isMajority(acceptors, voters)',
+        replace: '({ voters }) => voters.size >= Math.floor(acceptors.length / 2)',
+      },
+    ],
+  },
+
+  // L13-ONLY-HIGHER-CHOICE
+  {
+    mistake: 'L13-ONLY-HIGHER-CHOICE',
+    design: 'depth-first',
+    edits: [
+      { find: 'if (Object.is(v, event.v)) continue;', replace: 'if (event.n <= n || Object.is(v, event.v)) continue;' },
+    ],
+  },
+  {
+    mistake: 'L13-ONLY-HIGHER-CHOICE',
+    edits: [
+      {
+        find: 'choices.find(({ v }) => v !== thisChoice.v)',
+        replace: 'choices.find(({ v, indices }) => v !== thisChoice.v && (earlier[indices[0] ?? 0]?.n ?? 0) < n)',
+      },
+    ],
+  },
+
+  // L13-FALSY-CHOICE
+  {
+    mistake: 'L13-FALSY-CHOICE',
+    edits: [{ find: 'v !== thisChoice.v', replace: 'String(v) !== String(thisChoice.v)' }],
+  },
+  {
+    mistake: 'L13-FALSY-CHOICE',
+    edits: [
+      {
+        find: 'choices.find(({ v }) => v !== thisChoice.v)',
+        replace: 'choices.find(({ v }) => v && v !== thisChoice.v)',
+      },
+    ],
+  },
+
+  // L13-AGREE-WITNESS
+  {
+    mistake: 'L13-AGREE-WITNESS',
+    edits: [{ find: '[...thisChoice.indices, ...otherChoice.indices]', replace: 'otherChoice.indices' }],
+  },
+  {
+    mistake: 'L13-AGREE-WITNESS',
+    edits: [
+      {
+        find: '[...thisChoice.indices, ...otherChoice.indices]',
+        replace: '[...thisChoice.indices.slice(-1), ...otherChoice.indices.slice(-1)]',
+      },
+    ],
+  },
+
+  // L13-LATE-CHOICE
+  {
+    mistake: 'L13-LATE-CHOICE',
+    edits: [{ find: 'indices.includes(step)', replace: 'indices.indexOf(step) > 0' }],
+  },
+  {
+    mistake: 'L13-LATE-CHOICE',
+    edits: [
+      {
+        find: '({ voters }) => isMajority(acceptors, voters)',
+        replace: '({ voters }) => voters.size > (acceptors.length + 1) / 2',
+      },
+    ],
+  },
+
+  // L13-SAME-CHOICE
+  {
+    mistake: 'L13-SAME-CHOICE',
+    edits: [
+      {
+        find: 'choices.find(({ v }) => v !== thisChoice.v)',
+        replace: 'choices.find((choice) => choice !== thisChoice)',
+      },
+    ],
+  },
+
+  // L13-ALL-PROMISES
+  {
+    mistake: 'L13-ALL-PROMISES',
+    edits: [
+      {
+        find: 'if (hasMajorityAtMost(NO_VOTE)) return true;',
+        replace:
+          'const highest = Math.max(NO_VOTE, ...promises.map(({ acceptedN }) => acceptedN ?? NO_VOTE));\n  if (promises.some(({ acceptedN, acceptedV }) => acceptedN === highest && acceptedV !== v)) return false;\n  if (hasMajorityAtMost(NO_VOTE)) return true;',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-ALL-PROMISES',
+    edits: [
+      {
+        find: 'hasMajorityAtMost(acceptedN)',
+        replace: 'hasMajorityAtMost(acceptedN) && promises.every((other) => (other.acceptedN ?? NO_VOTE) <= acceptedN)',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-ALL-PROMISES',
+    edits: [
+      {
+        find: 'if (hasMajorityAtMost(NO_VOTE)) return true;',
+        replace: 'if (promises.every(({ acceptedN }) => acceptedN === null)) return hasMajorityAtMost(NO_VOTE);',
+      },
+    ],
+  },
+
+  // L13-PROMISE-TWICE
+  {
+    mistake: 'L13-PROMISE-TWICE',
+    edits: [
+      { find: 'return isMajority(acceptors, senders);', replace: 'return 2 * senders.length > acceptors.length;' },
+    ],
+  },
+
+  // L13-OTHER-BALLOT
+  {
+    mistake: 'L13-OTHER-BALLOT',
+    edits: [
+      {
+        find: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n === n)",
+        replace: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n >= n)",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-OTHER-BALLOT',
+    edits: [
+      {
+        find: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n === n)",
+        replace: "indicesWhere(earlier, (event) => event.type === 'promise')",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-OTHER-BALLOT',
+    edits: [
+      {
+        find: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n === n)",
+        replace: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n <= n)",
+      },
+    ],
+  },
+
+  // L13-PROMISE-HALF
+  {
+    mistake: 'L13-PROMISE-HALF',
+    edits: [
+      {
+        find: 'return isMajority(acceptors, senders);',
+        replace: 'return 2 * new Set(senders).size >= acceptors.length;',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-PROMISE-HALF',
+    edits: [
+      {
+        find: 'if (hasMajorityAtMost(NO_VOTE)) return true;',
+        replace:
+          'if (promises.every(({ acceptedN }) => acceptedN === null)) return true;\nif (hasMajorityAtMost(NO_VOTE)) return true;',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-PROMISE-HALF',
+    edits: [
+      {
+        find: 'return isMajority(acceptors, senders);',
+        replace: 'return 2 * new Set(senders).size > new Set(promises.map(({ from }) => from)).size;',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-PROMISE-HALF',
+    edits: [
+      {
+        find: 'if (hasMajorityAtMost(NO_VOTE)) return true;',
+        replace: 'if (promises.length === 0) return true;\nif (hasMajorityAtMost(NO_VOTE)) return true;',
+      },
+    ],
+  },
+
+  // L13-PROMISE-TOO-LATE
+  {
+    mistake: 'L13-PROMISE-TOO-LATE',
+    edits: [
+      {
+        find: "if (event?.type === 'accept') return checkProposal(acceptors, earlier, event);",
+        replace: "if (event?.type === 'accept') return checkProposal(acceptors, earlier, event, events);",
+      },
+      { find: '{ n, v }: ValueProposed,', replace: '{ n, v }: ValueProposed,\nevents: readonly PaxosEvent[],' },
+      {
+        find: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n === n)",
+        replace: "indicesWhere(events, (event) => event.type === 'promise' && event.n === n)",
+      },
+      { find: 'earlier[index] as PromiseGiven', replace: 'events[index] as PromiseGiven' },
+    ],
+  },
+
+  // L13-ANY-REPORT
+  {
+    mistake: 'L13-ANY-REPORT',
+    edits: [
+      {
+        find: 'acceptedN !== null && acceptedV === v && hasMajorityAtMost(acceptedN)',
+        replace: 'acceptedN !== null && acceptedV === v',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-ANY-REPORT',
+    edits: [
+      {
+        find: 'acceptedN !== null && acceptedV === v && hasMajorityAtMost(acceptedN)',
+        replace: 'acceptedN !== null && acceptedV === v && hasMajorityAtMost(Infinity)',
+      },
+    ],
+  },
+
+  // L13-ANY-VALUE
+  {
+    mistake: 'L13-ANY-VALUE',
+    edits: [
+      {
+        find: 'acceptedN !== null && acceptedV === v && hasMajorityAtMost(acceptedN)',
+        replace: 'acceptedN !== null && hasMajorityAtMost(acceptedN)',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-ANY-VALUE',
+    edits: [
+      {
+        find: 'if (hasMajorityAtMost(NO_VOTE)) return true;',
+        replace:
+          'if (hasMajorityAtMost(Infinity) && promises.some(({ acceptedN }) => acceptedN === null)) return true;',
+      },
+    ],
+  },
+
+  // L13-FALSY-REPORT
+  {
+    mistake: 'L13-FALSY-REPORT',
+    edits: [
+      {
+        find: '({ acceptedN }) => (acceptedN ?? NO_VOTE) <= ballot',
+        replace: '({ acceptedN, acceptedV }) => !acceptedV || (acceptedN ?? NO_VOTE) <= ballot',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-FALSY-REPORT',
+    edits: [
+      {
+        find: '({ acceptedN }) => (acceptedN ?? NO_VOTE) <= ballot',
+        replace: '({ acceptedN, acceptedV }) => acceptedV === null || (acceptedN ?? NO_VOTE) <= ballot',
+      },
+    ],
+  },
+
+  // L13-SUPPORT-TOO-NARROW
+  {
+    mistake: 'L13-SUPPORT-TOO-NARROW',
+    edits: [
+      {
+        find: 'acceptedN !== null && acceptedV === v && hasMajorityAtMost(acceptedN)',
+        replace: 'acceptedN !== null && acceptedV === v && hasMajorityAtMost(acceptedN - 1)',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-SUPPORT-TOO-NARROW',
+    edits: [
+      {
+        find: '(acceptedN ?? NO_VOTE) <= ballot',
+        replace: '(ballot === NO_VOTE ? acceptedN === null : acceptedN !== null && acceptedN <= ballot)',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-SUPPORT-TOO-NARROW',
+    edits: [{ find: '(acceptedN ?? NO_VOTE) <= ballot', replace: '(acceptedN ?? NO_VOTE) === ballot' }],
+  },
+  {
+    mistake: 'L13-SUPPORT-TOO-NARROW',
+    edits: [{ find: '(acceptedN ?? NO_VOTE) <= ballot', replace: 'acceptedN === null || acceptedN === ballot' }],
+  },
+
+  // L13-NO-FREE-CHOICE
+  {
+    mistake: 'L13-NO-FREE-CHOICE',
+    edits: [{ find: 'if (hasMajorityAtMost(NO_VOTE)) return true;', replace: '' }],
+  },
+  {
+    mistake: 'L13-NO-FREE-CHOICE',
+    edits: [{ find: '(acceptedN ?? NO_VOTE) <= ballot', replace: '(acceptedN ?? NO_VOTE) < ballot' }],
+  },
+
+  // L13-EXPLAIN-ORDER
+  {
+    mistake: 'L13-EXPLAIN-ORDER',
+    design: 'safe-votes',
+    edits: [{ find: 'return explanations;', replace: 'return explanations.sort((a, b) => a.n - b.n);' }],
+  },
+  {
+    mistake: 'L13-EXPLAIN-ORDER',
+    edits: [{ find: 'return explanations;', replace: 'return explanations.sort((a, b) => a.n - b.n);' }],
+  },
+
+  // L13-EXPLAINED-AGAIN
+  {
+    mistake: 'L13-EXPLAINED-AGAIN',
+    edits: [{ find: 'explained.add(n);', replace: 'explained.clear();\n    explained.add(n);' }],
+  },
+  {
+    mistake: 'L13-EXPLAINED-AGAIN',
+    edits: [{ find: 'explained.add(n);', replace: '' }],
+  },
+
+  // L13-EXPLAIN-LATER
+  {
+    mistake: 'L13-EXPLAIN-LATER',
+    edits: [
+      {
+        find: 'explained.add(n);',
+        replace:
+          'const old = explanations.findIndex((explanation) => explanation.n === n);\nif (old >= 0) explanations.splice(old, 1);',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-EXPLAIN-LATER',
+    edits: [{ find: 'highestReporters(events.slice(0, step), n)', replace: 'highestReporters(events, n)' }],
+  },
+
+  // L13-ONE-FORCER
+  {
+    mistake: 'L13-ONE-FORCER',
+    edits: [{ find: '[...new Set(reporters)]', replace: 'reporters.slice(0, 1)' }],
+  },
+  {
+    mistake: 'L13-ONE-FORCER',
+    edits: [{ find: '[...new Set(reporters)]', replace: 'reporters.slice(-1)' }],
+  },
+
+  // L13-EXPLAIN-OTHER-BALLOT
+  {
+    mistake: 'L13-EXPLAIN-OTHER-BALLOT',
+    edits: [
+      {
+        find: "event.type === 'promise' && event.n === n);  const highest",
+        replace: "event.type === 'promise');\nconst highest",
+      },
+    ],
+  },
+  {
+    mistake: 'L13-EXPLAIN-OTHER-BALLOT',
+    edits: [
+      {
+        find: "event.type === 'promise' && event.n === n);  const highest",
+        replace: "event.type === 'promise' && event.n >= n);\nconst highest",
+      },
+    ],
+  },
+
+  // L13-LOWER-FORCERS
+  {
+    mistake: 'L13-LOWER-FORCERS',
+    edits: [
+      {
+        find: 'promises.filter(({ acceptedN }) => acceptedN === highest)',
+        replace: 'promises.filter(({ acceptedN }) => acceptedN !== null && acceptedN <= highest)',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-LOWER-FORCERS',
+    edits: [
+      {
+        find: 'promises.filter(({ acceptedN }) => acceptedN === highest)',
+        replace:
+          'promises.filter(({ acceptedN, acceptedV }) => acceptedN !== null && acceptedV === promises.find((other) => other.acceptedN === highest)?.acceptedV)',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-LOWER-FORCERS',
+    edits: [
+      {
+        find: 'Math.max(NO_VOTE, ...promises.map(({ acceptedN }) => acceptedN ?? NO_VOTE))',
+        replace: 'promises.flatMap(({ acceptedN }) => acceptedN ?? []).sort().at(-1)',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-LOWER-FORCERS',
+    edits: [
+      {
+        find: 'Math.max(NO_VOTE, ...promises.map(({ acceptedN }) => acceptedN ?? NO_VOTE))',
+        replace: 'Math.min(...promises.flatMap(({ acceptedN }) => acceptedN ?? []))',
+      },
+    ],
+  },
+
+  // L13-FORCED-WITHOUT-VOTE
+  {
+    mistake: 'L13-FORCED-WITHOUT-VOTE',
+    edits: [
+      {
+        find: 'promises.filter(({ acceptedN }) => acceptedN === highest)',
+        replace: 'promises.filter(({ acceptedN }) => (acceptedN ?? NO_VOTE) === highest)',
+      },
+    ],
+  },
+  {
+    mistake: 'L13-FORCED-WITHOUT-VOTE',
+    edits: [
+      {
+        find: 'Math.max(NO_VOTE, ...promises.map(({ acceptedN }) => acceptedN ?? NO_VOTE))',
+        replace: 'promises.flatMap(({ acceptedN }) => acceptedN ?? []).reduce((a, b) => Math.max(a, b))',
+      },
+    ],
+  },
+
+  // L13-EXPLAIN-FALSY
+  {
+    mistake: 'L13-EXPLAIN-FALSY',
+    edits: [
+      {
+        find: 'promises.filter(({ acceptedN }) => acceptedN === highest)',
+        replace: 'promises.filter(({ acceptedN, acceptedV }) => acceptedV && acceptedN === highest)',
+      },
+    ],
+  },
+
+  // L13-EXPLAIN-STEP
+  {
+    mistake: 'L13-EXPLAIN-STEP',
+    edits: [{ find: 'explanations.push({ step,', replace: 'explanations.push({ step: explanations.length,' }],
   },
 
   // L13-SCOPE
@@ -207,7 +1010,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-SCOPE',
     design: 'layers',
-    second: true,
     edits: [
       {
         find: '.filter((event) => event.n <= ballots)',
@@ -218,7 +1020,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-SCOPE',
     design: 'safe-votes',
-    second: true,
     edits: [
       {
         find: 'if (event.n > scope.ballots) continue;',
@@ -229,7 +1030,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-SCOPE',
     design: 'layers',
-    second: true,
     edits: [
       {
         find: 'for (let layer: readonly Visit[] = [start]; layer.length > 0; ) {',
@@ -241,8 +1041,11 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-SCOPE',
     design: 'depth-first',
-    second: true,
     edits: [{ find: '.filter(({ n }) => n <= ballots)', replace: '.filter(({ n }) => n < Math.max(ballots, 3))' }],
+  },
+  {
+    mistake: 'L13-SCOPE',
+    edits: [{ find: 'if (event.n > scope.ballots) continue;', replace: 'if (event.n > scope.ballots) break;' }],
   },
 
   // L13-STATE-KEY
@@ -270,19 +1073,16 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-STATE-KEY',
     design: 'layers',
-    second: true,
     edits: [{ find: 'key: keyOf({ state, history })', replace: 'key: JSON.stringify(state)' }],
   },
   {
     mistake: 'L13-STATE-KEY',
     design: 'safe-votes',
-    second: true,
     edits: [{ find: 'keyOf([node.state, node.ledger])', replace: 'JSON.stringify([node.state, node.ledger])' }],
   },
   {
     mistake: 'L13-STATE-KEY',
     design: 'depth-first',
-    second: true,
     edits: [{ find: "[...new Set(events.map(keyOf))].sort().join(' ')", replace: "events.map(keyOf).join(' ')" }],
   },
   // The key omits promises and proposals.
@@ -298,8 +1098,11 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-STATE-KEY',
     design: 'safe-votes',
-    second: true,
     edits: [{ find: 'keyOf([node.state, node.ledger])', replace: 'keyOf([node.state, node.ledger.votes])' }],
+  },
+  {
+    mistake: 'L13-STATE-KEY',
+    edits: [{ find: 'new Set(visit.history.map(keyOf))', replace: 'visit.history.map(keyOf).sort()' }],
   },
 
   // L13-VACUOUS
@@ -343,13 +1146,11 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-VACUOUS',
     design: 'safe-votes',
-    second: true,
     edits: [{ find: 'while (pending.size > 0) {', replace: 'while (pending.size > 1) {' }],
   },
   {
     mistake: 'L13-VACUOUS',
     design: 'layers',
-    second: true,
     edits: [
       {
         find: 'if (addIfNew(reached, { from: visit.key, via })) next.push(reached);',
@@ -360,131 +1161,84 @@ export const mutants: Mutants = [
   {
     mistake: 'L13-VACUOUS',
     design: 'depth-first',
-    second: true,
     edits: [
       { find: '.filter(({ n }) => n <= ballots)', replace: ".filter((event) => Number(event['round']) <= ballots)" },
     ],
   },
 
-  // L13-TOO-STRONG
+  // L13-ONE-EVENT
   {
-    mistake: 'L13-TOO-STRONG',
-    edits: [
-      {
-        find: "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);",
-        replace:
-          "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);\n  if (event) {\n    const witness = indicesWhere(earlier, (other) => other.type === 'promise' && other.from === event.from && other.n > event.n);\n    if (witness.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness };\n  }",
-      },
-    ],
+    mistake: 'L13-ONE-EVENT',
+    edits: [{ find: '...happened]', replace: '...happened.slice(0, 1)]' }],
   },
   {
-    mistake: 'L13-TOO-STRONG',
+    mistake: 'L13-ONE-EVENT',
     edits: [
       {
-        find: "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);",
-        replace:
-          "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);\n  if (event) {\n    const witness = indicesWhere(earlier, (other) => other.type === 'promise' && other.from === event.from && other.n >= event.n);\n    if (witness.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness };\n  }",
-      },
-    ],
-  },
-  {
-    mistake: 'L13-TOO-STRONG',
-    edits: [{ find: ' && event.v !== v', replace: '' }],
-  },
-  {
-    mistake: 'L13-TOO-STRONG',
-    step: 3,
-    edits: [
-      {
-        find: 'if (hasMajorityAtMost(NO_VOTE)) return true;',
-        replace:
-          'const highest = Math.max(NO_VOTE, ...promises.map(({ acceptedN }) => acceptedN ?? NO_VOTE));\n  if (promises.some(({ acceptedN, acceptedV }) => acceptedN === highest && acceptedV !== v)) return false;\n  if (hasMajorityAtMost(NO_VOTE)) return true;',
-      },
-    ],
-  },
-  {
-    mistake: 'L13-TOO-STRONG',
-    step: 2,
-    edits: [
-      {
-        find: 'if (!thisChoice) return undefined;',
-        replace:
-          "const differing = indicesWhere(earlier, (event) => event.type === 'accepted' && event.v !== vote.v);\n  if (differing.length > 0) return { ok: false, violated: 'AGREE', step, witness: differing };\n  if (!thisChoice) return undefined;",
-      },
-    ],
-  },
-  {
-    mistake: 'L13-TOO-STRONG',
-    design: 'safe-votes',
-    second: true,
-    edits: [
-      {
-        find: "  if (event.type === 'promise') return undefined;\n",
-        replace:
-          "  if (event.type === 'promise') return (ledger.promised[event.from] ?? 0) >= event.n ? 'PROMISE-MONO' : undefined;\n",
-      },
-    ],
-  },
-  {
-    mistake: 'L13-TOO-STRONG',
-    design: 'layers',
-    second: true,
-    edits: [
-      {
-        find: '  const choices = choicesOf(acceptors, [...events, event]);\n',
-        replace:
-          "  if (!events.some((other) => other.type === 'promise' && other.from === event.from && other.n === event.n)) return 'PROMISE-MONO';\n  const choices = choicesOf(acceptors, [...events, event]);\n",
-      },
-    ],
-  },
-  {
-    mistake: 'L13-TOO-STRONG',
-    design: 'depth-first',
-    second: true,
-    edits: [
-      {
-        find: 'other.event.n === event.n && !Object.is(other.event.v, event.v));\n    if (conflict)',
-        replace: 'other.event.n === event.n);\n    if (conflict)',
+        find: 'let step = visit.history.length; step < history.length',
+        replace: 'let step = Math.max(visit.history.length, history.length - 1); step < history.length',
       },
     ],
   },
 
-  // Bugs without a mistake id.
+  // L13-UNCHANGED-SKIPPED
   {
-    about: 'treats a value as chosen when exactly half of the acceptors voted for it',
-    step: 5,
-    design: 'depth-first',
-    edits: [{ find: '.size * 2 > acceptors.length', replace: '.size * 2 >= acceptors.length' }],
-  },
-  {
-    about: 'detects a second chosen value only under a higher ballot than the first',
-    step: 2,
-    design: 'depth-first',
-    edits: [
-      { find: 'if (Object.is(v, event.v)) continue;', replace: 'if (event.n <= n || Object.is(v, event.v)) continue;' },
-    ],
-  },
-  {
-    about: 'requires the highest vote of all promises, instead of the highest vote of some majority',
-    step: 3,
+    mistake: 'L13-UNCHANGED-SKIPPED',
     edits: [
       {
-        find: 'hasMajorityAtMost(acceptedN)',
-        replace: 'hasMajorityAtMost(acceptedN) && promises.every((other) => (other.acceptedN ?? NO_VOTE) <= acceptedN)',
+        find: 'const path = [...visit.path, event];',
+        replace: 'if (keyOf(state) === keyOf(visit.state)) continue;\n      const path = [...visit.path, event];',
+      },
+    ],
+  },
+
+  // L13-PATH
+  {
+    mistake: 'L13-PATH',
+    edits: [{ find: 'events: path', replace: 'events: visit.path' }],
+  },
+  {
+    mistake: 'L13-PATH',
+    edits: [{ find: 'events: path', replace: 'events: [event]' }],
+  },
+  {
+    mistake: 'L13-PATH',
+    edits: [{ find: 'events: path', replace: 'events: history as unknown as ModelEvent[]' }],
+  },
+
+  // L13-SHARED-ARRAYS
+  {
+    mistake: 'L13-SHARED-ARRAYS',
+    edits: [
+      {
+        find: 'const path = [...visit.path, event];',
+        replace: 'const path = visit.path as ModelEvent[];\npath.push(event);',
+      },
+    ],
+  },
+
+  // L13-CHOICE-COUNT
+  {
+    mistake: 'L13-CHOICE-COUNT',
+    edits: [
+      {
+        find: 'if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;',
+        replace: "if (visit.history.some(({ type }) => type === 'accepted')) statesWithChoice++;",
       },
     ],
   },
   {
-    about: 'adds only the first event of a step to the history',
-    step: 5,
-    edits: [{ find: '...happened]', replace: '...happened.slice(0, 1)]' }],
+    mistake: 'L13-CHOICE-COUNT',
+    edits: [
+      {
+        find: 'if (seen.has(key)) return; seen.add(key); if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;',
+        replace:
+          'if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;\nif (seen.has(key)) return;\nseen.add(key);',
+      },
+    ],
   },
-  {
-    about: 'sorts the explanations by ballot',
-    step: 4,
-    design: 'safe-votes',
-    edits: [{ find: 'return explanations;', replace: 'return explanations.sort((a, b) => a.n - b.n);' }],
-  },
+
+  // Bugs without a named mistake.
   {
     about: 'puts the number of choices into the key, instead of the votes',
     step: 5,
@@ -497,87 +1251,8 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'skips steps that leave the state unchanged',
-    step: 5,
-    edits: [
-      {
-        find: 'const path = [...visit.path, event];',
-        replace: 'if (keyOf(state) === keyOf(visit.state)) continue;\n      const path = [...visit.path, event];',
-      },
-    ],
-  },
-  {
-    about: 'compares chosen values as text',
-    step: 2,
-    edits: [{ find: 'v !== thisChoice.v', replace: 'String(v) !== String(thisChoice.v)' }],
-  },
-  {
     about: 'stops searching after twenty events',
     step: 5,
     edits: [{ find: 'queue.add(visit);', replace: 'if (visit.history.length < 20) queue.add(visit);' }],
-  },
-  {
-    about: 'explains a ballot again if another ballot proposed in between',
-    step: 4,
-    edits: [{ find: 'explained.add(n);', replace: 'explained.clear();\n    explained.add(n);' }],
-  },
-  {
-    about: "compares a vote only with the acceptor's last promise",
-    edits: [
-      {
-        find: 'event.from === from && event.n > n',
-        replace:
-          "event.from === from && event.n > n && event === earlier.findLast((other) => other.type === 'promise' && other.from === from)",
-      },
-    ],
-  },
-  {
-    about: "lists other acceptors' promises in a witness",
-    edits: [
-      {
-        find: 'witness: higherPromises',
-        replace: "witness: indicesWhere(earlier, (event) => event.type === 'promise' && event.n > n)",
-      },
-    ],
-  },
-  {
-    about: 'lists the votes for only one choice in a witness',
-    edits: [{ find: '[...thisChoice.indices, ...otherChoice.indices]', replace: 'otherChoice.indices' }],
-  },
-  {
-    about: 'explains a proposal with promises that came after it',
-    edits: [{ find: 'highestReporters(events.slice(0, step), n)', replace: 'highestReporters(events, n)' }],
-  },
-  {
-    about: 'names only one of the acceptors that force a value',
-    edits: [{ find: '[...new Set(reporters)]', replace: 'reporters.slice(0, 1)' }],
-  },
-  {
-    about: 'leaves the violating event out of a counterexample',
-    edits: [{ find: 'events: path', replace: 'events: visit.path' }],
-  },
-  {
-    about: 'looks for a majority only from the second vote of a ballot on',
-    edits: [{ find: 'indices.includes(step)', replace: 'indices.indexOf(step) > 0' }],
-  },
-  {
-    about: 'counts a repeated promise twice',
-    edits: [
-      { find: 'return isMajority(acceptors, senders);', replace: 'return 2 * senders.length > acceptors.length;' },
-    ],
-  },
-  {
-    about: 'counts promises for higher ballots towards a proposal',
-    step: 3,
-    edits: [
-      {
-        find: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n === n)",
-        replace: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n >= n)",
-      },
-    ],
-  },
-  {
-    mistake: 'L13-STATE-KEY',
-    edits: [{ find: 'new Set(visit.history.map(keyOf))', replace: 'visit.history.map(keyOf).sort()' }],
   },
 ];

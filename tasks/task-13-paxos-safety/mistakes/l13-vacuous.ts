@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L13-VACUOUS',
-  title: 'the search never reaches a state in which a value is chosen',
+  title: 'the search counts no state in which a value is chosen',
   symptom:
     'The search reports every protocol as safe. No value was chosen in the few states that it visited, so ' +
     'agreement could not be broken.',
