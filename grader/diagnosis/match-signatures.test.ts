@@ -90,6 +90,16 @@ test('a file that fails as the unattempted step does gets only a planned mistake
   expect(named(file, attempt, mistake('PLANNED', 'a=1'))).toBe('ATTEMPT');
 });
 
+test("a file that fails the unattempted step's rows with other values is an attempt, except for a trap's simple version", () => {
+  const namedAt = (question: string | undefined, ...others: RecordedMistake[]) => {
+    const steps = [{ title: '', functions: [], plannedMistakes: ['PLANNED'], ...(question && { question }) }];
+    const file = withRecorded(resultOf([table('a=1 b=2')], { steps }), 1, resultOf([table('a=1 b=1')]));
+    return named(file, mistake('PLANNED', 'a=1 b=1'), ...others);
+  };
+  expect(namedAt('Why?', mistake('ATTEMPT', 'a=1 b=2'))).toBe('ATTEMPT');
+  expect([namedAt(undefined), namedAt('Why?')]).toEqual(['', 'PLANNED']);
+});
+
 test.each([
   ['the same runs and function', [run('one', 'ES', 'crash', 'vote'), run('two', 'LC', 'loss')], 'A'],
   ['no known function', [run('one', 'ES', 'crash'), run('two', 'LC', 'loss')], ''],

@@ -1,4 +1,4 @@
-import { behavesAsCheckpoint } from '../results/checkpoint-outcome.ts';
+import { behavesAsCheckpoint, equalsCheckpoint } from '../results/checkpoint-outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
 import { plural } from '../support/plural.ts';
@@ -39,13 +39,30 @@ export function nameBySignature(
 ): readonly Diagnosis[] {
   const { failures, matches } = compareAll(result, shown, mistakes);
   const fitting = matches.filter(({ fitsShown, mistake }) => fitsShown && candidates.includes(mistake));
-  const planned = result.steps?.[(shown.step ?? 0) - 1]?.plannedMistakes ?? [];
-  const isPlanned = ({ mistake }: SignatureMatch): boolean => planned.includes(mistake.id);
+  const step = shown.step ?? 0;
+  const { plannedMistakes = [], question } = result.steps?.[step - 1] ?? {};
+  const isPlanned = ({ mistake }: SignatureMatch): boolean => plannedMistakes.includes(mistake.id);
+  const planned = closestOfEach(fitting.filter(isPlanned)).slice(0, 1);
   // Many wrong attempts fail as no attempt does.
-  if (behavesAsCheckpoint(result, shown.step ?? 0))
-    return closestOfEach(fitting.filter(isPlanned)).slice(0, 1).map(diagnosisOf);
+  if (equalsCheckpoint(result, step)) return planned.map(diagnosisOf);
+  const named = explainsMost(matches, failures) ? chooseExact(fitting, failures, shown, isPlanned) : [];
+  // The simple version of a trap has other wrong values in another design.
+  const isSimpleVersion = named.length === 0 && question !== undefined && behavesAsCheckpoint(result, step);
+  return (isSimpleVersion ? planned : named).map(diagnosisOf);
+}
+
+function explainsMost(matches: readonly SignatureMatch[], failures: readonly string[]): boolean {
   const explained = new Set(matches.filter(({ isExact }) => isExact).flatMap(({ sameFailures }) => sameFailures));
-  if (failures.filter((one) => explained.has(one)).length < EXPLAINED_SHARE_MIN * failures.length) return [];
+  return failures.filter((one) => explained.has(one)).length >= EXPLAINED_SHARE_MIN * failures.length;
+}
+
+/** Returns the closest of the exact matches, unless too many are equally close. */
+function chooseExact(
+  fitting: readonly SignatureMatch[],
+  failures: readonly string[],
+  shown: FailedTestResult,
+  isPlanned: (match: SignatureMatch) => boolean,
+): readonly SignatureMatch[] {
   const exact = closestOfEach(fitting.filter(({ isExact }) => isExact));
   const best = exact.filter(({ similarity }) => similarity === exact[0]?.similarity);
   // Many bugs break a rule in the same runs, so without a wrong row, the faulty function must agree too.
@@ -53,12 +70,13 @@ export function nameBySignature(
   const isProven = ({ hasRows, mistake }: SignatureMatch): boolean =>
     hasRows || (mistake.affects?.includes(faulty) ?? false);
   // A course's signature also has the course's tests, so it may be less similar although it explains every failure.
-  const explainsAll = ({ sameFailures }: SignatureMatch): boolean => failures.every((one) => sameFailures.includes(one));
+  const explainsAll = ({ sameFailures }: SignatureMatch): boolean =>
+    failures.every((one) => sameFailures.includes(one));
   const added = exact.filter((one) => one.mistake.added && isProven(one) && (best.includes(one) || explainsAll(one)));
   const shipped = best.filter(({ mistake }) => !mistake.added);
   const rivals = shipped.some(isPlanned) ? shipped.filter(isPlanned) : shipped;
   const named = best.every(isProven) && added.length + rivals.length <= NAMED_MAX ? [...added, ...rivals] : added;
-  return named.length <= NAMED_MAX ? named.map(diagnosisOf) : [];
+  return named.length <= NAMED_MAX ? named : [];
 }
 
 function compareAll(

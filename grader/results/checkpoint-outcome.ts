@@ -1,3 +1,4 @@
+import { canonicalText } from '../harness/kernel/plain.ts';
 import { digestOf } from '../harness/trace/trace.ts';
 import { isFailed } from './current-step.ts';
 import type { CheckpointOutcome, TaskResult, TestResult } from './model.ts';
@@ -13,15 +14,17 @@ export function outcomeOf({ verdict, failure, events, openRows = [] }: TestResul
   // Rows that are generated, or that follow a test's runs, may change with the seed.
   const isTable = rows.length > 0 && events === 0 && !rows.some(({ tags }) => tags?.includes('generated'));
   if (!isTable) return { reason: failure?.finding ?? (verdict === 'fail' ? failure?.rule?.id : undefined) ?? verdict };
-  const keys = rows
-    .filter(({ name }) => !openRows.includes(name))
-    // A row that throws or reaches a stub doesn't fail as one with a wrong result does.
-    .map(({ name, mismatch: { kind } = {} }) =>
-      kind === 'error' || kind === 'not-written' ? `${name}: ${kind}` : name,
-    );
-  return keys.length === 0
-    ? {}
-    : { rows: keys.length, digest: digestOf(keys.sort().join('\n')).slice(0, DIGEST_LENGTH) };
+  const fixed = rows.filter(({ name }) => !openRows.includes(name));
+  // A row that throws or reaches a stub doesn't fail as one with a wrong result does.
+  const keys = fixed.map(({ name, mismatch: { kind } = {} }) =>
+    kind === 'error' || kind === 'not-written' ? `${name}: ${kind}` : name,
+  );
+  const values = fixed.map(({ name, mismatch }) => canonicalText([name, mismatch]));
+  return keys.length === 0 ? {} : { rows: keys.length, digest: digestOfAll(keys), values: digestOfAll(values) };
+}
+
+function digestOfAll(texts: readonly string[]): string {
+  return digestOf(texts.toSorted().join('\n')).slice(0, DIGEST_LENGTH);
 }
 
 /** Whether it is recorded how the previous step's checkpoint fares in a step's tests. */
@@ -56,6 +59,15 @@ export function behavesAsCheckpoint(result: SteppedResult, step: number): boolea
     (test) => test.step !== step || !test.beforeStep || test.verdict === 'pass' || isFailed(test),
   );
   return hasOutcomes(result, step) && hasEnded && testsUnlikeCheckpoint(result, step).length === 0;
+}
+
+/** Like `behavesAsCheckpoint`, but the rows must also have the checkpoint's wrong values, if those are recorded. */
+export function equalsCheckpoint(result: SteppedResult, step: number): boolean {
+  return behavesAsCheckpoint(result, step) && !result.tests.some((test) => test.step === step && hasOtherValues(test));
+}
+
+export function hasOtherValues(test: TestResult): boolean {
+  return test.beforeStep?.values !== undefined && test.beforeStep.values !== outcomeOf(test).values;
 }
 
 /**

@@ -103,9 +103,10 @@ export interface ManifestTest {
 export interface CheckpointOutcome {
   /** Unless a table of fixed rows fails: the broken rule's id, the finding, or else the verdict. */
   readonly reason?: string;
-  /** For a table: the number of failing rows, apart from `openRows`. `digest` identifies them. */
+  /** For a table: the number of failing rows, apart from `openRows`. `digest` identifies them, and `values` their wrong values. */
   readonly rows?: number;
   readonly digest?: string;
+  readonly values?: string;
 }
 
 /** A task as found on disk, with the file to be graded. */

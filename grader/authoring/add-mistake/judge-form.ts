@@ -1,7 +1,7 @@
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
 import { matchSignatures } from '../../diagnosis/match-signatures.ts';
 import type { Slip } from '../../harness/localize/slips/slip.ts';
-import { behavesAsCheckpoint } from '../../results/checkpoint-outcome.ts';
+import { equalsCheckpoint } from '../../results/checkpoint-outcome.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { explainingSlipOf } from '../../results/likely-mistake.ts';
 import type { TaskResult, TypeDiagnostic } from '../../results/model.ts';
@@ -23,7 +23,7 @@ export function judgeForm(id: string, result: TaskResult, mistakes: readonly Loa
   const [error, slip, shown] = [causingTypeErrorOf(result), explainingSlipOf(result), counterexampleOf(result)];
   if (error) return { kind: 'type-error', error };
   if (!shown) return { kind: 'unnamed' };
-  if (behavesAsCheckpoint(result, shown.step ?? 0)) return { kind: 'unattempted' };
+  if (equalsCheckpoint(result, shown.step ?? 0)) return { kind: 'unattempted' };
   if (slip) return { kind: 'slip', slip };
   const matches = matchSignatures(result, shown, mistakes);
   const own = matches.find(({ mistake }) => mistake.id === id);

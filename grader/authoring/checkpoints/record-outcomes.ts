@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { outcomeOf, testsUnlikeCheckpoint } from '../../results/checkpoint-outcome.ts';
+import { hasOtherValues, outcomeOf, testsUnlikeCheckpoint } from '../../results/checkpoint-outcome.ts';
 import { extendsFunction } from '../../results/lesson-steps.ts';
 import type { ManifestTest, Task, TaskResult, TaskStep } from '../../results/model.ts';
 import { titleOf } from '../../results/test-title.ts';
@@ -53,7 +53,7 @@ export function outcomeProblems(name: string, result: TaskResult, checkpoint: nu
   if (!result.tests.some(({ beforeStep }) => beforeStep)) return [];
   const unlike = testsUnlikeCheckpoint(result, checkpoint + 1);
   return testsToRecord(result, checkpoint)
-    .filter((test) => !test.beforeStep || unlike.includes(test))
+    .filter((test) => !test.beforeStep || unlike.includes(test) || hasOtherValues(test))
     .map(
       (test) =>
         `${name} ends “${titleOf(test)}” with ${JSON.stringify(outcomeOf(test))}, but ${outcomesFile(result.task)} has ${test.beforeStep ? JSON.stringify(test.beforeStep) : 'no entry'}. If you have changed the test or the checkpoint, run \`grade dev outcomes ${shortId(result.task)}\`.`,

@@ -1,6 +1,6 @@
 import { failureToDiagnose } from '../../diagnosis/needs-diagnosis.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
-import { behavesAsCheckpoint } from '../../results/checkpoint-outcome.ts';
+import { equalsCheckpoint } from '../../results/checkpoint-outcome.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
 import { likelyMistakeId } from '../../results/likely-mistake.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
@@ -23,7 +23,7 @@ export interface UnnamedGroup {
 /** Returns the counterexample if its report names no mistake, unless the file fails as an unattempted step does. */
 export function unnamedFailureOf(result: TaskResult): FailedTestResult | undefined {
   const shown = failureToDiagnose(result);
-  return shown && likelyMistakeId(result) === undefined && !behavesAsCheckpoint(result, shown.step ?? 0)
+  return shown && likelyMistakeId(result) === undefined && !equalsCheckpoint(result, shown.step ?? 0)
     ? shown
     : undefined;
 }
