@@ -87,8 +87,8 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
     const traces = endings.filter(([, events]) => !isTail(events));
     // Observers rely on the contract's types, so malformed data leaves them with nothing to report.
     return (
-      attempt(() => presentation?.observe?.({ traces, endings, rows })) ??
-      presentation?.observe?.({ traces: [], endings: [], rows: [] })
+      attempt(() => presentation?.observe?.({ traces, endings })) ??
+      presentation?.observe?.({ traces: [], endings: [] })
     );
   });
   const nameOf = (test: string): string =>
@@ -120,7 +120,7 @@ function blamesOtherTask({ culprits }: Failure, task: string): boolean {
 function parseFailedRows(test: string, { rows = [] }: Failure): WrongRow[] {
   return rows.map((row) => {
     const text = parseRowText(row);
-    const { tags = [], inputs = text.inputs, mismatch } = row;
+    const { tags = [], inputs = {}, mismatch } = row;
     const { kind = text.kind, field = '', details = {}, actual = text.value, expected = text.should } = mismatch ?? {};
     return { ...text, test, tags, inputs, kind, field, details, value: actual, should: expected };
   });

@@ -26,7 +26,7 @@ export function parseRowText({
   name,
   got = '',
   expected,
-}: FailedRow): Omit<WrongRow, 'test' | 'tags' | 'field' | 'details'> {
+}: FailedRow): Omit<WrongRow, 'test' | 'tags' | 'inputs' | 'field' | 'details'> {
   // With `expected`, the message has the form `<about>: <actual value>`, where `about` names the compared value.
   // Without it, the message comes from a suite's custom check and has no fixed format.
   const [, about = '', actual] = expected === undefined ? [] : (/^([^:]*): (.*)$/s.exec(got) ?? []);
@@ -36,19 +36,7 @@ export function parseRowText({
     got,
     about,
     kind,
-    inputs: parseVoteTitle(name),
     value: tryParseJson(actual),
     should: tryParseJson(expected),
   };
-}
-
-/**
- * Parses the title of a Raft vote test, which names the last log entries of candidate and voter. Returns how far the
- * candidate is ahead in term and in length. `Evidence.wrongVotes` needs this for rows without structured inputs.
- */
-function parseVoteTitle(title: string): WrongRow['inputs'] {
-  const ends = /index (\d+), term (\d+) asks index (\d+), term (\d+)/.exec(title);
-  if (!ends) return {};
-  const [index = 0, term = 0, voterIndex = 0, voterTerm = 0] = ends.slice(1).map(Number);
-  return { byTerm: term - voterTerm, byLength: index - voterIndex };
 }

@@ -19,7 +19,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: "after a write, a server sent AppendEntries in a term that it doesn't lead",
-      seen: ({ sent }) => sent.some(({ isLate }) => isLate),
+      seen: ({ lateSends }) => lateSends.length > 0,
     },
     {
       kind: 'rule',

@@ -5,15 +5,11 @@ import type { ProtocolTypes, TypedEvent } from '../trace/typed-events.ts';
 /** A trace with the name of the test that produced it. */
 export type TestTrace = readonly [test: string, events: readonly TraceEvent[]];
 
-/**
- * The data from which a protocol derives observations (facts used to diagnose a learner's mistake): its own traces and
- * all failed table-test rows.
- */
+/** The traces from which a protocol derives observations: facts that signals use to diagnose a learner's mistake. */
 export interface ObservationInput {
   readonly traces: readonly TestTrace[];
   /** The same traces, and the last events of the runs that were too long to store whole. */
   readonly endings?: readonly TestTrace[];
-  readonly rows: readonly WrongRow[];
 }
 
 /**

@@ -3,7 +3,6 @@ import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { multiPaxosCheckers } from './checkers.ts';
 import { multiPaxosFactory } from './factory.ts';
 import { isReplicaState, multiPaxosAdapter } from './adapter.ts';
-import { observeMultiPaxos } from './observations.ts';
 import { explainMultiPaxosStall } from './stall.ts';
 
 /** Multi-Paxos (task 14): how the grader builds its nodes, checks its invariants and displays its runs. */
@@ -15,6 +14,5 @@ export const multiPaxos = {
     recognizes: isReplicaState,
     adapter: multiPaxosAdapter,
     explainStall: defineStallExplainer(explainMultiPaxosStall),
-    observe: ({ traces }) => ({ replicas: observeMultiPaxos(traces) }),
   },
 } satisfies Protocol;

@@ -3,7 +3,6 @@ import { pbftCheckers } from './checkers/index.ts';
 import { evidenceFactory } from './evidence-factory.ts';
 import { pbftFactory } from './factory.ts';
 import { isPbftState, pbftAdapter } from './adapter.ts';
-import { observePbft } from './observations.ts';
 import { explainPbftStall } from './stall.ts';
 
 /** PBFT (tasks 17 to 19): how the grader builds its nodes, checks its invariants and displays its runs. */
@@ -15,6 +14,5 @@ export const pbft = {
     recognizes: isPbftState,
     adapter: pbftAdapter,
     explainStall: explainPbftStall,
-    observe: ({ traces }) => ({ pbft: observePbft(traces) }),
   },
 } satisfies Protocol;

@@ -24,7 +24,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'an acceptor sent a promise that was not on its disk',
-      seen: ({ broke, paxos }) => broke('DUR') && paxos.promises.some(({ wasUnwritten }) => wasUnwritten),
+      seen: ({ broke, paxos }) => broke('DUR') && paxos.unwrittenPromises.length > 0,
     },
     {
       kind: 'trace',

@@ -29,9 +29,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'a proposer learned a value that a majority had accepted, but not under one ballot',
-      seen: ({ broke, paxos }) =>
-        broke('AGREE') &&
-        paxos.learned.some(({ votes, votesOfAll, servers }) => 2 * votes <= servers && 2 * votesOfAll > servers),
+      seen: ({ broke, paxos }) => broke('AGREE') && paxos.mixedQuorums.length > 0,
     },
   ],
 };

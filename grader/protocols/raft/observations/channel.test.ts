@@ -100,22 +100,3 @@ describe('idleWrites', () => {
     expect(observe(applies(0, 1), persists(0), written(1)).idleWrites).toEqual([{ test: 'a test', node: 'S1' }]);
   });
 });
-
-describe('ahead', () => {
-  const ahead = { lastApplied: 2 };
-
-  test('records a lastApplied whose entry is still unapplied at the next step', () => {
-    expect(observe(step(0, ahead), step(1, {}, ahead)).ahead).toEqual([{ test: 'a test', node: 'S1' }]);
-  });
-
-  test.each<[string, TraceEvent[]]>([
-    ['it was applied in the same step', [step(0, ahead), applies(0, 1), applies(0, 2), step(1, {}, ahead)]],
-    ['a write holds the report up', [persists(0), step(0, ahead), step(1, {}, ahead)]],
-    [
-      'a snapshot covers it',
-      [step(0, ahead), step(1, {}, { ...ahead, snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null } })],
-    ],
-  ])('records nothing if %s', (_name, events) => {
-    expect(observe(...events).ahead).toEqual([]);
-  });
-});

@@ -1,7 +1,6 @@
 import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { Message, Milliseconds, NodeId } from '../../../harness/node/node.ts';
 import { ClusterObserver } from '../../cluster-observer.ts';
-import { snapshotIndexOf } from '../accessors.ts';
 import type { Index } from '../state.ts';
 import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
 import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
@@ -21,8 +20,6 @@ export interface ApplyChannelObservations {
   readonly silences: readonly Delay[];
   /** A server that had applied entries made a write that left its disk unchanged. */
   readonly idleWrites: readonly ObservationSite[];
-  /** lastApplied pointed to an entry that had not been applied. */
-  readonly ahead: readonly ObservationSite[];
 }
 
 export interface Delay extends ObservationSite {
@@ -64,7 +61,6 @@ class ApplyChannelObserver extends ClusterObserver<RaftTypes> implements ApplyCh
   readonly lateReplies: Delay[] = [];
   readonly silences: Delay[] = [];
   readonly idleWrites: ObservationSite[] = [];
-  readonly ahead: ObservationSite[] = [];
   readonly #incarnations = new Map<NodeId, Incarnation>();
 
   protected override onBegin(): void {
@@ -113,12 +109,9 @@ class ApplyChannelObserver extends ClusterObserver<RaftTypes> implements ApplyCh
     if (incarnation.applied > 0 && isEqual(diskBefore, this.disks.get(node))) this.idleWrites.push(this.at(node));
   }
 
-  protected onStep({ node, event, before, after }: StepEvent<RaftTypes>): void {
+  protected onStep({ node, event, after }: StepEvent<RaftTypes>): void {
     const incarnation = this.#incarnations.get(node);
     if (!incarnation) return;
-    const { lastApplied } = before;
-    if (!incarnation.isWriting && lastApplied > Math.max(incarnation.applied, snapshotIndexOf(before)))
-      this.ahead.push(this.at(node));
     if (event.kind === 'message' && event.message.type === 'AppendEntries')
       incarnation.unanswered.push({ request: event.message, sinceMs: this.nowMs });
     const isLeader = after.role === 'leader';

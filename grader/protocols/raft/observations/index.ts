@@ -4,12 +4,9 @@ import { observeClients, type ClientObservations } from './clients.ts';
 import { observeReplication, type ReplicationObservations } from './live.ts';
 import { observeLogs, type LogObservations } from './logs.ts';
 import { observeStalls, type StallObservations } from './stalls.ts';
-import { observeVotes, observeWrongVotes, type VoteObservations, type WrongVote } from './votes.ts';
 
 /** Facts extracted from failed Raft tests, which diagnosis matches against known mistakes. */
 export interface RaftObservations extends LogObservations {
-  /** Votes and election wins. */
-  readonly votes: VoteObservations;
   /** The timing of replication and commits. */
   readonly live: ReplicationObservations;
   /** What a cluster kept repeating when its run ended. */
@@ -18,18 +15,14 @@ export interface RaftObservations extends LogObservations {
   readonly channel: ApplyChannelObservations;
   /** Client operations and how servers handled them. */
   readonly clients: ClientObservations;
-  /** Wrong decisions, in failed table tests, on whether a candidate's log is up to date. */
-  readonly wrongVotes: readonly WrongVote[];
 }
 
-export function observeRaft({ traces, endings = traces, rows }: ObservationInput): RaftObservations {
+export function observeRaft({ traces, endings = traces }: ObservationInput): RaftObservations {
   return {
     ...observeLogs(traces),
-    votes: observeVotes(traces),
     live: observeReplication(traces),
     stalls: observeStalls(endings),
     channel: observeApplyChannel(traces),
     clients: observeClients(traces),
-    wrongVotes: observeWrongVotes(rows),
   };
 }
