@@ -2,22 +2,15 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L16-ALWAYS-HANDLED',
-  title: 'the code misjudges which faults a protocol tolerates',
-  symptom:
-    'The code claims that a Byzantine protocol tolerates two faulty replicas out of four. Or it delivers corrupted messages, or claims that bit flips need a Byzantine protocol despite checksums.',
+  title: 'PBFT or Tendermint is said to tolerate a third or more of its servers being faulty',
+  symptom: 'The code claims that a Byzantine protocol tolerates two faulty replicas out of four, or one out of three.',
   why: '“Byzantine fault-tolerant” sounds as if the protocol survives anything. It only tolerates up to f faulty replicas, where n ≥ 3f + 1.',
   hints: [
-    'Which fault does the failing case have, and at how many servers? Does your code treat that fault as more or less harmful than it is?',
-    'Corruption that a checksum detects is not a Byzantine fault, because the receiver treats the message as lost (Chandra, Griesemer & Redstone 2007, §5.1). A server that lies can compute a correct checksum, so lies need more replicas than crashes do (Lamport, Shostak & Pease 1982, §2).',
-    "Recompute each message's checksum at the receiver, and drop the message if the two differ. Report that a protocol tolerates faults only for the kinds and the number that the lesson gives for it.",
+    'Two of four replicas are Byzantine. Must two quorums of three share a correct replica?',
+    'Agreement with f Byzantine servers needs more than 3f servers (Lamport, Shostak & Pease 1982, §2).',
+    'For PBFT and Tendermint, return whether n ≥ 3f + 1. A correct majority is not enough, and neither is n = 3f.',
   ],
-  fixes: {
-    withChecksum:
-      'Send a checksum of the whole message with it. Before you deliver a message, recompute its checksum, and drop the message unless the two are equal.',
-    withstands:
-      'Count every faulty server towards f, except those that only delay. PBFT and Tendermint need n ≥ 3f + 1. Raft and Paxos need n ≥ 2f + 1, and every fault must be an omission: silent, selective, or bit-flip with a checksum. A checksum stops no other Byzantine behaviour.',
-  },
-  source: 'Lamport, Shostak & Pease 1982, §2; Chandra, Griesemer & Redstone 2007, §5.1',
-  step: 6,
-  affects: ['withstands', 'withChecksum'],
+  source: 'Lamport, Shostak & Pease 1982, §2',
+  step: 7,
+  affects: ['withstands'],
 };
