@@ -2,11 +2,462 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L17-PREPARED-COUNT
+  // L17-GAP
   {
-    mistake: 'L17-PREPARED-COUNT',
+    mistake: 'L17-GAP',
+    edits: [
+      {
+        find: '  const digest = ctx.digest(message);\n  if (state.seq >= high ||',
+        replace: '  const digest = ctx.digest(message);\n  state.seq++;\n  if (state.seq > high ||',
+      },
+      { find: '  state.seq++;\n  const prePrepare', replace: '  const prePrepare' },
+    ],
+  },
+  {
+    mistake: 'L17-GAP',
+    design: 'primary-prepares',
+    edits: [
+      {
+        find: '  if (!ctx.verify(message) || message.signer !== message.client) return;\n',
+        replace: '  state.seq += 1;\n  if (!ctx.verify(message) || message.signer !== message.client) return;\n',
+      },
+      {
+        find: 'state.seq + 1 > state.high) return;\n  state.seq += 1;\n',
+        replace: 'state.seq > state.high) return;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-GAP',
+    edits: [
+      {
+        'find': 'if (!isSignedBy(message.client, message, ctx)) return;',
+        'replace': 'if (!isSignedBy(message.client, message, ctx)) return void state.seq++;',
+      },
+    ],
+  },
+
+  // L17-AWAIT-HIGH
+  {
+    mistake: 'L17-AWAIT-HIGH',
+    design: 'certificates',
+    edits: [{ find: '  state.seq++;', replace: '  await ctx.persist();\n  state.seq++;' }],
+  },
+  {
+    mistake: 'L17-AWAIT-HIGH',
+    edits: [
+      {
+        'find': 'export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: PbftContext): void {',
+        'replace':
+          'export async function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: PbftContext): Promise<void> {',
+      },
+      { 'find': 'state.seq++;', 'replace': 'await ctx.after(1);\n  state.seq++;' },
+    ],
+  },
+
+  // L17-FORGED-REQUEST-BLOCKS
+  {
+    mistake: 'L17-FORGED-REQUEST-BLOCKS',
+    edits: [
+      {
+        'find': 'if (!isSignedBy(message.client, message, ctx)) return;',
+        'replace':
+          'const seen = `seen ${message.client} ${message.timestamp}`;\n  const isSeen = seen in state.sessions;\n  state.sessions[seen] = true;\n  if (isSeen || !isSignedBy(message.client, message, ctx)) return;',
+      },
+    ],
+  },
+
+  // L17-FIXED-VIEW
+  {
+    mistake: 'L17-FIXED-VIEW',
+    step: 4,
+    edits: [{ find: "'reply' as const, view: state.view", replace: "'reply' as const, view: 0" }],
+  },
+  {
+    mistake: 'L17-FIXED-VIEW',
+    edits: [{ 'find': 'const primary = ctx.primaryOf(view);', 'replace': 'const primary = ctx.primaryOf(0);' }],
+  },
+  {
+    mistake: 'L17-FIXED-VIEW',
+    edits: [
+      {
+        'find': "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
+        'replace': "{ type: 'pre-prepare' as const, view: 0, seq: state.seq, digest, request: message }",
+      },
+    ],
+  },
+  {
+    mistake: 'L17-FIXED-VIEW',
+    step: 2,
+    edits: [{ 'find': 'isSignedBy(ctx.primaryOf(view),', 'replace': 'isSignedBy(ctx.primaryOf(0),' }],
+  },
+  {
+    mistake: 'L17-FIXED-VIEW',
+    step: 2,
+    edits: [{ 'find': "'prepare' as const, view,", 'replace': "'prepare' as const, view: 0," }],
+  },
+
+  // L17-REQUEST-SIGNER
+  {
+    mistake: 'L17-REQUEST-SIGNER',
+    edits: [{ find: 'isSignedBy(message.client, message, ctx)', replace: 'ctx.verify(message)' }],
+  },
+  {
+    mistake: 'L17-REQUEST-SIGNER',
+    edits: [
+      {
+        find: 'isSignedBy(message.client, message, ctx)',
+        replace: '(ctx.verify(message) && !ctx.peers.includes(message.signer))',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-REQUEST-SIGNER',
+    edits: [{ 'find': 'if (!isSignedBy(message.client, message, ctx)) return;', 'replace': '' }],
+  },
+  {
+    mistake: 'L17-REQUEST-SIGNER',
+    edits: [{ 'find': 'isSignedBy(message.client, message, ctx)', 'replace': '(message.signer === message.client)' }],
+  },
+
+  // L17-BACKUP-ASSIGNS
+  {
+    mistake: 'L17-BACKUP-ASSIGNS',
+    edits: [{ 'find': 'if (primary !== ctx.id) return ctx.send(primary, message);', 'replace': '' }],
+  },
+
+  // L17-ABOVE-HIGH
+  {
+    mistake: 'L17-ABOVE-HIGH',
+    edits: [{ 'find': 'state.seq >= high ||', 'replace': '' }],
+  },
+  {
+    mistake: 'L17-ABOVE-HIGH',
+    edits: [{ 'find': 'state.seq >= high ||', 'replace': 'state.seq > high ||' }],
+  },
+
+  // L17-HIGH-UNUSED
+  {
+    mistake: 'L17-HIGH-UNUSED',
+    edits: [{ 'find': 'state.seq >= high ||', 'replace': 'state.seq + 1 >= high ||' }],
+  },
+
+  // L17-SEQ-NOT-STORED
+  {
+    mistake: 'L17-SEQ-NOT-STORED',
+    edits: [
+      { 'find': 'state.seq++;', 'replace': '' },
+      {
+        'find': "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
+        'replace': "{ type: 'pre-prepare' as const, view, seq: state.seq + 1, digest, request: message }",
+      },
+    ],
+  },
+
+  // L17-SEQ-BEFORE
+  {
+    mistake: 'L17-SEQ-BEFORE',
+    edits: [
+      {
+        'find': "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
+        'replace': "{ type: 'pre-prepare' as const, view, seq: state.seq - 1, digest, request: message }",
+      },
+    ],
+  },
+
+  // L17-PARTIAL-DIGEST
+  {
+    mistake: 'L17-PARTIAL-DIGEST',
+    edits: [
+      {
+        'find': "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
+        'replace':
+          "{ type: 'pre-prepare' as const, view, seq: state.seq, digest: ctx.digest(message.op), request: message }",
+      },
+    ],
+  },
+
+  // L17-SECOND-PP
+  {
+    mistake: 'L17-SECOND-PP',
+    edits: [{ find: '  if (slot.accepted !== null) return;\n', replace: '' }],
+  },
+  {
+    mistake: 'L17-SECOND-PP',
+    edits: [{ find: '  if (slot.accepted !== null) return;\n', replace: '  if (slot.isPrepared) return;\n' }],
+  },
+  {
+    mistake: 'L17-SECOND-PP',
+    edits: [
+      { find: '  if (slot.accepted !== null) return;\n', replace: '  if (slot.accepted?.digest === digest) return;\n' },
+    ],
+  },
+  {
+    mistake: 'L17-SECOND-PP',
+    design: 'primary-prepares',
+    edits: [
+      {
+        find: '  if (prePrepares(state).some((accepted) => accepted.view === view && accepted.seq === seq)) return;\n',
+        replace: '  if (prePrepares(state).some((accepted) => accepted.signature === message.signature)) return;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-SECOND-PP',
+    design: 'implicit-votes',
+    edits: [{ find: '|| !isValid || slot.prePrepare) return;', replace: '|| !isValid || slot.committing) return;' }],
+  },
+  {
+    mistake: 'L17-SECOND-PP',
+    design: 'certificates',
+    edits: [
+      {
+        find: '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n',
+        replace:
+          '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq && prePrepare.digest === digest)) return;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-SECOND-PP',
+    edits: [
+      {
+        find: 'export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): void {',
+        replace:
+          'export async function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): Promise<void> {',
+      },
+      {
+        find: '  if (slot.accepted !== null) return;\n',
+        replace: '  if (slot.accepted !== null) return;\n  await ctx.after(2);\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-SECOND-PP',
+    design: 'certificates',
+    edits: [
+      {
+        find: '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n',
+        replace:
+          '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n  await ctx.after(1);\n',
+      },
+    ],
+  },
+
+  // L17-INVALID-BLOCKS
+  {
+    mistake: 'L17-INVALID-BLOCKS',
+    edits: [
+      {
+        find: '  if (!isSignedBy(request.client, request, ctx)) return;\n  if (digest !== ctx.digest(request)) return;\n',
+        replace: '',
+      },
+      {
+        find: '  slot.accepted = message;\n',
+        replace:
+          '  slot.accepted = message;\n  if (!isSignedBy(request.client, request, ctx) || digest !== ctx.digest(request)) return;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-INVALID-BLOCKS',
+    edits: [
+      { 'find': 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;', 'replace': '' },
+      { 'find': 'if (!isSignedBy(request.client, request, ctx)) return;', 'replace': '' },
+      { 'find': 'if (digest !== ctx.digest(request)) return;', 'replace': '' },
+      {
+        'find': 'slot.accepted = message;',
+        'replace':
+          'slot.accepted = message;\n  if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;\n  if (!isSignedBy(request.client, request, ctx)) return;\n  if (digest !== ctx.digest(request)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-INVALID-BLOCKS',
+    edits: [
+      { 'find': 'if (digest !== ctx.digest(request)) return;', 'replace': '' },
+      {
+        'find': 'slot.accepted = message;',
+        'replace': 'slot.accepted = message;\n  if (digest !== ctx.digest(request)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-INVALID-BLOCKS',
+    edits: [
+      { 'find': 'if (!isSignedBy(request.client, request, ctx)) return;', 'replace': '' },
+      {
+        'find': 'slot.accepted = message;',
+        'replace': 'slot.accepted = message;\n  if (!isSignedBy(request.client, request, ctx)) return;',
+      },
+    ],
+  },
+
+  // L17-HIGH-REJECTED
+  {
+    mistake: 'L17-HIGH-REJECTED',
+    step: 4,
+    edits: [
+      {
+        find: 'const { digest, replica } = message;',
+        replace: 'const { digest, replica } = message;\n  if (message.seq === state.high) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-HIGH-REJECTED',
+    edits: [{ 'find': 'seq <= state.high', 'replace': 'seq < state.high' }],
+  },
+
+  // L17-INNER-REQUEST
+  {
+    mistake: 'L17-INNER-REQUEST',
+    edits: [{ find: 'isSignedBy(request.client, request, ctx)', replace: 'ctx.verify(request)' }],
+  },
+  {
+    mistake: 'L17-INNER-REQUEST',
+    edits: [{ 'find': 'if (!isSignedBy(request.client, request, ctx)) return;', 'replace': '' }],
+  },
+  {
+    mistake: 'L17-INNER-REQUEST',
+    edits: [{ 'find': 'isSignedBy(request.client, request, ctx)', 'replace': '(request.signer === request.client)' }],
+  },
+
+  // L17-DIGEST-UNCHECKED
+  {
+    mistake: 'L17-DIGEST-UNCHECKED',
+    edits: [{ find: 'if (digest !== ctx.digest(request)) return;', replace: '' }],
+  },
+
+  // L17-OTHER-VIEW
+  {
+    mistake: 'L17-OTHER-VIEW',
+    edits: [{ find: 'view === state.view', replace: 'view >= state.view' }],
+  },
+  {
+    mistake: 'L17-OTHER-VIEW',
+    edits: [{ 'find': 'view === state.view && ', 'replace': '' }],
+  },
+  {
+    mistake: 'L17-OTHER-VIEW',
+    edits: [
+      { 'find': 'view === state.view && ', 'replace': '' },
+      { 'find': 'isSignedBy(ctx.primaryOf(view),', 'replace': 'isSignedBy(ctx.primaryOf(state.view),' },
+    ],
+  },
+
+  // L17-OUTSIDE-WATERMARKS
+  {
+    mistake: 'L17-OUTSIDE-WATERMARKS',
+    edits: [{ find: 'seq > state.low', replace: 'seq >= state.low' }],
+  },
+  {
+    mistake: 'L17-OUTSIDE-WATERMARKS',
+    edits: [{ 'find': ' && seq > state.low && seq <= state.high', 'replace': '' }],
+  },
+  {
+    mistake: 'L17-OUTSIDE-WATERMARKS',
+    edits: [{ 'find': ' && seq <= state.high', 'replace': '' }],
+  },
+  {
+    mistake: 'L17-OUTSIDE-WATERMARKS',
+    edits: [{ 'find': ' && seq > state.low', 'replace': '' }],
+  },
+
+  // L17-PREPARE-NAME
+  {
+    mistake: 'L17-PREPARE-NAME',
+    edits: [
+      {
+        'find': "'prepare' as const, view, seq, digest, replica: ctx.id",
+        'replace': "'prepare' as const, view, seq, digest, replica: message.signer",
+      },
+    ],
+  },
+
+  // L17-WATERMARKS-SWAPPED
+  {
+    mistake: 'L17-WATERMARKS-SWAPPED',
+    edits: [{ 'find': 'seq > state.low && seq <= state.high', 'replace': 'seq >= state.low && seq < state.high' }],
+  },
+
+  // L17-IN-ORDER-ONLY
+  {
+    mistake: 'L17-IN-ORDER-ONLY',
+    edits: [
+      {
+        'find': 'if (!hasValidViewAndSeq(state, message)) return;',
+        'replace': 'if (!hasValidViewAndSeq(state, message) || seq !== state.seq + 1) return;',
+      },
+      {
+        'find': 'if (slot.accepted !== null) return;',
+        'replace': 'if (slot.accepted !== null) return;\n  state.seq = seq;',
+      },
+    ],
+  },
+
+  // L17-PRE-PREPARE-SIGNER
+  {
+    mistake: 'L17-PRE-PREPARE-SIGNER',
+    edits: [{ 'find': 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;', 'replace': '' }],
+  },
+  {
+    mistake: 'L17-PRE-PREPARE-SIGNER',
+    edits: [
+      {
+        'find': 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;',
+        'replace': 'if (!ctx.verify(message)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-PRE-PREPARE-SIGNER',
+    edits: [
+      {
+        'find': 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;',
+        'replace': 'if (message.signer !== ctx.primaryOf(view)) return;',
+      },
+    ],
+  },
+
+  // L17-ONE-PER-VIEW
+  {
+    mistake: 'L17-ONE-PER-VIEW',
+    edits: [{ 'find': 'log[`${view}/${seq}`]', 'replace': 'log[`${view}`]' }],
+  },
+
+  // L17-PRIMARY-TWICE
+  {
+    mistake: 'L17-PRIMARY-TWICE',
     edits: [{ find: '  if (replica === ctx.primaryOf(view)) return;\n', replace: '' }],
   },
+  {
+    mistake: 'L17-PRIMARY-TWICE',
+    design: 'implicit-votes',
+    edits: [
+      {
+        find: '  if (message.signer !== ctx.primaryOf(message.view)) countVote(state, message, ctx);',
+        replace: '  countVote(state, message, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-PRIMARY-TWICE',
+    design: 'certificates',
+    edits: [{ find: '  if (message.replica === ctx.primaryOf(message.view)) return;\n', replace: '' }],
+  },
+  {
+    mistake: 'L17-PRIMARY-TWICE',
+    design: 'implicit-votes',
+    edits: [
+      {
+        find: 'message.signer !== ctx.primaryOf(message.view)) countVote',
+        replace: 'message.signer !== ctx.primaryOf(0)) countVote',
+      },
+    ],
+  },
+
+  // L17-PREPARED-COUNT
   {
     mistake: 'L17-PREPARED-COUNT',
     edits: [
@@ -21,15 +472,6 @@ export const mutants: Mutants = [
     mistake: 'L17-PREPARED-COUNT',
     edits: [
       {
-        find: '  slot.prepares = withVote(slot.prepares, digest, replica);\n',
-        replace: '  (slot.prepares[digest] ??= []).push(replica);\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-PREPARED-COUNT',
-    edits: [
-      {
         find: 'votersFor(slot.prepares, digest).length >= state.config.quorum - 1',
         replace: 'votersFor(slot.prepares, digest).length >= 2 * state.config.f - 1',
       },
@@ -38,7 +480,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-PREPARED-COUNT',
     design: 'primary-prepares',
-    second: true,
     edits: [
       {
         find: "countVotes(state, 'prepare', prePrepare) >= state.config.quorum;",
@@ -49,134 +490,22 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-PREPARED-COUNT',
     design: 'implicit-votes',
-    second: true,
-    edits: [
-      {
-        find: '  if (message.signer !== ctx.primaryOf(message.view)) countVote(state, message, ctx);',
-        replace: '  countVote(state, message, ctx);',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-PREPARED-COUNT',
-    design: 'certificates',
-    second: true,
-    edits: [{ find: '  if (message.replica === ctx.primaryOf(message.view)) return;\n', replace: '' }],
-  },
-  {
-    mistake: 'L17-PREPARED-COUNT',
-    design: 'implicit-votes',
-    second: true,
     edits: [{ find: 'own + countPeerVotes(', replace: 'own + 1 + countPeerVotes(' }],
   },
-  {
-    mistake: 'L17-PREPARED-COUNT',
-    design: 'implicit-votes',
-    second: true,
-    edits: [
-      {
-        find: 'message.signer !== ctx.primaryOf(message.view)) countVote',
-        replace: 'message.signer !== ctx.primaryOf(0)) countVote',
-      },
-    ],
-  },
 
-  // L17-UNPREPARED-COMMIT
+  // L17-REPEATED-VOTE
   {
-    mistake: 'L17-UNPREPARED-COMMIT',
-    edits: [
-      { find: 'const { accepted, commits, isPrepared } = slotOf', replace: 'const { accepted, commits } = slotOf' },
-      { find: 'if (accepted === null || !isPrepared || votersFor', replace: 'if (accepted === null || votersFor' },
-    ],
-  },
-  {
-    mistake: 'L17-UNPREPARED-COMMIT',
+    mistake: 'L17-REPEATED-VOTE',
     edits: [
       {
-        find: '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n',
-        replace:
-          '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n  if (votersFor(slot.commits, digest).length >= state.config.quorum) slot.isPrepared = true;\n',
+        find: '  slot.prepares = withVote(slot.prepares, digest, replica);\n',
+        replace: '  (slot.prepares[digest] ??= []).push(replica);\n',
       },
     ],
   },
   {
-    mistake: 'L17-UNPREPARED-COMMIT',
-    design: 'implicit-votes',
-    second: true,
-    edits: [
-      {
-        find: 'return slot.committing === true && 1 + countPeerVotes',
-        replace: 'return (slot.committing === true ? 1 : 0) + countPeerVotes',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-UNPREPARED-COMMIT',
-    design: 'certificates',
-    second: true,
-    edits: [
-      {
-        find: "if (!next || !votersFor(state, 'commit', next).has(ctx.id) || votersFor",
-        replace: 'if (!next || votersFor',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-UNPREPARED-COMMIT',
-    design: 'primary-prepares',
-    second: true,
-    edits: [
-      {
-        find: "accepted.seq === seq && isPrepared(state, accepted) && countVotes(state, 'commit', accepted)",
-        replace: "accepted.seq === seq && countVotes(state, 'commit', accepted)",
-      },
-    ],
-  },
-
-  // L17-COMMIT-COUNT
-  {
-    mistake: 'L17-COMMIT-COUNT',
-    edits: [
-      {
-        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
-        replace: 'votersFor(commits, accepted.digest).length < state.config.quorum - 1)',
-      },
-    ],
-    checkpointEdits: [{ find: '.length <= state.config.n / 2', replace: '.length < state.config.n / 2' }],
-  },
-  {
-    mistake: 'L17-COMMIT-COUNT',
-    edits: [
-      {
-        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
-        replace: 'votersFor(commits, accepted.digest).length < state.config.f + 1)',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-COMMIT-COUNT',
-    design: 'implicit-votes',
-    second: true,
-    edits: [
-      {
-        find: "1 + countPeerVotes('commit', slot) >= state.config.quorum;",
-        replace: "countPeerVotes('commit', slot) >= state.config.f;",
-      },
-    ],
-  },
-  {
-    mistake: 'L17-COMMIT-COUNT',
-    design: 'certificates',
-    second: true,
-    edits: [
-      {
-        find: "votersFor(state, 'commit', next).size < state.config.quorum)",
-        replace: "votersFor(state, 'commit', next).size < 2 * state.config.f)",
-      },
-    ],
-  },
-  {
-    mistake: 'L17-COMMIT-COUNT',
+    mistake: 'L17-REPEATED-VOTE',
+    step: 4,
     edits: [
       {
         find: '  slot.commits = withVote(slot.commits, digest, replica);\n',
@@ -185,49 +514,41 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L17-COMMIT-COUNT',
-    design: 'implicit-votes',
-    second: true,
+    mistake: 'L17-REPEATED-VOTE',
+    step: 5,
     edits: [
       {
-        find: '!ctx.peers.includes(message.signer) || !ctx.verify(message)) return;',
-        replace:
-          "(message.signer === ctx.id ? message.type !== 'commit' : !ctx.peers.includes(message.signer)) || !ctx.verify(message)) return;",
-      },
-    ],
-  },
-
-  // L17-MAJORITY
-  {
-    mistake: 'L17-MAJORITY',
-    edits: [
-      {
-        find: 'votersFor(slot.prepares, digest).length >= state.config.quorum - 1',
-        replace: 'votersFor(slot.prepares, digest).length + 1 > state.config.n / 2',
+        find: 'const replies = withVote(state.replies as Votes, digest, replica);',
+        replace: 'const replies = state.replies as Votes;\n  (replies[digest] ??= []).push(replica);',
       },
     ],
   },
   {
-    mistake: 'L17-MAJORITY',
+    mistake: 'L17-REPEATED-VOTE',
     edits: [
       {
-        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
-        replace: 'votersFor(commits, accepted.digest).length <= state.config.n / 2)',
+        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);',
+        'replace': 'if (replica !== ctx.id) (slot.prepares[digest] ??= []).push(replica);',
       },
     ],
   },
   {
-    mistake: 'L17-MAJORITY',
-    design: 'primary-prepares',
-    second: true,
+    mistake: 'L17-REPEATED-VOTE',
+    step: 4,
     edits: [
       {
-        find: "countVotes(state, 'prepare', prePrepare) >= state.config.quorum",
-        replace: "2 * countVotes(state, 'prepare', prePrepare) > state.config.n",
+        'find': 'slot.commits = withVote(slot.commits, digest, replica);',
+        'replace': 'if (replica !== ctx.id) (slot.commits[digest] ??= []).push(replica);',
       },
+    ],
+  },
+  {
+    mistake: 'L17-REPEATED-VOTE',
+    step: 5,
+    edits: [
       {
-        find: "countVotes(state, 'commit', accepted) >= state.config.quorum",
-        replace: "2 * countVotes(state, 'commit', accepted) > state.config.n",
+        'find': 'withVote(state.replies as Votes, digest, replica)',
+        'replace': 'withVote(state.replies as Votes, digest, message.signature)',
       },
     ],
   },
@@ -273,7 +594,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-DIGEST',
     design: 'primary-prepares',
-    second: true,
     edits: [
       { find: 'stored.seq === seq && stored.digest === digest && (by', replace: 'stored.seq === seq && (by' },
       { find: '{ view, seq, digest }: PrePrepare, by?: NodeId', replace: '{ view, seq }: PrePrepare, by?: NodeId' },
@@ -282,7 +602,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-DIGEST',
     design: 'implicit-votes',
-    second: true,
     edits: [
       { find: '  const key = `${message.type} ${message.digest}`;\n', replace: '  const key = message.type;\n' },
       {
@@ -294,7 +613,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-DIGEST',
     design: 'certificates',
-    second: true,
     edits: [
       {
         find: 'const key = `${vote.type} ${vote.view} ${vote.seq} ${vote.digest}`;',
@@ -304,74 +622,471 @@ export const mutants: Mutants = [
       { find: '{ view, seq, digest }: PrePrepare): ReadonlySet', replace: '{ view, seq }: PrePrepare): ReadonlySet' },
     ],
   },
+  {
+    mistake: 'L17-DIGEST',
+    edits: [
+      {
+        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);',
+        'replace':
+          'if (slot.accepted && slot.accepted.digest !== digest) return;\n  slot.prepares = withVote(slot.prepares, digest, replica);',
+      },
+      {
+        'find': 'votersFor(slot.prepares, digest).length',
+        'replace': 'new Set(Object.values(slot.prepares).flat()).size',
+      },
+    ],
+  },
 
-  // L17-SECOND-PP
+  // L17-CLAIMED-SENDER
   {
-    mistake: 'L17-SECOND-PP',
-    edits: [{ find: '  if (slot.accepted !== null) return;\n', replace: '' }],
+    mistake: 'L17-CLAIMED-SENDER',
+    edits: [{ find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && ctx.verify(message);' }],
   },
   {
-    mistake: 'L17-SECOND-PP',
-    edits: [{ find: '  if (slot.accepted !== null) return;\n', replace: '  if (slot.isPrepared) return;\n' }],
-  },
-  {
-    mistake: 'L17-SECOND-PP',
+    mistake: 'L17-CLAIMED-SENDER',
     edits: [
-      { find: '  if (slot.accepted !== null) return;\n', replace: '  if (slot.accepted?.digest === digest) return;\n' },
-    ],
-  },
-  {
-    mistake: 'L17-SECOND-PP',
-    design: 'primary-prepares',
-    second: true,
-    edits: [
+      { find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && message.type !== undefined;' },
       {
-        find: '  if (prePrepares(state).some((accepted) => accepted.view === view && accepted.seq === seq)) return;\n',
-        replace: '  if (prePrepares(state).some((accepted) => accepted.signature === message.signature)) return;\n',
+        find: 'isSignedByReplica(message: Signed<{ readonly replica: NodeId }>',
+        replace: 'isSignedByReplica(message: Signed<{ readonly type: string; readonly replica: NodeId }>',
       },
     ],
   },
   {
-    mistake: 'L17-SECOND-PP',
+    mistake: 'L17-CLAIMED-SENDER',
+    edits: [
+      { find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && message.signer === message.replica;' },
+    ],
+  },
+  {
+    mistake: 'L17-CLAIMED-SENDER',
     design: 'implicit-votes',
-    second: true,
-    edits: [{ find: '|| !isValid || slot.prePrepare) return;', replace: '|| !isValid || slot.committing) return;' }],
-  },
-  {
-    mistake: 'L17-SECOND-PP',
-    design: 'certificates',
-    second: true,
     edits: [
       {
-        find: '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n',
-        replace:
-          '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq && prePrepare.digest === digest)) return;\n',
+        find: '(slot.votes[key] ??= {})[message.signer] = true;',
+        replace: '(slot.votes[key] ??= {})[message.replica] = true;',
       },
     ],
   },
   {
-    mistake: 'L17-SECOND-PP',
+    mistake: 'L17-CLAIMED-SENDER',
+    design: 'certificates',
     edits: [
       {
-        find: 'export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): void {',
+        find: 'if (!hasValidViewAndSeq(state, message) || !(await isSignedBy(message, message.replica, ctx))) return;',
         replace:
-          'export async function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): Promise<void> {',
-      },
-      {
-        find: '  if (slot.accepted !== null) return;\n',
-        replace: '  if (slot.accepted !== null) return;\n  await ctx.after(2);\n',
+          'if (!hasValidViewAndSeq(state, message) || !(await isSignedBy(message, message.signer, ctx))) return;',
       },
     ],
   },
   {
-    mistake: 'L17-SECOND-PP',
-    design: 'certificates',
-    second: true,
+    mistake: 'L17-CLAIMED-SENDER',
+    design: 'primary-prepares',
     edits: [
       {
-        find: '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n',
+        find: '  if (message.replica !== message.signer || !ctx.verify(message) || !replicas',
+        replace: '  if (!ctx.verify(message) || !replicas',
+      },
+      {
+        find: 'return new Set(matching.map(({ signer }) => signer)).size;',
+        replace: 'return new Set(matching.map(({ replica }) => replica)).size;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-CLAIMED-SENDER',
+    step: 4,
+    edits: [
+      {
+        'find':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        'replace':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !ctx.peers.includes(replica) || !ctx.verify(message)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-CLAIMED-SENDER',
+    step: 5,
+    edits: [
+      {
+        'find': 'if (!isSignedByReplica(message, ctx)) return undefined;',
+        'replace': 'if (!ctx.peers.includes(replica) || !ctx.verify(message)) return undefined;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-CLAIMED-SENDER',
+    step: 4,
+    edits: [
+      {
+        'find':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        'replace':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !ctx.peers.includes(replica) || message.signer !== replica) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-CLAIMED-SENDER',
+    step: 5,
+    edits: [
+      {
+        'find': 'if (!isSignedByReplica(message, ctx)) return undefined;',
+        'replace': 'if (!ctx.peers.includes(replica) || message.signer !== replica) return undefined;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-CLAIMED-SENDER',
+    step: 4,
+    edits: [
+      {
+        'find':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        'replace':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !ctx.peers.includes(replica)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-CLAIMED-SENDER',
+    step: 5,
+    edits: [
+      {
+        'find': 'if (!isSignedByReplica(message, ctx)) return undefined;',
+        'replace': 'if (!ctx.peers.includes(replica)) return undefined;',
+      },
+    ],
+  },
+
+  // L17-EARLY
+  {
+    mistake: 'L17-EARLY',
+    step: 4,
+    edits: [
+      {
+        find: '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n',
         replace:
-          '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n  await ctx.after(1);\n',
+          '  const slot = slotOf(state, message);\n  if (!slot.isPrepared) return;\n  slot.commits = withVote(slot.commits, digest, replica);\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EARLY',
+    edits: [
+      {
+        find: '  const slot = slotOf(state, message);\n  slot.prepares = withVote(slot.prepares, digest, replica);\n',
+        replace:
+          '  const slot = slotOf(state, message);\n  if (slot.accepted === null) return;\n  slot.prepares = withVote(slot.prepares, digest, replica);\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EARLY',
+    design: 'implicit-votes',
+    edits: [
+      {
+        find: '  if (!slot || !ctx.peers.includes(message.signer)',
+        replace: '  if (!slot?.prePrepare || !ctx.peers.includes(message.signer)',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EARLY',
+    step: 4,
+    design: 'certificates',
+    edits: [
+      {
+        find: 'export async function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): Promise<void> {\n',
+        replace:
+          "export async function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): Promise<void> {\n  if (!votersFor(state, 'commit', message as unknown as PrePrepare).has(ctx.id)) return;\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EARLY',
+    design: 'primary-prepares',
+    edits: [
+      {
+        find: '  storeVote(state, message);\n  advance',
+        replace:
+          '  if (!prePrepares(state).some(({ view, seq }) => view === message.view && seq === message.seq)) return;\n  storeVote(state, message);\n  advance',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EARLY',
+    edits: [
+      { 'find': 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);', 'replace': 'ctx.send(peer, prepare);' },
+    ],
+  },
+  {
+    mistake: 'L17-EARLY',
+    edits: [
+      {
+        'find': 'slot.accepted = message;',
+        'replace': 'Object.assign(slot, { accepted: message, prepares: {}, commits: {} });',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EARLY',
+    step: 4,
+    edits: [
+      { 'find': 'slot.accepted = message;', 'replace': 'Object.assign(slot, { accepted: message, commits: {} });' },
+    ],
+  },
+  {
+    mistake: 'L17-EARLY',
+    step: 4,
+    edits: [
+      {
+        'find': 'slot.commits = withVote(slot.commits, digest, replica);',
+        'replace': 'if (slot.accepted === null) return;\n  slot.commits = withVote(slot.commits, digest, replica);',
+      },
+    ],
+  },
+
+  // L17-CLIENT-VOTES
+  {
+    mistake: 'L17-CLIENT-VOTES',
+    edits: [
+      { find: 'return isReplica && isSignedBy(', replace: 'return isSignedBy(' },
+      { find: 'const isReplica = message.replica === ctx.id || ctx.peers.includes(message.replica);', replace: '' },
+    ],
+  },
+  {
+    mistake: 'L17-CLIENT-VOTES',
+    design: 'certificates',
+    edits: [{ find: '  if (!ctx.peers.includes(message.replica)) return;\n', replace: '' }],
+  },
+  {
+    mistake: 'L17-CLIENT-VOTES',
+    step: 5,
+    design: 'primary-prepares',
+    edits: [{ find: ' || !ctx.peers.includes(message.signer)) return undefined;', replace: ') return undefined;' }],
+  },
+  {
+    mistake: 'L17-CLIENT-VOTES',
+    step: 4,
+    edits: [
+      {
+        'find':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        'replace':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedBy(replica, message, ctx)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-CLIENT-VOTES',
+    step: 5,
+    edits: [
+      {
+        'find': 'if (!isSignedByReplica(message, ctx)) return undefined;',
+        'replace': 'if (!isSignedBy(replica, message, ctx)) return undefined;',
+      },
+    ],
+  },
+
+  // L17-OWN-PREPARE
+  {
+    mistake: 'L17-OWN-PREPARE',
+    edits: [{ 'find': 'slot.prepares = withVote(slot.prepares, digest, ctx.id);', 'replace': '' }],
+  },
+
+  // L17-OWN-PRE-PREPARE
+  {
+    mistake: 'L17-OWN-PRE-PREPARE',
+    edits: [{ 'find': 'slotOf(state, prePrepare).accepted = prePrepare;', 'replace': '' }],
+  },
+
+  // L17-PREPARE-TOO-MANY
+  {
+    mistake: 'L17-PREPARE-TOO-MANY',
+    edits: [
+      { 'find': 'votersFor(slot.prepares, digest).length', 'replace': 'votersFor(slot.prepares, digest).length - 1' },
+    ],
+  },
+
+  // L17-NO-PRE-PREPARE
+  {
+    mistake: 'L17-NO-PRE-PREPARE',
+    edits: [
+      {
+        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);',
+        'replace':
+          "slot.prepares = withVote(slot.prepares, digest, replica);\n  if (slot.accepted === null && votersFor(slot.prepares, message.digest).length >= 2 * state.config.f) {\n    const commit = ctx.sign({ type: 'commit' as const, view, seq: message.seq, digest, replica: ctx.id });\n    for (const peer of ctx.peers) ctx.send(peer, commit);\n  }",
+      },
+    ],
+  },
+
+  // L17-VOTE-VIEW
+  {
+    mistake: 'L17-VOTE-VIEW',
+    edits: [
+      {
+        'find':
+          'const { view, digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        'replace': 'const { view, digest, replica } = message;\n  if (!isSignedByReplica(message, ctx)) return;',
+      },
+      { 'find': 'log[`${view}/${seq}`]', 'replace': 'log[seq]' },
+    ],
+  },
+  {
+    mistake: 'L17-VOTE-VIEW',
+    step: 4,
+    edits: [
+      {
+        'find':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        'replace': 'const { digest, replica } = message;\n  if (!isSignedByReplica(message, ctx)) return;',
+      },
+      { 'find': 'log[`${view}/${seq}`]', 'replace': 'log[seq]' },
+    ],
+  },
+
+  // L17-FORGED-VOTE-BLOCKS
+  {
+    mistake: 'L17-FORGED-VOTE-BLOCKS',
+    edits: [
+      {
+        'find':
+          'const { view, digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        'replace':
+          'const { view, digest, replica } = message;\n  const seen = `prepare ${message.view} ${message.seq} ${replica}`;\n  if (state.own[seen]) return;\n  state.own[seen] = true;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-FORGED-VOTE-BLOCKS',
+    step: 4,
+    edits: [
+      {
+        'find':
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        'replace':
+          'const { digest, replica } = message;\n  const seen = `commit ${message.view} ${message.seq} ${replica}`;\n  if (state.own[seen]) return;\n  state.own[seen] = true;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+      },
+    ],
+  },
+
+  // L17-UNPREPARED-COMMIT
+  {
+    mistake: 'L17-UNPREPARED-COMMIT',
+    edits: [
+      { find: 'const { accepted, commits, isPrepared } = slotOf', replace: 'const { accepted, commits } = slotOf' },
+      { find: 'if (accepted === null || !isPrepared || votersFor', replace: 'if (accepted === null || votersFor' },
+    ],
+  },
+  {
+    mistake: 'L17-UNPREPARED-COMMIT',
+    edits: [
+      {
+        find: '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n',
+        replace:
+          '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n  if (votersFor(slot.commits, digest).length >= state.config.quorum) slot.isPrepared = true;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-UNPREPARED-COMMIT',
+    design: 'implicit-votes',
+    edits: [
+      {
+        find: 'return slot.committing === true && 1 + countPeerVotes',
+        replace: 'return (slot.committing === true ? 1 : 0) + countPeerVotes',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-UNPREPARED-COMMIT',
+    design: 'certificates',
+    edits: [
+      {
+        find: "if (!next || !votersFor(state, 'commit', next).has(ctx.id) || votersFor",
+        replace: 'if (!next || votersFor',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-UNPREPARED-COMMIT',
+    design: 'primary-prepares',
+    edits: [
+      {
+        find: "accepted.seq === seq && isPrepared(state, accepted) && countVotes(state, 'commit', accepted)",
+        replace: "accepted.seq === seq && countVotes(state, 'commit', accepted)",
+      },
+    ],
+  },
+  {
+    mistake: 'L17-UNPREPARED-COMMIT',
+    edits: [
+      { find: '  executeInOrder(state, ctx);', replace: '  if (slot.isPrepared) executeInOrder(state, ctx);' },
+      { find: 'const { accepted, commits, isPrepared } =', replace: 'const { accepted, commits } =' },
+      { find: 'accepted === null || !isPrepared || ', replace: 'accepted === null || ' },
+    ],
+  },
+  {
+    mistake: 'L17-UNPREPARED-COMMIT',
+    edits: [
+      {
+        find: 'accepted === null || !isPrepared ||',
+        replace:
+          'accepted === null || !Object.values(state.log as Record<string, Slot>).some((slot) => slot.isPrepared) ||',
+      },
+    ],
+  },
+
+  // L17-COMMIT-COUNT
+  {
+    mistake: 'L17-COMMIT-COUNT',
+    edits: [
+      {
+        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
+        replace: 'votersFor(commits, accepted.digest).length < state.config.quorum - 1)',
+      },
+    ],
+    checkpointEdits: [{ find: '.length <= state.config.n / 2', replace: '.length < state.config.n / 2' }],
+  },
+  {
+    mistake: 'L17-COMMIT-COUNT',
+    edits: [
+      {
+        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
+        replace: 'votersFor(commits, accepted.digest).length < state.config.f + 1)',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-COMMIT-COUNT',
+    design: 'implicit-votes',
+    edits: [
+      {
+        find: "1 + countPeerVotes('commit', slot) >= state.config.quorum;",
+        replace: "countPeerVotes('commit', slot) >= state.config.f;",
+      },
+    ],
+  },
+  {
+    mistake: 'L17-COMMIT-COUNT',
+    design: 'certificates',
+    edits: [
+      {
+        find: "votersFor(state, 'commit', next).size < state.config.quorum)",
+        replace: "votersFor(state, 'commit', next).size < 2 * state.config.f)",
+      },
+    ],
+  },
+  {
+    mistake: 'L17-COMMIT-COUNT',
+    design: 'implicit-votes',
+    edits: [
+      {
+        find: '!ctx.peers.includes(message.signer) || !ctx.verify(message)) return;',
+        replace:
+          "(message.signer === ctx.id ? message.type !== 'commit' : !ctx.peers.includes(message.signer)) || !ctx.verify(message)) return;",
       },
     ],
   },
@@ -402,32 +1117,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L17-EXEC-ORDER',
-    edits: [
-      {
-        find: '  if (last && timestamp <= last.timestamp) return;\n',
-        replace: '  if (last && timestamp < 0) return;\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-EXEC-ORDER',
-    edits: [
-      {
-        find: '  if (last && timestamp <= last.timestamp) return;\n',
-        replace: '  if (last && timestamp === last.timestamp) return;\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-EXEC-ORDER',
-    design: 'implicit-votes',
-    second: true,
-    edits: [{ find: '?.timestamp ?? 0) >= timestamp) return;', replace: '?.timestamp ?? 0) < 0) return;' }],
-  },
-  {
-    mistake: 'L17-EXEC-ORDER',
     design: 'certificates',
-    second: true,
     edits: [
       {
         find: 'view === state.view && seq === state.lastExecuted + 1);',
@@ -443,11 +1133,343 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-EXEC-ORDER',
     design: 'primary-prepares',
-    second: true,
     edits: [
       {
         find: 'accepted.view === state.view && accepted.seq === seq && isPrepared',
         replace: 'accepted.view === state.view && accepted.seq >= seq && isPrepared',
+      },
+    ],
+  },
+
+  // L17-EXECUTED-TWICE
+  {
+    mistake: 'L17-EXECUTED-TWICE',
+    edits: [
+      {
+        find: '  if (last && timestamp <= last.timestamp) return;\n',
+        replace: '  if (last && timestamp < 0) return;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EXECUTED-TWICE',
+    edits: [
+      {
+        find: '  if (last && timestamp <= last.timestamp) return;\n',
+        replace: '  if (last && timestamp === last.timestamp) return;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EXECUTED-TWICE',
+    design: 'implicit-votes',
+    edits: [{ find: '?.timestamp ?? 0) >= timestamp) return;', replace: '?.timestamp ?? 0) < 0) return;' }],
+  },
+  {
+    mistake: 'L17-EXECUTED-TWICE',
+    edits: [
+      {
+        find: '  if (last && timestamp <= last.timestamp) return;\n  const result',
+        replace:
+          '  if (last && timestamp <= last.timestamp) {\n    state.sessions[client] = { ...last, timestamp };\n    return;\n  }\n  const result',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EXECUTED-TWICE',
+    edits: [
+      {
+        'find': 'if (last && timestamp <= last.timestamp) return;',
+        'replace': 'if (last && timestamp < last.timestamp) return;',
+      },
+    ],
+  },
+
+  // L17-WAITING
+  {
+    mistake: 'L17-WAITING',
+    edits: [
+      {
+        find: '    execute(state, accepted.request, seq, ctx);\n',
+        replace: '    return execute(state, accepted.request, seq, ctx);\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-WAITING',
+    design: 'certificates',
+    edits: [{ find: 'while (executeNext(state, ctx));', replace: 'executeNext(state, ctx);' }],
+  },
+  {
+    mistake: 'L17-WAITING',
+    design: 'implicit-votes',
+    edits: [
+      {
+        find: '    if (!next?.prePrepare || !isCommitted(state, next)) return;\n',
+        replace:
+          '    if (!next?.prePrepare || next.prePrepare.seq !== prePrepare?.seq || !isCommitted(state, next)) return;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-WAITING',
+    edits: [
+      {
+        find: '  for (;;) {\n    const seq = state.lastExecuted + 1;\n',
+        replace:
+          '  for (const seq of Object.values(state.log as Record<string, Slot>).map(({ accepted }) => accepted?.seq).sort()) {\n    if (seq !== state.lastExecuted + 1) continue;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-WAITING',
+    edits: [
+      {
+        find: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext): void {',
+        replace: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext, lastSeq = Infinity): void {',
+      },
+      { find: '  executeInOrder(state, ctx);\n}', replace: '  executeInOrder(state, ctx, lastSeq);\n}' },
+      {
+        find: 'function executeInOrder(state: PbftState, ctx: PbftContext): void {\n  for (;;) {',
+        replace:
+          'function executeInOrder(state: PbftState, ctx: PbftContext, lastSeq: number): void {\n  while (state.lastExecuted < lastSeq) {',
+      },
+      {
+        find: 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx);',
+        replace: 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx, message.seq);',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-WAITING',
+    edits: [
+      {
+        find: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext): void {',
+        replace: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext, lastSeq = Infinity): void {',
+      },
+      { find: '  executeInOrder(state, ctx);\n}', replace: '  executeInOrder(state, ctx, lastSeq);\n}' },
+      {
+        find: 'function executeInOrder(state: PbftState, ctx: PbftContext): void {\n  for (;;) {',
+        replace:
+          'function executeInOrder(state: PbftState, ctx: PbftContext, lastSeq: number): void {\n  while (state.lastExecuted < lastSeq) {',
+      },
+      {
+        find: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);',
+        replace: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx, seq);',
+      },
+    ],
+  },
+
+  // L17-STOPS-AFTER-SKIP
+  {
+    mistake: 'L17-STOPS-AFTER-SKIP',
+    edits: [
+      {
+        find: '    state.lastExecuted = seq;\n',
+        replace:
+          '    state.lastExecuted = seq;\n    if (accepted.request.timestamp <= (lastReply(state, accepted.request.client)?.timestamp ?? 0)) return;\n',
+      },
+    ],
+  },
+
+  // L17-FALSY-RESULT
+  {
+    mistake: 'L17-FALSY-RESULT',
+    edits: [{ find: 'ctx.execute(seq, request);', replace: 'ctx.execute(seq, request) || null;' }],
+  },
+  {
+    mistake: 'L17-FALSY-RESULT',
+    step: 5,
+    edits: [
+      {
+        'find': 'const digest = ctx.digest(result);',
+        'replace': 'if (!result) return undefined;\n  const digest = ctx.digest(result);',
+      },
+    ],
+  },
+
+  // L17-SHARED-TIMESTAMP
+  {
+    mistake: 'L17-SHARED-TIMESTAMP',
+    edits: [
+      {
+        find: 'hasSequenceNumber(state, digest))',
+        replace:
+          'Object.values(state.log as Record<string, Slot>).some(({ accepted }) => accepted?.request.timestamp === message.timestamp))',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-SHARED-TIMESTAMP',
+    edits: [
+      { 'find': 'const last = lastReply(state, client);', 'replace': "const last = lastReply(state, 'any');" },
+      { 'find': 'state.sessions[client] = reply;', 'replace': "state.sessions['any'] = reply;" },
+    ],
+  },
+
+  // L17-NEXT-REQUEST-IGNORED
+  {
+    mistake: 'L17-NEXT-REQUEST-IGNORED',
+    edits: [
+      {
+        find: 'const { view, high } = state;',
+        replace: 'if (last) return ctx.send(message.client, last); const { view, high } = state;',
+      },
+    ],
+  },
+
+  // L17-COMMIT-UNSENT
+  {
+    mistake: 'L17-COMMIT-UNSENT',
+    edits: [
+      {
+        find: 'slot.commits = withVote(slot.commits, digest, ctx.id);',
+        replace:
+          'if (votersFor(slot.commits, digest).length >= state.config.quorum) return executeInOrder(state, ctx);\n    slot.commits = withVote(slot.commits, digest, ctx.id);',
+      },
+    ],
+  },
+
+  // L17-EXECUTE-TRIGGER
+  {
+    mistake: 'L17-EXECUTE-TRIGGER',
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers) ctx.send(peer, commit);',
+        replace:
+          'for (const peer of ctx.peers) ctx.send(peer, commit);\n    if (ctx.id === ctx.primaryOf(view)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EXECUTE-TRIGGER',
+    edits: [
+      { 'find': '  executeInOrder(state, ctx);\n}', 'replace': '}' },
+      {
+        'find': 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+        'replace':
+          'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EXECUTE-TRIGGER',
+    edits: [
+      { 'find': '  executeInOrder(state, ctx);\n}', 'replace': '}' },
+      {
+        'find': 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+        'replace':
+          'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
+      },
+      {
+        'find': 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);',
+        'replace': 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-EXECUTE-TRIGGER',
+    edits: [
+      { 'find': '  executeInOrder(state, ctx);\n}', 'replace': '}' },
+      {
+        'find': 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+        'replace':
+          'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
+      },
+      {
+        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx);',
+        'replace':
+          'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
+      },
+    ],
+  },
+
+  // L17-COMMIT-NO-TRIGGER
+  {
+    mistake: 'L17-COMMIT-NO-TRIGGER',
+    edits: [
+      {
+        'find': 'if (slot.accepted === null) return;',
+        'replace': 'if (slot.accepted === null || slot.isPrepared) return;',
+      },
+    ],
+  },
+
+  // L17-OWN-COMMIT
+  {
+    mistake: 'L17-OWN-COMMIT',
+    edits: [{ 'find': 'slot.commits = withVote(slot.commits, digest, ctx.id);', 'replace': '' }],
+  },
+  {
+    mistake: 'L17-OWN-COMMIT',
+    edits: [
+      {
+        'find': 'votersFor(commits, accepted.digest).length',
+        'replace': 'votersFor(commits, accepted.digest).length - 1',
+      },
+    ],
+  },
+
+  // L17-PRIMARY-COMMIT
+  {
+    mistake: 'L17-PRIMARY-COMMIT',
+    edits: [
+      {
+        'find': 'slot.commits = withVote(slot.commits, digest, replica);',
+        'replace':
+          'if (replica === ctx.primaryOf(message.view)) return;\n  slot.commits = withVote(slot.commits, digest, replica);',
+      },
+    ],
+  },
+
+  // L17-VOTES-MIXED
+  {
+    mistake: 'L17-VOTES-MIXED',
+    edits: [
+      {
+        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);',
+        'replace':
+          'slot.prepares = withVote(slot.prepares, digest, replica);\n  slot.commits = withVote(slot.commits, digest, message.replica);',
+      },
+      {
+        'find': 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+        'replace':
+          'slot.prepares = withVote(slot.prepares, digest, message.replica);\n  slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+      },
+    ],
+  },
+
+  // L17-SKIP-BLOCKS
+  {
+    mistake: 'L17-SKIP-BLOCKS',
+    edits: [
+      {
+        'find': 'state.lastExecuted = seq;',
+        'replace':
+          'if (accepted.request.timestamp <= (lastReply(state, accepted.request.client)?.timestamp ?? -1)) return;\n    state.lastExecuted = seq;',
+      },
+    ],
+  },
+
+  // L17-NUMBERED-IS-EXECUTED
+  {
+    mistake: 'L17-NUMBERED-IS-EXECUTED',
+    edits: [
+      {
+        'find': 'state.seq++;',
+        'replace': 'state.seq++;\n  state.sessions[message.client] = { timestamp: message.timestamp };',
+      },
+      { 'find': 'if (message.timestamp === last.timestamp) ctx.send(message.client, last);', 'replace': '' },
+    ],
+  },
+
+  // L17-WRONG-REPLY
+  {
+    mistake: 'L17-WRONG-REPLY',
+    edits: [
+      {
+        'find': 'state.sessions[client] = reply;\n  ctx.send(client, reply);',
+        'replace': 'state.sessions[client] = reply;',
       },
     ],
   },
@@ -459,19 +1481,6 @@ export const mutants: Mutants = [
       {
         find: 'votersFor(replies, digest).length >= state.config.f + 1',
         replace: 'votersFor(replies, digest).length > 0',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-ONE-REPLY',
-    edits: [{ find: 'const digest = ctx.digest(result);', replace: "const digest = '';" }],
-  },
-  {
-    mistake: 'L17-ONE-REPLY',
-    edits: [
-      {
-        find: 'const replies = withVote(state.replies as Votes, digest, replica);',
-        replace: 'const replies = state.replies as Votes;\n  (replies[digest] ??= []).push(replica);',
       },
     ],
   },
@@ -495,15 +1504,27 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-ONE-REPLY',
     design: 'implicit-votes',
-    second: true,
     edits: [
       { find: 'return matching.length > state.config.f ?', replace: 'return matching.length >= state.config.f ?' },
     ],
   },
   {
     mistake: 'L17-ONE-REPLY',
+    edits: [{ 'find': '>= state.config.f + 1', 'replace': '>= state.config.f' }],
+  },
+  {
+    mistake: 'L17-ONE-REPLY',
+    edits: [{ 'find': '>= state.config.f + 1', 'replace': '>= 2' }],
+  },
+
+  // L17-REPLIES-POOLED
+  {
+    mistake: 'L17-REPLIES-POOLED',
+    edits: [{ find: 'const digest = ctx.digest(result);', replace: "const digest = '';" }],
+  },
+  {
+    mistake: 'L17-REPLIES-POOLED',
     design: 'certificates',
-    second: true,
     edits: [
       {
         find: '  return (repliers.get(key)?.size ?? 0) < state.config.f + 1 ? undefined : { result };',
@@ -512,10 +1533,11 @@ export const mutants: Mutants = [
       },
     ],
   },
+
+  // L17-OTHER-REPLIES
   {
-    mistake: 'L17-ONE-REPLY',
+    mistake: 'L17-OTHER-REPLIES',
     design: 'primary-prepares',
-    second: true,
     edits: [
       {
         find: '  if (message.client !== ctx.id || message.timestamp !== state.request?.timestamp) return undefined;\n',
@@ -523,201 +1545,141 @@ export const mutants: Mutants = [
       },
     ],
   },
-
-  // L17-CLAIMED-SENDER
   {
-    mistake: 'L17-CLAIMED-SENDER',
-    edits: [{ find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && ctx.verify(message);' }],
+    mistake: 'L17-OTHER-REPLIES',
+    edits: [{ find: 'client !== ctx.id || timestamp', replace: 'timestamp' }],
   },
   {
-    mistake: 'L17-CLAIMED-SENDER',
+    mistake: 'L17-OTHER-REPLIES',
     edits: [
-      { find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && message.type !== undefined;' },
       {
-        find: 'isSignedByReplica(message: Signed<{ readonly replica: NodeId }>',
-        replace: 'isSignedByReplica(message: Signed<{ readonly type: string; readonly replica: NodeId }>',
+        find: `const replies = withVote(state.replies as Votes, digest, replica);
+  state.replies = replies;`,
+        replace: `const latest = (state.own['latest'] ??= {}) as Record<string, string>;
+  latest[replica] = digest;`,
+      },
+      {
+        find: 'votersFor(replies, digest).length',
+        replace: 'Object.values(latest).filter((one) => one === digest).length',
       },
     ],
   },
   {
-    mistake: 'L17-CLAIMED-SENDER',
+    mistake: 'L17-OTHER-REPLIES',
     edits: [
-      { find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && message.signer === message.replica;' },
+      { 'find': 'if (client !== ctx.id || timestamp !== state.request?.timestamp) return undefined;', 'replace': '' },
     ],
   },
+
+  // L17-REPLY-AWAIT
   {
-    mistake: 'L17-CLAIMED-SENDER',
+    mistake: 'L17-REPLY-AWAIT',
     design: 'implicit-votes',
-    second: true,
     edits: [
+      { find: 'export function onReply(', replace: 'export async function onReply(' },
       {
-        find: '(slot.votes[key] ??= {})[message.signer] = true;',
-        replace: '(slot.votes[key] ??= {})[message.replica] = true;',
+        find: '): { readonly result: Plain } | undefined {',
+        replace: '): Promise<{ readonly result: Plain } | undefined> {',
       },
+      { find: '  state.replies[signer] ??=', replace: '  await ctx.persist();\n  state.replies[signer] ??=' },
     ],
   },
   {
-    mistake: 'L17-CLAIMED-SENDER',
-    design: 'certificates',
-    second: true,
+    mistake: 'L17-REPLY-AWAIT',
     edits: [
+      { find: 'export function onReply(', replace: 'export async function onReply(' },
       {
-        find: 'if (!hasValidViewAndSeq(state, message) || !(await isSignedBy(message, message.replica, ctx))) return;',
-        replace:
-          'if (!hasValidViewAndSeq(state, message) || !(await isSignedBy(message, message.signer, ctx))) return;',
+        find: '): { readonly result: Plain } | undefined {',
+        replace: '): Promise<{ readonly result: Plain } | undefined> {',
       },
+      { find: 'state.replies = replies;', replace: 'await ctx.after(0);\n  state.replies = replies;' },
     ],
   },
+
+  // L17-TOO-MANY-REPLIES
   {
-    mistake: 'L17-CLAIMED-SENDER',
-    design: 'primary-prepares',
-    second: true,
+    mistake: 'L17-TOO-MANY-REPLIES',
+    edits: [{ find: '>= state.config.f + 1', replace: '>= state.config.quorum' }],
+  },
+  {
+    mistake: 'L17-TOO-MANY-REPLIES',
+    edits: [{ 'find': '>= state.config.f + 1', 'replace': '> state.config.f + 1' }],
+  },
+
+  // L17-RESULT-IDENTITY
+  {
+    mistake: 'L17-RESULT-IDENTITY',
+    edits: [{ 'find': 'const digest = ctx.digest(result);', 'replace': 'const digest = JSON.stringify(result);' }],
+  },
+  {
+    mistake: 'L17-RESULT-IDENTITY',
     edits: [
       {
-        find: '  if (message.replica !== message.signer || !ctx.verify(message) || !replicas',
-        replace: '  if (!ctx.verify(message) || !replicas',
-      },
-      {
-        find: 'return new Set(matching.map(({ signer }) => signer)).size;',
-        replace: 'return new Set(matching.map(({ replica }) => replica)).size;',
+        'find': 'const digest = ctx.digest(result);',
+        'replace': "const digest = result !== null && typeof result === 'object' ? replica : ctx.digest(result);",
       },
     ],
   },
 
-  // L17-EARLY
+  // L17-RESULT-AS-TEXT
   {
-    mistake: 'L17-EARLY',
-    step: 4,
+    mistake: 'L17-RESULT-AS-TEXT',
+    edits: [{ 'find': 'const digest = ctx.digest(result);', 'replace': 'const digest = String(result);' }],
+  },
+
+  // L17-BARE-RESULT
+  {
+    mistake: 'L17-BARE-RESULT',
+    edits: [{ 'find': '? { result } : undefined', 'replace': '? (result as { result: Plain }) : undefined' }],
+  },
+
+  // L17-MAJORITY
+  {
+    mistake: 'L17-MAJORITY',
     edits: [
       {
-        find: '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n',
-        replace:
-          '  const slot = slotOf(state, message);\n  if (!slot.isPrepared) return;\n  slot.commits = withVote(slot.commits, digest, replica);\n',
+        find: 'votersFor(slot.prepares, digest).length >= state.config.quorum - 1',
+        replace: 'votersFor(slot.prepares, digest).length + 1 > state.config.n / 2',
       },
     ],
   },
   {
-    mistake: 'L17-EARLY',
+    mistake: 'L17-MAJORITY',
     edits: [
       {
-        find: '  const slot = slotOf(state, message);\n  slot.prepares = withVote(slot.prepares, digest, replica);\n',
-        replace:
-          '  const slot = slotOf(state, message);\n  if (slot.accepted === null) return;\n  slot.prepares = withVote(slot.prepares, digest, replica);\n',
+        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
+        replace: 'votersFor(commits, accepted.digest).length <= state.config.n / 2)',
       },
     ],
   },
   {
-    mistake: 'L17-EARLY',
-    design: 'implicit-votes',
-    second: true,
-    edits: [
-      {
-        find: '  if (!slot || !ctx.peers.includes(message.signer)',
-        replace: '  if (!slot?.prePrepare || !ctx.peers.includes(message.signer)',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-EARLY',
-    step: 4,
-    design: 'certificates',
-    second: true,
-    edits: [
-      {
-        find: 'export async function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): Promise<void> {\n',
-        replace:
-          "export async function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): Promise<void> {\n  if (!votersFor(state, 'commit', message as unknown as PrePrepare).has(ctx.id)) return;\n",
-      },
-    ],
-  },
-  {
-    mistake: 'L17-EARLY',
+    mistake: 'L17-MAJORITY',
     design: 'primary-prepares',
-    second: true,
     edits: [
       {
-        find: '  storeVote(state, message);\n  advance',
-        replace:
-          '  if (!prePrepares(state).some(({ view, seq }) => view === message.view && seq === message.seq)) return;\n  storeVote(state, message);\n  advance',
+        find: "countVotes(state, 'prepare', prePrepare) >= state.config.quorum",
+        replace: "2 * countVotes(state, 'prepare', prePrepare) > state.config.n",
       },
+      {
+        find: "countVotes(state, 'commit', accepted) >= state.config.quorum",
+        replace: "2 * countVotes(state, 'commit', accepted) > state.config.n",
+      },
+    ],
+  },
+  {
+    mistake: 'L17-MAJORITY',
+    edits: [
+      { 'find': '>= state.config.quorum - 1', 'replace': '+ 1 > state.config.n / 2' },
+      { 'find': '< state.config.quorum)', 'replace': '<= state.config.n / 2)' },
     ],
   },
 
-  // L17-CLIENT-VOTES
+  // L17-QUORUM-FORMULA
   {
-    mistake: 'L17-CLIENT-VOTES',
+    mistake: 'L17-QUORUM-FORMULA',
     edits: [
-      { find: 'return isReplica && isSignedBy(', replace: 'return isSignedBy(' },
-      { find: 'const isReplica = message.replica === ctx.id || ctx.peers.includes(message.replica);', replace: '' },
-    ],
-  },
-  {
-    mistake: 'L17-CLIENT-VOTES',
-    design: 'certificates',
-    second: true,
-    edits: [{ find: '  if (!ctx.peers.includes(message.replica)) return;\n', replace: '' }],
-  },
-  {
-    mistake: 'L17-CLIENT-VOTES',
-    step: 5,
-    design: 'primary-prepares',
-    second: true,
-    edits: [{ find: ' || !ctx.peers.includes(message.signer)) return undefined;', replace: ') return undefined;' }],
-  },
-
-  // L17-WAITING
-  {
-    mistake: 'L17-WAITING',
-    edits: [
-      {
-        find: '    execute(state, accepted.request, seq, ctx);\n',
-        replace: '    return execute(state, accepted.request, seq, ctx);\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-WAITING',
-    design: 'certificates',
-    second: true,
-    edits: [{ find: 'while (executeNext(state, ctx));', replace: 'executeNext(state, ctx);' }],
-  },
-  {
-    mistake: 'L17-WAITING',
-    design: 'implicit-votes',
-    second: true,
-    edits: [
-      {
-        find: '    if (!next?.prePrepare || !isCommitted(state, next)) return;\n',
-        replace:
-          '    if (!next?.prePrepare || next.prePrepare.seq !== prePrepare?.seq || !isCommitted(state, next)) return;\n',
-      },
-    ],
-  },
-
-  // L17-GAP
-  {
-    mistake: 'L17-GAP',
-    edits: [
-      {
-        find: '  const digest = ctx.digest(message);\n  if (state.seq >= high ||',
-        replace: '  const digest = ctx.digest(message);\n  state.seq++;\n  if (state.seq > high ||',
-      },
-      { find: '  state.seq++;\n  const prePrepare', replace: '  const prePrepare' },
-    ],
-  },
-  {
-    mistake: 'L17-GAP',
-    design: 'primary-prepares',
-    second: true,
-    edits: [
-      {
-        find: '  if (!ctx.verify(message) || message.signer !== message.client) return;\n',
-        replace: '  state.seq += 1;\n  if (!ctx.verify(message) || message.signer !== message.client) return;\n',
-      },
-      {
-        find: 'state.seq + 1 > state.high) return;\n  state.seq += 1;\n',
-        replace: 'state.seq > state.high) return;\n',
-      },
+      { 'find': '>= state.config.quorum - 1', 'replace': '>= Math.ceil(state.config.n / 2)' },
+      { 'find': '< state.config.quorum)', 'replace': '< Math.ceil(state.config.n / 2) + 1)' },
     ],
   },
 
@@ -748,113 +1710,8 @@ export const mutants: Mutants = [
       },
     ],
   },
-  {
-    mistake: 'L17-WAITING',
-    edits: [
-      {
-        find: '    state.lastExecuted = seq;\n',
-        replace:
-          '    state.lastExecuted = seq;\n    if (accepted.request.timestamp <= (lastReply(state, accepted.request.client)?.timestamp ?? 0)) return;\n',
-      },
-    ],
-  },
-  {
-    about: 'awaits between checking the high watermark and assigning the next number',
-    step: 1,
-    design: 'certificates',
-    edits: [{ find: '  state.seq++;', replace: '  await ctx.persist();\n  state.seq++;' }],
-  },
-  {
-    about: "a client awaits between checking a reply's timestamp and counting the reply",
-    step: 5,
-    design: 'implicit-votes',
-    edits: [
-      { find: 'export function onReply(', replace: 'export async function onReply(' },
-      {
-        find: '): { readonly result: Plain } | undefined {',
-        replace: '): Promise<{ readonly result: Plain } | undefined> {',
-      },
-      { find: '  state.replies[signer] ??=', replace: '  await ctx.persist();\n  state.replies[signer] ??=' },
-    ],
-  },
-  {
-    about: 'a stale request overwrites the last timestamp of its client',
-    step: 4,
-    edits: [
-      {
-        find: '  if (last && timestamp <= last.timestamp) return;\n  const result',
-        replace:
-          '  if (last && timestamp <= last.timestamp) {\n    state.sessions[client] = { ...last, timestamp };\n    return;\n  }\n  const result',
-      },
-    ],
-  },
-  {
-    about: 'checks that the current slot is prepared, but not the slots that it executes after it',
-    step: 4,
-    edits: [
-      { find: '  executeInOrder(state, ctx);', replace: '  if (slot.isPrepared) executeInOrder(state, ctx);' },
-      { find: 'const { accepted, commits, isPrepared } =', replace: 'const { accepted, commits } =' },
-      { find: 'accepted === null || !isPrepared || ', replace: 'accepted === null || ' },
-    ],
-  },
-  {
-    about: 'records a pre-prepare as accepted before it checks the request',
-    step: 2,
-    edits: [
-      {
-        find: '  if (!isSignedBy(request.client, request, ctx)) return;\n  if (digest !== ctx.digest(request)) return;\n',
-        replace: '',
-      },
-      {
-        find: '  slot.accepted = message;\n',
-        replace:
-          '  slot.accepted = message;\n  if (!isSignedBy(request.client, request, ctx) || digest !== ctx.digest(request)) return;\n',
-      },
-    ],
-  },
-  {
-    about: 'checks whether any slot is prepared, instead of the slot to execute',
-    step: 4,
-    edits: [
-      {
-        find: 'accepted === null || !isPrepared ||',
-        replace:
-          'accepted === null || !Object.values(state.log as Record<string, Slot>).some((slot) => slot.isPrepared) ||',
-      },
-    ],
-  },
-  {
-    about: 'makes one pass over the sequence numbers, sorted as strings',
-    step: 4,
-    edits: [
-      {
-        find: '  for (;;) {\n    const seq = state.lastExecuted + 1;\n',
-        replace:
-          '  for (const seq of Object.values(state.log as Record<string, Slot>).map(({ accepted }) => accepted?.seq).sort()) {\n    if (seq !== state.lastExecuted + 1) continue;\n',
-      },
-    ],
-  },
-  {
-    about: 'records a request as seen before it checks the signature',
-    step: 1,
-    edits: [
-      {
-        find: '  if (!isSignedBy(message.client, message, ctx)) return;\n  const last',
-        replace:
-          '  const seen = `seen ${message.client} ${message.timestamp}`;\n  const isSeen = seen in state.sessions;\n  state.sessions[seen] = true;\n  if (isSeen || !isSignedBy(message.client, message, ctx)) return;\n  const last',
-      },
-    ],
-  },
-  {
-    about: 'ignores commits at the high watermark',
-    step: 4,
-    edits: [
-      {
-        find: 'const { digest, replica } = message;',
-        replace: 'const { digest, replica } = message;\n  if (message.seq === state.high) return;',
-      },
-    ],
-  },
+
+  // Bugs that match no named mistake.
   {
     about: "doesn't verify a commit whose signature it has seen on a prepare",
     step: 4,
@@ -871,102 +1728,9 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'replies always name view 0',
-    step: 4,
-    edits: [{ find: "'reply' as const, view: state.view", replace: "'reply' as const, view: 0" }],
-  },
-  {
-    about: 'replaces a falsy result with null',
-    step: 4,
-    edits: [{ find: 'ctx.execute(seq, request);', replace: 'ctx.execute(seq, request) || null;' }],
-  },
-  {
     about: 'treats a vote from S1 as a duplicate if S10 has voted',
     step: 5,
     edits: [{ find: 'voters.includes(replica)', replace: 'voters.join().includes(replica)' }],
-  },
-  {
-    mistake: 'L17-REQUEST-SIGNER',
-    edits: [{ find: 'isSignedBy(message.client, message, ctx)', replace: 'ctx.verify(message)' }],
-  },
-  {
-    about: 'accepts a pre-prepare whose request the primary has signed',
-    edits: [{ find: 'isSignedBy(request.client, request, ctx)', replace: 'ctx.verify(request)' }],
-  },
-  {
-    about: "does not check a pre-prepare's digest",
-    edits: [{ find: 'if (digest !== ctx.digest(request)) return;', replace: '' }],
-  },
-  {
-    about: 'accepts messages of a later view',
-    edits: [{ find: 'view === state.view', replace: 'view >= state.view' }],
-  },
-  {
-    about: 'accepts the low watermark as a sequence number',
-    edits: [{ find: 'seq > state.low', replace: 'seq >= state.low' }],
-  },
-  {
-    about: "counts both the primary's pre-prepare and its prepare",
-    edits: [{ find: 'if (replica === ctx.primaryOf(view)) return;', replace: '' }],
-  },
-  {
-    about: 'a client counts replies to another client',
-    edits: [{ find: 'client !== ctx.id || timestamp', replace: 'timestamp' }],
-  },
-  {
-    about: 'a client waits for a quorum of replies',
-    edits: [{ find: '>= state.config.f + 1', replace: '>= state.config.quorum' }],
-  },
-  {
-    about: 'stops executing after it skips a duplicate',
-    edits: [
-      {
-        find: 'state.lastExecuted = seq;',
-        replace:
-          'state.lastExecuted = seq; if (accepted.request.timestamp <= (lastReply(state, accepted.request.client)?.timestamp ?? -1)) return;',
-      },
-    ],
-  },
-  {
-    about: 'ignores a new request as a retry if another client has used its timestamp',
-    edits: [
-      {
-        find: 'hasSequenceNumber(state, digest))',
-        replace:
-          'Object.values(state.log as Record<string, Slot>).some(({ accepted }) => accepted?.request.timestamp === message.timestamp))',
-      },
-    ],
-  },
-  {
-    about: "answers a client's next request with its stored reply",
-    edits: [
-      {
-        find: 'const { view, high } = state;',
-        replace: 'if (last) return ctx.send(message.client, last); const { view, high } = state;',
-      },
-    ],
-  },
-  {
-    mistake: 'L17-REQUEST-SIGNER',
-    second: true,
-    edits: [
-      {
-        find: 'isSignedBy(message.client, message, ctx)',
-        replace: '(ctx.verify(message) && !ctx.peers.includes(message.signer))',
-      },
-    ],
-  },
-  {
-    about: 'awaits between reading and writing its replies, so overlapping calls lose one',
-    step: 5,
-    edits: [
-      { find: 'export function onReply(', replace: 'export async function onReply(' },
-      {
-        find: '): { readonly result: Plain } | undefined {',
-        replace: '): Promise<{ readonly result: Plain } | undefined> {',
-      },
-      { find: 'state.replies = replies;', replace: 'await ctx.after(0);\n  state.replies = replies;' },
-    ],
   },
   {
     about: 'executes at most 32 requests after each message',
@@ -977,84 +1741,5 @@ export const mutants: Mutants = [
     about: 'drops a request while four others are in progress',
     step: 5,
     edits: [{ find: 'state.seq >= high ||', replace: 'state.seq >= high || state.seq - state.lastExecuted >= 4 ||' }],
-  },
-  {
-    about: 'executes no waiting request when a prepare commits the one before it',
-    step: 4,
-    edits: [
-      {
-        find: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext): void {',
-        replace: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext, lastSeq = Infinity): void {',
-      },
-      { find: '  executeInOrder(state, ctx);\n}', replace: '  executeInOrder(state, ctx, lastSeq);\n}' },
-      {
-        find: 'function executeInOrder(state: PbftState, ctx: PbftContext): void {\n  for (;;) {',
-        replace:
-          'function executeInOrder(state: PbftState, ctx: PbftContext, lastSeq: number): void {\n  while (state.lastExecuted < lastSeq) {',
-      },
-      {
-        find: 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx);',
-        replace: 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx, message.seq);',
-      },
-    ],
-  },
-  {
-    about: 'executes no waiting request when a pre-prepare commits the one before it',
-    step: 4,
-    edits: [
-      {
-        find: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext): void {',
-        replace: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext, lastSeq = Infinity): void {',
-      },
-      { find: '  executeInOrder(state, ctx);\n}', replace: '  executeInOrder(state, ctx, lastSeq);\n}' },
-      {
-        find: 'function executeInOrder(state: PbftState, ctx: PbftContext): void {\n  for (;;) {',
-        replace:
-          'function executeInOrder(state: PbftState, ctx: PbftContext, lastSeq: number): void {\n  while (state.lastExecuted < lastSeq) {',
-      },
-      {
-        find: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);',
-        replace: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx, seq);',
-      },
-    ],
-  },
-  {
-    about: "sends no commit if the others' commits are already a quorum",
-    step: 4,
-    edits: [
-      {
-        find: 'slot.commits = withVote(slot.commits, digest, ctx.id);',
-        replace:
-          'if (votersFor(slot.commits, digest).length >= state.config.quorum) return executeInOrder(state, ctx);\n    slot.commits = withVote(slot.commits, digest, ctx.id);',
-      },
-    ],
-  },
-  {
-    about: 'as the primary, does not execute when a prepare completes both quorums',
-    step: 4,
-    edits: [
-      {
-        find: 'for (const peer of ctx.peers) ctx.send(peer, commit);',
-        replace:
-          'for (const peer of ctx.peers) ctx.send(peer, commit);\n    if (ctx.id === ctx.primaryOf(view)) return;',
-      },
-    ],
-  },
-  {
-    about:
-      "keeps each replica's last result in state.own, so replies to the client's previous request count for the next one",
-    step: 5,
-    edits: [
-      {
-        find: `const replies = withVote(state.replies as Votes, digest, replica);
-  state.replies = replies;`,
-        replace: `const latest = (state.own['latest'] ??= {}) as Record<string, string>;
-  latest[replica] = digest;`,
-      },
-      {
-        find: 'votersFor(replies, digest).length',
-        replace: 'Object.values(latest).filter((one) => one === digest).length',
-      },
-    ],
   },
 ];

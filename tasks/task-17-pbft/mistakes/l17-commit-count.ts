@@ -1,12 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether the test cases show a replica that executes a request with one commit too few, but does require it to be
- * prepared. A quorum that is too small only among seven replicas is L17-MAJORITY.
- */
-const acceptsTooFewCommits = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'one-commit-short', kind: 'wrong-execution' }).some(({ tags }) => tags.includes('four-replicas')) &&
-  rows({ tag: 'not-prepared' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-COMMIT-COUNT',
@@ -22,29 +14,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.2',
   step: 4,
   affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica executes a prepared request with fewer than 2f + 1 commits',
-      seen: acceptsTooFewCommits,
-    },
-    {
-      kind: 'trace',
-      weight: 1,
-      says: 'a replica executed a request with fewer than 2f + 1 commits, even counting forged or mismatched commits',
-      seen: ({ pbft }) =>
-        pbft.executions.some(
-          ({ isPrepared, needed, commits, ofAnyDigest, byName }) =>
-            isPrepared && Math.max(commits, ofAnyDigest, byName) < needed,
-        ),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the replica executes a request that too few replicas have signed a commit for',
-      seen: ({ rows }) =>
-        rows({ test: 'counts only signed commits that match the pre-prepare', kind: 'wrong-execution' }).length > 0,
-    },
-  ],
 };

@@ -1,12 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const matchingVotesTest = 'counts only signed prepares that match the first pre-prepare';
-const mixesPrepareDigests = ({ rows }: Evidence): boolean =>
-  rows({ test: matchingVotesTest, tag: 'mixed-digests', kind: 'unexpected-commit' }).length > 0 &&
-  rows({ test: 'sends a commit as soon as a quorum has voted' }).length === 0;
-const mixesCommitDigests = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0 &&
-  rows({ tag: 'one-commit-short' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-DIGEST',
@@ -27,20 +19,4 @@ export const mistake: Mistake = {
   },
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'votes for two different digests count towards one certificate',
-      seen: (evidence) => mixesPrepareDigests(evidence) || mixesCommitDigests(evidence),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a replica reached a quorum only by counting votes for another digest',
-      seen: ({ pbft }) =>
-        pbft.certificates.some(({ needed, backups, ofAnyDigest }) => backups < needed && ofAnyDigest >= needed) ||
-        pbft.executions.some(({ needed, commits, ofAnyDigest }) => commits < needed && ofAnyDigest >= needed),
-    },
-  ],
 };

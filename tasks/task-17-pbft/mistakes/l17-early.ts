@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-EARLY',
-  title: 'votes that arrive early are never counted',
+  title: 'votes that arrive early are dropped, or are not counted when the message that they waited for arrives',
   symptom:
     'Prepares or commits arrive before the pre-prepare, or before the request is prepared. The replica ignores them. They are never resent, so the replica is stuck for ever.',
   why: 'Each handler checks that the previous phase is over, as if all replicas moved in lockstep. But messages can be reordered, and another replica may be two phases ahead.',

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A client gets no reply for 400 ms and retries. What is state.seq before and after the retry, and which pre-prepares have you sent?',
     'A replica executes a request once all lower numbers are executed (Castro & Liskov 1999, §4.2). A number that the primary never proposes blocks everything above it.',
-    'Increment state.seq after the last early return.',
+    'Increment state.seq only after the last check that can reject the request, and then always send a pre-prepare with the new number.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 1,

@@ -1,15 +1,8 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether four votes of seven are enough, although the count is right with four replicas. */
-const acceptsMajority = ({ rows, passed }: Evidence): boolean =>
-  passed('sends a commit as soon as a quorum has voted') &&
-  rows({ tag: ['four-replicas', 'not-prepared'] }).length === 0 &&
-  (rows({ tag: 'one-prepare-short', kind: 'unexpected-commit' }).length > 0 ||
-    rows({ tag: 'one-commit-short', kind: 'wrong-execution' }).length > 0);
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-MAJORITY',
-  title: 'a simple majority of the replicas counts as a quorum',
+  title: 'a simple majority of the replicas counts as a quorum, in one phase or in both',
   symptom:
     'With seven replicas, four votes are enough to prepare or commit a request. Two such groups may share only a Byzantine replica, which votes for a different request in each.',
   why: 'A majority is enough in Raft and Paxos, where the shared server never lies. With four replicas, a majority also happens to be 2f + 1.',
@@ -21,19 +14,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §3, §4.2',
   step: 6,
   affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica counts correctly among four replicas, but takes four of seven for a quorum',
-      seen: acceptsMajority,
-    },
-    {
-      kind: 'trace',
-      weight: 1,
-      says: 'a replica sent its commit with prepares from fewer than 2f backups',
-      seen: ({ broke, pbft }) =>
-        broke('PREP-AGREE') && pbft.certificates.some(({ needed, backups }) => backups < needed),
-    },
-  ],
 };

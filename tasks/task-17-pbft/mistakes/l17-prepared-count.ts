@@ -1,14 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const prepareQuorumTest = 'sends a commit as soon as a quorum has voted';
-
-/**
- * Whether the test cases show a replica that sends its commit after prepares from too few backups, but does require a
- * pre-prepare.
- */
-const acceptsTooFewPrepares = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'unexpected-commit', test: prepareQuorumTest }).length > 0 &&
-  rows({ test: prepareQuorumTest, tag: 'without-pre-prepare' }).length === 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-PREPARED-COUNT',
@@ -23,41 +13,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica treats a request as prepared with prepares from fewer than 2f backups',
-      seen: acceptsTooFewPrepares,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a replica sent its commit with prepares from fewer than 2f backups, even counting forged or mismatched prepares',
-      seen: ({ broke, pbft }) =>
-        broke('PREP-AGREE') &&
-        pbft.certificates.some(
-          ({ needed, backups, ofAnyDigest, byName, accepted }) =>
-            Math.max(backups, ofAnyDigest, byName) < needed && accepted < 2,
-        ),
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'two digests were prepared for one view and sequence number',
-      seen: ({ broke }) => broke('PREP-AGREE'),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the replica sends a commit too early',
-      seen: ({ rows }) => rows({ kind: 'unexpected-commit' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the replica counts each backup once, and only its quorum is too small',
-      seen: ({ rows, passed }) => passed(prepareQuorumTest) && rows({ tag: 'one-prepare-short' }).length > 0,
-    },
-  ],
 };

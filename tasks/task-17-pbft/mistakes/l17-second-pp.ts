@@ -14,30 +14,4 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.2',
   step: 2,
   affects: ['onPrePrepare'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the backup sends prepares for two requests with the same sequence number',
-      seen: ({ rows }) => rows({ tag: 'conflicting-pre-prepare', kind: 'unexpected-prepare' }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a correct replica voted for two digests for one view and sequence number',
-      seen: ({ pbft }) => pbft.certificates.some(({ accepted }) => accepted > 1),
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'in a cluster run, a backup sent prepares for two requests with the same sequence number',
-      seen: ({ pbft }) => pbft.secondPrepares.length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 2,
-      says: 'a correct replica signed conflicting messages',
-      seen: ({ broke }) => broke('NO-EQUIV'),
-    },
-  ],
 };

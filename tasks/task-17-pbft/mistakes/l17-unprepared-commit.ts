@@ -1,8 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether a test case failed because a replica executed a request that it had not prepared. */
-const executesUnprepared = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'not-prepared', kind: 'wrong-execution' }).length > 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L17-UNPREPARED-COMMIT',
@@ -17,25 +13,4 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 4,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the replica executes a request that it has not prepared',
-      seen: executesUnprepared,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a replica executed a request without having sent its commit',
-      seen: ({ pbft }) => pbft.executions.some(({ isPrepared }) => !isPrepared),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the replica executes a request too early',
-      seen: ({ rows }) =>
-        rows({ test: 'executes requests in sequence number order', kind: 'wrong-execution' }).length > 0,
-    },
-  ],
 };

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'Sequence numbers 2 and 3 are committed, and now 1 commits too. How many requests can you execute?',
     'A replica executes a committed request once it has executed all lower sequence numbers (Castro & Liskov 1999, §4.2). Executing one request can unblock the next.',
-    "Check lastExecuted + 1 in a loop, until you reach a sequence number that isn't committed. Don't leave the loop when you skip a duplicate request.",
+    "Check state.lastExecuted + 1 in a loop, whichever message has arrived, until you reach a sequence number that isn't committed. Executing one request can unblock several later ones.",
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 4,
