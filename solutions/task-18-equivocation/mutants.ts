@@ -49,19 +49,16 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-CROSS-VIEW',
     design: 'gossip',
-    second: true,
     edits: [{ find: 'a.type === b.type && a.view === b.view && a.seq', replace: 'a.type === b.type && a.seq' }],
   },
   {
     mistake: 'L18-CROSS-VIEW',
     design: 'audit',
-    second: true,
     edits: [{ find: ' || a.seq !== b.seq) return', replace: ') return' }],
   },
   {
     mistake: 'L18-CROSS-VIEW',
     design: 'shunning',
-    second: true,
     edits: [
       {
         find: 'return JSON.stringify([type, view, seq]);',
@@ -69,102 +66,100 @@ export const mutants: Mutants = [
       },
     ],
   },
-
-  // L18-HEARSAY
   {
-    mistake: 'L18-HEARSAY',
-    edits: [{ find: '  if (!ctx.verify(ballot)) return null;\n', replace: '' }],
+    mistake: 'L18-CROSS-VIEW',
+    edits: [
+      { 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${signer}${type}${view}${seq}`;' },
+    ],
   },
   {
-    mistake: 'L18-HEARSAY',
+    mistake: 'L18-CROSS-VIEW',
+    edits: [{ 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${signer} ${type}`;' }],
+  },
+  {
+    mistake: 'L18-CROSS-VIEW',
+    edits: [{ 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${signer} ${seq}`;' }],
+  },
+  {
+    mistake: 'L18-CROSS-VIEW',
+    edits: [
+      { 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${signer} ${type} ${view + seq}`;' },
+    ],
+  },
+  {
+    mistake: 'L18-CROSS-VIEW',
     step: 5,
-    edits: [{ find: ' && ctx.verify(first) && ctx.verify(second);', replace: ' && ctx.verify(first);' }],
-  },
-  {
-    mistake: 'L18-HEARSAY',
     edits: [
       {
-        find: '  return first.digest === ballot.digest ? null',
-        replace: '  return JSON.stringify(first) === JSON.stringify(ballot) ? null',
+        'find': 'keyOf(first) === keyOf(second)',
+        'replace': 'first.signer === second.signer && first.view === second.view && first.seq === second.seq',
+      },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
   },
   {
-    mistake: 'L18-HEARSAY',
+    mistake: 'L18-CROSS-VIEW',
     step: 5,
     edits: [
       {
-        find: '  for (const ballot of ballotsIn(message)) {\n',
-        replace:
-          "  if (message.type === 'evidence') return accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {\n",
+        'find': 'keyOf(first) === keyOf(second)',
+        'replace': 'first.signer === second.signer && first.type === second.type && first.seq === second.seq',
+      },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
   },
   {
-    mistake: 'L18-HEARSAY',
-    edits: [
-      {
-        find: 'return `${signer} ${type} ${view} ${seq}`;',
-        replace: "return `${type === 'pre-prepare' ? signer : replica} ${type} ${view} ${seq}`;",
-      },
-      {
-        find: 'function keyOf({ signer, type, view, seq }: Signed<PbftBallot>)',
-        replace:
-          'function keyOf({ signer, type, view, seq, replica = signer }: Signed<PbftBallot> & { readonly replica?: string })',
-      },
-    ],
-  },
-  {
-    mistake: 'L18-HEARSAY',
+    mistake: 'L18-CROSS-VIEW',
     step: 5,
-    design: 'gossip',
-    second: true,
     edits: [
       {
-        find: 'return [first, second].every((ballot) => ctx.verify(ballot));',
-        replace: 'return [first, second].some((ballot) => ctx.verify(ballot));',
+        'find': 'keyOf(first) === keyOf(second)',
+        'replace': 'first.signer === second.signer && first.type === second.type && first.view === second.view',
+      },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
   },
   {
-    mistake: 'L18-HEARSAY',
-    design: 'audit',
-    second: true,
+    mistake: 'L18-CROSS-VIEW',
+    step: 5,
     edits: [
       {
-        find: ' || known.some(({ digest }) => digest === ballot.digest) || !ctx.verify(ballot)) return false;',
-        replace:
-          ' || known.some(({ digest }) => digest === ballot.digest) || (known.length > 0 && !ctx.verify(ballot))) return false;',
+        'find': 'keyOf(first) === keyOf(second)',
+        'replace': 'first.signer === second.signer && first.seq === second.seq',
+      },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
   },
   {
-    mistake: 'L18-HEARSAY',
-    design: 'shunning',
-    second: true,
+    mistake: 'L18-CROSS-VIEW',
+    step: 5,
     edits: [
+      { 'find': 'keyOf(first) === keyOf(second)', 'replace': 'first.signer === second.signer' },
       {
-        find: '  if (!(ballot.digest in byDigest)) {\n    if (!ctx.verify(ballot)) return null;\n    byDigest[ballot.digest] = ballot;',
-        replace:
-          '  const text = JSON.stringify(ballot);\n  if (!(text in byDigest)) {\n    if (!ctx.verify(ballot)) return null;\n    byDigest[text] = ballot;',
-      },
-      {
-        find: '|| !verifyEvidence(evidence, ctx)) continue;',
-        replace: '|| evidence.first === evidence.second) continue;',
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
   },
 
   // L18-OVERWRITE
-  {
-    mistake: 'L18-OVERWRITE',
-    edits: [
-      {
-        find: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
-        replace: 'const first = (firstBallots[keyOf(ballot)] = ballot);',
-      },
-    ],
-  },
   {
     mistake: 'L18-OVERWRITE',
     edits: [
@@ -188,7 +183,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-OVERWRITE',
     design: 'gossip',
-    second: true,
     edits: [
       {
         find: 'const other = sameKey.find((stored) => stored.digest !== ballot.digest);',
@@ -199,20 +193,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L18-OVERWRITE',
-    design: 'audit',
-    second: true,
-    edits: [
-      {
-        find: '  (log[ballot.signer] ??= []).push(ballot);\n',
-        replace:
-          "  log[ballot.signer] = [...(log[ballot.signer] ?? []).filter((other) => relationOf(other, ballot) === 'unrelated'), ballot];\n",
-      },
-    ],
-  },
-  {
-    mistake: 'L18-OVERWRITE',
     design: 'shunning',
-    second: true,
     edits: [
       {
         find: 'words[ballot.signer] ??= {})[keyOf(ballot)] ??= {});',
@@ -224,6 +205,513 @@ export const mutants: Mutants = [
         replace: "const key = ballot.type.replace('commit', 'prepare');",
       },
     ],
+  },
+
+  // L18-NEVER-FOUND
+  {
+    mistake: 'L18-NEVER-FOUND',
+    design: 'audit',
+    edits: [
+      {
+        find: '  (log[ballot.signer] ??= []).push(ballot);\n',
+        replace:
+          "  log[ballot.signer] = [...(log[ballot.signer] ?? []).filter((other) => relationOf(other, ballot) === 'unrelated'), ballot];\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L18-NEVER-FOUND',
+    edits: [
+      {
+        find: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        replace: 'const first = (firstBallots[keyOf(ballot)] = ballot);',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-NEVER-FOUND',
+    edits: [{ 'find': '(storeOf(state).heard ??= {})', 'replace': '(storeOf(state).heard ?? {})' }],
+  },
+  {
+    mistake: 'L18-NEVER-FOUND',
+    edits: [
+      {
+        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        'replace': 'const first = (firstBallots[keyOf(ballot) + ballot.digest] ??= ballot);',
+      },
+    ],
+  },
+
+  // L18-KEY-NO-SIGNER
+  {
+    mistake: 'L18-KEY-NO-SIGNER',
+    edits: [{ 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${type} ${view} ${seq}`;' }],
+  },
+
+  // L18-ONE-VIEW
+  {
+    mistake: 'L18-ONE-VIEW',
+    edits: [
+      {
+        find: '(firstBallots[keyOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ?',
+        replace:
+          '(firstBallots[`${ballot.signer} ${ballot.type} ${ballot.seq}`] ??= ballot);\n  return first.digest === ballot.digest || first.view !== ballot.view ?',
+      },
+    ],
+  },
+
+  // L18-UNVERIFIED
+  {
+    mistake: 'L18-UNVERIFIED',
+    edits: [{ find: '  if (!ctx.verify(ballot)) return null;\n', replace: '' }],
+  },
+  {
+    mistake: 'L18-UNVERIFIED',
+    edits: [{ 'find': 'if (!ctx.verify(ballot)) return null;', 'replace': 'if (!ballot.signature) return null;' }],
+  },
+  {
+    mistake: 'L18-UNVERIFIED',
+    edits: [
+      { 'find': 'if (!ctx.verify(ballot)) return null;', 'replace': '' },
+      {
+        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        'replace':
+          'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (first === ballot && !ctx.verify(ballot)) Reflect.deleteProperty(firstBallots, keyOf(ballot));',
+      },
+    ],
+  },
+
+  // L18-STORED-UNVERIFIED
+  {
+    mistake: 'L18-STORED-UNVERIFIED',
+    design: 'audit',
+    edits: [
+      {
+        find: ' || known.some(({ digest }) => digest === ballot.digest) || !ctx.verify(ballot)) return false;',
+        replace:
+          ' || known.some(({ digest }) => digest === ballot.digest) || (known.length > 0 && !ctx.verify(ballot))) return false;',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-STORED-UNVERIFIED',
+    edits: [
+      { 'find': 'if (!ctx.verify(ballot)) return null;', 'replace': '' },
+      {
+        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        'replace': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (!ctx.verify(ballot)) return null;',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-STORED-UNVERIFIED',
+    edits: [
+      { 'find': 'if (!ctx.verify(ballot)) return null;', 'replace': '' },
+      {
+        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        'replace':
+          'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (!ctx.verify(first) || !ctx.verify(ballot)) return null;',
+      },
+    ],
+  },
+
+  // L18-ACCUSED-UNVERIFIED
+  {
+    mistake: 'L18-ACCUSED-UNVERIFIED',
+    step: 2,
+    edits: [
+      {
+        find: 'if (!ctx.verify(ballot)) return null;',
+        replace: 'if (!storeOf(state).found?.[ballot.signer] && !ctx.verify(ballot)) return null;',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-ACCUSED-UNVERIFIED',
+    design: 'shunning',
+    edits: [
+      {
+        find: 'if (!ctx.verify(ballot)) return null;',
+        replace: `const hasConflict = Object.values(words[ballot.signer] ?? {}).some((all) => Object.keys(all).length > 1);
+          if (!hasConflict && !ctx.verify(ballot)) return null;`,
+      },
+    ],
+  },
+  {
+    mistake: 'L18-ACCUSED-UNVERIFIED',
+    edits: [
+      {
+        'find': 'if (!ctx.verify(ballot)) return null;',
+        'replace': 'if (!state.evidence[`caught ${ballot.signer}`] && !ctx.verify(ballot)) return null;',
+      },
+      {
+        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        'replace':
+          'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (first.digest !== ballot.digest) state.evidence[`caught ${ballot.signer}`] = true;',
+      },
+    ],
+  },
+
+  // L18-WHOLE-VOTES
+  {
+    mistake: 'L18-WHOLE-VOTES',
+    edits: [
+      {
+        find: '  return first.digest === ballot.digest ? null',
+        replace: '  return JSON.stringify(first) === JSON.stringify(ballot) ? null',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-WHOLE-VOTES',
+    design: 'shunning',
+    edits: [
+      {
+        find: '  if (!(ballot.digest in byDigest)) {\n    if (!ctx.verify(ballot)) return null;\n    byDigest[ballot.digest] = ballot;',
+        replace:
+          '  const text = JSON.stringify(ballot);\n  if (!(text in byDigest)) {\n    if (!ctx.verify(ballot)) return null;\n    byDigest[text] = ballot;',
+      },
+      {
+        find: '|| !verifyEvidence(evidence, ctx)) continue;',
+        replace: '|| evidence.first === evidence.second) continue;',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-WHOLE-VOTES',
+    edits: [{ 'find': 'first.digest === ballot.digest ? null', 'replace': 'first === ballot ? null' }],
+  },
+  {
+    mistake: 'L18-WHOLE-VOTES',
+    edits: [
+      { 'find': 'first.digest === ballot.digest ? null', 'replace': 'first.signature === ballot.signature ? null' },
+    ],
+  },
+
+  // L18-REPLICA-FIELD
+  {
+    mistake: 'L18-REPLICA-FIELD',
+    edits: [
+      {
+        find: 'return `${signer} ${type} ${view} ${seq}`;',
+        replace: "return `${type === 'pre-prepare' ? signer : replica} ${type} ${view} ${seq}`;",
+      },
+      {
+        find: 'function keyOf({ signer, type, view, seq }: Signed<PbftBallot>)',
+        replace:
+          'function keyOf({ signer, type, view, seq, replica = signer }: Signed<PbftBallot> & { readonly replica?: string })',
+      },
+    ],
+  },
+
+  // L18-FALSE-NAME-IGNORED
+  {
+    mistake: 'L18-FALSE-NAME-IGNORED',
+    edits: [
+      {
+        find: '  if (!ctx.verify(ballot)) return null;',
+        replace: "  if (!ctx.verify(ballot) || ('replica' in ballot && ballot.replica !== ballot.signer)) return null;",
+      },
+    ],
+  },
+
+  // L18-OLD-VOTES
+  {
+    mistake: 'L18-OLD-VOTES',
+    edits: [
+      {
+        find: '  if (!ctx.verify(ballot)) return null;',
+        replace: '  if (ballot.seq <= state.lastExecuted || !ctx.verify(ballot)) return null;',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-OLD-VOTES',
+    step: 2,
+    edits: [
+      {
+        find: '    const evidence = observe(state, ballot, ctx);',
+        replace: '    const evidence = ballot.seq > state.lastExecuted ? observe(state, ballot, ctx) : null;',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-OLD-VOTES',
+    edits: [
+      {
+        find: '  const firstBallots = (storeOf',
+        replace:
+          '  if (Object.keys(storeOf(state).heard ?? {}).length > 40) storeOf(state).heard = {};\n  const firstBallots = (storeOf',
+      },
+    ],
+  },
+
+  // L18-SAME-VOTE-TWICE
+  {
+    mistake: 'L18-SAME-VOTE-TWICE',
+    edits: [{ 'find': '{ first, second: ballot }', 'replace': '{ first: ballot, second: ballot }' }],
+  },
+  {
+    mistake: 'L18-SAME-VOTE-TWICE',
+    edits: [
+      {
+        'find': '{ first, second: ballot }',
+        'replace': '{ first: { ...ballot, digest: first.digest }, second: ballot }',
+      },
+    ],
+  },
+
+  // L18-SOME-TYPES
+  {
+    mistake: 'L18-SOME-TYPES',
+    edits: [
+      {
+        'find': 'if (!ctx.verify(ballot)) return null;',
+        'replace': "if (ballot.type === 'pre-prepare' || !ctx.verify(ballot)) return null;",
+      },
+    ],
+  },
+  {
+    mistake: 'L18-SOME-TYPES',
+    edits: [
+      {
+        'find': 'if (!ctx.verify(ballot)) return null;',
+        'replace': "if (ballot.type !== 'pre-prepare' || !ctx.verify(ballot)) return null;",
+      },
+    ],
+  },
+
+  // L18-NO-GOSSIP
+  {
+    mistake: 'L18-NO-GOSSIP',
+    edits: [
+      {
+        find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n',
+        replace: '  if (ctx.peers.length === 0) ctx.send(offender, notice);\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-NO-GOSSIP',
+    edits: [
+      { find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n', replace: '  ctx.send(offender, notice);\n' },
+    ],
+  },
+  {
+    mistake: 'L18-NO-GOSSIP',
+    design: 'gossip',
+    edits: [
+      {
+        find: '  for (const peer of ctx.peers) ctx.send(peer, gossip);\n',
+        replace: '  const [peer] = ctx.peers;\n  if (peer) ctx.send(peer, gossip);\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-NO-GOSSIP',
+    design: 'shunning',
+    edits: [
+      {
+        find: '    ctx.peers.forEach((peer) => ctx.send(peer, notice));\n',
+        replace: '    if (ctx.peers.length < 1) ctx.send(ctx.id, notice);\n',
+      },
+    ],
+  },
+
+  // L18-NO-RELAY
+  {
+    mistake: 'L18-NO-RELAY',
+    edits: [
+      {
+        find: '    if (evidence !== null) accuse(state, evidence, ctx);\n',
+        replace:
+          "    if (evidence === null) continue;\n    if (message.type === 'evidence') (storeOf(state).found ??= {})[ballot.signer] ??= evidence;\n    else accuse(state, evidence, ctx);\n",
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'accuse(state, message.evidence, ctx);',
+        replace: '(storeOf(state).found ??= {})[message.evidence.first.signer] ??= message.evidence;',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-NO-RELAY',
+    design: 'gossip',
+    edits: [
+      {
+        find: '  if (before === 0 && news.length > 0) ctx',
+        replace: "  if (message.type === 'gossip') news.length = before;\n  if (before === 0 && news.length > 0) ctx",
+      },
+    ],
+  },
+
+  // L18-NOTICE-IGNORED
+  {
+    mistake: 'L18-NOTICE-IGNORED',
+    edits: [
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace': "if (message.type === 'evidence') return;\n  for (const ballot of ballotsIn(message)) {",
+      },
+    ],
+    checkpointEdits: [
+      {
+        'find':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);",
+        'replace': "if (message.type === 'evidence') return;",
+      },
+    ],
+  },
+
+  // L18-RESENT
+  {
+    mistake: 'L18-RESENT',
+    edits: [{ find: 'if (evidenceBySigner[offender]) return;', replace: '' }],
+  },
+
+  // L18-EMBEDS-UNREAD
+  {
+    mistake: 'L18-EMBEDS-UNREAD',
+    edits: [
+      {
+        find: '  for (const ballot of ballotsIn(message)) {\n',
+        replace: "  for (const ballot of message.type === 'prepare' ? [message] : ballotsIn(message)) {\n",
+      },
+    ],
+  },
+
+  // L18-STOPS-AT-CONFLICT
+  {
+    mistake: 'L18-STOPS-AT-CONFLICT',
+    design: 'shunning',
+    edits: [{ find: 'if (ballot.signer in culprits) continue;', replace: 'if (ballot.signer in culprits) break;' }],
+  },
+  {
+    mistake: 'L18-STOPS-AT-CONFLICT',
+    edits: [{ find: 'if (evidence !== null) accuse(', replace: 'if (evidence !== null) return accuse(' }],
+  },
+  {
+    mistake: 'L18-STOPS-AT-CONFLICT',
+    edits: [
+      {
+        'find': 'if (evidence !== null) accuse(state, evidence, ctx);',
+        'replace':
+          'if (evidence !== null) accuse(state, evidence, ctx);\n    if (storeOf(state).found?.[ballot.signer]) return;',
+      },
+    ],
+  },
+
+  // L18-ONE-CULPRIT
+  {
+    mistake: 'L18-ONE-CULPRIT',
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers)',
+        replace: 'if (Object.keys(evidenceBySigner).length === 1) for (const peer of ctx.peers)',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-ONE-CULPRIT',
+    edits: [
+      {
+        find: '  for (const ballot of ballotsIn(message)) {',
+        replace: '  let peers = ctx.peers;\n  for (const ballot of ballotsIn(message)) {',
+      },
+      {
+        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
+        replace:
+          'if (evidence === null) continue;\n    const isNew = !storeOf(state).found?.[evidence.first.signer];\n    accuse(state, evidence, { ...ctx, peers });\n    if (isNew) peers = [];',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-ONE-CULPRIT',
+    edits: [
+      {
+        'find': 'if (evidenceBySigner[offender]) return;',
+        'replace': 'if (Object.keys(evidenceBySigner).length > 0) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-ONE-CULPRIT',
+    edits: [
+      {
+        'find': 'Object.values(storeOf(state).found ?? {})',
+        'replace': 'Object.values(storeOf(state).found ?? {}).slice(-1)',
+      },
+    ],
+  },
+
+  // L18-NO-EMPTY-REPORT
+  {
+    mistake: 'L18-NO-EMPTY-REPORT',
+    edits: [
+      {
+        find: 'Object.values(storeOf(state).found ?? {})',
+        replace: 'storeOf(state).heard && Object.values(storeOf(state).found ?? {})',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-NO-EMPTY-REPORT',
+    edits: [
+      {
+        'find': 'Object.values(storeOf(state).found ?? {})',
+        'replace': 'Object.values(storeOf(state).found as Record<NodeId, Evidence>)',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-NO-EMPTY-REPORT',
+    edits: [
+      {
+        'find': 'Object.values(storeOf(state).found ?? {})',
+        'replace': '(storeOf(state).found && Object.values(storeOf(state).found ?? {})) as Evidence[]',
+      },
+    ],
+  },
+
+  // L18-NOT-KEPT
+  {
+    mistake: 'L18-NOT-KEPT',
+    edits: [{ 'find': '(storeOf(state).found ??= {})', 'replace': '(storeOf(state).found ?? {})' }],
+  },
+  {
+    mistake: 'L18-NOT-KEPT',
+    edits: [{ 'find': 'Object.values(storeOf(state).found ?? {})', 'replace': '[]' }],
+  },
+  {
+    mistake: 'L18-NOT-KEPT',
+    edits: [
+      {
+        'find': 'if (evidence !== null) accuse(state, evidence, ctx);',
+        'replace':
+          "if (evidence !== null && message.type === 'evidence') accuse(state, evidence, ctx);\n    else if (evidence !== null) for (const peer of ctx.peers) ctx.send(peer, { type: 'evidence', evidence } as EvidenceNotice);",
+      },
+    ],
+  },
+
+  // L18-ACCUSES-CARRIER
+  {
+    mistake: 'L18-ACCUSES-CARRIER',
+    edits: [
+      {
+        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
+        replace: `if (evidence === null) continue;
+    accuse(state, evidence, ctx);
+    if ('embeds' in message) (storeOf(state).found ??= {})[message.signer] ??= { first: message, second: ballot };`,
+      },
+    ],
+  },
+
+  // L18-REJECTS-ALL
+  {
+    mistake: 'L18-REJECTS-ALL',
+    edits: [{ 'find': 'isConflict && ctx.verify(first) && ctx.verify(second)', 'replace': 'false' }],
+    checkpointEdits: [{ 'find': 'return true;', 'replace': 'return false;' }],
   },
 
   // L18-MAJORITY-VALUE
@@ -259,7 +747,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-MAJORITY-VALUE',
     design: 'gossip',
-    second: true,
     edits: [
       {
         find: 'return Object.keys(counted).length >= 2 * config.f + 1;',
@@ -271,7 +758,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-MAJORITY-VALUE',
     design: 'audit',
-    second: true,
     edits: [
       {
         find: 'return [...new Set(voters)].length >= state.config.quorum;',
@@ -283,13 +769,28 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-MAJORITY-VALUE',
     design: 'shunning',
-    second: true,
     edits: [
       {
         find: 'return voters.size >= state.config.quorum;',
         replace: 'return voters.size > Math.max(1, votes.length - voters.size);',
       },
     ],
+  },
+  {
+    mistake: 'L18-MAJORITY-VALUE',
+    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size > state.config.n / 2' }],
+  },
+  {
+    mistake: 'L18-MAJORITY-VALUE',
+    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size >= 3' }],
+  },
+  {
+    mistake: 'L18-MAJORITY-VALUE',
+    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size >= state.config.quorum - 1' }],
+  },
+  {
+    mistake: 'L18-MAJORITY-VALUE',
+    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size > state.config.f' }],
   },
 
   // L18-SHRINK-QUORUM
@@ -325,7 +826,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-SHRINK-QUORUM',
     design: 'gossip',
-    second: true,
     edits: [
       {
         find: 'isCertified({ config }: EvidenceState, { digest, votes }: Candidate): boolean {\n',
@@ -338,7 +838,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-SHRINK-QUORUM',
     design: 'audit',
-    second: true,
     edits: [
       {
         find: 'return [...new Set(voters)].length >= state.config.quorum;',
@@ -350,7 +849,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-SHRINK-QUORUM',
     design: 'shunning',
-    second: true,
     edits: [
       {
         find: 'return voters.size >= state.config.quorum;',
@@ -359,10 +857,72 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-NO-GOSSIP
+  // L18-ANY-DIGEST
   {
-    mistake: 'L18-NO-GOSSIP',
-    step: 4,
+    mistake: 'L18-ANY-DIGEST',
+    edits: [
+      {
+        'find': 'votes.filter((vote) => vote.digest === digest).map(({ signer }) => signer)',
+        'replace': 'votes.map(({ signer }) => signer)',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-ANY-DIGEST',
+    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'votes.length >= state.config.quorum' }],
+  },
+
+  // L18-OTHER-DIGEST
+  {
+    mistake: 'L18-OTHER-DIGEST',
+    edits: [
+      {
+        'find': 'return voters.size >= state.config.quorum',
+        'replace':
+          'return Map.groupBy(votes, (vote) => vote.digest).values().some(({ length }) => length >= state.config.quorum)',
+      },
+    ],
+  },
+
+  // L18-ABOVE-QUORUM
+  {
+    mistake: 'L18-ABOVE-QUORUM',
+    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size > state.config.quorum' }],
+  },
+
+  // L18-EXACT-QUORUM
+  {
+    mistake: 'L18-EXACT-QUORUM',
+    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size === state.config.quorum' }],
+  },
+
+  // L18-PRE-PREPARE-UNCOUNTED
+  {
+    mistake: 'L18-PRE-PREPARE-UNCOUNTED',
+    edits: [
+      {
+        'find': 'votes.filter((vote) => vote.digest === digest).map(({ signer }) => signer)',
+        'replace':
+          "votes.filter((vote) => vote.digest === digest).flatMap((vote) => ('replica' in vote ? [vote.replica] : []))",
+      },
+    ],
+  },
+
+  // L18-PRIMARY-TWICE
+  {
+    mistake: 'L18-PRIMARY-TWICE',
+    edits: [
+      { 'find': '{ digest, votes }: Candidate', 'replace': '{ digest, votes, phase }: Candidate' },
+      {
+        'find': 'voters.size >= state.config.quorum',
+        'replace': "voters.size + (phase === 'prepared' ? 1 : 0) >= state.config.quorum",
+      },
+    ],
+  },
+
+  // L18-NOT-SHARED
+  {
+    mistake: 'L18-NOT-SHARED',
     edits: [
       {
         find: "return ballot.type === 'prepare' ? [accepted] : [];",
@@ -371,82 +931,181 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L18-NO-GOSSIP',
-    edits: [
-      {
-        find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n',
-        replace: '  if (ctx.peers.length === 0) ctx.send(offender, notice);\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L18-NO-GOSSIP',
-    edits: [
-      {
-        find: '  for (const ballot of ballotsIn(message)) {\n',
-        replace: "  for (const ballot of message.type === 'prepare' ? [message] : ballotsIn(message)) {\n",
-      },
-    ],
-  },
-  {
-    mistake: 'L18-NO-GOSSIP',
-    edits: [
-      { find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n', replace: '  ctx.send(offender, notice);\n' },
-    ],
-  },
-  {
-    mistake: 'L18-NO-GOSSIP',
-    design: 'gossip',
-    second: true,
-    edits: [
-      {
-        find: '  for (const peer of ctx.peers) ctx.send(peer, gossip);\n',
-        replace: '  const [peer] = ctx.peers;\n  if (peer) ctx.send(peer, gossip);\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L18-NO-GOSSIP',
-    step: 4,
+    mistake: 'L18-NOT-SHARED',
     design: 'audit',
-    second: true,
     edits: [{ find: "ballot.type === 'pre-prepare' ? [ballot] : []));", replace: '[]));' }],
   },
   {
-    mistake: 'L18-NO-GOSSIP',
-    design: 'shunning',
-    second: true,
-    edits: [
-      {
-        find: '    ctx.peers.forEach((peer) => ctx.send(peer, notice));\n',
-        replace: '    if (ctx.peers.length < 1) ctx.send(ctx.id, notice);\n',
-      },
-    ],
+    mistake: 'L18-NOT-SHARED',
+    edits: [{ find: "ballot.type === 'prepare'", replace: "ballot.type === 'commit'" }],
   },
   {
-    mistake: 'L18-NO-GOSSIP',
-    edits: [
-      {
-        find: '    if (evidence !== null) accuse(state, evidence, ctx);\n',
-        replace:
-          "    if (evidence === null) continue;\n    if (message.type === 'evidence') (storeOf(state).found ??= {})[ballot.signer] ??= evidence;\n    else accuse(state, evidence, ctx);\n",
-      },
-    ],
-    checkpointEdits: [
-      {
-        find: 'accuse(state, message.evidence, ctx);',
-        replace: '(storeOf(state).found ??= {})[message.evidence.first.signer] ??= message.evidence;',
-      },
-    ],
+    mistake: 'L18-NOT-SHARED',
+    edits: [{ 'find': '[accepted]', 'replace': '[{ ...accepted, signer: _ctx.id }]' }],
+  },
+
+  // L18-SOME-SHARED
+  {
+    mistake: 'L18-SOME-SHARED',
+    edits: [{ find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && ballot.seq === 1 ?" }],
   },
   {
-    mistake: 'L18-NO-GOSSIP',
+    mistake: 'L18-SOME-SHARED',
     design: 'gossip',
-    second: true,
     edits: [
       {
-        find: '  if (before === 0 && news.length > 0) ctx',
-        replace: "  if (message.type === 'gossip') news.length = before;\n  if (before === 0 && news.length > 0) ctx",
+        find: "if (ballot.type === 'pre-prepare' || sameKey.length > 0)",
+        replace:
+          "if ((ballot.type === 'pre-prepare' && !ballots.some((stored) => stored.seq < ballot.seq && stored.digest === ballot.digest)) || sameKey.length > 0)",
+      },
+    ],
+  },
+  {
+    mistake: 'L18-SOME-SHARED',
+    edits: [
+      { find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && accepted.signer === 'S1' ?" },
+    ],
+  },
+
+  // L18-HEARSAY
+  {
+    mistake: 'L18-HEARSAY',
+    edits: [{ find: ' && ctx.verify(first) && ctx.verify(second);', replace: ' && ctx.verify(first);' }],
+  },
+  {
+    mistake: 'L18-HEARSAY',
+    design: 'gossip',
+    edits: [
+      {
+        find: 'return [first, second].every((ballot) => ctx.verify(ballot));',
+        replace: 'return [first, second].some((ballot) => ctx.verify(ballot));',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-HEARSAY',
+    edits: [{ find: 'ctx.verify(first) && ctx.verify(second)', replace: 'ctx.verify(second)' }],
+  },
+  {
+    mistake: 'L18-HEARSAY',
+    edits: [
+      { 'find': 'isConflict && ctx.verify(first) && ctx.verify(second)', 'replace': 'true' },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
+      },
+    ],
+  },
+  {
+    mistake: 'L18-HEARSAY',
+    edits: [
+      { 'find': 'isConflict && ctx.verify(first) && ctx.verify(second)', 'replace': 'isConflict' },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
+      },
+    ],
+  },
+  {
+    mistake: 'L18-HEARSAY',
+    edits: [
+      {
+        'find': 'isConflict && ctx.verify(first) && ctx.verify(second)',
+        'replace': 'isConflict && (ctx.verify(first) || ctx.verify(second))',
+      },
+    ],
+  },
+
+  // L18-NOTICE-UNCHECKED
+  {
+    mistake: 'L18-NOTICE-UNCHECKED',
+    edits: [
+      {
+        find: '  for (const ballot of ballotsIn(message)) {\n',
+        replace:
+          "  if (message.type === 'evidence') return accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L18-NOTICE-UNCHECKED',
+    edits: [
+      {
+        find: '  for (const ballot of ballotsIn(message)) {',
+        replace:
+          "  if (message.type === 'evidence') {\n    const { first, second } = message.evidence;\n    if (ctx.verify(first) && ctx.verify(second) && first.signer === second.signer && first.seq === second.seq && first.digest !== second.digest) accuse(state, message.evidence, ctx);\n  }\n  for (const ballot of ballotsIn(message)) {",
+      },
+    ],
+  },
+
+  // L18-TWO-SIGNERS
+  {
+    mistake: 'L18-TWO-SIGNERS',
+    edits: [
+      {
+        'find': 'keyOf(first) === keyOf(second)',
+        'replace': 'first.type === second.type && first.view === second.view && first.seq === second.seq',
+      },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
+      },
+    ],
+  },
+  {
+    mistake: 'L18-TWO-SIGNERS',
+    edits: [
+      {
+        'find': 'keyOf(first) === keyOf(second)',
+        'replace':
+          "keyOf({ ...first, signer: 'replica' in first ? first.replica : first.signer }) === keyOf({ ...second, signer: 'replica' in second ? second.replica : second.signer })",
+      },
+    ],
+  },
+
+  // L18-SAME-DIGEST
+  {
+    mistake: 'L18-SAME-DIGEST',
+    edits: [
+      { 'find': ' && first.digest !== second.digest', 'replace': '' },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
+      },
+    ],
+  },
+  {
+    mistake: 'L18-SAME-DIGEST',
+    edits: [{ 'find': 'first.digest !== second.digest', 'replace': 'first.signature !== second.signature' }],
+  },
+
+  // L18-SIGNATURES-ONLY
+  {
+    mistake: 'L18-SIGNATURES-ONLY',
+    edits: [
+      {
+        'find': 'isConflict && ctx.verify(first) && ctx.verify(second)',
+        'replace': 'ctx.verify(first) && ctx.verify(second)',
+      },
+      {
+        'find': 'for (const ballot of ballotsIn(message)) {',
+        'replace':
+          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
+      },
+    ],
+  },
+
+  // L18-FALSE-NAME-ESCAPES
+  {
+    mistake: 'L18-FALSE-NAME-ESCAPES',
+    edits: [
+      {
+        find: '&& ctx.verify(second);',
+        replace: "&& ctx.verify(second) && (second.type === 'pre-prepare' || second.replica === second.signer);",
       },
     ],
   },
@@ -491,42 +1150,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'embeds only the first pre-prepare',
-    step: 4,
-    edits: [{ find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && ballot.seq === 1 ?" }],
-  },
-  {
-    about: 'spreads only the evidence against the first accused replica',
-    step: 2,
-    edits: [
-      {
-        find: 'for (const peer of ctx.peers)',
-        replace: 'if (Object.keys(evidenceBySigner).length === 1) for (const peer of ctx.peers)',
-      },
-    ],
-  },
-  {
-    about: 'accepts evidence from peers without comparing its types and views',
-    step: 5,
-    edits: [
-      {
-        find: '  for (const ballot of ballotsIn(message)) {',
-        replace:
-          "  if (message.type === 'evidence') {\n    const { first, second } = message.evidence;\n    if (ctx.verify(first) && ctx.verify(second) && first.signer === second.signer && first.seq === second.seq && first.digest !== second.digest) accuse(state, message.evidence, ctx);\n  }\n  for (const ballot of ballotsIn(message)) {",
-      },
-    ],
-  },
-  {
-    about: 'rejects evidence whose second vote names a replica other than its signer',
-    step: 5,
-    edits: [
-      {
-        find: '&& ctx.verify(second);',
-        replace: "&& ctx.verify(second) && (second.type === 'pre-prepare' || second.replica === second.signer);",
-      },
-    ],
-  },
-  {
     about: "doesn't forward a pre-prepare that arrived as gossip",
     step: 4,
     design: 'gossip',
@@ -538,28 +1161,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'ignores a vote that names a replica other than its signer',
-    step: 1,
-    edits: [
-      {
-        find: '  if (!ctx.verify(ballot)) return null;',
-        replace: "  if (!ctx.verify(ballot) || ('replica' in ballot && ballot.replica !== ballot.signer)) return null;",
-      },
-    ],
-  },
-  {
-    about: 'gossips each digest only once, even if it has several sequence numbers',
-    step: 4,
-    design: 'gossip',
-    edits: [
-      {
-        find: "if (ballot.type === 'pre-prepare' || sameKey.length > 0)",
-        replace:
-          "if ((ballot.type === 'pre-prepare' && !ballots.some((stored) => stored.seq < ballot.seq && stored.digest === ballot.digest)) || sameKey.length > 0)",
-      },
-    ],
-  },
-  {
     about: 'ignores the votes of the replica that the evidence names, instead of its signer',
     step: 3,
     design: 'timed-audit',
@@ -567,27 +1168,6 @@ export const mutants: Mutants = [
       {
         find: '.map(({ first }) => first.signer));',
         replace: ".map(({ first }) => ('replica' in first ? first.replica : first.signer)));",
-      },
-    ],
-  },
-  {
-    about: 'observe ignores ballots for executed sequence numbers',
-    step: 1,
-    edits: [
-      {
-        find: '  if (!ctx.verify(ballot)) return null;',
-        replace: '  if (ballot.seq <= state.lastExecuted || !ctx.verify(ballot)) return null;',
-      },
-    ],
-  },
-  {
-    about: 'keeps one ballot per sequence number, from the first view that it sees',
-    step: 1,
-    edits: [
-      {
-        find: '(firstBallots[keyOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ?',
-        replace:
-          '(firstBallots[`${ballot.signer} ${ballot.type} ${ballot.seq}`] ??= ballot);\n  return first.digest === ballot.digest || first.view !== ballot.view ?',
       },
     ],
   },
@@ -605,66 +1185,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'onMessage skips ballots for executed sequence numbers',
-    step: 2,
-    edits: [
-      {
-        find: '    const evidence = observe(state, ballot, ctx);',
-        replace: '    const evidence = ballot.seq > state.lastExecuted ? observe(state, ballot, ctx) : null;',
-      },
-    ],
-  },
-  {
-    about: 'forgets all ballots once it has more than 40',
-    step: 1,
-    edits: [
-      {
-        find: '  const firstBallots = (storeOf',
-        replace:
-          '  if (Object.keys(storeOf(state).heard ?? {}).length > 40) storeOf(state).heard = {};\n  const firstBallots = (storeOf',
-      },
-    ],
-  },
-  {
-    about: 'embeds only the pre-prepares of S1',
-    step: 4,
-    edits: [
-      { find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && accepted.signer === 'S1' ?" },
-    ],
-  },
-  {
-    about: 'stops reading a message at the first ballot of an accused replica',
-    step: 2,
-    design: 'shunning',
-    edits: [{ find: 'if (ballot.signer in culprits) continue;', replace: 'if (ballot.signer in culprits) break;' }],
-  },
-  {
-    about: 'does not verify the ballots of an accused replica',
-    step: 2,
-    edits: [
-      {
-        find: 'if (!ctx.verify(ballot)) return null;',
-        replace: 'if (!storeOf(state).found?.[ballot.signer] && !ctx.verify(ballot)) return null;',
-      },
-    ],
-  },
-  {
-    about: 'does not verify the ballots of a replica that has signed two digests',
-    step: 1,
-    design: 'shunning',
-    edits: [
-      {
-        find: 'if (!ctx.verify(ballot)) return null;',
-        replace: `const hasConflict = Object.values(words[ballot.signer] ?? {}).some((all) => Object.keys(all).length > 1);
-          if (!hasConflict && !ctx.verify(ballot)) return null;`,
-      },
-    ],
-  },
-  {
-    about: 'passes on the same evidence every time it arrives',
-    edits: [{ find: 'if (evidenceBySigner[offender]) return;', replace: '' }],
-  },
-  {
     about: 'does not pass on evidence that it has adopted',
     edits: [
       {
@@ -675,58 +1195,8 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'embeds the pre-prepare only in its commit',
-    edits: [{ find: "ballot.type === 'prepare'", replace: "ballot.type === 'commit'" }],
-  },
-  {
-    about: 'verifies only the second ballot of evidence',
-    edits: [{ find: 'ctx.verify(first) && ctx.verify(second)', replace: 'ctx.verify(second)' }],
-  },
-  {
     about: 'audits only once',
     design: 'timed-audit',
     edits: [{ find: '.splice(0)', replace: '' }],
-  },
-  {
-    about: 'has no report before the first message',
-    step: 2,
-    edits: [
-      {
-        find: 'Object.values(storeOf(state).found ?? {})',
-        replace: 'storeOf(state).heard && Object.values(storeOf(state).found ?? {})',
-      },
-    ],
-  },
-  {
-    about: 'stops at the first evidence in a message',
-    step: 2,
-    edits: [{ find: 'if (evidence !== null) accuse(', replace: 'if (evidence !== null) return accuse(' }],
-  },
-  {
-    about: 'keeps all evidence in a message, but sends only the first',
-    step: 2,
-    edits: [
-      {
-        find: '  for (const ballot of ballotsIn(message)) {',
-        replace: '  let peers = ctx.peers;\n  for (const ballot of ballotsIn(message)) {',
-      },
-      {
-        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
-        replace:
-          'if (evidence === null) continue;\n    const isNew = !storeOf(state).found?.[evidence.first.signer];\n    accuse(state, evidence, { ...ctx, peers });\n    if (isNew) peers = [];',
-      },
-    ],
-  },
-  {
-    about: 'also accuses a replica whose vote embeds the conflicting vote of another replica',
-    step: 2,
-    edits: [
-      {
-        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
-        replace: `if (evidence === null) continue;
-    accuse(state, evidence, ctx);
-    if ('embeds' in message) (storeOf(state).found ??= {})[message.signer] ??= { first: message, second: ballot };`,
-      },
-    ],
   },
 ];

@@ -1,17 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether a test case failed because votes for different views, sequence numbers or phases were treated as conflicting.
- */
-const comparesUnrelatedVotes = ({ rows }: Evidence): boolean =>
-  rows({
-    test: 'returns evidence only for two digests of one signer, type and slot',
-    tag: 'different-slots',
-    kind: 'false-accusation',
-  }).length > 0 ||
-  rows({ test: 'accepts valid evidence and rejects invalid evidence', tag: 'different-slots', kind: 'result' }).some(
-    ({ value }) => value === true,
-  );
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L18-CROSS-VIEW',
@@ -32,18 +19,4 @@ export const mistake: Mistake = {
   },
   source: 'Castro & Liskov 1999, §4.2',
   step: 1,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the code treats votes with different views, sequence numbers or kinds as conflicting',
-      seen: comparesUnrelatedVotes,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a replica made an accusation based on votes with different views, sequence numbers or kinds',
-      seen: ({ pbft }) => pbft.accusations.some(({ flaw }) => flaw === 'place' || flaw === 'kind'),
-    },
-  ],
 };

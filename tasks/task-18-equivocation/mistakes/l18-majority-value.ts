@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L18-MAJORITY-VALUE',
-  title: 'the digest with the most votes wins without reaching 2f + 1',
+  title: 'a digest is certified with fewer than 2f + 1 votes, for example because it has a majority or the most votes',
   symptom:
     'One replica sees two votes for A and one for B, so it treats A as prepared or committed. Another sees two for B and one for A. Correct replicas decide differently.',
   why: 'When votes conflict, it seems natural to follow the majority. But a Byzantine replica votes for both sides, and each replica sees a different subset of the votes.',
