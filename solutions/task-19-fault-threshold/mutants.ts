@@ -19,7 +19,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L19-2F1-ALWAYS',
     design: 'search',
-    second: true,
     edits: [
       {
         find: '  let least = 1;\n  while (least + least <= n + f) least++;\n  let most = n;\n  while (most > n - f) most--;\n  return least > most ? null : { least, most };',
@@ -50,8 +49,22 @@ export const mutants: Mutants = [
   {
     mistake: 'L19-AVAIL-DIRECTION',
     design: 'enumeration',
-    second: true,
     edits: [{ find: 'return shared > f && n - f >= quorum;', replace: 'return shared > f && n - f <= quorum;' }],
+  },
+  {
+    mistake: 'L19-AVAIL-DIRECTION',
+    edits: [{ 'find': 'const most = n - f;', 'replace': 'const most = n;' }],
+  },
+  {
+    mistake: 'L19-AVAIL-DIRECTION',
+    edits: [{ 'find': 'const most = n - f;', 'replace': 'const most = n - f + 1;' }],
+  },
+  {
+    mistake: 'L19-AVAIL-DIRECTION',
+    edits: [
+      { 'find': 'const most = n - f;', 'replace': 'const most = n;' },
+      { 'find': 'least <= most', 'replace': 'n > 3 * f' },
+    ],
   },
 
   // L19-OVERLAP-ONE
@@ -67,7 +80,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L19-OVERLAP-ONE',
     design: 'enumeration',
-    second: true,
     edits: [
       { find: 'return shared > f && n - f >= quorum;', replace: 'return shared > 0 && n - f >= quorum;' },
       {
@@ -79,7 +91,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L19-OVERLAP-ONE',
     design: 'search',
-    second: true,
     edits: [{ find: 'while (least + least <= n + f) least++;', replace: 'while (least + least - n < 1) least++;' }],
   },
 
@@ -92,16 +103,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L19-ROUNDING',
-    edits: [{ find: 'const least = Math.floor((n + f) / 2) + 1;', replace: 'const least = (n + f + 1) / 2;' }],
-  },
-  {
-    mistake: 'L19-ROUNDING',
-    edits: [{ find: 'return Math.floor((n - 1) / 3);', replace: 'return Math.floor(n / 3);' }],
-  },
-  {
-    mistake: 'L19-ROUNDING',
     design: 'search',
-    second: true,
     edits: [
       { find: 'while (least + least <= n + f) least++;', replace: 'while (least + least < n + f) least++;' },
       {
@@ -113,8 +115,315 @@ export const mutants: Mutants = [
   {
     mistake: 'L19-ROUNDING',
     design: 'formula',
-    second: true,
     edits: [{ find: 'least: Math.ceil((n + f + 1) / 2)', replace: 'least: Math.round((n + f) / 2)' }],
+  },
+  {
+    mistake: 'L19-ROUNDING',
+    step: 2,
+    edits: [{ 'find': 'faulty.length <= f', 'replace': 'faulty.length < f' }],
+  },
+  {
+    mistake: 'L19-ROUNDING',
+    step: 2,
+    design: 'formula',
+    edits: [{ 'find': '2 * quorum - n >= f + 1', 'replace': '2 * quorum - n >= f' }],
+  },
+
+  // L19-THIRD-TOLERATED
+  {
+    mistake: 'L19-THIRD-TOLERATED',
+    edits: [{ find: 'return Math.floor((n - 1) / 3);', replace: 'return Math.floor(n / 3);' }],
+  },
+  {
+    mistake: 'L19-THIRD-TOLERATED',
+    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.ceil((n - 1) / 3)' }],
+  },
+  {
+    mistake: 'L19-THIRD-TOLERATED',
+    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.round((n - 1) / 3)' }],
+  },
+  {
+    mistake: 'L19-THIRD-TOLERATED',
+    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.ceil(n / 3)' }],
+  },
+
+  // L19-TOO-FEW-FAULTS
+  {
+    mistake: 'L19-TOO-FEW-FAULTS',
+    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.floor(n / 3) - 1' }],
+  },
+  {
+    mistake: 'L19-TOO-FEW-FAULTS',
+    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.max(0, Math.floor((n - 2) / 3))' }],
+  },
+  {
+    mistake: 'L19-TOO-FEW-FAULTS',
+    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.max(0, Math.floor(n / 3) - 1)' }],
+  },
+
+  // L19-CRASH-BOUND
+  {
+    mistake: 'L19-CRASH-BOUND',
+    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.floor((n - 1) / 2)' }],
+  },
+
+  // L19-FRACTION
+  {
+    mistake: 'L19-FRACTION',
+    edits: [{ find: 'const least = Math.floor((n + f) / 2) + 1;', replace: 'const least = (n + f + 1) / 2;' }],
+  },
+  {
+    mistake: 'L19-FRACTION',
+    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': '(n - 1) / 3' }],
+  },
+  {
+    mistake: 'L19-FRACTION',
+    edits: [{ 'find': 'Math.floor((n + f) / 2) + 1', 'replace': '(n + f) / 2 + 1' }],
+  },
+
+  // L19-LEAST-TOO-HIGH
+  {
+    mistake: 'L19-LEAST-TOO-HIGH',
+    edits: [{ 'find': 'Math.floor((n + f) / 2) + 1', 'replace': 'Math.ceil((n + f) / 2) + 1' }],
+  },
+  {
+    mistake: 'L19-LEAST-TOO-HIGH',
+    edits: [
+      { 'find': 'Math.floor((n + f) / 2) + 1', 'replace': 'Math.floor((n + f + 1) / 2) + 1' },
+      {
+        'find': 'return least <= most ? { least, most } : null;',
+        'replace': 'return n > 3 * f ? { least, most } : null;',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-LEAST-TOO-HIGH',
+    edits: [{ 'find': 'Math.floor((n + f) / 2) + 1', 'replace': 'Math.floor(n / 2) + f + 1' }],
+  },
+
+  // L19-TWO-THIRDS
+  {
+    mistake: 'L19-TWO-THIRDS',
+    edits: [{ 'find': 'Math.floor((n + f) / 2) + 1', 'replace': 'Math.floor((2 * n) / 3) + 1' }],
+  },
+
+  // L19-SINGLE-SIZE
+  {
+    mistake: 'L19-SINGLE-SIZE',
+    edits: [{ 'find': 'least <= most', 'replace': 'least < most' }],
+  },
+
+  // L19-EMPTY-RANGE
+  {
+    mistake: 'L19-EMPTY-RANGE',
+    edits: [{ 'find': 'return least <= most ? { least, most } : null;', 'replace': 'return { least, most };' }],
+  },
+  {
+    mistake: 'L19-EMPTY-RANGE',
+    edits: [{ 'find': 'least <= most', 'replace': 'n >= 3 * f' }],
+  },
+  {
+    mistake: 'L19-EMPTY-RANGE',
+    edits: [{ 'find': 'least <= most', 'replace': 'n > 2 * f' }],
+  },
+
+  // L19-MOST-TOO-LOW
+  {
+    mistake: 'L19-MOST-TOO-LOW',
+    edits: [{ 'find': 'const most = n - f;', 'replace': 'const most = n - f - 1;' }],
+  },
+  {
+    mistake: 'L19-MOST-TOO-LOW',
+    step: 2,
+    design: 'formula',
+    edits: [{ 'find': 'n - f >= quorum', 'replace': 'n - f > quorum' }],
+  },
+
+  // L19-SPLIT-WITNESS
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [
+      {
+        find: 'const shared = replicas.slice(n - quorum, quorum);',
+        replace: "const shared = front.filter((id) => id >= (back[0] ?? ''));",
+      },
+    ],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    edits: [
+      {
+        'find': 'return { quorums: [first, second], faulty };',
+        'replace': 'return { quorums: [first, second], faulty: [] };',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [{ 'find': 'faulty: shared', 'replace': 'faulty: replicas.slice(0, f)' }],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [{ 'find': 'faulty: shared', 'replace': 'faulty: replicas.slice(-f)' }],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [{ 'find': 'faulty: shared', 'replace': 'faulty: shared.slice(1)' }],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [{ 'find': 'const back = replicas.slice(n - quorum);', 'replace': 'const back = replicas.slice(quorum);' }],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [
+      { 'find': 'const back = replicas.slice(n - quorum);', 'replace': 'const back = replicas.slice(n - quorum - 1);' },
+    ],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [
+      {
+        'find': 'const back = replicas.slice(n - quorum);',
+        'replace': 'const back = replicas.slice(quorum - f, 2 * quorum - f);',
+      },
+      {
+        'find': 'const shared = replicas.slice(n - quorum, quorum);',
+        'replace': 'const shared = front.filter((id) => back.includes(id));',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [
+      { 'find': 'const back = replicas.slice(n - quorum);', 'replace': 'const back = replicas.slice(1, quorum + 1);' },
+    ],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [
+      {
+        'find': 'const shared = replicas.slice(n - quorum, quorum);',
+        'replace': 'const shared = replicas.slice(0, 2 * quorum - n);',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [
+      {
+        'find': 'const shared = replicas.slice(n - quorum, quorum);',
+        'replace': 'const shared = front.slice(-(2 * quorum - n));',
+      },
+    ],
+  },
+
+  // L19-SILENT-WITNESS
+  {
+    mistake: 'L19-SILENT-WITNESS',
+    edits: [
+      {
+        find: 'if (isEveryQuorumBlocked) return silent;',
+        replace: 'if (isEveryQuorumBlocked) return replicas.slice(0, f + 1);',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-SILENT-WITNESS',
+    edits: [
+      {
+        'find': 'if (isEveryQuorumBlocked) return silent;',
+        'replace': 'if (isEveryQuorumBlocked) return replicas.slice(f);',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-SILENT-WITNESS',
+    edits: [
+      {
+        'find': 'if (isEveryQuorumBlocked) return silent;',
+        'replace': 'if (isEveryQuorumBlocked) return silent.slice(1);',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-SILENT-WITNESS',
+    edits: [{ 'find': 'if (isEveryQuorumBlocked) return silent;', 'replace': 'if (isEveryQuorumBlocked) return [];' }],
+  },
+
+  // L19-VERDICTS-COUPLED
+  {
+    mistake: 'L19-VERDICTS-COUPLED',
+    edits: [{ find: 'findStall(replicas, quorums, f);', replace: 'split ? null : findStall(replicas, quorums, f);' }],
+  },
+  {
+    mistake: 'L19-VERDICTS-COUPLED',
+    edits: [
+      {
+        'find': 'const split = findSplit(quorums, f);',
+        'replace': 'const split = findStall(replicas, quorums, f) ? null : findSplit(quorums, f);',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-VERDICTS-COUPLED',
+    design: 'formula',
+    edits: [
+      { 'find': '2 * quorum - n >= f + 1', 'replace': 'quorum >= (quorumRange(n, f)?.least ?? Infinity)' },
+      { 'find': 'n - f >= quorum', 'replace': 'quorum <= (quorumRange(n, f)?.most ?? 0)' },
+    ],
+  },
+  {
+    mistake: 'L19-VERDICTS-COUPLED',
+    design: 'formula',
+    edits: [{ 'find': '2 * quorum - n >= f + 1', 'replace': 'quorum >= (quorumRange(n, f)?.least ?? Infinity)' }],
+  },
+  {
+    mistake: 'L19-VERDICTS-COUPLED',
+    design: 'formula',
+    edits: [{ 'find': 'n - f >= quorum', 'replace': 'quorum <= (quorumRange(n, f)?.most ?? 0)' }],
+  },
+  {
+    mistake: 'L19-VERDICTS-COUPLED',
+    design: 'formula',
+    edits: [{ 'find': 'n - f >= quorum', 'replace': 'safe && n - f >= quorum' }],
+  },
+
+  // L19-NEEDLESS-WITNESS
+  {
+    mistake: 'L19-NEEDLESS-WITNESS',
+    edits: [
+      {
+        'find': 'return { safe: split === null, live: silent === null, split, silent };',
+        'replace': 'return { safe: split === null, live: silent === null, split, silent: silent ?? [] };',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-NEEDLESS-WITNESS',
+    design: 'formula',
+    edits: [
+      {
+        'find': 'safe ? null : { quorums: [front, back], faulty: shared }',
+        'replace': '{ quorums: [front, back], faulty: shared }',
+      },
+    ],
+  },
+
+  // L19-OVERLAP-TOO-STRICT
+  {
+    mistake: 'L19-OVERLAP-TOO-STRICT',
+    edits: [{ 'find': 'faulty.length <= f', 'replace': 'faulty.length <= f + 1' }],
   },
 
   // L19-STALL-IS-SPLIT
@@ -134,7 +443,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L19-STALL-IS-SPLIT',
     design: 'enumeration',
-    second: true,
     edits: [
       {
         find: "{ breaks: 'progress', faulty: replicas.filter((id) => id !== 'S1').slice(0, f), steps: [] }",
@@ -142,6 +450,89 @@ export const mutants: Mutants = [
           "{ breaks: 'agreement', faulty: replicas.slice(0, f), steps: replicas.slice(f).map((id, i) => ({ liar: 'S1', says: 'pre-prepare', request: i % 2 === 0 ? 'x' : 'y', to: [id] })) }",
       },
     ],
+  },
+
+  // L19-CORRECT-PRIMARY
+  {
+    mistake: 'L19-CORRECT-PRIMARY',
+    edits: [
+      {
+        'find': 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
+        'replace': 'splitAttack(replicas.slice(n - f), replicas.slice(0, n - f))',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-CORRECT-PRIMARY',
+    edits: [
+      {
+        'find': 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
+        'replace': 'splitAttack(replicas.slice(n - f), replicas.slice(0, n - f))',
+      },
+      { 'find': '{ liar: primary, says', 'replace': "{ liar: 'S1', says" },
+    ],
+  },
+
+  // L19-MISSING-VOTE
+  {
+    mistake: 'L19-MISSING-VOTE',
+    edits: [{ find: '...backups.map(', replace: '...backups.slice(0, 1).map(' }],
+  },
+  {
+    mistake: 'L19-MISSING-VOTE',
+    edits: [
+      {
+        'find': "...faulty.map((liar): AttackStep => ({ liar, says: 'commit'",
+        'replace': "...backups.map((liar): AttackStep => ({ liar, says: 'commit'",
+      },
+    ],
+  },
+  {
+    mistake: 'L19-MISSING-VOTE',
+    edits: [
+      { 'find': "...backups.map((liar): AttackStep => ({ liar, says: 'prepare', request, to })),", 'replace': '' },
+    ],
+  },
+
+  // L19-UNEVEN-GROUPS
+  {
+    mistake: 'L19-UNEVEN-GROUPS',
+    edits: [
+      { find: 'Math.ceil(correct.length / 2)', replace: 'Math.min(Math.ceil(correct.length / 2), faulty.length + 1)' },
+    ],
+  },
+  {
+    mistake: 'L19-UNEVEN-GROUPS',
+    edits: [{ 'find': 'Math.ceil(correct.length / 2)', 'replace': '1' }],
+  },
+  {
+    mistake: 'L19-UNEVEN-GROUPS',
+    edits: [{ 'find': "stepsFor('x', correct.slice(0, half))", 'replace': "stepsFor('x', correct)" }],
+  },
+
+  // L19-SILENT-PRIMARY
+  {
+    mistake: 'L19-SILENT-PRIMARY',
+    edits: [{ find: 'replicas.slice(n - f)', replace: 'replicas.slice(0, f)' }],
+  },
+
+  // L19-ATTACK-CHOICE
+  {
+    mistake: 'L19-ATTACK-CHOICE',
+    edits: [
+      {
+        'find': 'const { safe, live } = verify(n, f, quorum);',
+        'replace': 'if (n > 3 * f) return null;\n  const { safe, live } = verify(n, f, quorum);',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-ATTACK-CHOICE',
+    edits: [{ 'find': 'return live ? null :', 'replace': 'return safe ? null :' }],
+  },
+  {
+    mistake: 'L19-ATTACK-CHOICE',
+    edits: [{ 'find': 'return live ? null :', 'replace': 'return quorum < n - f ? null :' }],
   },
 
   // L19-UNQUALIFIED
@@ -154,32 +545,41 @@ export const mutants: Mutants = [
       },
     ],
   },
+
+  // L19-SIGNED-SUFFICES
   {
-    mistake: 'L19-UNQUALIFIED',
+    mistake: 'L19-SIGNED-SUFFICES',
     design: 'formula',
     edits: [{ find: 'return !model.isSynchronous || !model.isSigned;', replace: 'return !model.isSigned;' }],
   },
   {
-    mistake: 'L19-UNQUALIFIED',
+    mistake: 'L19-SIGNED-SUFFICES',
+    edits: [{ 'find': 'return !(isSynchronous && isSigned);', 'replace': 'return !isSigned;' }],
+  },
+
+  // L19-SYNCHRONY-SUFFICES
+  {
+    mistake: 'L19-SYNCHRONY-SUFFICES',
+    edits: [{ 'find': 'return !(isSynchronous && isSigned);', 'replace': 'return !isSynchronous;' }],
+  },
+
+  // L19-EITHER-SUFFICES
+  {
+    mistake: 'L19-EITHER-SUFFICES',
+    edits: [{ 'find': 'return !(isSynchronous && isSigned);', 'replace': 'return !isSynchronous && !isSigned;' }],
+  },
+
+  // L19-INVERTED
+  {
+    mistake: 'L19-INVERTED',
+    edits: [{ 'find': 'return !(isSynchronous && isSigned);', 'replace': 'return isSynchronous && isSigned;' }],
+  },
+
+  // Bugs that match no named mistake.
+  {
+    about: 'lifts the bound for signed messages without synchrony, instead of with it',
     design: 'search',
-    second: true,
     edits: [{ find: 'return isSynchronous ? !isSigned : true;', replace: 'return isSynchronous || !isSigned;' }],
-  },
-  {
-    about: 'only one of the faulty backups sends prepares',
-    step: 3,
-    edits: [{ find: '...backups.map(', replace: '...backups.slice(0, 1).map(' }],
-  },
-  {
-    about: 'finds the replicas in both quorums by comparing names as strings',
-    step: 2,
-    design: 'formula',
-    edits: [
-      {
-        find: 'const shared = replicas.slice(n - quorum, quorum);',
-        replace: "const shared = front.filter((id) => id >= (back[0] ?? ''));",
-      },
-    ],
   },
   {
     about: "finds the correct replicas by comparing names as strings with the last faulty replica's",
@@ -188,30 +588,6 @@ export const mutants: Mutants = [
       {
         find: 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
         replace: 'splitAttack(replicas.slice(0, f), f < 9 ? replicas.filter((id) => id > `S${f}`) : replicas.slice(f))',
-      },
-    ],
-  },
-  {
-    about: 'sends x to at most f + 1 correct replicas',
-    step: 3,
-    edits: [
-      { find: 'Math.ceil(correct.length / 2)', replace: 'Math.min(Math.ceil(correct.length / 2), faulty.length + 1)' },
-    ],
-  },
-  {
-    about: 'does not judge liveness if the size is unsafe',
-    edits: [{ find: 'findStall(replicas, quorums, f);', replace: 'split ? null : findStall(replicas, quorums, f);' }],
-  },
-  {
-    about: 'silences the primary to break progress',
-    edits: [{ find: 'replicas.slice(n - f)', replace: 'replicas.slice(0, f)' }],
-  },
-  {
-    about: 'names more than f silent replicas',
-    edits: [
-      {
-        find: 'if (isEveryQuorumBlocked) return silent;',
-        replace: 'if (isEveryQuorumBlocked) return replicas.slice(0, f + 1);',
       },
     ],
   },
