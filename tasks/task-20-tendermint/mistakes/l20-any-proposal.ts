@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-ANY-PROPOSAL',
-  title: "the validator prevotes on a proposal that is not from the current round's proposer",
+  title: "the validator prevotes on a proposal that is not from its round's proposer, or is for another round",
   symptom: 'Validators prevote for different values in one round, so no value gets a quorum.',
   why: 'A proposal with a valid signature looks trustworthy. But any validator can sign one, and one for a later round can arrive early.',
   hints: [

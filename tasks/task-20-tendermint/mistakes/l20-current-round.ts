@@ -3,7 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-CURRENT-ROUND',
   step: 2,
-  title: 'only precommits of the current round lead to a decision',
+  title: 'precommits of an earlier or a later round do not lead to a decision',
   symptom:
     'The last precommits of a round arrive when the validator is already in the next one. It ignores them and is left behind: the others have decided and moved on.',
   why: 'Votes from earlier rounds look stale. But a value is decided once more than two thirds have precommitted it in any one round.',

@@ -13,24 +13,4 @@ export const mistake: Mistake = {
     "When a quorum prevotes nil, precommit nil and leave lockedValue and lockedRound unchanged (line 44 of the paper's Algorithm 1). Keep them when that round ends, too. If you follow the older rule, which unlocks on nil, a locked validator must always prevote its locked value, never nil.",
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 28, 44',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the validator prevotes nil while locked, and also unlocks on a quorum of nil prevotes',
-      seen: ({ rows }) =>
-        rows({ test: 'prevotes for its locked value, and for no new value', tag: 'new-value-after-nil' }).length > 0 &&
-        rows({ test: 'prevotes for its locked value, and for no new value' }).length === 1,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a locked validator prevoted another value after a quorum of nil prevotes that included its own',
-      seen: ({ tendermint }) =>
-        tendermint.turns.some(
-          ({ nilSeen, lockedRound, seen, wasNil, isRestarted }) =>
-            !isRestarted && wasNil && nilSeen > lockedRound && seen < lockedRound,
-        ),
-    },
-  ],
 };

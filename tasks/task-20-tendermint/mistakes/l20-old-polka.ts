@@ -13,21 +13,4 @@ export const mistake: Mistake = {
     'In the branch for validRound ≥ 0, check lockedRound <= validRound before you prevote another value. Otherwise prevote nil.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 29',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the validator ignores its lock because of prevotes from a round before lockedRound',
-      seen: ({ rows }) =>
-        rows({ tag: 'polka-before-lock', kind: 'wrong-vote', details: { value: 'B' } }).length > 0 &&
-        rows({ tag: 'no-polka', kind: 'wrong-vote', details: { value: 'B' } }).length === 0,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a locked validator switched to a value whose prevotes are older than its lock',
-      seen: ({ tendermint }) =>
-        tendermint.turns.some(({ seen, lockedRound, isRestarted }) => !isRestarted && seen >= 0 && seen < lockedRound),
-    },
-  ],
 };

@@ -1,7 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-const countsVotesAcrossRounds = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'votes-across-rounds', kind: ['wrong-decision', 'wrong-vote'] }).length > 0;
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-POOL-ROUNDS',
@@ -16,29 +13,4 @@ export const mistake: Mistake = {
     'Make the round part of the key under which you store votes, and give the quorum function the votes of one round only.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 49',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the code combines votes from different rounds into a quorum',
-      seen: countsVotesAcrossRounds,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a validator decided by adding up precommits from several rounds',
-      seen: ({ tendermint }) =>
-        tendermint.decisions.some(({ inOne, inAll, total }) => 3 * inOne <= 2 * total && 3 * inAll > 2 * total),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the code also accepts too few votes from a single round',
-      seen: ({ rows }) =>
-        rows({
-          test: 'requires more than two thirds of the voting power for a quorum',
-          kind: ['wrong-decision', 'wrong-vote'],
-        }).length > 0,
-    },
-  ],
 };

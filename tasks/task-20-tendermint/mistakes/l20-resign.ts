@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-RESIGN',
   step: 1,
-  title: 'a validator can forget a vote in a restart, and then vote a second time',
+  title:
+    'a message is sent before it is saved, or its step is not kept, so the validator can vote twice after a restart',
   symptom:
     'A validator prevotes, crashes, restarts, and prevotes something else in the same round. It has now equivocated. Together with one Byzantine validator, that is more faults than four validators tolerate.',
   why: 'The code sends the vote before persisting it, never persists it, or begins the round again after a restart. The bug shows only when a validator crashes.',
@@ -15,22 +16,10 @@ export const mistake: Mistake = {
   source: 'CometBFT specification, last signed state',
   signals: [
     {
-      kind: 'test',
-      weight: 4,
-      says: 'the validator sends a vote before persisting it',
-      seen: ({ rows }) => rows({ kind: 'send-before-write' }).some(({ details }) => details['type'] !== 'proposal'),
-    },
-    {
       kind: 'trace',
       weight: 4,
       says: 'after a restart, a validator signed a message that conflicts with an earlier one',
       seen: ({ tendermint }) => tendermint.contradictions.some(({ isRestarted }) => isRestarted),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the validator sends a proposal before persisting it',
-      seen: ({ rows }) => rows({ kind: 'send-before-write', details: { type: 'proposal' } }).length > 0,
     },
   ],
 };

@@ -3,7 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-STALE-TIMER',
   step: 3,
-  title: 'a stale timeout affects the current round',
+  title: 'a timeout takes effect although the validator has left the height, round or step that it was for',
   symptom:
     'A timer of an earlier round fires. The validator prevotes nil before the proposal can arrive, votes a second time, or leaves a round that has just begun.',
   why: 'The height, round and step were current when the code started the timer. The validator has moved on since, but the timer still fires.',
@@ -13,29 +13,4 @@ export const mistake: Mistake = {
     "Begin onTimeout like this: if height or round differ from the state's, return. For propose and prevote, the step must match as well; precommit ends the round in any step.",
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 57 to 67',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the validator acts on a timeout from another height, round or step',
-      seen: ({ rows }) => rows({ test: 'ignores stale timeouts from an earlier step, round or height' }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 1,
-      says: 'a validator signed a conflicting message when a timeout fired',
-      seen: ({ tendermint }) =>
-        tendermint.contradictions.some(({ isRestarted, byTimeout }) => !isRestarted && byTimeout),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the validator also fails to act on a current timeout, or to change rounds',
-      seen: ({ rows }) =>
-        rows({
-          test: 'votes nil or starts the next round on a timeout, and skips to later rounds',
-          kind: ['no-vote', 'timeout-ignored', 'round-too-low'],
-        }).length > 0,
-    },
-  ],
 };

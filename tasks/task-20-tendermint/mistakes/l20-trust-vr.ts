@@ -3,7 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-TRUST-VR',
   step: 6,
-  title: "the validator trusts the proposer's validRound without proof",
+  title: "a proposal's validRound is accepted without proof: a quorum of prevotes for its value in that earlier round",
   symptom:
     'A faulty proposer puts a false validRound into its proposal. A locked validator ignores its lock and prevotes the value, so a second value is decided.',
   why: "A correct proposer's validRound is always right. But it is only a claim. The proof is the prevotes of that round.",
@@ -13,22 +13,4 @@ export const mistake: Mistake = {
     "For validRound ≥ 0, count the stored prevotes of that round for the proposal's id. Do nothing if they are not a quorum, or if validRound isn't below the current round. Check again when more prevotes arrive.",
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 28',
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'the validator ignores its lock because of an unproven validRound',
-      seen: ({ rows }) => rows({ tag: 'unproven-valid-round', kind: 'wrong-vote', details: { value: 'B' } }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a locked validator prevoted another value without the prevotes that prove its validRound',
-      seen: ({ tendermint }) =>
-        tendermint.turns.some(
-          ({ claimed, seen, lockedRound, isRestarted }) =>
-            !isRestarted && claimed >= 0 && seen < 0 && claimed >= lockedRound,
-        ),
-    },
-  ],
 };

@@ -3,7 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-VALID-LOCKED',
   step: 5,
-  title: 'the proposer re-proposes a value only if it has locked that value',
+  title: 'a value is not proposed again if its quorum or its proposal arrived after the validator had precommitted nil',
   symptom:
     'More than two thirds prevote A, but this validator has already precommitted nil. In the next round it proposes a new value. The validators that locked A prevote nil, so the round is wasted.',
   why: "lockedValue and validValue are usually equal, and older versions of the protocol had only the lock. But lockedValue limits this validator's votes, while validValue is the value that the others can accept.",
