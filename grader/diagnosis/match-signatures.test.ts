@@ -90,6 +90,21 @@ test('a file that fails as the unattempted step does gets only a planned mistake
   expect(named(file, attempt, mistake('PLANNED', 'a=1'))).toBe('ATTEMPT');
 });
 
+test('a step is attempted once a later step that rewrites its code passes', () => {
+  const steps = [{}, { replaces: [1] }].map((step) => ({
+    title: '',
+    functions: ['f'],
+    hasCheckpoint: true as const,
+    ...step,
+  }));
+  const namedWith = (later: TestResult) => {
+    const file = resultOf([table('a=1'), { ...later, step: 2 }], { steps });
+    return named(withRecorded(file, 1, file), mistake('ATTEMPT', 'a=1'));
+  };
+  expect(namedWith(table('z=1', 'later'))).toBe('');
+  expect(namedWith({ ...base, name: 'later', suite: 'unit', verdict: 'pass' })).toBe('ATTEMPT');
+});
+
 test("a file that fails the unattempted step's rows with other values is an attempt, except for a trap's simple version", () => {
   const namedAt = (question: string | undefined, ...others: RecordedMistake[]) => {
     const steps = [{ title: '', functions: [], plannedMistakes: ['PLANNED'], ...(question && { question }) }];

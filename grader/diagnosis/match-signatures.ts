@@ -1,3 +1,4 @@
+import { isRewritten } from '../results/begun-steps.ts';
 import { behavesAsCheckpoint, equalsCheckpoint } from '../results/checkpoint-outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
@@ -44,7 +45,7 @@ export function nameBySignature(
   const isPlanned = ({ mistake }: SignatureMatch): boolean => plannedMistakes.includes(mistake.id);
   const planned = closestOfEach(fitting.filter(isPlanned)).slice(0, 1);
   // Many wrong attempts fail as no attempt does.
-  if (equalsCheckpoint(result, step)) return planned.map(diagnosisOf);
+  if (equalsCheckpoint(result, step) && !isRewritten(result, step)) return planned.map(diagnosisOf);
   const named = explainsMost(matches, failures) ? chooseExact(fitting, failures, shown, isPlanned) : [];
   // The simple version of a trap has other wrong values in another design.
   const isSimpleVersion = named.length === 0 && question !== undefined && behavesAsCheckpoint(result, step);

@@ -1,3 +1,4 @@
+import { isRewritten } from './begun-steps.ts';
 import { hasOutcomes } from './checkpoint-outcome.ts';
 import { counterexampleOf } from './counterexample.ts';
 import { firstOpenStep } from './current-step.ts';
@@ -15,7 +16,7 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
   const number = firstOpenStep(result) ?? 0;
   const step = steps[number - 1];
   const shown = counterexampleOf(result);
-  if (!step?.hasCheckpoint || !shown || causingTypeErrorOf(result)) return false;
+  if (!step?.hasCheckpoint || !shown || causingTypeErrorOf(result) || isRewritten(result, number)) return false;
   // The simple version has no slip, so one that fails the trap's example comes from an attempt or from another bug.
   if (step.question !== undefined && step.plannedMistakes?.length && shown.failure.path?.slip) return false;
   if (bestMatchOf(result) !== undefined && !hasPlannedMistake(result)) return false;

@@ -72,6 +72,11 @@ test('an edition without walkthroughs offers none, and admits it if it has no hi
   ]);
 });
 
+test('a step that is not begun has nothing to check', () => {
+  expect(titlesOf(sequenceFor({}, { isPlannedFailure: true }))).toEqual(['the walkthrough of step 2']);
+  expect(titlesOf(sequenceFor({}, { isPlannedFailure: true, mayBeAttempted: true }))).toContain('things to check');
+});
+
 test('only a planned failure, whose screen has no rule, gets the rule in its hint', () => {
   expect(sequenceFor(compared, { isPlannedFailure: true }).hints[0]?.paragraphs).toEqual([
     comparison,

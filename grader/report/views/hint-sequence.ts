@@ -113,7 +113,8 @@ function hintsWithoutMistake(
   { catalogue, walkthroughStep, pointersFor = terminalPointers }: HintSources,
 ): readonly Hint[] {
   const correct = describeCorrectSolution(result, test);
-  const items = mistakesToCheck(result, test, catalogue.checklist).map(asSentence);
+  // A step that is not begun has no mistake yet.
+  const items = isAnswerWithheld(result) ? [] : mistakesToCheck(result, test, catalogue.checklist).map(asSentence);
   const hints: Hint[] = [];
   if (correct.length > 0) hints.push({ title: CORRECT_SOLUTION, paragraphs: correct });
   if (items.length > 0) hints.push({ title: 'things to check', paragraphs: [introduceMistakes(items.length)], items });

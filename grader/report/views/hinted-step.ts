@@ -1,4 +1,4 @@
-import { gainsOverCheckpoint } from '../../results/checkpoint-outcome.ts';
+import { isBegun } from '../../results/begun-steps.ts';
 import { counterexampleOf, failedTestsOf } from '../../results/counterexample.ts';
 import type { Task, TaskResult, TaskStep } from '../../results/model.ts';
 import { placeOf } from '../../results/place.ts';
@@ -40,16 +40,6 @@ function faultyStep(result: TaskResult, steps: readonly TaskStep[], current: num
   if (isInEffect(current)) return current;
   // A later step has changed only a part of the code, so it needs a like failure of its own.
   return onlyOne(successorsOf(current).filter((step) => isInEffect(step) && failsAlike(result, step)));
-}
-
-/** Whether the learner has worked on a step after the current one. */
-function isBegun(result: TaskResult, step: number): boolean {
-  const remaining = stepProgress(result).slice(step - 1);
-  if (step <= (result.reachedStep ?? 0) || remaining[0]?.status === 'passed') return true;
-  const [own = 0, ...later] = remaining.map(({ number }) => gainsOverCheckpoint(result, number));
-  const passesExample = result.tests.some(({ name, verdict }) => name === remaining[0]?.example && verdict === 'pass');
-  // One test may end better by accident, unless the lesson has chosen it to show what the step changes.
-  return own > 1 || (own === 1 && (passesExample || later.some((gains) => gains > 0)));
 }
 
 /** Whether an example of a step gets the same thing wrong as the counterexample. */

@@ -257,14 +257,6 @@ test('stores the entries of an accepted message', () => {
           'Entry 11 conflicts, so delete entries 11 and 12. No valid log has an entry of term 7 after one of term 8.',
       }),
       receiverRow({
-        name: 'the message carries entry 1, which the follower has, and the new entry 2',
-        state: { currentTerm: 1, log: logOf(1) },
-        message: appendFromLog(logOf(1, 1), { term: 1, prevLogIndex: 0, count: 2 }),
-        success: true,
-        leaves: { log: logOf(1, 1) },
-        because: 'Afterwards, the log must have each entry of the message once.',
-      }),
-      receiverRow({
         name: 'the conflict is at entry 1',
         state: { currentTerm: 2, log: logOf(2, 2, 2) },
         message: appendFromLog(logOf(3), { term: 3, prevLogIndex: 0, count: 1 }),

@@ -7,7 +7,7 @@ import { clearsOldLeader, expectedVote, grantsOneVotePerTerm } from './checks.ts
 import { repliesWithTerm, staysLeaderOrStepsDown } from './checks.ts';
 
 /**
- * Returns how far the candidate's log is ahead of the voter's, as `inputs` for a row. `Evidence.wrongVotes` reads them.
+ * Returns how far the candidate's log is ahead of the voter's, as `inputs` for a row.
  */
 function logDifference(candidate: LogEnd, voter: LogEnd): Record<string, number> {
   return { byTerm: candidate.lastLogTerm - voter.lastLogTerm, byLength: candidate.lastLogIndex - voter.lastLogIndex };

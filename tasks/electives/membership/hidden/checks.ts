@@ -54,7 +54,7 @@ export interface Expectation {
 
 /** A group of calls to a leader. They are checked together, so a solution may act in any of them. */
 export interface Stage extends Expectation {
-  /** A stable label. The signals in mistakes/ match it as `details.stage`. */
+  /** A stable label, which a mistake's signature has as `details.stage`. */
   readonly id: string;
   readonly text: string;
   readonly calls: readonly Call[];
