@@ -75,7 +75,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L6-SEQ-AWAIT',
     design: 'quorum-helper',
-    second: true,
     edits: [
       {
         find: `  await waitForMajority([ownAck, ...ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts))]);
@@ -92,7 +91,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L6-SEQ-AWAIT',
     design: 'self-handling-branches',
-    second: true,
     edits: [
       {
         find: `  await Promise.all(ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts)));
@@ -441,6 +439,15 @@ export const mutants: Mutants = [
     ],
   },
   {
+    mistake: 'L6-STALE-AWAIT',
+    edits: [
+      {
+        find: '  replicate(state, ctx, parts);\n  await commandHandled;',
+        replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await commandHandled;',
+      },
+    ],
+  },
+  {
     mistake: 'L6-ACK-EARLY',
     edits: [
       {
@@ -618,7 +625,6 @@ export function onDurable`,
   {
     mistake: 'L6-PENDING-BY-INDEX',
     design: 'quorum-helper',
-    second: true,
     edits: [
       {
         find: 'waiter.index === index && waiter.term === entry.term',
@@ -633,7 +639,6 @@ export function onDurable`,
   {
     mistake: 'L6-PENDING-BY-INDEX',
     design: 'heartbeat-only',
-    second: true,
     edits: [
       {
         find: '    const isSameEntry = waiterIndex === index && term === entry.term;',
@@ -652,7 +657,6 @@ export function onDurable`,
   {
     mistake: 'L6-PENDING-BY-INDEX',
     design: 'told-at-once',
-    second: true,
     edits: [
       {
         find: "ctx.reply(waiter.term === entry.term ? result : { ok: false, error: 'unknown' }, waiter.request);",
@@ -701,6 +705,641 @@ export function onDurable`,
     return commandHandled;
   });
 `,
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-WAITER-KEPT',
+    edits: [{ find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);', replace: '' }],
+  },
+
+  {
+    mistake: 'L6-WAITERS-IN-ORDER',
+    edits: [
+      {
+        find: 'const waiters = state.waiting.filter((waiter) => waiter.index === index);',
+        replace: 'const waiters = state.waiting[0]?.index === index ? state.waiting.slice(0, 1) : [];',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-WAITERS-IN-ORDER',
+    edits: [
+      {
+        find: 'const waiters = state.waiting.filter((waiter) => waiter.index === index);',
+        replace: 'const waiters = state.waiting.splice(0, 1);',
+      },
+      { find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);', replace: '' },
+    ],
+  },
+  {
+    mistake: 'L6-WAITERS-IN-ORDER',
+    edits: [
+      {
+        find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting.shift();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-NO-WAITER-THROWS',
+    edits: [
+      {
+        find: 'const waiters = state.waiting.filter((waiter) => waiter.index === index);',
+        replace: 'const waiters = [state.waiting.find((waiter) => waiter.index === index)!];',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-REMOVES-OTHER',
+    edits: [
+      {
+        find: 'if (waiters.length === 0) return;\n  state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting.splice(state.waiting.findIndex((waiter) => waiter.index === index), 1);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-RESULT-CHANGED',
+    edits: [
+      {
+        find: 'term === entry.term ? result :',
+        replace: 'term === entry.term ? (result.ok ? { ok: true, value: result.value || null } : result) :',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-RESULT-CHANGED',
+    edits: [
+      { find: 'term === entry.term ? result :', replace: 'term === entry.term ? ({ ok: true, value: result }) :' },
+    ],
+    checkpointEdits: [
+      { find: 'ctx.reply(result, request);', replace: 'ctx.reply({ ok: true, value: result }, request);' },
+    ],
+  },
+  {
+    mistake: 'L6-RESULT-CHANGED',
+    edits: [{ find: 'term === entry.term ? result :', replace: 'term === entry.term ? ({ ok: true, result }) :' }],
+    checkpointEdits: [{ find: 'ctx.reply(result, request);', replace: 'ctx.reply({ ok: true, result }, request);' }],
+  },
+  {
+    mistake: 'L6-RESULT-CHANGED',
+    edits: [
+      {
+        find: 'term === entry.term ? result :',
+        replace: 'term === entry.term ? (result.ok ? result.value : result.error) :',
+      },
+    ],
+    checkpointEdits: [
+      { find: 'ctx.reply(result, request);', replace: 'ctx.reply(result.ok ? result.value : result.error, request);' },
+    ],
+  },
+  {
+    mistake: 'L6-RESULT-CHANGED',
+    edits: [{ find: 'term === entry.term ? result :', replace: 'term === entry.term ? ({ ok: true }) :' }],
+    checkpointEdits: [{ find: 'ctx.reply(result, request);', replace: 'ctx.reply({ ok: true }, request);' }],
+  },
+  {
+    mistake: 'L6-RESULT-CHANGED',
+    edits: [
+      {
+        find: 'term === entry.term ? result :',
+        replace: 'term === entry.term ? ({ ok: true, value: result.ok ? result.value : null }) :',
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'ctx.reply(result, request);',
+        replace: 'ctx.reply({ ok: true, value: result.ok ? result.value : null }, request);',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-RESULT-CHANGED',
+    edits: [
+      {
+        find: 'term === entry.term ? result :',
+        replace: "term === entry.term ? (result.ok ? result : { ok: false, error: 'unknown' }) :",
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'ctx.reply(result, request);',
+        replace: "ctx.reply(result.ok ? result : { ok: false, error: 'unknown' }, request);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-SUCCESS-ONLY',
+    edits: [{ find: 'if (waiters.length === 0) return;', replace: 'if (waiters.length === 0 || !result.ok) return;' }],
+  },
+
+  {
+    mistake: 'L6-WAITERS-DROPPED',
+    edits: [
+      {
+        find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting.length = 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-WAITERS-DROPPED',
+    edits: [
+      {
+        find: 'if (waiters.length === 0) return;\n  state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting.length = 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-WAITERS-DROPPED',
+    edits: [
+      {
+        find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting = waiters;',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-WAITERS-DROPPED',
+    edits: [
+      {
+        find: 'if (waiters.length === 0) return;\n  state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting = waiters;',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-WAITERS-DROPPED',
+    edits: [
+      {
+        find: 'if (waiters.length === 0) return;\n  state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting = state.waiting.filter((waiter) => waiter.index < index);',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-WAITERS-DROPPED',
+    edits: [
+      {
+        find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting.splice(state.waiting.indexOf(waiters[0]!));',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-OTHER-INDEX',
+    edits: [
+      { find: 'waiter.index === index', replace: 'waiter.index <= state.commitIndex' },
+      { find: 'waiter.index !== index', replace: 'waiter.index > state.commitIndex' },
+    ],
+  },
+  {
+    mistake: 'L6-OTHER-INDEX',
+    edits: [
+      { find: 'waiter.index === index', replace: 'waiter.index >= index' },
+      { find: 'waiter.index !== index', replace: 'waiter.index < index' },
+    ],
+  },
+
+  {
+    mistake: 'L6-REPLY-TARGET',
+    edits: [{ find: ": { ok: false, error: 'unknown' }, request);", replace: ": { ok: false, error: 'unknown' });" }],
+    checkpointEdits: [{ find: 'ctx.reply(result, request);', replace: 'ctx.reply(result);' }],
+  },
+  {
+    mistake: 'L6-REPLY-TARGET',
+    edits: [
+      {
+        find: "ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);",
+        replace: 'ctx.reply(request as never, result as never);',
+      },
+    ],
+    checkpointEdits: [
+      { find: 'ctx.reply(result, request);', replace: 'ctx.reply(request as never, result as never);' },
+    ],
+  },
+
+  {
+    mistake: 'L6-WAITER-TOO-LOW',
+    edits: [
+      {
+        find: 'const commandHandled = parts.leader.onClientCommand(state, message, ctx);',
+        replace:
+          'const index = ctx.log.lastIndex(state);\n  const commandHandled = parts.leader.onClientCommand(state, message, ctx);',
+      },
+      { find: 'index: ctx.log.lastIndex(state)', replace: 'index' },
+    ],
+  },
+  {
+    mistake: 'L6-WAITER-TOO-LOW',
+    edits: [{ find: 'index: ctx.log.lastIndex(state)', replace: 'index: state.commitIndex + 1' }],
+  },
+
+  {
+    mistake: 'L6-WAITER-TOO-HIGH',
+    edits: [{ find: 'index: ctx.log.lastIndex(state)', replace: 'index: ctx.log.lastIndex(state) + 1' }],
+  },
+
+  {
+    mistake: 'L6-NO-WAITER',
+    edits: [
+      {
+        find: 'state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });',
+        replace: '',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-WAITERS-REPLACED',
+    edits: [{ find: 'state.waiting.push({', replace: 'state.waiting.length = 0;\n    state.waiting.push({' }],
+  },
+
+  {
+    mistake: 'L6-PROPOSE-RETURNS',
+    edits: [
+      {
+        find: 'await commandHandled;',
+        replace: 'await commandHandled;\n  if (ctx.request !== undefined) return ctx.log.lastIndex(state) as never;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-WAITER-TERM',
+    edits: [{ find: 'term: state.currentTerm, request', replace: 'term: message.term ?? state.currentTerm, request' }],
+  },
+  {
+    mistake: 'L6-WAITER-TERM',
+    edits: [{ find: 'term: state.currentTerm, request', replace: 'term: message.term as never, request' }],
+  },
+  {
+    mistake: 'L6-WAITER-TERM',
+    edits: [
+      {
+        find: 'term: state.currentTerm, request',
+        replace: 'term: ctx.log.termAt(state, ctx.log.lastIndex(state) - 1) ?? 0, request',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-SOME-PEERS',
+    edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 4))' }],
+  },
+  { mistake: 'L6-SOME-PEERS', edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(1))' }] },
+  { mistake: 'L6-SOME-PEERS', edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 1))' }] },
+  {
+    mistake: 'L6-SOME-PEERS',
+    edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, ctx.peers.length / 2))' }],
+  },
+
+  {
+    mistake: 'L6-ONE-MESSAGE',
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
+        replace: 'for (const peer of ctx.peers) ctx.send(peer, nextMessageFor(state, ctx.peers[0]!, ctx, parts));',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-IN-FLIGHT-STUCK',
+    edits: [
+      {
+        find: 'ctx.send(peer, nextMessageFor(',
+        replace:
+          'if (state.own[peer] === state.currentTerm) return;\n  state.own[peer] = state.currentTerm;\n  ctx.send(peer, nextMessageFor(',
+      },
+      { find: 'const { from } = answer;', replace: 'const { from } = answer;\n  delete state.own[from];' },
+    ],
+  },
+
+  {
+    mistake: 'L6-DURABLE-IGNORED',
+    edits: [
+      {
+        find: 'parts: WholeParts): void {\n  advanceCommit(state, ctx, parts);\n}',
+        replace: 'parts: WholeParts): void {}',
+      },
+      { find: 'await commandHandled;\n  advanceCommit(state, ctx, parts);', replace: 'await commandHandled;' },
+    ],
+  },
+  {
+    mistake: 'L6-DURABLE-IGNORED',
+    design: 'told-at-once',
+    edits: [
+      {
+        find: 'export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {\n  advanceCommit(state, ctx, parts);',
+        replace: `export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+  if (ctx.peers.length === 0) advanceCommit(state, ctx, parts);`,
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-NOT-APPLIED',
+    edits: [
+      {
+        find: `  state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
+  void parts.channel.onCommitAdvanced(state, ctx, parts);`,
+        replace: `  void parts.channel.onCommitAdvanced(state, ctx, parts);
+  state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));`,
+      },
+    ],
+  },
+  {
+    mistake: 'L6-NOT-APPLIED',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'parts: WholeParts): void {\n advanceCommit(state, ctx, parts);\n}',
+        replace:
+          "parts: WholeParts): void { if (state.role === 'leader') state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx)); }",
+      },
+    ],
+  },
+  {
+    mistake: 'L6-NOT-APPLIED',
+    design: 'heartbeat-only',
+    edits: [
+      {
+        find: 'if (replyHandled instanceof Promise) return replyHandled.then(() => onDurable(state, ctx, parts));\n  onDurable(state, ctx, parts);',
+        replace:
+          'return Promise.resolve(replyHandled).then(() => {\n    onDurable(state, ctx, parts);\n    void parts.channel.onCommitAdvanced(state, ctx, parts);\n  });',
+      },
+      {
+        find: 'nextCommitIndex(commitView(state, ctx));\n    void parts.channel.onCommitAdvanced(state, ctx, parts);',
+        replace: 'nextCommitIndex(commitView(state, ctx));',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-NOT-APPLIED',
+    edits: [{ find: 'void parts.channel.onCommitAdvanced(state, ctx, parts);', replace: '' }],
+  },
+
+  {
+    mistake: 'L6-COMMIT-BEFORE-REPLY',
+    edits: [
+      {
+        find: '  await takeReply(state, answer, ctx, parts);\n',
+        replace: `  const view = commitView(state, ctx);
+  await takeReply(state, answer, ctx, parts);
+`,
+      },
+      {
+        find: `sendNext(state, from, ctx, parts);
+  advanceCommit(state, ctx, parts);`,
+        replace: `sendNext(state, from, ctx, parts);
+  state.commitIndex = Math.max(state.commitIndex, parts.commitment.nextCommitIndex(view));
+  void parts.channel.onCommitAdvanced(state, ctx, parts);`,
+      },
+    ],
+  },
+  {
+    mistake: 'L6-COMMIT-BEFORE-REPLY',
+    edits: [
+      {
+        find: '  await takeReply(state, answer, ctx, parts);',
+        replace: '  void takeReply(state, answer, ctx, parts);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-FOLLOWER-COMMITS',
+    edits: [{ find: "if (state.role !== 'leader') return; state.commitIndex =", replace: 'state.commitIndex =' }],
+  },
+
+  {
+    mistake: 'L6-SENDS-AFTER-REPLY',
+    edits: [
+      {
+        find: "if (state.role !== 'leader') return;\n  if ((state.nextIndex[from] ?? 0) < previousNextIndex)",
+        replace:
+          'if (previousNextIndex <= ctx.log.lastIndex(state) && state.matchIndex[from] !== ctx.log.lastIndex(state))',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-COMMITS-FOR-CLIENTS',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if ((state.nextIndex[from] ?? 0) < previousNextIndex) sendNext(state, from, ctx, parts);',
+        replace:
+          'if ((state.nextIndex[from] ?? 0) < previousNextIndex) sendNext(state, from, ctx, parts);\nif (state.waiting.length === 0) return;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-STEP-DOWN-KEEPS',
+    edits: [{ find: 'state.waiting = [];', replace: '' }],
+  },
+
+  {
+    mistake: 'L6-STEP-DOWN-SILENT',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
+        replace: '',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-STEP-DOWN-SILENT',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace: '',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-STEP-DOWN-SKIPS',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
+        replace:
+          "state.waiting.forEach(({ request }, i) => {\n    ctx.reply({ ok: false, error: 'unknown' }, request);\n    state.waiting.splice(i, 1);\n  });",
+      },
+    ],
+  },
+  {
+    mistake: 'L6-STEP-DOWN-SKIPS',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace:
+          "for (const { index, request } of state.waiting) if (index > state.commitIndex) ctx.reply({ ok: false, error: 'unknown' }, request);",
+      },
+    ],
+  },
+  {
+    mistake: 'L6-STEP-DOWN-SKIPS',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace:
+          "for (const { request } of state.waiting.slice(0, 1)) ctx.reply({ ok: false, error: 'unknown' }, request);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-STEP-DOWN-REPLY',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace: 'for (const { request } of state.waiting) ctx.reply({ ok: false }, request);',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-STEP-DOWN-REPLY',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' });",
+      },
+    ],
+  },
+  {
+    mistake: 'L6-STEP-DOWN-REPLY',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'Unknown' }, request);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-CURRENT-TERM',
+    edits: [{ find: 'term === entry.term ?', replace: 'state.currentTerm === entry.term ?' }],
+  },
+
+  {
+    mistake: 'L6-REPLACED-REPLY',
+    edits: [
+      {
+        find: "ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);",
+        replace: 'if (term === entry.term) ctx.reply(result, request);',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-REPLACED-REPLY',
+    edits: [
+      { find: "? result : { ok: false, error: 'unknown' }", replace: "? result : { ok: false, error: 'not-leader' }" },
+    ],
+  },
+
+  { mistake: 'L6-TERM-ORDER', edits: [{ find: 'term === entry.term ?', replace: 'term >= entry.term ?' }] },
+
+  {
+    mistake: 'L6-OWN-OUTLIVES',
+    edits: [
+      {
+        find: '< previousNextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
+        replace:
+          '< previousNextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) <= Number(state.own[from] ?? 0)) return;\n  state.own[from] = state.matchIndex[from];\n  advanceCommit(state, ctx, parts);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-HEARTBEAT-REPLY',
+    edits: [
+      {
+        find: '  const { from } = answer;\n',
+        replace:
+          "  const { from, request } = answer;\n  if ('entries' in request && request.entries.length === 0) return;\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L6-HEARTBEAT-REPLY',
+    design: 'heartbeat-only',
+    second: true,
+    edits: [
+      {
+        find: '  const replyHandled = takeReply(state, answer, ctx, parts);',
+        replace:
+          "  const isHeartbeat = answer.request.type === 'AppendEntries' && !answer.request.entries[0];\n  const replyHandled = isHeartbeat && answer.reply.term <= state.currentTerm ? undefined : takeReply(state, answer, ctx, parts);",
+      },
+    ],
+  },
+  {
+    mistake: 'L6-HEARTBEAT-REPLY',
+    edits: [
+      {
+        find: '  const { from } = answer;',
+        replace:
+          "  const { from, reply } = answer;\n  if ('success' in reply && !reply.success && reply.term <= state.currentTerm) return;",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-DEFINITE-ERROR',
+    edits: [
+      {
+        find: "ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace: "ctx.reply({ ok: false, error: 'not-leader' }, request);",
+      },
+    ],
+  },
+  {
+    mistake: 'L6-DEFINITE-ERROR',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace:
+          "for (const { index, request } of state.waiting)\n    ctx.reply({ ok: false, error: index > state.commitIndex ? 'not-leader' : 'unknown' }, request);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L6-IDLE-FOLLOWER',
+    edits: [
+      {
+        find: 'sendNext(state, peer, ctx, parts);',
+        replace: 'if (state.matchIndex[peer] !== ctx.log.lastIndex(state)) sendNext(state, peer, ctx, parts);',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-IDLE-FOLLOWER',
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
+        replace:
+          'if (state.commitIndex === ctx.log.lastIndex(state)) return;\n  for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-IDLE-FOLLOWER',
+    edits: [
+      {
+        find: 'ctx.send(peer, nextMessageFor(state, peer, ctx, parts));',
+        replace:
+          "const next = nextMessageFor(state, peer, ctx, parts);\n  if (!('entries' in next) || next.entries.length > 0) ctx.send(peer, next);",
       },
     ],
   },
@@ -834,25 +1473,6 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'computes commitIndex from a view taken before the reply',
-    step: 3,
-    edits: [
-      {
-        find: '  await takeReply(state, answer, ctx, parts);\n',
-        replace: `  const view = commitView(state, ctx);
-  await takeReply(state, answer, ctx, parts);
-`,
-      },
-      {
-        find: `sendNext(state, from, ctx, parts);
-  advanceCommit(state, ctx, parts);`,
-        replace: `sendNext(state, from, ctx, parts);
-  state.commitIndex = Math.max(state.commitIndex, parts.commitment.nextCommitIndex(view));
-  void parts.channel.onCommitAdvanced(state, ctx, parts);`,
-      },
-    ],
-  },
-  {
     about: 'computes commitIndex before it handles the reply',
     step: 3,
     design: 'short-lock',
@@ -880,37 +1500,6 @@ export function onReplicated(): void {`,
         replace: `  const next = parts.commitment.nextCommitIndex(commitView(state, ctx));
   await commandHandled;
   if (state.role === 'leader') state.commitIndex = next;`,
-      },
-    ],
-  },
-  {
-    about: 'notifies the apply channel before it updates commitIndex',
-    step: 3,
-    edits: [
-      {
-        find: `  state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
-  void parts.channel.onCommitAdvanced(state, ctx, parts);`,
-        replace: `  void parts.channel.onCommitAdvanced(state, ctx, parts);
-  state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));`,
-      },
-    ],
-  },
-  {
-    about: "doesn't await takeReply",
-    step: 3,
-    edits: [
-      {
-        find: '  await takeReply(state, answer, ctx, parts);',
-        replace: '  void takeReply(state, answer, ctx, parts);',
-      },
-    ],
-  },
-  {
-    mistake: 'L6-STALE-AWAIT',
-    edits: [
-      {
-        find: '  replicate(state, ctx, parts);\n  await commandHandled;',
-        replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await commandHandled;',
       },
     ],
   },
@@ -949,17 +1538,6 @@ export function onReplicated(): void {`,
       {
         find: "if (state.currentTerm !== term || state.role !== 'leader') return;",
         replace: "if (reply.term !== state.currentTerm || state.role !== 'leader') return;",
-      },
-    ],
-  },
-  {
-    about: 'drops rejections from its own term',
-    step: 3,
-    edits: [
-      {
-        find: '  const { from } = answer;',
-        replace:
-          "  const { from, reply } = answer;\n  if ('success' in reply && !reply.success && reply.term <= state.currentTerm) return;",
       },
     ],
   },
@@ -1020,17 +1598,6 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'tries to commit only if matchIndex exceeds a value that it keeps across terms',
-    step: 5,
-    edits: [
-      {
-        find: '< previousNextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
-        replace:
-          '< previousNextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) <= Number(state.own[from] ?? 0)) return;\n  state.own[from] = state.matchIndex[from];\n  advanceCommit(state, ctx, parts);',
-      },
-    ],
-  },
-  {
     about: 'skips the heartbeat to all followers after a recent retry to one of them',
     step: 3,
     edits: [
@@ -1049,16 +1616,6 @@ export function onReplicated(): void {`,
     checkpointEdits: [],
   },
   {
-    about: 'replaces a falsy value in a result with null',
-    step: 1,
-    edits: [
-      {
-        find: 'term === entry.term ? result :',
-        replace: 'term === entry.term ? (result.ok ? { ok: true, value: result.value || null } : result) :',
-      },
-    ],
-  },
-  {
     about: 'keeps only the last 64 waiting clients',
     step: 5,
     edits: [
@@ -1069,39 +1626,12 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'replicates to at most four followers',
-    step: 2,
-    edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 4))' }],
-  },
-  {
     about: 'treats one of two servers as a majority',
     step: 3,
     edits: [
       {
         find: 'state.commitIndex = parts',
         replace: 'state.commitIndex = ctx.peers.length === 1 ? ctx.log.lastIndex(state) : parts',
-      },
-    ],
-  },
-  {
-    mistake: 'L6-HEARTBEAT-REPLY',
-    edits: [
-      {
-        find: '  const { from } = answer;\n',
-        replace:
-          "  const { from, request } = answer;\n  if ('entries' in request && request.entries.length === 0) return;\n",
-      },
-    ],
-  },
-  {
-    mistake: 'L6-HEARTBEAT-REPLY',
-    design: 'heartbeat-only',
-    second: true,
-    edits: [
-      {
-        find: '  const replyHandled = takeReply(state, answer, ctx, parts);',
-        replace:
-          "  const isHeartbeat = answer.request.type === 'AppendEntries' && !answer.request.entries[0];\n  const replyHandled = isHeartbeat && answer.reply.term <= state.currentTerm ? undefined : takeReply(state, answer, ctx, parts);",
       },
     ],
   },
@@ -1115,112 +1645,6 @@ export function onReplicated(): void {`,
     state.waiting.at(-1)?.index === ctx.log.lastIndex(state) &&
     JSON.stringify(state.log.at(-1)?.command) === JSON.stringify(message.command);
   const commandHandled = isRepeated ? undefined : parts.leader.onClientCommand(state, message, ctx);`,
-      },
-    ],
-  },
-  {
-    about: 'leaves its clients waiting when it steps down',
-    step: 4,
-    edits: [
-      {
-        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
-        replace: '',
-      },
-    ],
-  },
-  {
-    about: 'keeps a waiter after its reply',
-    edits: [{ find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);', replace: '' }],
-  },
-  {
-    about: 'keeps its waiters after it has answered them on a step-down',
-    edits: [{ find: 'state.waiting = [];', replace: '' }],
-  },
-  {
-    about: 'commits after a write although it has stepped down',
-    edits: [{ find: "if (state.role !== 'leader') return; state.commitIndex =", replace: 'state.commitIndex =' }],
-  },
-  {
-    mistake: 'L6-DEFINITE-ERROR',
-    edits: [
-      {
-        find: "ctx.reply({ ok: false, error: 'unknown' }, request);",
-        replace: "ctx.reply({ ok: false, error: 'not-leader' }, request);",
-      },
-    ],
-  },
-  {
-    mistake: 'L6-IDLE-FOLLOWER',
-    edits: [
-      {
-        find: 'sendNext(state, peer, ctx, parts);',
-        replace: 'if (state.matchIndex[peer] !== ctx.log.lastIndex(state)) sendNext(state, peer, ctx, parts);',
-      },
-    ],
-  },
-  {
-    mistake: 'L6-IDLE-FOLLOWER',
-    second: true,
-    edits: [
-      {
-        find: 'for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
-        replace:
-          'if (state.commitIndex === ctx.log.lastIndex(state)) return;\n  for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
-      },
-    ],
-  },
-  {
-    mistake: 'L6-DEFINITE-ERROR',
-    second: true,
-    edits: [
-      {
-        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
-        replace:
-          "for (const { index, request } of state.waiting)\n    ctx.reply({ ok: false, error: index > state.commitIndex ? 'not-leader' : 'unknown' }, request);",
-      },
-    ],
-  },
-  {
-    about: 'gives a waiter the term that the client sent',
-    step: 2,
-    edits: [{ find: 'term: state.currentTerm, request', replace: 'term: message.term ?? state.currentTerm, request' }],
-  },
-  {
-    about: 'commits after its own write only if it has no followers',
-    step: 3,
-    design: 'told-at-once',
-    edits: [
-      {
-        find: 'export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {\n  advanceCommit(state, ctx, parts);',
-        replace: `export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
-  if (ctx.peers.length === 0) advanceCommit(state, ctx, parts);`,
-      },
-    ],
-  },
-  {
-    about: 'commits after its own write, but does not apply the entries',
-    step: 3,
-    design: 'heartbeat-only',
-    edits: [
-      {
-        find: 'if (replyHandled instanceof Promise) return replyHandled.then(() => onDurable(state, ctx, parts));\n  onDurable(state, ctx, parts);',
-        replace:
-          'return Promise.resolve(replyHandled).then(() => {\n    onDurable(state, ctx, parts);\n    void parts.channel.onCommitAdvanced(state, ctx, parts);\n  });',
-      },
-      {
-        find: 'nextCommitIndex(commitView(state, ctx));\n    void parts.channel.onCommitAdvanced(state, ctx, parts);',
-        replace: 'nextCommitIndex(commitView(state, ctx));',
-      },
-    ],
-  },
-  {
-    about: 'sends the missing entries after a reply that made it step down',
-    step: 3,
-    edits: [
-      {
-        find: "if (state.role !== 'leader') return;\n  if ((state.nextIndex[from] ?? 0) < previousNextIndex)",
-        replace:
-          'if (previousNextIndex <= ctx.log.lastIndex(state) && state.matchIndex[from] !== ctx.log.lastIndex(state))',
       },
     ],
   },
@@ -1282,30 +1706,6 @@ export function onReplicated(): void {`,
       {
         'find': 'term: state.currentTerm, request: ctx.request });',
         'replace': 'term: state.currentTerm, request: ctx.request });\n    state.waiting = state.waiting.slice(-128);',
-      },
-    ],
-  },
-  {
-    about: 'does not start applying an entry that its own write commits, unless a client proposed it',
-    step: 3,
-    firstSuite: 'cluster',
-    edits: [
-      {
-        find: 'parts: WholeParts): void {\n advanceCommit(state, ctx, parts);\n}',
-        replace:
-          "parts: WholeParts): void { if (state.role === 'leader') state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx)); }",
-      },
-    ],
-  },
-  {
-    about: 'commits after a reply only while a client waits',
-    step: 3,
-    firstSuite: 'cluster',
-    edits: [
-      {
-        find: 'if ((state.nextIndex[from] ?? 0) < previousNextIndex) sendNext(state, from, ctx, parts);',
-        replace:
-          'if ((state.nextIndex[from] ?? 0) < previousNextIndex) sendNext(state, from, ctx, parts);\nif (state.waiting.length === 0) return;',
       },
     ],
   },

@@ -22,22 +22,10 @@ export const mistake: Mistake = {
   affects: ['propose', 'onReplicated'],
   signals: [
     {
-      kind: 'test',
-      weight: 4,
-      says: 'a client got ok before any follower had replied',
-      seen: ({ rows }) => rows({ tag: 'one-command', kind: 'wrong-reply', details: { ok: true } }).length > 0,
-    },
-    {
       kind: 'trace',
       weight: 4,
       says: 'a client got ok before that server had committed its entry',
       seen: ({ live }) => live.earlyOks.length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a client got a result that its command did not produce',
-      seen: ({ broke }) => broke('ANSWER'),
     },
     {
       kind: 'trace',
@@ -54,8 +42,8 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: -4,
-      says: 'onApplied matches waiting clients by index only',
-      seen: ({ rows }) => rows({ tag: 'other-entry', kind: 'wrong-reply', details: { ok: true } }).length > 0,
+      says: 'clients get wrong replies after a leader change, which points to onApplied',
+      seen: ({ failed }) => failed('replies correctly to every client across leader changes and retries'),
     },
   ],
 };

@@ -1,16 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether the failure is blamed on `propose` for omitting a reply that the reference solution sends: the one telling a
- * client that its command's outcome is unknown.
- */
-function omitsUnknownReply({ cause }: Evidence): boolean {
-  if (cause?.function !== 'propose' || cause.deviations?.[0]?.kind !== 'missing-effect') return false;
-  return cause.deviations.some(({ value }) => {
-    const { kind, reply } = (value ?? {}) as { readonly kind?: string; readonly reply?: { readonly error?: unknown } };
-    return kind === 'answer' && reply?.error === 'unknown';
-  });
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L6-LATE-WAITER',
@@ -28,30 +16,10 @@ export const mistake: Mistake = {
   affects: ['propose'],
   signals: [
     {
-      kind: 'test',
-      weight: 4,
-      says: "a waiter's index is too high only when another command arrives during the write",
-      seen: ({ rows }) =>
-        rows({ tag: 'overlapping-commands', kind: 'waiter-index', details: { isTooHigh: true } }).length > 0 &&
-        rows({ tag: 'one-command' }).length === 0,
-    },
-    {
       kind: 'trace',
       weight: 4,
       says: "the code appended a client's entry, but added the client to state.waiting only in a later event",
       seen: ({ live }) => live.lateWaits.length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a waiting client got no reply when the leader stepped down',
-      seen: omitsUnknownReply,
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a client got no reply, or a wrong result',
-      seen: ({ broke }) => broke('ANSWER') || broke('LIVE'),
     },
   ],
 };

@@ -16,12 +16,6 @@ export const mistake: Mistake = {
   affects: ['replicate', 'onReplicated', 'propose'],
   signals: [
     {
-      kind: 'test',
-      weight: 3,
-      says: 'while the leader waited for one follower, it sent nothing to any follower',
-      seen: ({ rows }) => rows({ kind: 'delayed-peers', details: { keepsSending: false } }).length > 0,
-    },
-    {
       kind: 'trace',
       weight: 3,
       says: 'while the leader waited for a reply, it sent no messages for longer than a heartbeat interval',

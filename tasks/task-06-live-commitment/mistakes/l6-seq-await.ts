@@ -14,30 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §2, §5.3',
   step: 2,
   affects: ['propose', 'replicate'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'in each round, the later followers got their messages only after a wait for a silent follower',
-      seen: ({ rows }) => rows({ kind: 'delayed-peers', details: { keepsSending: true } }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 4,
-      says: 'the leader sent to each follower only after the previous follower had replied',
-      seen: ({ live }) => live.relays.length > 1,
-    },
-    {
-      kind: 'trace',
-      weight: -4,
-      says: 'while the leader waited for a reply, it sent no messages to any follower',
-      seen: ({ live }) => live.hushes.some(({ ms }) => ms >= 100),
-    },
-    {
-      kind: 'test',
-      weight: 1,
-      says: "followers that are slow or can't be reached delay the healthy ones",
-      seen: ({ broke }) => broke('MAJORITY-IS-ENOUGH') || broke('HEARTBEATS'),
-    },
-  ],
 };

@@ -28,7 +28,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 4,
       says: 'a server sent AppendEntries in a term in which it was not the leader',
-      seen: ({ live, rows }) => live.strays.length > 0 || rows({ kind: 'sent-as-follower' }).length > 0,
+      seen: ({ live }) => live.strays.length > 0,
     },
     {
       kind: 'trace',
