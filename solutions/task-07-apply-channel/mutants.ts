@@ -17,11 +17,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L7-TWO-DRAINS',
-    step: 2,
-    edits: [{ find: 'state.waiting = [];', replace: "state.waiting = []; state.own['isDraining'] = false;" }],
-  },
-  {
-    mistake: 'L7-TWO-DRAINS',
     design: 'async-iterator',
     edits: [
       {
@@ -33,18 +28,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L7-TWO-DRAINS',
-    design: 'callback-push',
-    edits: [
-      {
-        find: 'void ctx.runExclusive(() => onCommitted(state, index, ctx));',
-        replace: 'void onCommitted(state, index, ctx);',
-      },
-      { find: '  if (index !== state.lastApplied + 1) return;\n', replace: '' },
-    ],
-  },
-  {
-    mistake: 'L7-TWO-DRAINS',
-    second: true,
     edits: [
       {
         find: `  state.own['isDraining'] = true;
@@ -63,28 +46,17 @@ export const mutants: Mutants = [
   {
     mistake: 'L7-TWO-DRAINS',
     design: 'bounded-queue',
-    second: true,
     edits: [
       { find: '  if (!channelOf(state).isOpen) void consume(state, ctx);', replace: '  void consume(state, ctx);' },
     ],
   },
+  { mistake: 'L7-TWO-DRAINS', edits: [{ find: "state.own['isDraining'] = true;", replace: '' }] },
   {
     mistake: 'L7-TWO-DRAINS',
-    design: 'polled-queue',
-    second: true,
     edits: [
       {
-        find: 'for (const item of queue.splice(0, BATCH_SIZE)) if (item.index === state.lastApplied + 1) apply(state, item, ctx, parts);',
-        replace: 'for (const item of queue.splice(0, BATCH_SIZE)) void applyLater(state, item, ctx, parts);',
-      },
-      {
-        find: 'function apply(',
-        replace: `async function applyLater(state: RaftState, item: Item, ctx: RaftContext, parts: WholeParts): Promise<void> {
-  await ctx.work();
-  apply(state, item, ctx, parts);
-}
-
-function apply(`,
+        find: 'void applyLoop(state, ctx);',
+        replace: "void applyLoop(state, ctx);\n  state.own['isDraining'] = false;",
       },
     ],
   },
@@ -228,14 +200,7 @@ function apply(`,
   },
   {
     mistake: 'L7-DEDUP-LOCAL',
-    design: 'callback-push',
-    second: true,
-    edits: [{ find: '  state.waiting = [];\n', replace: '  state.waiting = [];\n  state.sessions = {};\n' }],
-  },
-  {
-    mistake: 'L7-DEDUP-LOCAL',
     design: 'polled-queue',
-    second: true,
     edits: [
       { find: "(state.sessions['table'] as Table | undefined)", replace: "(state.own['table'] as Table | undefined)" },
       { find: "  state.sessions['table'] = [", replace: "  state.own['table'] = [" },
@@ -244,7 +209,6 @@ function apply(`,
   {
     mistake: 'L7-DEDUP-LOCAL',
     design: 'at-once',
-    second: true,
     edits: [
       {
         find: '    if (seq !== undefined) state.sessions[`#${clientId}`] = { seq, result } satisfies Session;\n',
@@ -291,7 +255,6 @@ const sessionKey =`,
   {
     mistake: 'L7-DEDUP-AT-PROPOSE',
     design: 'at-once',
-    second: true,
     edits: [
       {
         find: 'if (seq === undefined || session === undefined || seq > session.seq) {',
@@ -311,7 +274,6 @@ export function onSteppedDown`,
   },
   {
     mistake: 'L7-DEDUP-AT-PROPOSE',
-    second: true,
     edits: [
       {
         find: '  if (session === undefined || seq === undefined || seq > session.seq) return ctx',
@@ -367,7 +329,6 @@ export function onSteppedDown`,
   {
     mistake: 'L7-ADVANCE-EARLY',
     design: 'callback-push',
-    second: true,
     edits: [
       { find: '  if (index !== state.lastApplied + 1) return;\n', replace: '' },
       { find: '  if (state.lastApplied !== index - 1) return;\n', replace: '' },
@@ -381,7 +342,6 @@ export function onSteppedDown`,
   {
     mistake: 'L7-ADVANCE-EARLY',
     design: 'bounded-queue',
-    second: true,
     edits: [
       { find: '  if (index <= state.lastApplied) return;\n', replace: '' },
       { find: '  if (state.lastApplied !== index - 1) return;\n', replace: '' },
@@ -392,53 +352,30 @@ export function onSteppedDown`,
       },
     ],
   },
+  {
+    mistake: 'L7-ADVANCE-EARLY',
+    edits: [
+      {
+        find: 'const index = state.lastApplied + 1;',
+        replace: 'const index = state.lastApplied + 1;\n    state.lastApplied += 1;',
+      },
+      { find: 'if (state.lastApplied + 1 !== index) continue;', replace: 'if (state.lastApplied > index) continue;' },
+      { find: 'state.lastApplied = index;', replace: '' },
+    ],
+  },
+  {
+    mistake: 'L7-ADVANCE-EARLY',
+    edits: [
+      { find: 'const index = state.lastApplied + 1;', replace: 'const index = ++state.lastApplied;' },
+      { find: 'if (state.lastApplied + 1 !== index) continue;', replace: '' },
+      { find: 'state.lastApplied = index;', replace: '' },
+    ],
+  },
 
   // A waiter gets the wrong reply, or none.
   {
     mistake: 'L7-WAITER-INDEX',
-    edits: [
-      {
-        find: "ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);",
-        replace: 'ctx.reply(result, request, term);',
-      },
-    ],
-  },
-  {
-    mistake: 'L7-WAITER-INDEX',
-    design: 'async-iterator',
-    edits: [
-      { find: 'if (waiter.index === index && waiter.term === term) ctx', replace: 'if (waiter.index === index) ctx' },
-      {
-        find: "  for (const waiter of state.waiting) if (waiter.index === index && waiter.term !== term) ctx.reply({ ok: false, error: 'unknown' }, waiter.request);\n",
-        replace: '',
-      },
-    ],
-  },
-  {
-    mistake: 'L7-WAITER-INDEX',
-    edits: [
-      {
-        find: `  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);
-  state.waiting = [];
-`,
-        replace: '  void [state, ctx];\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L7-WAITER-INDEX',
-    design: 'bounded-queue',
-    edits: [
-      {
-        find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
-        replace: '  void ctx;\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L7-WAITER-INDEX',
     design: 'callback-push',
-    second: true,
     edits: [
       {
         find: "ctx.reply(waiter.term === term ? result : { ok: false, error: 'unknown' }, waiter.request);",
@@ -454,8 +391,274 @@ export function onSteppedDown`,
   },
   {
     mistake: 'L7-WAITER-INDEX',
+    design: 'at-once',
+    edits: [
+      {
+        find: "  for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
+        replace:
+          "  if (state.leaderId !== null) for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L7-WAITER-INDEX',
+    edits: [
+      { find: 'term === entry.term ?', replace: 'true ?' },
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
+        replace: '',
+      },
+    ],
+  },
+
+  { mistake: 'L7-FLAG-STUCK', edits: [{ find: "state.own['isDraining'] = false;", replace: '' }] },
+
+  {
+    mistake: 'L7-NEVER-STARTS',
+    edits: [{ find: "state.own['isDraining'] === true", replace: "state.own['isDraining'] !== false" }],
+  },
+
+  {
+    mistake: 'L7-STOPS-AT-SNAPSHOT',
+    edits: [
+      {
+        find: 'if (state.lastApplied + 1 !== index) continue;',
+        replace: 'if (state.lastApplied + 1 !== index) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-STOPS-AT-SNAPSHOT',
+    edits: [
+      {
+        find: 'if (state.lastApplied + 1 !== index) continue;',
+        replace: 'if (state.lastApplied + 1 !== index) break;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-BOUND-ONCE',
+    edits: [
+      {
+        find: "  if (state.own['isDraining'] === true) return;",
+        replace:
+          "  const hasMoved = state.own['seen'] !== state.commitIndex;\n  state.own['seen'] = state.commitIndex;\n  if (!hasMoved || state.own['isDraining'] === true) return;",
+      },
+      {
+        find: '  while (state.lastApplied < state.commitIndex) {',
+        replace: '  const last = state.commitIndex;\n  while (state.lastApplied < last) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-BOUND-ONCE',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'const { commitIndex } = state;\n  while (state.lastApplied < commitIndex) {',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-STOPS-AFTER-BATCH',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'for (let i = 0; i < 32 && state.lastApplied < state.commitIndex; i++) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-STOPS-AFTER-BATCH',
+    design: 'bounded-queue',
+    edits: [{ find: 'channel.queue.shift(); fillQueue(state, ctx);', replace: 'channel.queue.shift();' }],
+  },
+  {
+    mistake: 'L7-STOPS-AFTER-BATCH',
+    edits: [
+      {
+        find: 'ctx.apply(index, entry, result);',
+        replace: 'ctx.apply(index, entry, result);\n    if (index < state.commitIndex) break;',
+      },
+    ],
+  },
+
+  { mistake: 'L7-NOT-AWAITED', edits: [{ find: 'const result = await', replace: 'const result: any =' }] },
+
+  {
+    mistake: 'L7-ALL-AT-ONCE',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace:
+          'const first = state.lastApplied + 1;\n  ctx.log.entriesFrom(state, first).slice(0, state.commitIndex - first + 1).forEach(async (entry, i) => {',
+      },
+      { find: 'const index = state.lastApplied + 1;', replace: 'const index = first + i;' },
+      { find: 'const entry = ctx.log.entriesFrom(state, index)[0];', replace: '' },
+      { find: 'if (!entry) break;', replace: '' },
+      { find: 'if (state.lastApplied + 1 !== index) continue;', replace: 'if (state.lastApplied >= index) return;' },
+      { find: "}\n  state.own['isDraining'] = false;", replace: "});\n  state.own['isDraining'] = false;" },
+    ],
+  },
+  {
+    mistake: 'L7-ALL-AT-ONCE',
+    design: 'callback-push',
+    edits: [
+      {
+        find: 'void ctx.runExclusive(() => onCommitted(state, index, ctx));',
+        replace: 'void onCommitted(state, index, ctx);',
+      },
+      { find: '  if (index !== state.lastApplied + 1) return;\n', replace: '' },
+    ],
+  },
+  {
+    mistake: 'L7-ALL-AT-ONCE',
     design: 'polled-queue',
-    second: true,
+    edits: [
+      {
+        find: 'for (const item of queue.splice(0, BATCH_SIZE)) if (item.index === state.lastApplied + 1) apply(state, item, ctx, parts);',
+        replace: 'for (const item of queue.splice(0, BATCH_SIZE)) void applyLater(state, item, ctx, parts);',
+      },
+      {
+        find: 'function apply(',
+        replace: `async function applyLater(state: RaftState, item: Item, ctx: RaftContext, parts: WholeParts): Promise<void> {
+  await ctx.work();
+  apply(state, item, ctx, parts);
+}
+
+function apply(`,
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-STOPS-SHORT',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'while (state.lastApplied + 1 < state.commitIndex) {',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-BEYOND-COMMIT',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'while (state.lastApplied <= state.commitIndex) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-BEYOND-COMMIT',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'while (state.lastApplied < ctx.log.lastIndex(state)) {',
+      },
+    ],
+  },
+
+  { mistake: 'L7-WRONG-ENTRY', edits: [{ find: 'ctx.log.entriesFrom(state, index)[0]', replace: 'state.log[index]' }] },
+  {
+    mistake: 'L7-WRONG-ENTRY',
+    edits: [
+      { find: 'ctx.log.entriesFrom(state, index)[0]', replace: 'ctx.log.entriesFrom(state, state.lastApplied)[0]' },
+    ],
+  },
+
+  {
+    mistake: 'L7-READS-AHEAD',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace:
+          'const first = state.lastApplied + 1;\nconst queue = [...ctx.log.entriesFrom(state, first)];\nwhile (state.lastApplied < state.commitIndex) {',
+      },
+      {
+        find: 'const entry = ctx.log.entriesFrom(state, index)[0];',
+        replace: 'const entry = queue[index - first] ?? ctx.log.entriesFrom(state, index)[0];',
+      },
+    ],
+  },
+
+  { mistake: 'L7-NOT-REPORTED', edits: [{ find: 'ctx.apply(index, entry, result);', replace: '' }] },
+
+  { mistake: 'L7-NOT-RAISED', edits: [{ find: 'state.lastApplied = index;', replace: '' }] },
+
+  {
+    mistake: 'L7-LEADER-ONLY',
+    edits: [
+      {
+        find: "if (state.own['isDraining'] === true) return;",
+        replace: "if (state.role !== 'leader' || state.own['isDraining'] === true) return;",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-RESULT-CHANGED',
+    edits: [
+      { find: 'ctx.apply(index, entry, result);', replace: 'ctx.apply(index, entry, { ok: true, value: result });' },
+    ],
+  },
+  {
+    mistake: 'L7-RESULT-CHANGED',
+    edits: [
+      {
+        find: 'ctx.apply(index, entry, result);',
+        replace: 'ctx.apply(index, entry, (result.ok ? result.value : result.error) as never);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-OLD-MACHINE',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'const { machine } = state;\n  while (state.lastApplied < state.commitIndex) {',
+      },
+      {
+        find: 'executeOnce(state, index, entry.command, ctx)',
+        replace: 'executeOnce({ ...state, machine }, index, entry.command, ctx)',
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'const { machine } = state;\n  while (state.lastApplied < state.commitIndex) {',
+      },
+      { find: 'ctx.execute(state.machine,', replace: 'ctx.execute(machine,' },
+    ],
+  },
+
+  {
+    mistake: 'L7-WAITER-TERM',
+    edits: [
+      {
+        find: "ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);",
+        replace: 'ctx.reply(result, request, term);',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-WAITER-TERM',
+    design: 'async-iterator',
+    edits: [
+      { find: 'if (waiter.index === index && waiter.term === term) ctx', replace: 'if (waiter.index === index) ctx' },
+      {
+        find: "  for (const waiter of state.waiting) if (waiter.index === index && waiter.term !== term) ctx.reply({ ok: false, error: 'unknown' }, waiter.request);\n",
+        replace: '',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-WAITER-TERM',
+    design: 'polled-queue',
     edits: [
       {
         find: "ctx.reply(waiter.term === entry.term ? result : { ok: false, error: 'unknown' }, waiter.request);",
@@ -463,15 +666,571 @@ export function onSteppedDown`,
       },
     ],
   },
+  { mistake: 'L7-WAITER-TERM', edits: [{ find: 'term === entry.term ?', replace: 'term <= entry.term ?' }] },
+  { mistake: 'L7-WAITER-TERM', edits: [{ find: 'term === entry.term ?', replace: 'term >= entry.term ?' }] },
+
   {
-    mistake: 'L7-WAITER-INDEX',
-    design: 'at-once',
-    second: true,
+    mistake: 'L7-STEP-DOWN-SILENT',
     edits: [
       {
-        find: "  for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
+        find: `  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);
+  state.waiting = [];
+`,
+        replace: '  void [state, ctx];\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-STEP-DOWN-SILENT',
+    design: 'bounded-queue',
+    edits: [
+      {
+        find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
+        replace: '  void ctx;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-STEP-DOWN-SILENT',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace: '',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-COMMITTED-WAITERS',
+    edits: [
+      {
+        find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
         replace:
-          "  if (state.leaderId !== null) for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
+          "  for (const { index, request } of state.waiting) if (index > state.commitIndex) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = state.waiting.filter(({ index }) => index <= state.commitIndex);",
+      },
+    ],
+  },
+  {
+    mistake: 'L7-COMMITTED-WAITERS',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace:
+          "for (const { index, request } of state.waiting) if (index > state.commitIndex) ctx.reply({ ok: false, error: 'unknown' }, request);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-WAITER-KEPT',
+    edits: [{ find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);', replace: '' }],
+  },
+  {
+    mistake: 'L7-WAITER-KEPT',
+    edits: [{ find: 'waiter.index !== index', replace: 'waiter.index !== index || waiter.term !== entry.term' }],
+  },
+
+  { mistake: 'L7-STEP-DOWN-KEEPS', edits: [{ find: 'state.waiting = [];', replace: '' }] },
+
+  {
+    mistake: 'L7-STEP-DOWN-SKIPS',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
+        replace:
+          "state.waiting.forEach(({ request }, i) => {\n    ctx.reply({ ok: false, error: 'unknown' }, request);\n    state.waiting.splice(i, 1);\n  });",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-STEP-DOWN-ERROR',
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'not-leader' }, request);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-WAITERS-READ-EARLY',
+    edits: [
+      { find: '  const waiters = state.waiting.filter((waiter) => waiter.index === index);\n', replace: '' },
+      {
+        find: '    const result = await executeOnce(state, index, entry.command, ctx);\n',
+        replace:
+          '    const waiters = state.waiting.filter((waiter) => waiter.index === index);\n    const result = await executeOnce(state, index, entry.command, ctx);\n',
+      },
+      {
+        find: '    replyToWaiters(state, index, entry, result, ctx);',
+        replace: '    replyToWaiters(state, waiters, entry, result, ctx);',
+      },
+      {
+        find: 'function replyToWaiters(state: RaftState, index: Index, entry',
+        replace: "function replyToWaiters(state: RaftState, waiters: RaftState['waiting'], entry",
+      },
+      { find: '(waiter) => waiter.index !== index', replace: '(waiter) => waiter.index !== waiters[0]?.index' },
+    ],
+  },
+  {
+    mistake: 'L7-WAITERS-READ-EARLY',
+    design: 'async-iterator',
+    edits: [
+      {
+        find: '  const saved = savedResult(state, command);\n',
+        replace: '  const saved = savedResult(state, command);\n  const waiting = [...state.waiting];\n',
+      },
+      {
+        find: 'for (const waiter of state.waiting) if (waiter.index === index && waiter.term === term)',
+        replace: 'for (const waiter of waiting) if (waiter.index === index && waiter.term === term)',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-WAITERS-READ-EARLY',
+    edits: [
+      { find: 'if (!entry) break;', replace: 'if (!entry) break;\n    const { waiting } = state;' },
+      {
+        find: 'replyToWaiters(state, index, entry, result, ctx);',
+        replace: 'state.waiting = waiting;\n    replyToWaiters(state, index, entry, result, ctx);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-STEP-DOWN-STOPS',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex)',
+        replace: 'const { role } = state; while (state.lastApplied < state.commitIndex && state.role === role)',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-STEP-DOWN-STOPS',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: "while (state.lastApplied < state.commitIndex && !state.own['isStopped']) {",
+      },
+      { find: 'state.waiting = [];', replace: "state.waiting = [];\n  state.own['isStopped'] = true;" },
+    ],
+  },
+
+  {
+    mistake: 'L7-STEP-DOWN-SECOND-LOOP',
+    edits: [{ find: 'state.waiting = [];', replace: "state.waiting = []; state.own['isDraining'] = false;" }],
+  },
+
+  {
+    mistake: 'L7-NO-WAITER-STOPS',
+    edits: [
+      {
+        find: 'ctx.apply(index, entry, result);',
+        replace:
+          'ctx.apply(index, entry, result);\n    if (!state.waiting.some((waiter) => waiter.index === index)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-NO-WAITER-STOPS',
+    edits: [
+      {
+        find: 'ctx.apply(index, entry, result);',
+        replace:
+          'ctx.apply(index, entry, result);\n    if (!state.waiting.some((waiter) => waiter.index === index)) break;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-FIRST-WAITER',
+    edits: [{ find: 'of waiters', replace: 'of waiters.slice(0, 1)' }],
+  },
+  {
+    mistake: 'L7-FIRST-WAITER',
+    edits: [
+      {
+        find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting.splice(state.waiting.indexOf(waiters[0]!), 1);',
+      },
+      { find: 'of waiters', replace: 'of waiters.slice(0, 1)' },
+    ],
+  },
+
+  {
+    mistake: 'L7-WAITERS-IN-ORDER',
+    edits: [
+      {
+        find: 'const waiters = state.waiting.filter((waiter) => waiter.index === index);',
+        replace:
+          'const waiters = [];\n  while (state.waiting[0]?.index === index) waiters.push(state.waiting.shift()!);',
+      },
+      { find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);', replace: '' },
+    ],
+  },
+
+  {
+    mistake: 'L7-WAITERS-DROPPED',
+    edits: [
+      {
+        find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting = state.waiting.filter((waiter) => waiter.index === index);',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-WAITERS-DROPPED',
+    edits: [
+      {
+        find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);',
+        replace: 'state.waiting.length = 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-WAITERS-DROPPED',
+    edits: [{ find: 'waiter.index !== index', replace: 'waiter.index !== index && waiter.term !== entry.term' }],
+  },
+
+  {
+    mistake: 'L7-FAILURE-UNKNOWN',
+    edits: [{ find: 'term === entry.term ?', replace: 'term === entry.term && result.ok ?' }],
+  },
+
+  {
+    mistake: 'L7-REPLACED-DROPPED',
+    edits: [
+      {
+        find: "ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);",
+        replace: 'if (term === entry.term) ctx.reply(result, request);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-NO-NOOP',
+    edits: [{ find: "await ctx.execute(state.machine, { index, command: { op: 'noop' } });", replace: '' }],
+  },
+  {
+    mistake: 'L7-NO-NOOP',
+    edits: [
+      {
+        find: "await ctx.execute(state.machine, { index, command: { op: 'noop' } });",
+        replace: "if (seq === session.seq) await ctx.execute(state.machine, { index, command: { op: 'noop' } });",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-REPORTS-NOOP',
+    edits: [
+      {
+        find: 'updateSession(state, entry.command, result);',
+        replace:
+          'const isDuplicate = (entry.command.seq ?? 0) <= (sessionOf(state, entry.command)?.seq ?? -1); updateSession(state, entry.command, result);',
+      },
+      {
+        find: 'ctx.apply(index, entry, result);',
+        replace: "ctx.apply(index, isDuplicate ? { ...entry, command: { op: 'noop' } } : entry, result);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-OLDER-EXECUTED',
+    edits: [
+      {
+        find: 'session === undefined || seq === undefined || seq > session.seq',
+        replace: 'session === undefined || seq === undefined || seq !== session.seq',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-OLDER-EXECUTED',
+    edits: [
+      {
+        find: 'session === undefined || seq === undefined || seq > session.seq',
+        replace: 'session === undefined || seq === undefined || seq !== session.seq',
+      },
+      { find: 'if (session === undefined || seq > session.seq)', replace: 'if (seq !== session?.seq)' },
+    ],
+  },
+  {
+    mistake: 'L7-OLDER-EXECUTED',
+    edits: [
+      {
+        find: 'seq > session.seq) return ctx.execute',
+        replace: 'seq > session.seq || isGap(state, command)) return ctx.execute',
+      },
+      {
+        find: 'function sessionOf(',
+        replace:
+          'function isGap(state: RaftState, { clientId, seq = 0 }: Command): boolean {\n  const seqs = state.log.slice(0, state.lastApplied).flatMap(({ command }) => (command.clientId === clientId ? [command.seq ?? 0] : []));\n  return seq > (seqs[0] ?? seq) && !seqs.includes(seq);\n}\n\nfunction sessionOf(',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-SEQ-LOWERED',
+    edits: [{ find: 'if (session === undefined || seq > session.seq)', replace: 'if (seq !== session?.seq)' }],
+  },
+
+  {
+    mistake: 'L7-EQUAL-EXECUTED',
+    edits: [
+      {
+        find: 'session === undefined || seq === undefined || seq > session.seq',
+        replace: 'session === undefined || seq === undefined || seq >= session.seq',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-NOOP-RESULT',
+    edits: [
+      {
+        find: "await ctx.execute(state.machine, { index, command: { op: 'noop' } });",
+        replace: "const skipped = await ctx.execute(state.machine, { index, command: { op: 'noop' } });",
+      },
+      { find: '? session.result', replace: '? skipped' },
+    ],
+  },
+
+  { mistake: 'L7-RETRY-REFUSED', edits: [{ find: 'return seq === session.seq', replace: 'return seq > session.seq' }] },
+
+  {
+    mistake: 'L7-RESULT-OVERWRITTEN',
+    edits: [
+      {
+        find: "await ctx.execute(state.machine, { index, command: { op: 'noop' } });",
+        replace:
+          "const skipped = await ctx.execute(state.machine, { index, command: { op: 'noop' } });\n  const saved = session.result;\n  if (seq === session.seq) Object.assign(session, { result: skipped });",
+      },
+      { find: '? session.result', replace: '? saved' },
+    ],
+  },
+
+  {
+    mistake: 'L7-SESSIONS-WIPED',
+    design: 'callback-push',
+    edits: [{ find: '  state.waiting = [];\n', replace: '  state.waiting = [];\n  state.sessions = {};\n' }],
+  },
+  {
+    mistake: 'L7-SESSIONS-WIPED',
+    edits: [{ find: 'state.waiting = [];', replace: 'state.waiting = [];\n  state.sessions = {};' }],
+  },
+
+  {
+    mistake: 'L7-WRITES-ONLY',
+    edits: [
+      {
+        find: 'seq === undefined || seq > session.seq',
+        replace: "seq === undefined || seq > session.seq || command.op === 'get'",
+      },
+    ],
+  },
+  {
+    mistake: 'L7-WRITES-ONLY',
+    edits: [
+      {
+        find: '  if (clientId === undefined || seq === undefined) return;',
+        replace: "  if (clientId === undefined || seq === undefined || command.op === 'noop') return;",
+      },
+    ],
+  },
+  {
+    mistake: 'L7-WRITES-ONLY',
+    edits: [
+      {
+        find: 'updateSession(state, entry.command, result);',
+        replace: "if (entry.command.op !== 'get') updateSession(state, entry.command, result);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-SESSION-EVICTED',
+    edits: [
+      {
+        find: '  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state',
+        replace:
+          '  for (const key of Object.keys(state.sessions).slice(0, -32)) delete state.sessions[key];\n  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-SESSION-EVICTED',
+    edits: [
+      {
+        find: 'updateSession(state, entry.command, result);',
+        replace:
+          'const isRetry = entry.command.seq !== undefined && entry.command.seq === sessionOf(state, entry.command)?.seq;\n    updateSession(state, entry.command, result);\n    if (isRetry) delete state.sessions[sessionKey(String(entry.command.clientId))];',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-OLD-SESSIONS',
+    edits: [
+      {
+        find: '  while (state.lastApplied < state.commitIndex) {',
+        replace: '  const { sessions } = state;\n  while (state.lastApplied < state.commitIndex) {',
+      },
+      { find: 'await executeOnce(state, index,', replace: 'await executeOnce({ ...state, sessions }, index,' },
+    ],
+  },
+
+  {
+    mistake: 'L7-SAVES-COVERED',
+    edits: [
+      {
+        find: '    if (state.lastApplied + 1 !== index)',
+        replace:
+          '    if (isNew) state.sessions[sessionKey(String(entry.command.clientId))] = { seq: entry.command.seq, result };\n    if (state.lastApplied + 1 !== index)',
+      },
+      {
+        find: '    const result = await executeOnce(',
+        replace:
+          '    const isNew = (entry.command.seq ?? -1) > (sessionOf(state, entry.command)?.seq ?? -1);\n    const result = await executeOnce(',
+      },
+    ],
+  },
+
+  { mistake: 'L7-SHARED-SESSION', edits: [{ find: '`client ${clientId}`', replace: "'client'" }] },
+
+  {
+    mistake: 'L7-NO-GAPS',
+    edits: [
+      {
+        find: 'session === undefined || seq === undefined || seq > session.seq',
+        replace: 'session === undefined || seq === undefined || seq === session.seq + 1',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L7-FIRST-ZERO',
+    edits: [
+      {
+        find: 'const session = sessionOf(state, command);\n  if (session === undefined || seq === undefined',
+        replace:
+          'const session = sessionOf(state, command) ?? { seq: 0, result: { ok: true, value: null } };\n  if (seq === undefined',
+      },
+      { find: 'if (session === undefined || seq > session.seq)', replace: 'if (seq > (session?.seq ?? 0))' },
+    ],
+  },
+
+  {
+    mistake: 'L7-SESSION-NOT-UPDATED',
+    edits: [{ find: 'if (session === undefined || seq > session.seq)', replace: 'if (session === undefined)' }],
+  },
+
+  {
+    mistake: 'L7-ZERO',
+    edits: [
+      {
+        find: 'if (session === undefined || seq === undefined || seq > session.seq) return ctx',
+        replace: 'if (!session?.seq || seq === undefined || seq > session.seq) return ctx',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-ZERO',
+    design: 'at-once',
+    edits: [
+      {
+        find: 'if (seq === undefined || session === undefined || seq > session.seq) {',
+        replace: 'if (!seq || session === undefined || seq > session.seq) {',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-ZERO',
+    design: 'polled-queue',
+    edits: [
+      { find: 'if (clientId === undefined || seq === undefined) return', replace: 'if (!clientId || !seq) return' },
+    ],
+  },
+  {
+    mistake: 'L7-ZERO',
+    edits: [
+      {
+        find: 'session === undefined || seq === undefined || seq > session.seq',
+        replace: 'session === undefined || !seq || seq > session.seq',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-ZERO',
+    edits: [
+      { find: 'if (clientId === undefined || seq === undefined) return;', replace: 'if (!clientId || !seq) return;' },
+    ],
+  },
+
+  {
+    mistake: 'L7-OVERTAKEN',
+    design: 'async-iterator',
+    edits: [{ find: '  if (state.lastApplied !== index - 1) return;\n', replace: '' }],
+  },
+  {
+    mistake: 'L7-OVERTAKEN',
+    edits: [{ find: '    if (state.lastApplied + 1 !== index) continue;\n', replace: '' }],
+  },
+  {
+    mistake: 'L7-OVERTAKEN',
+    edits: [
+      { find: 'if (state.lastApplied + 1 !== index) continue;', replace: '' },
+      { find: 'state.lastApplied = index;', replace: 'state.lastApplied++;' },
+    ],
+  },
+  {
+    mistake: 'L7-OVERTAKEN',
+    edits: [
+      { find: 'if (state.lastApplied + 1 !== index) continue;', replace: '' },
+      { find: 'state.lastApplied = index;', replace: 'state.lastApplied = Math.max(state.lastApplied, index);' },
+    ],
+  },
+  {
+    mistake: 'L7-OVERTAKEN',
+    edits: [
+      { find: 'if (state.lastApplied + 1 !== index) continue;', replace: 'if (state.lastApplied > index) continue;' },
+    ],
+  },
+  {
+    mistake: 'L7-OVERTAKEN',
+    edits: [
+      { find: 'if (state.lastApplied + 1 !== index) continue;', replace: 'if (state.lastApplied === index) continue;' },
+    ],
+  },
+  {
+    mistake: 'L7-OVERTAKEN',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'for (let index = state.lastApplied + 1; index <= state.commitIndex; index++) {',
+      },
+      { find: 'const index = state.lastApplied + 1;', replace: '' },
+    ],
+  },
+
+  {
+    mistake: 'L7-FAILURE-FORGOTTEN',
+    edits: [
+      {
+        find: 'updateSession(state, entry.command, result);',
+        replace: 'if (result.ok) updateSession(state, entry.command, result);',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-FAILURE-FORGOTTEN',
+    edits: [
+      {
+        find: 'session === undefined || seq === undefined || seq > session.seq',
+        replace:
+          'session === undefined || seq === undefined || seq > session.seq || (seq === session.seq && !session.result.ok)',
       },
     ],
   },
@@ -512,135 +1271,7 @@ export function onSteppedDown`,
     ],
   },
 
-  // A seq of 0 is treated as missing.
-  {
-    mistake: 'L7-ZERO',
-    edits: [
-      {
-        find: 'if (session === undefined || seq === undefined || seq > session.seq) return ctx',
-        replace: 'if (!session?.seq || seq === undefined || seq > session.seq) return ctx',
-      },
-    ],
-  },
-  {
-    mistake: 'L7-ZERO',
-    design: 'at-once',
-    second: true,
-    edits: [
-      {
-        find: 'if (seq === undefined || session === undefined || seq > session.seq) {',
-        replace: 'if (!seq || session === undefined || seq > session.seq) {',
-      },
-    ],
-  },
-  {
-    mistake: 'L7-ZERO',
-    design: 'polled-queue',
-    second: true,
-    edits: [
-      { find: 'if (clientId === undefined || seq === undefined) return', replace: 'if (!clientId || !seq) return' },
-    ],
-  },
-
   // Bugs without a named mistake.
-  {
-    mistake: 'L7-OVERTAKEN',
-    design: 'async-iterator',
-    second: true,
-    edits: [{ find: '  if (state.lastApplied !== index - 1) return;\n', replace: '' }],
-  },
-  {
-    about: 'looks up the waiters before executing, so a step-down during the wait makes it reply twice',
-    step: 2,
-    edits: [
-      { find: '  const waiters = state.waiting.filter((waiter) => waiter.index === index);\n', replace: '' },
-      {
-        find: '    const result = await executeOnce(state, index, entry.command, ctx);\n',
-        replace:
-          '    const waiters = state.waiting.filter((waiter) => waiter.index === index);\n    const result = await executeOnce(state, index, entry.command, ctx);\n',
-      },
-      {
-        find: '    replyToWaiters(state, index, entry, result, ctx);',
-        replace: '    replyToWaiters(state, waiters, entry, result, ctx);',
-      },
-      {
-        find: 'function replyToWaiters(state: RaftState, index: Index, entry',
-        replace: "function replyToWaiters(state: RaftState, waiters: RaftState['waiting'], entry",
-      },
-      { find: '(waiter) => waiter.index !== index', replace: '(waiter) => waiter.index !== waiters[0]?.index' },
-    ],
-  },
-  {
-    about: 'copies the waiters before executing, and replies to the stale copy afterwards',
-    step: 2,
-    design: 'async-iterator',
-    edits: [
-      {
-        find: '  const saved = savedResult(state, command);\n',
-        replace: '  const saved = savedResult(state, command);\n  const waiting = [...state.waiting];\n',
-      },
-      {
-        find: 'for (const waiter of state.waiting) if (waiter.index === index && waiter.term === term)',
-        replace: 'for (const waiter of waiting) if (waiter.index === index && waiter.term === term)',
-      },
-    ],
-  },
-  {
-    mistake: 'L7-OVERTAKEN',
-    edits: [{ find: '    if (state.lastApplied + 1 !== index) continue;\n', replace: '' }],
-  },
-  {
-    about: 'exits the loop without clearing its flag when a snapshot covers the current entry',
-    step: 1,
-    edits: [
-      {
-        find: 'if (state.lastApplied + 1 !== index) continue;',
-        replace: 'if (state.lastApplied + 1 !== index) return;',
-      },
-    ],
-  },
-  {
-    about: 'reads state.sessions once before the loop, so it misses the sessions of an installed snapshot',
-    step: 3,
-    edits: [
-      {
-        find: '  while (state.lastApplied < state.commitIndex) {',
-        replace: '  const { sessions } = state;\n  while (state.lastApplied < state.commitIndex) {',
-      },
-      { find: 'await executeOnce(state, index,', replace: 'await executeOnce({ ...state, sessions }, index,' },
-    ],
-  },
-  {
-    about: 'updates the session for an entry that a snapshot covered during the wait',
-    step: 3,
-    edits: [
-      {
-        find: '    if (state.lastApplied + 1 !== index)',
-        replace:
-          '    if (isNew) state.sessions[sessionKey(String(entry.command.clientId))] = { seq: entry.command.seq, result };\n    if (state.lastApplied + 1 !== index)',
-      },
-      {
-        find: '    const result = await executeOnce(',
-        replace:
-          '    const isNew = (entry.command.seq ?? -1) > (sessionOf(state, entry.command)?.seq ?? -1);\n    const result = await executeOnce(',
-      },
-    ],
-  },
-  {
-    about: 'executes a stale request if its seq falls in a gap between executed requests',
-    step: 3,
-    edits: [
-      {
-        find: 'seq > session.seq) return ctx.execute',
-        replace: 'seq > session.seq || isGap(state, command)) return ctx.execute',
-      },
-      {
-        find: 'function sessionOf(',
-        replace:
-          'function isGap(state: RaftState, { clientId, seq = 0 }: Command): boolean {\n  const seqs = state.log.slice(0, state.lastApplied).flatMap(({ command }) => (command.clientId === clientId ? [command.seq ?? 0] : []));\n  return seq > (seqs[0] ?? seq) && !seqs.includes(seq);\n}\n\nfunction sessionOf(',
-      },
-    ],
-  },
   {
     about: 'sorts the saved results by seq as strings',
     step: 3,
@@ -653,38 +1284,6 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: "saves no session for a client's no-op",
-    step: 3,
-    edits: [
-      {
-        find: '  if (clientId === undefined || seq === undefined) return;',
-        replace: "  if (clientId === undefined || seq === undefined || command.op === 'noop') return;",
-      },
-    ],
-  },
-  {
-    about: "doesn't reply to the waiters of committed entries when it steps down",
-    step: 2,
-    edits: [
-      {
-        find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
-        replace:
-          "  for (const { index, request } of state.waiting) if (index > state.commitIndex) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = state.waiting.filter(({ index }) => index <= state.commitIndex);",
-      },
-    ],
-  },
-  {
-    about: 'keeps only the sessions of the last 32 clients',
-    step: 3,
-    edits: [
-      {
-        find: '  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state',
-        replace:
-          '  for (const key of Object.keys(state.sessions).slice(0, -32)) delete state.sessions[key];\n  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state',
-      },
-    ],
-  },
-  {
     about: 'restarts its timer on every commit',
     step: 3,
     design: 'polled-queue',
@@ -692,16 +1291,6 @@ export function onSteppedDown`,
       {
         find: "  if (queue.length === 0 || state.own['isTicking'] === true) return;",
         replace: '  if (queue.length === 0) return;',
-      },
-    ],
-  },
-  {
-    about: 'stops after 32 entries until it is called again',
-    step: 1,
-    edits: [
-      {
-        find: 'while (state.lastApplied < state.commitIndex) {',
-        replace: 'for (let i = 0; i < 32 && state.lastApplied < state.commitIndex; i++) {',
       },
     ],
   },
@@ -727,80 +1316,12 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'stops at the commitIndex that started the loop, and restarts only when commitIndex changes',
-    step: 1,
-    edits: [
-      {
-        find: "  if (state.own['isDraining'] === true) return;",
-        replace:
-          "  const hasMoved = state.own['seen'] !== state.commitIndex;\n  state.own['seen'] = state.commitIndex;\n  if (!hasMoved || state.own['isDraining'] === true) return;",
-      },
-      {
-        find: '  while (state.lastApplied < state.commitIndex) {',
-        replace: '  const last = state.commitIndex;\n  while (state.lastApplied < last) {',
-      },
-    ],
-  },
-  {
-    mistake: 'L7-FAILURE-FORGOTTEN',
-    edits: [
-      {
-        find: 'updateSession(state, entry.command, result);',
-        replace: 'if (result.ok) updateSession(state, entry.command, result);',
-      },
-    ],
-  },
-  {
-    about: 'executes a retried get again',
-    edits: [
-      {
-        find: 'seq === undefined || seq > session.seq',
-        replace: "seq === undefined || seq > session.seq || command.op === 'get'",
-      },
-    ],
-  },
-  {
-    about: "lets an older request lower the session's seq",
-    edits: [{ find: 'if (session === undefined || seq > session.seq)', replace: 'if (seq !== session?.seq)' }],
-  },
-  {
-    about: 'reports a duplicate as a no-op entry',
-    edits: [
-      {
-        find: 'updateSession(state, entry.command, result);',
-        replace:
-          'const isDuplicate = (entry.command.seq ?? 0) <= (sessionOf(state, entry.command)?.seq ?? -1); updateSession(state, entry.command, result);',
-      },
-      {
-        find: 'ctx.apply(index, entry, result);',
-        replace: "ctx.apply(index, isDuplicate ? { ...entry, command: { op: 'noop' } } : entry, result);",
-      },
-    ],
-  },
-  {
     about: 'stores its own clock in a session',
     edits: [
       {
         find: 'updateSession(state, entry.command, result);',
         replace:
           'updateSession(state, entry.command, result); Object.assign(sessionOf(state, entry.command) ?? {}, { usedAtMs: ctx.now() });',
-      },
-    ],
-  },
-  {
-    about: 'keeps a waiter after its reply',
-    edits: [{ find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);', replace: '' }],
-  },
-  {
-    about: 'replies only to the first waiter of an index',
-    edits: [{ find: 'of waiters', replace: 'of waiters.slice(0, 1)' }],
-  },
-  {
-    about: 'stops applying when its role changes',
-    edits: [
-      {
-        find: 'while (state.lastApplied < state.commitIndex)',
-        replace: 'const { role } = state; while (state.lastApplied < state.commitIndex && state.role === role)',
       },
     ],
   },
@@ -813,32 +1334,6 @@ export function onSteppedDown`,
           'export function onRequest(state: RaftState, { command }: { command: Command }) { return sessionOf(state, command)?.result; } export function onSteppedDown(',
       },
     ],
-  },
-  {
-    about: 'refills its queue only when commitIndex rises',
-    design: 'bounded-queue',
-    edits: [{ find: 'channel.queue.shift(); fillQueue(state, ctx);', replace: 'channel.queue.shift();' }],
-  },
-  {
-    mistake: 'L7-FAILURE-FORGOTTEN',
-    second: true,
-    edits: [
-      {
-        find: 'session === undefined || seq === undefined || seq > session.seq',
-        replace:
-          'session === undefined || seq === undefined || seq > session.seq || (seq === session.seq && !session.result.ok)',
-      },
-    ],
-  },
-  {
-    about: 'replies "unknown" to a client whose command failed',
-    step: 2,
-    edits: [{ find: 'term === entry.term ?', replace: 'term === entry.term && result.ok ?' }],
-  },
-  {
-    about: 'keeps the waiter of a replaced entry after replying to it',
-    step: 2,
-    edits: [{ find: 'waiter.index !== index', replace: 'waiter.index !== index || waiter.term !== entry.term' }],
   },
   {
     about: 'refuses a retry while its request is in progress, even if a later leader has replaced that entry',
@@ -864,21 +1359,6 @@ export function onSteppedDown`,
         'find': 'state.sessions[sessionKey(clientId)] = { seq, result } satisfies Session;',
         'replace':
           'state.sessions[sessionKey(clientId)] = { seq, result } satisfies Session;\n  const keys = Object.keys(state.sessions);\n  if (keys.length > 1024) delete state.sessions[keys[0] as string];',
-      },
-    ],
-  },
-  {
-    about: 'reads uncommitted entries ahead, and applies them after they were replaced',
-    step: 1,
-    edits: [
-      {
-        find: 'while (state.lastApplied < state.commitIndex) {',
-        replace:
-          'const first = state.lastApplied + 1;\nconst queue = [...ctx.log.entriesFrom(state, first)];\nwhile (state.lastApplied < state.commitIndex) {',
-      },
-      {
-        find: 'const entry = ctx.log.entriesFrom(state, index)[0];',
-        replace: 'const entry = queue[index - first] ?? ctx.log.entriesFrom(state, index)[0];',
       },
     ],
   },

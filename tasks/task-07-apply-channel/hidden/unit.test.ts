@@ -132,6 +132,18 @@ test('executes a request once even if the log contains duplicates', async () => 
         results: [okNull, okNull, okNull, okNull, found(2)],
         because: 'A request is executed only once, even if the client retries it many times.',
       }),
+      followerRow({
+        name: 'a read and two retries',
+        log: [set('x', 1), fromClient('c1', 1, get('x')), fromClient('c1', 1, get('x')), fromClient('c1', 1, get('x'))],
+        results: [okNull, found(1), found(1), found(1)],
+        because: 'A retry leaves the session unchanged, so every later retry gets the original result too.',
+      }),
+      followerRow({
+        name: "a client's first request has seq 0",
+        log: [fromClient('c1', 0, set('x', 1)), get('x')],
+        results: [okNull, found(1)],
+        because: 'A client without a session has no earlier request, so its request is executed whatever its seq is.',
+      }),
       ...followerAndLeaderRows({
         name: 'a client sends the same command again with a new seq',
         log: [fromClient('c1', 1, set('x', 1)), set('x', 2), fromClient('c1', 2, set('x', 1)), get('x')],
@@ -502,6 +514,13 @@ test('sends each waiting client the result of its own entry', () =>
         calls: [commitTo(1)],
         check: allOf(expectReplies([], [[101, anyFailure]]), removesAnswered),
         because: 'A client that gets "unknown" must leave state.waiting too, or it could get a second reply.',
+      },
+      {
+        name: "a client's entry was overwritten, and the client still needs a reply",
+        state: { currentTerm: 3, role: 'follower', log: entriesOf([set('x', 'a')], 3), waiting: [waiter(1, 2, 101)] },
+        calls: [commitTo(1)],
+        check: dropsNoRequest([101]),
+        because: 'A client may leave state.waiting only with a reply, even if its entry was replaced.',
       },
     ],
   }));

@@ -14,24 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft Fig. 2 (volatile state), §7',
   step: 1,
   affects: ['onCommitAdvanced'],
-  signals: [
-    {
-      kind: 'trace',
-      weight: 4,
-      says: 'lastApplied pointed to an entry that ctx.apply had not reported yet',
-      seen: ({ channel, rows }) => channel.ahead.length > 0 || rows({ kind: 'ahead' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'entries are applied incorrectly even when they are committed one at a time',
-      seen: ({ rows }) => rows({ tag: 'one-by-one', withoutTag: 'at-leader' }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a run broke the rule that entries are applied once and in order',
-      seen: ({ broke }) => broke('APPLY-ORDER'),
-    },
-  ],
 };
