@@ -10,42 +10,7 @@ export const mutants: Mutants = [
   { mistake: 'L8-NONE', edits: [{ find: `${append}${persist}`, replace: '' }] },
   {
     mistake: 'L8-NONE',
-    edits: [{ find: guard, replace: `${guard}  if (state.commitIndex === ctx.log.lastIndex(state)) return;\n` }],
-  },
-  {
-    mistake: 'L8-NONE',
-    edits: [
-      {
-        find: guard,
-        replace: `  const last = ctx.log.entriesFrom(state, ctx.log.lastIndex(state))[0];
-  if (last?.term === state.currentTerm || last?.command.op === 'noop') return;
-`,
-      },
-    ],
-  },
-  {
-    mistake: 'L8-NONE',
-    design: 'own-record',
-    second: true,
-    edits: [
-      { find: 'if (recordOf(state)?.term === term) return;', replace: 'if (recordOf(state) !== undefined) return;' },
-    ],
-  },
-  {
-    mistake: 'L8-NONE',
-    design: 'zero-delay',
-    second: true,
-    edits: [
-      {
-        find: '  await ctx.after(0);\n',
-        replace: '  await ctx.after(0);\n  if (ctx.log.lastIndex(state) <= state.commitIndex) return;\n',
-      },
-    ],
-  },
-  {
-    mistake: 'L8-NONE',
     design: 'after-applying',
-    second: true,
     edits: [{ find: '  state.log.push(entry);\n', replace: '  state.own.first = entry;\n' }],
   },
   {
@@ -68,7 +33,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-WRONG-TERM',
     design: 'after-applying',
-    second: true,
     edits: [
       {
         find: '{ term: state.currentTerm, command',
@@ -79,7 +43,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-WRONG-TERM',
     design: 'zero-delay',
-    second: true,
     edits: [
       {
         find: 'ctx.log.append(state, { term, command',
@@ -90,7 +53,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-WRONG-TERM',
     design: 'own-record',
-    second: true,
     edits: [
       {
         find: 'ctx.log.append(state, { term, command });',
@@ -98,43 +60,19 @@ export const mutants: Mutants = [
       },
     ],
   },
+  {
+    mistake: 'L8-WRONG-TERM',
+    edits: [
+      { find: '{ term: state.currentTerm, command', replace: '{ term: (state.log.at(-1)?.term ?? 0) + 1, command' },
+    ],
+  },
   { mistake: 'L8-REPEATED', edits: [{ find: guard, replace: '' }] },
   { mistake: 'L8-REPEATED', edits: [{ find: guard, replace: "  if (state.role !== 'leader') return;\n" }] },
   {
     mistake: 'L8-REPEATED',
-    edits: [
-      { find: guard, replace: '  if (ctx.log.termAt(state, state.commitIndex) === state.currentTerm) return;\n' },
-    ],
-  },
-  {
-    mistake: 'L8-REPEATED',
-    design: 'own-record',
-    second: true,
-    edits: [
-      {
-        find: 'if (recordOf(state)?.term === term) return;',
-        replace: 'if (recordOf(state)?.term === term && recordOf(state)?.index === ctx.log.lastIndex(state)) return;',
-      },
-    ],
-  },
-  {
-    mistake: 'L8-REPEATED',
     design: 'zero-delay',
-    second: true,
     edits: [
       { find: '  if (ctx.log.entriesFrom(state, 1).some((entry) => entry.term === term)) return;\n', replace: '' },
-    ],
-  },
-  {
-    mistake: 'L8-REPEATED',
-    design: 'after-applying',
-    second: true,
-    edits: [
-      {
-        find: '  if (firstOfTerm(state) !== undefined) return;\n',
-        replace:
-          "  const last = state.log.at(-1);\n  if (last?.command.op === 'noop' && last.term === state.currentTerm) return;\n",
-      },
     ],
   },
   {
@@ -154,21 +92,22 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-LEAKS',
     design: 'own-record',
-    second: true,
     edits: [{ find: "{ op: 'noop', by: ctx.id,", replace: "{ op: 'config', by: ctx.id," }],
   },
   {
     mistake: 'L8-LEAKS',
     design: 'zero-delay',
-    second: true,
     edits: [{ find: "{ op: 'noop' }", replace: "{ op: 'put', key: '', value: null }" }],
   },
   {
     mistake: 'L8-LEAKS',
     design: 'after-applying',
-    second: true,
     edits: [{ find: "{ op: 'noop' }", replace: "{ op: 'noop', clientId: 'leader', seq: state.currentTerm }" }],
   },
+  { mistake: 'L8-LEAKS', edits: [{ find: "command: { op: 'noop' }", replace: "command: 'noop' as never" }] },
+  { mistake: 'L8-LEAKS', edits: [{ find: "{ op: 'noop' }", replace: "{ op: 'no-op' } as never" }] },
+  { mistake: 'L8-LEAKS', edits: [{ find: "{ op: 'noop' }", replace: "{ op: 'noop', clientId: ctx.id, seq: 0 }" }] },
+  { mistake: 'L8-LEAKS', edits: [{ find: "{ op: 'noop' }", replace: "{ op: 'noop', clientId: '', seq: 0 }" }] },
   { mistake: 'L8-READ-EARLY', edits: [{ find: read, replace: "return state.role === 'leader';" }] },
   {
     mistake: 'L8-READ-EARLY',
@@ -194,13 +133,11 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-READ-EARLY',
     design: 'own-record',
-    second: true,
     edits: [{ find: '  return state.commitIndex >= record.index;', replace: '  return true;' }],
   },
   {
     mistake: 'L8-READ-EARLY',
     design: 'zero-delay',
-    second: true,
     edits: [
       {
         find: 'const committed = log.slice(0, commitIndex);',
@@ -211,7 +148,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-READ-EARLY',
     design: 'after-applying',
-    second: true,
     edits: [{ find: 'first < state.lastApplied;', replace: 'first < state.log.length;' }],
   },
   {
@@ -226,14 +162,36 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-FOLLOWER-READ',
     design: 'zero-delay',
-    second: true,
     edits: [{ find: "role === 'leader' && committed", replace: 'committed' }],
   },
   {
     mistake: 'L8-FOLLOWER-READ',
     design: 'after-applying',
-    second: true,
     edits: [{ find: "  if (state.role !== 'leader') return false;\n", replace: '' }],
+  },
+  {
+    mistake: 'L8-FOLLOWER-READ',
+    edits: [
+      {
+        find: "return state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm;",
+        replace: "return state.role !== 'follower';",
+      },
+    ],
+    checkpointEdits: [{ find: "state.role === 'leader'", replace: "state.role !== 'follower'" }],
+  },
+  {
+    mistake: 'L8-FOLLOWER-READ',
+    edits: [
+      {
+        find: "return state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm;",
+        replace: "return state.role !== 'candidate';",
+      },
+    ],
+    checkpointEdits: [{ find: "state.role === 'leader'", replace: "state.role !== 'candidate'" }],
+  },
+  {
+    mistake: 'L8-FOLLOWER-READ',
+    edits: [{ find: "state.role === 'leader' &&", replace: "state.role === 'leader' ||" }],
   },
   {
     mistake: 'L8-ADOPT-COMMIT',
@@ -269,7 +227,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-ADOPT-COMMIT',
     design: 'own-record',
-    second: true,
     edits: [
       {
         find: '  void ctx.persist();\n',
@@ -280,7 +237,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-ADOPT-COMMIT',
     design: 'zero-delay',
-    second: true,
     edits: [
       {
         find: '  await ctx.persist();\n',
@@ -291,13 +247,465 @@ export const mutants: Mutants = [
   {
     mistake: 'L8-ADOPT-COMMIT',
     design: 'after-applying',
-    second: true,
     edits: [
       {
         find: '  await ctx.persist();\n',
         replace: '  const winner = state;\n  winner.commitIndex = winner.log.length - 1;\n  await ctx.persist();\n',
       },
     ],
+  },
+  {
+    mistake: 'L8-ADOPT-COMMIT',
+    edits: [{ find: 'void ctx.persist();', replace: 'void ctx.persist();\n  state.commitIndex++;' }],
+  },
+  {
+    mistake: 'L8-ADOPT-COMMIT',
+    edits: [
+      {
+        find: 'void ctx.persist();',
+        replace: 'void ctx.persist();\n  state.commitIndex = state.lastApplied = ctx.log.lastIndex(state);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-SKIP-COMMITTED',
+    edits: [{ find: guard, replace: `${guard}  if (state.commitIndex === ctx.log.lastIndex(state)) return;\n` }],
+  },
+  {
+    mistake: 'L8-SKIP-COMMITTED',
+    design: 'zero-delay',
+    edits: [
+      {
+        find: '  await ctx.after(0);\n',
+        replace: '  await ctx.after(0);\n  if (ctx.log.lastIndex(state) <= state.commitIndex) return;\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L8-SKIP-COMMITTED',
+    edits: [
+      {
+        find: 'ctx.log.append(state,',
+        replace: 'if (state.commitIndex >= ctx.log.lastIndex(state)) return;\n  ctx.log.append(state,',
+      },
+    ],
+  },
+  {
+    mistake: 'L8-SKIP-COMMITTED',
+    edits: [
+      {
+        find: 'ctx.log.append(state,',
+        replace:
+          'if (state.commitIndex > 0 && state.commitIndex === state.log.length) return;\n  ctx.log.append(state,',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-SKIP-EMPTY',
+    edits: [
+      {
+        find: 'ctx.log.append(state,',
+        replace: 'if (ctx.log.lastIndex(state) === 0) return;\n  ctx.log.append(state,',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-EMPTY-THROWS',
+    edits: [
+      {
+        find: 'ctx.log.append(state,',
+        replace: 'if (state.log.at(-1)!.term === state.currentTerm) return;\n  ctx.log.append(state,',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-OLD-NOOP',
+    edits: [
+      {
+        find: guard,
+        replace: `  const last = ctx.log.entriesFrom(state, ctx.log.lastIndex(state))[0];
+  if (last?.term === state.currentTerm || last?.command.op === 'noop') return;
+`,
+      },
+    ],
+  },
+  {
+    mistake: 'L8-OLD-NOOP',
+    edits: [
+      { find: 'ctx.log.append(', replace: "if (state.log.at(-1)?.command.op === 'noop') return; ctx.log.append(" },
+    ],
+  },
+  {
+    mistake: 'L8-OLD-NOOP',
+    edits: [
+      {
+        find: 'ctx.log.append(state,',
+        replace: "if (state.log.some(({ command }) => command.op === 'noop')) return;\n  ctx.log.append(state,",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-ONCE-ONLY',
+    design: 'own-record',
+    edits: [
+      { find: 'if (recordOf(state)?.term === term) return;', replace: 'if (recordOf(state) !== undefined) return;' },
+    ],
+  },
+  {
+    mistake: 'L8-ONCE-ONLY',
+    edits: [
+      {
+        find: 'export function onElected(state: RaftState, ctx: RaftContext): void {',
+        replace:
+          "export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {\n  if (state.own['isWaiting']) return;\n  state.own['isWaiting'] = true;\n  await ctx.after(0);\n  if (state.role !== 'leader') return;\n  state.own['isWaiting'] = false;",
+      },
+    ],
+  },
+  {
+    mistake: 'L8-ONCE-ONLY',
+    edits: [
+      {
+        find: 'ctx.log.append(state,',
+        replace: "if (state.own['hasNoOp']) return;\n  state.own['hasNoOp'] = true;\n  ctx.log.append(state,",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-NO-PERSIST',
+    edits: [{ find: 'void ctx.persist();', replace: '' }],
+  },
+
+  {
+    mistake: 'L8-PERSIST-FIRST',
+    edits: [
+      { find: 'void ctx.persist();', replace: '' },
+      { find: 'ctx.log.append(state,', replace: 'void ctx.persist();\n  ctx.log.append(state,' },
+    ],
+  },
+
+  {
+    mistake: 'L8-ENTRY-SHAPE',
+    edits: [{ find: "{ term: state.currentTerm, command: { op: 'noop' } }", replace: "{ op: 'noop' } as never" }],
+  },
+  {
+    mistake: 'L8-ENTRY-SHAPE',
+    edits: [
+      {
+        find: "{ term: state.currentTerm, command: { op: 'noop' } }",
+        replace: "{ term: state.currentTerm, op: 'noop' } as never",
+      },
+    ],
+  },
+  {
+    mistake: 'L8-ENTRY-SHAPE',
+    edits: [
+      { find: "{ term: state.currentTerm, command: { op: 'noop' } }", replace: "{ command: { op: 'noop' } } as never" },
+    ],
+  },
+
+  {
+    mistake: 'L8-APPEND-AS-FOLLOWER',
+    design: 'zero-delay',
+    edits: [{ find: "  if (state.role !== 'leader' || state.currentTerm !== term) return;\n", replace: '' }],
+  },
+  {
+    mistake: 'L8-APPEND-AS-FOLLOWER',
+    edits: [
+      {
+        find: 'export function onElected(state: RaftState, ctx: RaftContext): void {',
+        replace: 'export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {',
+      },
+      { find: 'ctx.log.append(state,', replace: 'await ctx.after(0);\n  ctx.log.append(state,' },
+    ],
+  },
+  {
+    mistake: 'L8-APPEND-AS-FOLLOWER',
+    edits: [
+      {
+        find: 'export function onElected(state: RaftState, ctx: RaftContext): void {',
+        replace: 'export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {',
+      },
+      {
+        find: 'ctx.log.append(state,',
+        replace: 'const term = state.currentTerm;\n  await ctx.after(0);\n  ctx.log.append(state,',
+      },
+      { find: '{ term: state.currentTerm, command', replace: '{ term, command' },
+    ],
+  },
+
+  {
+    mistake: 'L8-ADVANCE-APPLIED',
+    edits: [
+      { find: 'void ctx.persist();', replace: 'void ctx.persist();\n  state.lastApplied = ctx.log.lastIndex(state);' },
+    ],
+  },
+
+  {
+    mistake: 'L8-DROPS-TAIL',
+    edits: [
+      {
+        find: 'ctx.log.append(state,',
+        replace: 'state.log = state.log.slice(0, state.commitIndex);\n  ctx.log.append(state,',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-ONLY-IF-LAST',
+    design: 'own-record',
+    edits: [
+      {
+        find: 'if (recordOf(state)?.term === term) return;',
+        replace: 'if (recordOf(state)?.term === term && recordOf(state)?.index === ctx.log.lastIndex(state)) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'L8-ONLY-IF-LAST',
+    design: 'after-applying',
+    edits: [
+      {
+        find: '  if (firstOfTerm(state) !== undefined) return;\n',
+        replace:
+          "  const last = state.log.at(-1);\n  if (last?.command.op === 'noop' && last.term === state.currentTerm) return;\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L8-ONLY-IF-LAST',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;',
+        replace:
+          "const last = state.log.at(-1);\n  if (last?.term === state.currentTerm && last.command.op === 'noop') return;",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-ONLY-IF-COMMITTED',
+    edits: [
+      { find: guard, replace: '  if (ctx.log.termAt(state, state.commitIndex) === state.currentTerm) return;\n' },
+    ],
+  },
+
+  {
+    mistake: 'L8-ONLY-IF-UNCOMMITTED',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;',
+        replace:
+          'if (ctx.log.entriesFrom(state, state.commitIndex + 1).some(({ term }) => term === state.currentTerm)) return;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-MISSES-LAST',
+    edits: [{ find: 'ctx.log.lastIndex(state))', replace: 'ctx.log.lastIndex(state) - 1)' }],
+  },
+
+  {
+    mistake: 'L8-RECORDED-LATE',
+    edits: [
+      {
+        find: 'export function onElected(state: RaftState, ctx: RaftContext): void {',
+        replace: 'export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {',
+      },
+      {
+        find: 'if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;',
+        replace: "const term = state.currentTerm;\n  if (state.own['noOpTerm'] === term) return;",
+      },
+      { find: 'void ctx.persist();', replace: "await ctx.persist();\n  state.own['noOpTerm'] = term;" },
+    ],
+  },
+
+  {
+    mistake: 'L8-PENDING-BLOCKS',
+    edits: [
+      { find: read, replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state);" },
+    ],
+  },
+  {
+    mistake: 'L8-PENDING-BLOCKS',
+    edits: [
+      {
+        find: "return state.role === 'leader'",
+        replace: "return state.commitIndex === ctx.log.lastIndex(state) && state.role === 'leader'",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-NOT-BOOLEAN',
+    edits: [
+      {
+        find: "return state.role === 'leader'",
+        replace: "if (state.role !== 'leader') return undefined as never;\n  return state.role === 'leader'",
+      },
+    ],
+  },
+  {
+    mistake: 'L8-NOT-BOOLEAN',
+    edits: [
+      { find: 'export function canServeRead', replace: 'export async function canServeRead' },
+      { find: '): boolean {', replace: '): Promise<boolean> {' },
+    ],
+  },
+
+  {
+    mistake: 'L8-LEADER-REFUSES',
+    edits: [{ find: "state.role === 'leader'", replace: "(state.role as string) === 'Leader'" }],
+  },
+  {
+    mistake: 'L8-LEADER-REFUSES',
+    edits: [{ find: 'termAt(state, state.commitIndex)', replace: 'termAt(state, state.commitIndex - 1)' }],
+  },
+
+  {
+    mistake: 'L8-READ-NEXT-ENTRY',
+    edits: [{ find: 'ctx.log.termAt(state, state.commitIndex)', replace: 'state.log[state.commitIndex]?.term' }],
+    checkpointEdits: [
+      {
+        find: "state.role === 'leader'",
+        replace: "state.role === 'leader' && state.log[state.commitIndex]?.term === state.currentTerm",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-READY-OUTLIVES',
+    design: 'zero-delay',
+    edits: [
+      {
+        find: '  ctx.log.append(state, { term,',
+        replace: "  state.own['noop'] = ctx.log.lastIndex(state) + 1;\n  ctx.log.append(state, { term,",
+      },
+      { find: 'currentTerm }: RaftState', replace: 'currentTerm, own }: RaftState' },
+      {
+        find: 'committed.some(({ term }) => term === currentTerm)',
+        replace:
+          "(committed.some(({ term }) => term === currentTerm) || commitIndex >= Number(own['noop'] ?? Infinity))",
+      },
+    ],
+  },
+  {
+    mistake: 'L8-READY-OUTLIVES',
+    edits: [
+      {
+        find: "return state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm;",
+        replace:
+          "if (ctx.log.termAt(state, state.commitIndex) === state.currentTerm) state.own['isReady'] = true;\n  return state.role === 'leader' && state.own['isReady'] === true;",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-READ-OLD-NOOP',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
+        replace: "state.log.slice(0, state.commitIndex).some(({ command }) => command.op === 'noop')",
+      },
+    ],
+  },
+  {
+    mistake: 'L8-READ-OLD-NOOP',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
+        replace: "state.log[state.commitIndex - 1]?.command.op === 'noop'",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-READ-ONE-EARLY',
+    edits: [
+      {
+        find: 'ctx.log.append(state,',
+        replace: "state.own['noOpIndex'] = ctx.log.lastIndex(state);\n  ctx.log.append(state,",
+      },
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
+        replace: "state.commitIndex >= Number(state.own['noOpIndex'])",
+      },
+    ],
+  },
+  {
+    mistake: 'L8-READ-ONE-EARLY',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
+        replace:
+          '(ctx.log.termAt(state, state.commitIndex) === state.currentTerm || state.commitIndex >= ctx.log.lastIndex(state) - 1)',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-READ-EMPTY',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex)',
+        replace: 'ctx.log.termAt(state, Math.max(1, state.commitIndex))',
+      },
+    ],
+  },
+  {
+    mistake: 'L8-READ-EMPTY',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
+        replace: '(state.commitIndex === 0 || ctx.log.termAt(state, state.commitIndex) === state.currentTerm)',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-READ-ALONE',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
+        replace: '(ctx.peers.length === 0 || ctx.log.termAt(state, state.commitIndex) === state.currentTerm)',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-READ-AT-NOOP-ONLY',
+    edits: [
+      {
+        find: "state.role === 'leader' &&",
+        replace: "state.role === 'leader' && state.log[state.commitIndex - 1]?.command.op === 'noop' &&",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-VOTE-BLOCKS-READS',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;',
+        replace:
+          "state.own['noOpIndex'] = ctx.log.lastIndex(state) + 1;\n  if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;",
+      },
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
+        replace: "state.commitIndex >= Number(state.own['noOpIndex'])",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L8-READ-THROWS',
+    edits: [{ find: 'ctx.log.termAt(state, state.commitIndex)', replace: 'state.log[state.commitIndex - 1]!.term' }],
   },
   {
     mistake: 'G-TOCTOU',
@@ -354,104 +762,6 @@ export const mutants: Mutants = [
       {
         find: '  void ctx.persist();',
         replace: "  void ctx.persist().then(() => (state.own['noop'] = { term: state.currentTerm, index }));",
-      },
-    ],
-  },
-  {
-    about: 'appends after a zero delay without checking that it is still the leader',
-    step: 1,
-    design: 'zero-delay',
-    edits: [{ find: "  if (state.role !== 'leader' || state.currentTerm !== term) return;\n", replace: '' }],
-  },
-  {
-    about: 'uses the no-op index from an earlier term until it has appended the new no-op',
-    step: 4,
-    design: 'zero-delay',
-    edits: [
-      {
-        find: '  ctx.log.append(state, { term,',
-        replace: "  state.own['noop'] = ctx.log.lastIndex(state) + 1;\n  ctx.log.append(state, { term,",
-      },
-      { find: 'currentTerm }: RaftState', replace: 'currentTerm, own }: RaftState' },
-      {
-        find: 'committed.some(({ term }) => term === currentTerm)',
-        replace:
-          "(committed.some(({ term }) => term === currentTerm) || commitIndex >= Number(own['noop'] ?? Infinity))",
-      },
-    ],
-  },
-  {
-    about: 'leaves a flag set if it steps down while it waits',
-    step: 1,
-    edits: [
-      {
-        find: 'export function onElected(state: RaftState, ctx: RaftContext): void {',
-        replace:
-          "export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {\n  if (state.own['isWaiting']) return;\n  state.own['isWaiting'] = true;\n  await ctx.after(0);\n  if (state.role !== 'leader') return;\n  state.own['isWaiting'] = false;",
-      },
-    ],
-  },
-  {
-    about: 'serves reads before its no-op is committed if it has no peers',
-    step: 4,
-    edits: [
-      {
-        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
-        replace: '(ctx.peers.length === 0 || ctx.log.termAt(state, state.commitIndex) === state.currentTerm)',
-      },
-    ],
-  },
-  {
-    about: 'serves reads only while the no-op is the last committed entry',
-    step: 4,
-    edits: [
-      {
-        find: "state.role === 'leader' &&",
-        replace: "state.role === 'leader' && state.log[state.commitIndex - 1]?.command.op === 'noop' &&",
-      },
-    ],
-  },
-  {
-    about: 'compares commitIndex with its last index instead of checking a term',
-    step: 3,
-    edits: [
-      { find: read, replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state);" },
-    ],
-  },
-  {
-    about: 'does not persist its no-op',
-    edits: [{ find: 'void ctx.persist();', replace: '' }],
-  },
-  {
-    about: 'appends no no-op if the log ends with that of an earlier term',
-    edits: [
-      { find: 'ctx.log.append(', replace: "if (state.log.at(-1)?.command.op === 'noop') return; ctx.log.append(" },
-    ],
-  },
-  {
-    about: 'serves reads at once if its log was empty',
-    edits: [
-      {
-        find: 'ctx.log.termAt(state, state.commitIndex)',
-        replace: 'ctx.log.termAt(state, Math.max(1, state.commitIndex))',
-      },
-    ],
-  },
-  {
-    about: 'persists the log before it appends the no-op',
-    step: 1,
-    edits: [
-      { find: 'void ctx.persist();', replace: '' },
-      { find: 'ctx.log.append(state,', replace: 'void ctx.persist();\n  ctx.log.append(state,' },
-    ],
-  },
-  {
-    about: 'serves no reads while any entry is uncommitted',
-    step: 3,
-    edits: [
-      {
-        find: "return state.role === 'leader'",
-        replace: "return state.commitIndex === ctx.log.lastIndex(state) && state.role === 'leader'",
       },
     ],
   },

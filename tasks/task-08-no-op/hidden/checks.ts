@@ -1,4 +1,4 @@
-import { plainProblem, wrong, type CallOutcome, type Check } from '#harness/suite';
+import { isEqual, plainProblem, wrong, type CallOutcome, type Check } from '#harness/suite';
 import type { LogEntry, Term } from '#tasks/task-08-no-op';
 import type { Log } from './calls.ts';
 
@@ -14,7 +14,7 @@ export function appendsOneEntry(term: Term, log: Log): Check {
   return (outcomes) => {
     const after = outcomes.at(-1)?.state.log ?? [];
     const added = appendedEntries(log, outcomes);
-    if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
+    if (log.some((entry, i) => !isEqual(after[i], entry)))
       return {
         kind: 'log-rewritten',
         message: `the log ${formatTerms(log)} became ${formatTerms(after)}`,

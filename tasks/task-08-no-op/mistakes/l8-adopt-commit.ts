@@ -14,22 +14,4 @@ export const mistake: Mistake = {
   source: 'Raft §5.4.2, Fig. 2 (leaders)',
   step: 1,
   affects: ['onElected'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'winning an election raises commitIndex',
-      seen: ({ rows }) =>
-        rows({ test: 'appends its no-op without committing or applying anything' }).some(
-          ({ kind, field, value, should }) =>
-            kind === 'state' && field === 'commitIndex' && Number(value) > Number(should),
-        ),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a leader committed an entry that no majority held',
-      seen: ({ commits }) => commits.some(({ copies, servers }) => 2 * copies <= servers),
-    },
-  ],
 };

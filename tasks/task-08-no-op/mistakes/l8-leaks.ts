@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L8-LEAKS',
-  title: 'the no-op changes something: the state, the results or the sessions',
+  title: "the new entry's command is not a plain no-op: it has another op, or a clientId and a seq",
   symptom:
     'An unexpected key appears, an entry fails as an unknown operation, or the sessions contain a client that does not exist.',
   why: 'Any entry of the new term would commit the earlier ones, so a marker key or an invented command seems just as good.',
