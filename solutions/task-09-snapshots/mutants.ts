@@ -45,7 +45,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-NEVER',
     design: 'trailing-entries',
-    second: true,
     edits: [
       {
         find: `  discardThrough(state, state.lastApplied - TRAILING_ENTRIES);
@@ -61,7 +60,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-NEVER',
     design: 'serialised-text',
-    second: true,
     edits: [
       {
         find: '  if (state.lastApplied < state.lastDiscardedIndex + thresholdOf(ctx.id)) return;',
@@ -72,7 +70,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-NEVER',
     design: 'two-writes',
-    second: true,
     edits: [
       {
         find: `  discardCovered(state, ctx);
@@ -84,11 +81,11 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L9-OFFSET',
+    mistake: 'L9-NEVER',
     edits: [
       {
-        find: '    return state.lastDiscardedIndex + state.log.length;',
-        replace: '    return state.log.length;',
+        find: 'state.lastApplied - state.lastDiscardedIndex < snapshotThreshold',
+        replace: "state.role !== 'leader' || state.lastApplied - state.lastDiscardedIndex < snapshotThreshold",
       },
     ],
   },
@@ -96,8 +93,8 @@ export const mutants: Mutants = [
     mistake: 'L9-OFFSET',
     edits: [
       {
-        find: '    if (index === state.lastDiscardedIndex) return state.snapshot?.lastIncludedTerm ?? 0;',
-        replace: '    if (index === 0) return 0;',
+        find: '    return state.lastDiscardedIndex + state.log.length;',
+        replace: '    return state.log.length;',
       },
     ],
   },
@@ -130,52 +127,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L9-OFFSET',
-    step: 4,
-    edits: [
-      {
-        find: '  if (prevLogIndex >= lastDiscarded) return message;',
-        replace: '  if (prevLogIndex >= 0) return message;',
-      },
-    ],
-  },
-  {
-    mistake: 'L9-OFFSET',
-    step: 5,
-    edits: [
-      {
-        find: 'nextIndex > state.lastDiscardedIndex) return undefined;',
-        replace: 'nextIndex >= state.lastDiscardedIndex) return undefined;',
-      },
-    ],
-  },
-  {
-    mistake: 'L9-OFFSET',
-    step: 4,
-    edits: [
-      {
-        find: 'entries: entries.slice(lastDiscarded - prevLogIndex) };',
-        replace: 'entries: entries.slice(lastDiscarded - prevLogIndex - 1) };',
-      },
-    ],
-  },
-  {
-    mistake: 'L9-OFFSET',
-    design: 'two-writes',
-    second: true,
-    edits: [
-      {
-        find: `  const { lastDiscardedIndex, snapshot } = state;
-    if (index === 0) return 0;
-    if (index > lastDiscardedIndex) return state.log[index - lastDiscardedIndex - 1]?.term;
-    return snapshot?.lastIncludedIndex === index ? snapshot.lastIncludedTerm : undefined;`,
-        replace: '  return index === 0 ? 0 : state.log[index - state.lastDiscardedIndex - 1]?.term;',
-      },
-    ],
-  },
-  {
-    mistake: 'L9-OFFSET',
     design: 'serialised-text',
-    second: true,
     edits: [
       {
         find: '    const position = index - state.lastDiscardedIndex - 1;',
@@ -186,7 +138,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-OFFSET',
     design: 'chunks',
-    second: true,
     edits: [
       {
         find: 'truncateFrom: (state, index) => void state.log.splice(index - state.lastDiscardedIndex - 1),',
@@ -196,27 +147,46 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L9-OFFSET',
-    step: 4,
-    design: 'serialised-text',
-    second: true,
     edits: [
       {
-        find: `  const covered = state.lastDiscardedIndex - message.prevLogIndex;
-  if (covered <= 0) return message;`,
-        replace: `  const covered = 0;
-  if (covered <= message.prevLogIndex) return message;`,
+        find: 'return state.lastDiscardedIndex + state.log.length;',
+        replace: 'return state.lastDiscardedIndex + state.log.length - 1;',
       },
     ],
   },
   {
     mistake: 'L9-OFFSET',
-    step: 3,
-    design: 'trailing-entries',
-    second: true,
     edits: [
       {
-        find: '  state.log = log.entriesFrom(state, index + 1);',
-        replace: '  state.log = state.log.slice(index);',
+        find: 'return state.lastDiscardedIndex + state.log.length;',
+        replace: 'return state.log.length === 0 ? 0 : state.lastDiscardedIndex + state.log.length;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-OFFSET',
+    edits: [
+      {
+        find: 'return state.log[index - state.lastDiscardedIndex - 1]?.term;',
+        replace: 'return state.log[index - state.lastDiscardedIndex]?.term;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-OFFSET',
+    edits: [
+      {
+        find: 'index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1)',
+        replace: 'index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex)',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-OFFSET',
+    edits: [
+      {
+        find: 'state.log = state.log.slice(0, Math.max(0, index - state.lastDiscardedIndex - 1));',
+        replace: 'state.log = state.log.slice(0, Math.max(0, index - state.lastDiscardedIndex));',
       },
     ],
   },
@@ -260,7 +230,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-ROLLBACK',
     design: 'serialised-text',
-    second: true,
     edits: [
       {
         find: '  if (lastIncludedIndex > state.lastApplied) {',
@@ -275,7 +244,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-ROLLBACK',
     design: 'chunks',
-    second: true,
     edits: [
       {
         find: '  if (lastIncludedIndex <= state.commitIndex) return',
@@ -286,12 +254,17 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-ROLLBACK',
     design: 'two-writes',
-    second: true,
     edits: [
       {
         find: '  const isNew = lastIncludedIndex > state.commitIndex && lastIncludedIndex > (state.snapshot?.lastIncludedIndex ?? 0);',
         replace: '  const isNew = lastIncludedIndex !== state.snapshot?.lastIncludedIndex;',
       },
+    ],
+  },
+  {
+    mistake: 'L9-ROLLBACK',
+    edits: [
+      { find: 'lastIncludedIndex > state.commitIndex', replace: 'lastIncludedIndex >= state.lastDiscardedIndex' },
     ],
   },
   {
@@ -319,7 +292,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-DROP-SUFFIX',
     design: 'chunks',
-    second: true,
     edits: [
       {
         find: `  if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];
@@ -332,7 +304,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-DROP-SUFFIX',
     design: 'trailing-entries',
-    second: true,
     edits: [
       {
         find: '  if (log.termAt(state, lastIncludedIndex) === lastIncludedTerm) {',
@@ -343,7 +314,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-DROP-SUFFIX',
     design: 'two-writes',
-    second: true,
     edits: [
       {
         find: `    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };
@@ -411,18 +381,8 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L9-CAPTURE-RACE',
-    edits: [
-      {
-        find: 'structuredClone({ machine: state.machine, sessions: state.sessions }) as Plain',
-        replace: '({ machine: state.machine, sessions: state.sessions }) as Plain',
-      },
-    ],
-  },
-  {
-    mistake: 'L9-CAPTURE-RACE',
     step: 3,
     design: 'two-writes',
-    second: true,
     edits: [
       {
         find: `  state.snapshot = takeSnapshot(state, ctx);
@@ -439,7 +399,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-CAPTURE-RACE',
     design: 'serialised-text',
-    second: true,
     edits: [
       {
         find: `  const lastIncludedTerm = log.termAt(state, state.lastApplied) ?? 0;
@@ -452,13 +411,22 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-CAPTURE-RACE',
     design: 'chunks',
-    second: true,
     edits: [
       {
         find: `  const { lastApplied, machine, sessions } = state;
   return {`,
         replace: `  const { machine, sessions, commitIndex: lastApplied } = state;
   return {`,
+      },
+    ],
+  },
+  {
+    mistake: 'L9-CAPTURE-RACE',
+    edits: [
+      { find: 'lastIncludedIndex: state.lastApplied,', replace: 'lastIncludedIndex: ctx.log.lastIndex(state),' },
+      {
+        find: 'ctx.log.termAt(state, state.lastApplied) ?? 0',
+        replace: 'ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0',
       },
     ],
   },
@@ -488,7 +456,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-NO-SESSIONS',
     design: 'serialised-text',
-    second: true,
     edits: [
       {
         find: 'data: serialise({ machine: state.machine, sessions: state.sessions }) };',
@@ -499,7 +466,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-NO-SESSIONS',
     design: 'chunks',
-    second: true,
     edits: [
       {
         find: 'data: serialise({ machine, sessions }) };',
@@ -514,7 +480,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-NO-SESSIONS',
     design: 'two-writes',
-    second: true,
     edits: [
       {
         find: `  state.machine = machine;
@@ -524,6 +489,16 @@ export const mutants: Mutants = [
   if (sessions === null) return;
 `,
       },
+    ],
+  },
+  {
+    mistake: 'L9-NO-SESSIONS',
+    edits: [
+      {
+        find: 'structuredClone({ machine: state.machine, sessions: state.sessions })',
+        replace: 'structuredClone({ machine: state.machine })',
+      },
+      { find: 'state.sessions = sessions;', replace: '' },
     ],
   },
   {
@@ -560,7 +535,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-LASTAPPLIED',
     design: 'trailing-entries',
-    second: true,
     edits: [
       {
         find: `  state.lastApplied = snapshot.lastIncludedIndex;
@@ -572,7 +546,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-LASTAPPLIED',
     design: 'serialised-text',
-    second: true,
     edits: [
       {
         find: '{ machine, sessions, lastApplied: index, commitIndex: Math.max(index, state.commitIndex) }',
@@ -583,7 +556,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-LASTAPPLIED',
     design: 'two-writes',
-    second: true,
     edits: [
       {
         find: `  state.lastApplied = state.snapshot.lastIncludedIndex;
@@ -591,27 +563,6 @@ export const mutants: Mutants = [
 `,
         replace: `  state.lastApplied = state.commitIndex;
 `,
-      },
-    ],
-  },
-  {
-    mistake: 'L9-LASTAPPLIED',
-    step: 6,
-    edits: [
-      {
-        find: `    restore(state, ctx);
-`,
-        replace: '',
-      },
-    ],
-  },
-  {
-    mistake: 'L9-CAPTURE-RACE',
-    second: true,
-    edits: [
-      {
-        find: 'const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as SnapshotData;',
-        replace: 'const { machine, sessions } = state.snapshot.data as unknown as SnapshotData;',
       },
     ],
   },
@@ -675,7 +626,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-TRUNC-FIRST',
     design: 'trailing-entries',
-    second: true,
     edits: [
       {
         find: `  state.snapshot = takeSnapshot(state);
@@ -692,7 +642,6 @@ export const mutants: Mutants = [
   {
     mistake: 'L9-TRUNC-FIRST',
     design: 'chunks',
-    second: true,
     edits: [
       {
         find: `  state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex + 1);
@@ -705,9 +654,724 @@ export const mutants: Mutants = [
       },
     ],
   },
+
   {
-    about: 'stays leader until the higher term from a reply is persisted',
-    step: 5,
+    mistake: 'L9-TRUNCATE-ONE',
+    edits: [
+      {
+        find: 'state.log = state.log.slice(0, Math.max(0, index - state.lastDiscardedIndex - 1));',
+        replace: 'state.log.splice(index - state.lastDiscardedIndex - 1, 1);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-ENTRIES-DISCARDED',
+    edits: [
+      {
+        find: 'index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1)',
+        replace: 'state.log.slice(index - state.lastDiscardedIndex - 1)',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-ENTRIES-DISCARDED',
+    edits: [
+      {
+        find: 'index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1)',
+        replace: 'state.log.slice(Math.max(0, index - state.lastDiscardedIndex - 1))',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-SNAPSHOT-TERM',
+    edits: [
+      {
+        find: '    if (index === state.lastDiscardedIndex) return state.snapshot?.lastIncludedTerm ?? 0;',
+        replace: '    if (index === 0) return 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-SNAPSHOT-TERM',
+    design: 'two-writes',
+    edits: [
+      {
+        find: `  const { lastDiscardedIndex, snapshot } = state;
+    if (index === 0) return 0;
+    if (index > lastDiscardedIndex) return state.log[index - lastDiscardedIndex - 1]?.term;
+    return snapshot?.lastIncludedIndex === index ? snapshot.lastIncludedTerm : undefined;`,
+        replace: '  return index === 0 ? 0 : state.log[index - state.lastDiscardedIndex - 1]?.term;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-SNAPSHOT-TERM',
+    edits: [
+      { find: 'if (index === state.lastDiscardedIndex) return state.snapshot?.lastIncludedTerm ?? 0;', replace: '' },
+    ],
+  },
+  {
+    mistake: 'L9-SNAPSHOT-TERM',
+    edits: [
+      {
+        find: 'index === state.lastDiscardedIndex)',
+        replace: 'index === state.lastDiscardedIndex && (index === 0 || state.log.length === 0))',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-DISCARDED-TERM',
+    edits: [{ find: 'index === state.lastDiscardedIndex', replace: 'index <= state.lastDiscardedIndex' }],
+  },
+  {
+    mistake: 'L9-DISCARDED-TERM',
+    edits: [
+      {
+        find: 'return state.log[index - state.lastDiscardedIndex - 1]?.term;',
+        replace: 'return state.log.at(index - state.lastDiscardedIndex - 1)?.term;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-MISSING-TERM',
+    edits: [
+      {
+        find: 'return state.log[index - state.lastDiscardedIndex - 1]?.term;',
+        replace: 'return state.log[index - state.lastDiscardedIndex - 1]?.term ?? 0;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-MISSING-TERM',
+    edits: [
+      {
+        find: 'return state.log[index - state.lastDiscardedIndex - 1]?.term;',
+        replace: 'return state.log[index - state.lastDiscardedIndex - 1]!.term;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-MISSING-TERM',
+    edits: [
+      {
+        find: 'return state.log[index - state.lastDiscardedIndex - 1]?.term;',
+        replace:
+          'if (index < state.lastDiscardedIndex) return undefined;\n    return state.log[index - state.lastDiscardedIndex - 1]!.term;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-INDEX-ZERO',
+    edits: [{ find: 'state.snapshot?.lastIncludedTerm ?? 0', replace: 'state.snapshot?.lastIncludedTerm' }],
+  },
+  {
+    mistake: 'L9-INDEX-ZERO',
+    edits: [{ find: 'state.snapshot?.lastIncludedTerm ?? 0', replace: 'state.snapshot!.lastIncludedTerm' }],
+  },
+
+  {
+    mistake: 'L9-LOG-NOT-STORED',
+    edits: [{ find: 'state.log = [...state.log, ...entries];', replace: 'state.log.concat(entries);' }],
+  },
+  {
+    mistake: 'L9-LOG-NOT-STORED',
+    edits: [
+      {
+        find: 'state.log = state.log.slice(0, Math.max(0, index - state.lastDiscardedIndex - 1));',
+        replace: 'state.log.slice(0, Math.max(0, index - state.lastDiscardedIndex - 1));',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-APPEND-ARRAY',
+    edits: [{ find: 'state.log = [...state.log, ...entries];', replace: 'state.log.push(entries as never);' }],
+  },
+  {
+    mistake: 'L9-APPEND-ARRAY',
+    edits: [{ find: 'state.log = [...state.log, ...entries];', replace: 'state.log.push(...entries.slice(0, 1));' }],
+  },
+
+  {
+    mistake: 'L9-TAKE-SHARES',
+    edits: [
+      {
+        find: 'structuredClone({ machine: state.machine, sessions: state.sessions }) as Plain',
+        replace: '({ machine: state.machine, sessions: state.sessions }) as Plain',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-TAKE-SHARES',
+    edits: [
+      {
+        find: 'structuredClone({ machine: state.machine, sessions: state.sessions })',
+        replace: '{ machine: structuredClone(state.machine), sessions: state.sessions }',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-TAKE-SHARES',
+    edits: [
+      {
+        find: 'structuredClone({ machine: state.machine, sessions: state.sessions })',
+        replace: '{ machine: { ...state.machine }, sessions: { ...state.sessions } }',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-RESTORE-SHARES',
+    edits: [
+      {
+        find: 'const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as SnapshotData;',
+        replace: 'const { machine, sessions } = state.snapshot.data as unknown as SnapshotData;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-RESTORE-SHARES',
+    design: 'two-writes',
+    edits: [
+      {
+        find: 'state.sessions = sessions;',
+        replace: 'state.sessions = (state.snapshot.data as unknown as [unknown, typeof sessions])[1];',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-RESTORE-SHARES',
+    edits: [
+      { find: 'structuredClone(state.snapshot.data)', replace: 'state.snapshot.data' },
+      { find: 'state.machine = machine;', replace: 'state.machine = { ...machine };' },
+      { find: 'state.sessions = sessions;', replace: 'state.sessions = { ...sessions };' },
+    ],
+  },
+
+  {
+    mistake: 'L9-JSON-COPY',
+    design: 'serialised-text',
+    edits: [{ find: '    if (item instanceof Set) return { $set: [...item] };\n', replace: '' }],
+  },
+  {
+    mistake: 'L9-JSON-COPY',
+    edits: [{ find: 'sessions: state.sessions }', replace: 'sessions: JSON.parse(JSON.stringify(state.sessions)) }' }],
+  },
+  {
+    mistake: 'L9-JSON-COPY',
+    edits: [
+      {
+        find: 'structuredClone({ machine: state.machine, sessions: state.sessions })',
+        replace: 'JSON.parse(JSON.stringify({ machine: state.machine, sessions: state.sessions }))',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-JSON-COPY',
+    edits: [
+      { find: 'structuredClone(state.snapshot.data)', replace: 'JSON.parse(JSON.stringify(state.snapshot.data))' },
+    ],
+  },
+  {
+    mistake: 'L9-JSON-COPY',
+    edits: [{ find: 'machine: state.machine,', replace: 'machine: JSON.parse(JSON.stringify(state.machine)),' }],
+  },
+
+  {
+    mistake: 'L9-INCLUDED-TERM',
+    edits: [{ find: 'ctx.log.termAt(state, state.lastApplied) ?? 0', replace: 'state.currentTerm' }],
+  },
+  {
+    mistake: 'L9-INCLUDED-TERM',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.lastApplied) ?? 0',
+        replace: 'ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-INCLUDED-TERM',
+    edits: [
+      { find: 'ctx.log.termAt(state, state.lastApplied) ?? 0', replace: 'state.log[state.lastApplied - 1]?.term ?? 0' },
+    ],
+  },
+
+  {
+    mistake: 'L9-RESTORE-MERGES',
+    edits: [{ find: 'state.machine = machine;', replace: 'Object.assign(state.machine, machine);' }],
+  },
+  {
+    mistake: 'L9-RESTORE-MERGES',
+    edits: [
+      { find: 'state.machine = machine;', replace: 'Object.assign(state.machine, machine);' },
+      { find: 'state.sessions = sessions;', replace: 'Object.assign(state.sessions, sessions);' },
+    ],
+  },
+
+  {
+    mistake: 'L9-COMMIT-LOWERED',
+    edits: [
+      {
+        find: 'Math.max(state.commitIndex, state.snapshot.lastIncludedIndex)',
+        replace: 'state.snapshot.lastIncludedIndex',
+      },
+      { find: 'lastIncludedIndex > state.commitIndex', replace: 'lastIncludedIndex > state.lastApplied' },
+    ],
+  },
+
+  {
+    mistake: 'L9-MARK-FIRST',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'const snapshot = takeSnapshot(state, ctx);\n  state.lastDiscardedIndex = snapshot.lastIncludedIndex;\n  state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex + 1);\n  state.snapshot = snapshot;\n  void ctx.persist();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-THRESHOLD',
+    edits: [
+      {
+        find: 'state.lastApplied - state.lastDiscardedIndex < snapshotThreshold',
+        replace: 'state.log.length < snapshotThreshold',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-THRESHOLD',
+    edits: [
+      {
+        find: 'state.lastApplied - state.lastDiscardedIndex < snapshotThreshold',
+        replace: 'state.lastApplied < snapshotThreshold',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-THRESHOLD',
+    edits: [{ find: 'if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;', replace: '' }],
+  },
+  {
+    mistake: 'L9-THRESHOLD',
+    edits: [
+      {
+        find: 'if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;',
+        replace: 'if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return void ctx.persist();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-CUT-POSITION',
+    design: 'trailing-entries',
+    edits: [
+      {
+        find: '  state.log = log.entriesFrom(state, index + 1);',
+        replace: '  state.log = state.log.slice(index);',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-CUT-POSITION',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'const snapshot = takeSnapshot(state, ctx);\n  state.log = state.log.slice(snapshot.lastIncludedIndex);\n  state.lastDiscardedIndex = snapshot.lastIncludedIndex;\n  state.snapshot = snapshot;\n  void ctx.persist();',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-CUT-POSITION',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'const snapshot = takeSnapshot(state, ctx);\n  state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex);\n  state.lastDiscardedIndex = snapshot.lastIncludedIndex;\n  state.snapshot = snapshot;\n  void ctx.persist();',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-CUT-POSITION',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'const snapshot = takeSnapshot(state, ctx);\n  state.log = state.log.slice(snapshotThreshold);\n  state.lastDiscardedIndex = snapshot.lastIncludedIndex;\n  state.snapshot = snapshot;\n  void ctx.persist();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-DROPS-UNAPPLIED',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'const snapshot = takeSnapshot(state, ctx);\n  state.log = [];\n  state.lastDiscardedIndex = snapshot.lastIncludedIndex;\n  state.snapshot = snapshot;\n  void ctx.persist();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-MARK-NOT-MOVED',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'const snapshot = takeSnapshot(state, ctx);\n  state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex + 1);\n  state.snapshot = snapshot;\n  void ctx.persist();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-SNAPSHOT-NOT-STORED',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'const snapshot = takeSnapshot(state, ctx);\n  state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex + 1);\n  state.lastDiscardedIndex = snapshot.lastIncludedIndex;\n  void ctx.persist();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-COMPACT-NO-PERSIST',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'const snapshot = takeSnapshot(state, ctx);\n  state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex + 1);\n  state.lastDiscardedIndex = snapshot.lastIncludedIndex;\n  state.snapshot = snapshot;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-COMPACT-OLD-LOG',
+    edits: [
+      { find: 'export function compact(', replace: 'export async function compact(' },
+      {
+        find: 'ctx: RaftContext): void {\n  if (state.lastApplied -',
+        replace:
+          "ctx: RaftContext): Promise<void> {\n  if (state.own['isCompacting'] === true) return;\n  if (state.lastApplied -",
+      },
+      {
+        find: '  saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          "  const snapshot = takeSnapshot(state, ctx);\n  const entries = state.log;\n  state.own['isCompacting'] = true;\n  await ctx.persist();\n  state.own['isCompacting'] = false;\n  state.log = entries;\n  saveSnapshot(state, snapshot, ctx);",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-COMPACT-PROGRESS',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'saveSnapshot(state, takeSnapshot(state, ctx), ctx);\n  for (const peer of ctx.peers) state.matchIndex[peer] = Math.max(state.matchIndex[peer] ?? 0, state.lastDiscardedIndex);',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-COMPACT-PROGRESS',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'saveSnapshot(state, takeSnapshot(state, ctx), ctx);\n  for (const peer of ctx.peers) state.nextIndex[peer] = Math.max(state.nextIndex[peer] ?? 1, state.lastDiscardedIndex + 1);',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-COMPACT-PROGRESS',
+    edits: [
+      {
+        find: 'saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        replace:
+          'saveSnapshot(state, takeSnapshot(state, ctx), ctx);\n  for (const peer of ctx.peers) {\n    state.matchIndex[peer] = Math.max(state.matchIndex[peer] ?? 0, state.lastDiscardedIndex);\n    state.nextIndex[peer] = Math.max(state.nextIndex[peer] ?? 1, state.lastDiscardedIndex + 1);\n  }',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-TRIM-NOTHING',
+    edits: [
+      {
+        find: '  if (prevLogIndex >= lastDiscarded) return message;',
+        replace: '  if (prevLogIndex >= 0) return message;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-TRIM-NOTHING',
+    design: 'serialised-text',
+    edits: [
+      {
+        find: `  const covered = state.lastDiscardedIndex - message.prevLogIndex;
+  if (covered <= 0) return message;`,
+        replace: `  const covered = 0;
+  if (covered <= message.prevLogIndex) return message;`,
+      },
+    ],
+  },
+  { mistake: 'L9-TRIM-NOTHING', edits: [{ find: 'prevLogIndex: lastDiscarded,', replace: '' }] },
+
+  {
+    mistake: 'L9-TRIM-EMPTY',
+    edits: [
+      {
+        find: 'if (prevLogIndex >= lastDiscarded) return message;',
+        replace: 'if (prevLogIndex >= lastDiscarded || entries.length === 0) return message;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-TRIM-EMPTY',
+    edits: [
+      {
+        find: 'if (prevLogIndex >= lastDiscarded) return message;',
+        replace: 'if (prevLogIndex >= lastDiscarded || prevLogIndex + entries.length <= lastDiscarded) return message;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-TRIM-EMPTY',
+    edits: [
+      {
+        find: 'if (prevLogIndex >= lastDiscarded) return message;',
+        replace: 'if (prevLogIndex >= lastDiscarded || prevLogIndex + entries.length < lastDiscarded) return message;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-TRIM-EMPTY',
+    edits: [
+      {
+        find: 'prevLogIndex: lastDiscarded,',
+        replace: 'prevLogIndex: Math.min(lastDiscarded, prevLogIndex + entries.length),',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-TRIM-TERM',
+    edits: [{ find: 'prevLogTerm: ctx.log.termAt(state, lastDiscarded) ?? 0,', replace: '' }],
+  },
+  {
+    mistake: 'L9-TRIM-TERM',
+    edits: [{ find: 'prevLogTerm: ctx.log.termAt(state, lastDiscarded) ?? 0,', replace: 'prevLogTerm: message.term,' }],
+  },
+  {
+    mistake: 'L9-TRIM-TERM',
+    edits: [
+      {
+        find: 'prevLogTerm: ctx.log.termAt(state, lastDiscarded) ?? 0,',
+        replace: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0,',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-TRIM-COUNT',
+    edits: [
+      {
+        find: 'entries: entries.slice(lastDiscarded - prevLogIndex) };',
+        replace: 'entries: entries.slice(lastDiscarded - prevLogIndex - 1) };',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-TRIM-COUNT',
+    edits: [
+      {
+        find: 'entries.slice(lastDiscarded - prevLogIndex)',
+        replace: 'entries.slice(lastDiscarded - prevLogIndex + 1)',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-TRIM-COUNT',
+    edits: [{ find: 'entries.slice(lastDiscarded - prevLogIndex)', replace: 'entries.slice(lastDiscarded)' }],
+  },
+  { mistake: 'L9-TRIM-COUNT', edits: [{ find: 'entries.slice(lastDiscarded - prevLogIndex)', replace: 'entries' }] },
+  { mistake: 'L9-TRIM-COUNT', edits: [{ find: 'entries.slice(lastDiscarded - prevLogIndex)', replace: '[]' }] },
+
+  { mistake: 'L9-TRIM-ALWAYS', edits: [{ find: 'if (prevLogIndex >= lastDiscarded) return message;', replace: '' }] },
+
+  {
+    mistake: 'L9-SENDS-TOO-RARELY',
+    edits: [
+      {
+        find: 'nextIndex > state.lastDiscardedIndex) return undefined;',
+        replace: 'nextIndex >= state.lastDiscardedIndex) return undefined;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-SENDS-TOO-RARELY',
+    design: 'cut-later',
+    edits: [
+      {
+        find: ' && log.termAt(state, prevLogIndex) !== undefined;\n  if (canSendEntries',
+        replace: ';\n  if (canSendEntries',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-SENDS-TOO-OFTEN',
+    edits: [{ find: 'nextIndex > state.lastDiscardedIndex', replace: 'nextIndex > state.lastDiscardedIndex + 1' }],
+  },
+  { mistake: 'L9-SENDS-TOO-OFTEN', edits: [{ find: ' || nextIndex > state.lastDiscardedIndex', replace: '' }] },
+  {
+    mistake: 'L9-SENDS-TOO-OFTEN',
+    edits: [
+      {
+        find: 'nextIndex > state.lastDiscardedIndex',
+        replace: '(state.matchIndex[peer] ?? 0) >= state.lastDiscardedIndex',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-MESSAGE-TERM',
+    edits: [
+      {
+        find: "  return { type: 'InstallSnapshot', term: state.currentTerm,",
+        replace:
+          "  const term = Number((state.own[`term of ${state.snapshot.lastIncludedIndex}`] ??= state.currentTerm));\n  return { type: 'InstallSnapshot', term,",
+      },
+    ],
+  },
+  {
+    mistake: 'L9-MESSAGE-TERM',
+    edits: [
+      {
+        find: "type: 'InstallSnapshot',\n    term: state.currentTerm,",
+        replace: "type: 'InstallSnapshot',\n    term: state.snapshot.lastIncludedTerm,",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-MATCH-NOT-SENT',
+    edits: [{ find: '?? 0, request.lastIncludedIndex)', replace: '?? 0, state.lastDiscardedIndex)' }],
+  },
+  {
+    mistake: 'L9-MATCH-NOT-SENT',
+    edits: [
+      {
+        find: 'Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex)',
+        replace: 'Math.max(state.matchIndex[from] ?? 0, ctx.log.lastIndex(state))',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-REPLY-LOWERS',
+    edits: [
+      {
+        find: 'Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex)',
+        replace: 'request.lastIncludedIndex',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-REPLY-LOWERS',
+    edits: [
+      {
+        find: 'Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from] + 1)',
+        replace: 'request.lastIncludedIndex + 1',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-REPLY-LOWERS',
+    edits: [
+      { find: 'export function onInstallSnapshotReply(', replace: 'export async function onInstallSnapshotReply(' },
+      { find: '  ctx: RaftContext,\n): void {', replace: '  ctx: RaftContext,\n): Promise<void> {' },
+      {
+        find: '  state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0,',
+        replace:
+          '  const matchIndex = state.matchIndex[from] ?? 0;\n  await ctx.persist();\n  state.matchIndex[from] = Math.max(matchIndex,',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-REPLY-LOWERS',
+    edits: [
+      {
+        find: 'Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex)',
+        replace: 'request.lastIncludedIndex',
+      },
+      {
+        find: 'Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from] + 1)',
+        replace: 'request.lastIncludedIndex + 1',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-NEXT-INDEX',
+    edits: [
+      {
+        find: 'state.nextIndex[from] = Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from] + 1);',
+        replace: '',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-NEXT-INDEX',
+    edits: [
+      {
+        find: 'Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from] + 1)',
+        replace: 'Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from])',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-MATCH-INDEX',
+    edits: [
+      {
+        find: 'state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);',
+        replace: '',
+      },
+      { find: 'state.matchIndex[from] + 1', replace: 'request.lastIncludedIndex + 1' },
+    ],
+  },
+
+  {
+    mistake: 'L9-OLD-REQUEST',
+    edits: [
+      {
+        find: "state.role !== 'leader' || request.term !== state.currentTerm",
+        replace: "state.role !== 'leader' || reply.term !== state.currentTerm",
+      },
+    ],
+  },
+  {
+    mistake: 'L9-OLD-REQUEST',
+    edits: [
+      { find: "state.role !== 'leader' || request.term !== state.currentTerm", replace: "state.role !== 'leader'" },
+    ],
+  },
+
+  {
+    mistake: 'L9-REPLY-NOT-LEADER',
+    edits: [{ find: "if (state.role !== 'leader' || request.term !== state.currentTerm) return;", replace: '' }],
+  },
+
+  {
+    mistake: 'L9-REPLY-STEP-DOWN',
     edits: [
       {
         find: '    adoptTerm(state, reply.term);\n    void ctx.persist();',
@@ -717,8 +1381,305 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'checks that a snapshot is new before awaiting the write of a higher term, and installs it afterwards',
-    step: 7,
+    mistake: 'L9-REPLY-STEP-DOWN',
+    edits: [
+      { find: 'adoptTerm(state, reply.term);', replace: 'state.currentTerm = reply.term;\n    state.votedFor = null;' },
+    ],
+  },
+  {
+    mistake: 'L9-REPLY-STEP-DOWN',
+    edits: [{ find: 'adoptTerm(state, reply.term);', replace: "state.role = 'follower';\n    state.votedFor = null;" }],
+  },
+  {
+    mistake: 'L9-REPLY-STEP-DOWN',
+    edits: [{ find: 'adoptTerm(state, reply.term);\n    void ctx.persist();', replace: '' }],
+  },
+
+  {
+    mistake: 'L9-REPLY-KEEPS-VOTE',
+    edits: [
+      {
+        find: 'adoptTerm(state, reply.term);',
+        replace: "state.currentTerm = reply.term;\n    state.role = 'follower';",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-REPLY-NO-PERSIST',
+    edits: [{ find: 'adoptTerm(state, reply.term); void ctx.persist();', replace: 'adoptTerm(state, reply.term);' }],
+  },
+
+  {
+    mistake: 'L9-EQUAL-TERM-REPLY',
+    edits: [{ find: 'reply.term > state.currentTerm', replace: 'reply.term >= state.currentTerm' }],
+  },
+
+  {
+    mistake: 'L9-STALE-LEADER',
+    edits: [{ find: 'if (message.term < state.currentTerm) return { term: state.currentTerm };', replace: '' }],
+  },
+
+  {
+    mistake: 'L9-EQUAL-TERM-REFUSED',
+    edits: [{ find: 'message.term < state.currentTerm', replace: 'message.term <= state.currentTerm' }],
+  },
+
+  {
+    mistake: 'L9-REPLY-TERM',
+    edits: [
+      {
+        find: 'if (message.term < state.currentTerm) return { term: state.currentTerm };',
+        replace: 'if (message.term < state.currentTerm) return { term: message.term };',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-REPLY-TERM',
+    edits: [
+      {
+        find: 'if (message.term < state.currentTerm) return { term: state.currentTerm };',
+        replace: 'const answer = { term: state.currentTerm };\n  if (message.term < state.currentTerm) return answer;',
+      },
+      { find: '}\n  return { term: state.currentTerm };', replace: '}\n  return answer;' },
+    ],
+    checkpointEdits: [
+      {
+        find: 'if (message.term < state.currentTerm) return { term: state.currentTerm };',
+        replace: 'const answer = { term: state.currentTerm };\n  if (message.term < state.currentTerm) return answer;',
+      },
+      { find: 'ctx);\n  return { term: state.currentTerm };', replace: 'ctx);\n  return answer;' },
+    ],
+  },
+
+  {
+    mistake: 'L9-LOG-KEPT',
+    edits: [
+      { find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', replace: '' },
+    ],
+    'checkpointEdits': [{ find: 'state.log = [];', replace: '' }],
+  },
+  {
+    mistake: 'L9-LOG-KEPT',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];\n    saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    state.lastDiscardedIndex = lastIncludedIndex;\n    void ctx.persist();',
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'state.log = [];\n  saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    state.lastDiscardedIndex = lastIncludedIndex;\n    void ctx.persist();',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-LOG-KEPT',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace:
+          'const later = ctx.log.entriesFrom(state, lastIncludedIndex + 1);\n    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    state.lastDiscardedIndex = lastIncludedIndex;\n    state.log = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm ? [] : later;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-LOG-KEPT',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace:
+          'state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    state.lastDiscardedIndex = lastIncludedIndex;\n    if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-LOG-KEPT',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm',
+        replace: 'ctx.log.lastIndex(state) < lastIncludedIndex',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-INSTALL-NO-PERSIST',
+    edits: [
+      {
+        find: 'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'state.log = ctx.log.entriesFrom(state, lastIncludedIndex + 1);\n    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    state.lastDiscardedIndex = lastIncludedIndex;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-INSTALL-NO-PERSIST',
+    edits: [
+      {
+        find: 'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'void ctx.persist();\n    state.log = ctx.log.entriesFrom(state, lastIncludedIndex + 1);\n    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    state.lastDiscardedIndex = lastIncludedIndex;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-INSTALL-MARK',
+    edits: [
+      {
+        find: 'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'state.log = ctx.log.entriesFrom(state, lastIncludedIndex + 1);\n    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    void ctx.persist();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-NOT-RESTORED',
+    edits: [
+      {
+        find: `    restore(state, ctx);
+`,
+        replace: '',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-NOT-RESTORED',
+    edits: [
+      {
+        find: 'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);\n    restore(state, ctx);',
+        replace: 'restore(state, ctx);\n    saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-STAYS-CANDIDATE',
+    edits: [
+      {
+        find: "state.role = 'follower';\n  if (message.term > state.currentTerm) {",
+        replace: 'if (message.term > state.currentTerm) {',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-ROLE-KEPT',
+    edits: [
+      {
+        find: "state.role = 'follower';\n  if (message.term > state.currentTerm) {",
+        replace: 'if (message.term > state.currentTerm) {',
+      },
+      {
+        find: 'adoptTerm(state, message.term);',
+        replace: 'state.currentTerm = message.term;\n    state.votedFor = null;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-VOTE-CLEARED',
+    design: 'chunks',
+    edits: [
+      {
+        find: "  state.role = 'follower';\n  if (message.term >",
+        replace: "  state.role = 'follower';\n  state.votedFor = null;\n  if (message.term >",
+      },
+    ],
+  },
+  {
+    mistake: 'L9-VOTE-CLEARED',
+    edits: [{ find: 'message.term > state.currentTerm', replace: 'message.term >= state.currentTerm' }],
+  },
+
+  {
+    mistake: 'L9-VOTE-KEPT',
+    edits: [{ find: 'adoptTerm(state, message.term);', replace: 'state.currentTerm = message.term;' }],
+  },
+
+  { mistake: 'L9-TERM-NOT-ADOPTED', edits: [{ find: 'adoptTerm(state, message.term);', replace: '' }] },
+
+  {
+    mistake: 'L9-TERM-AFTER-WAIT',
+    edits: [
+      { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
+      { find: 'adoptTerm(state, message.term);', replace: 'await ctx.persist(); adoptTerm(state, message.term);' },
+    ],
+  },
+
+  {
+    mistake: 'L9-CONFLICT-KEPT',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm',
+        replace: '(ctx.log.termAt(state, lastIncludedIndex) ?? 0) < lastIncludedTerm',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-WRONG-TERM-COMPARED',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace: 'ctx.log.termAt(state, lastIncludedIndex) !== message.term) state.log = [];',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-SUFFIX-SHIFTED',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];\n    saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;\n    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    state.lastDiscardedIndex = lastIncludedIndex;\n    state.log = conflicts ? [] : state.log;\n    void ctx.persist();',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-SUFFIX-SHIFTED',
+    edits: [
+      {
+        find: 'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'state.log = ctx.log.entriesFrom(state, lastIncludedIndex);\n    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    state.lastDiscardedIndex = lastIncludedIndex;\n    void ctx.persist();',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-OLD-SNAPSHOT-IGNORED',
+    edits: [
+      { find: 'adoptTerm(state, message.term); void ctx.persist();', replace: 'adoptTerm(state, message.term);' },
+    ],
+  },
+  {
+    mistake: 'L9-OLD-SNAPSHOT-IGNORED',
+    edits: [
+      {
+        find: "state.role = 'follower'; if (message.term",
+        replace: "if (message.lastIncludedIndex > state.commitIndex) state.role = 'follower'; if (message.term",
+      },
+    ],
+  },
+  {
+    mistake: 'L9-OLD-SNAPSHOT-IGNORED',
+    edits: [
+      {
+        find: 'message.term < state.currentTerm',
+        replace: 'message.term < state.currentTerm || message.lastIncludedIndex <= state.commitIndex',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-CHECK-BEFORE-WAIT',
     edits: [
       { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
       {
@@ -736,19 +1697,62 @@ export const mutants: Mutants = [
     ],
   },
   {
+    mistake: 'L9-CHECK-BEFORE-WAIT',
+    edits: [
+      { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
+      { find: '): InstallSnapshotReply {', replace: '): Promise<InstallSnapshotReply> {' },
+      {
+        find: 'if (message.term > state.currentTerm) { adoptTerm(state, message.term); void ctx.persist();',
+        replace: `const heldTerm = ctx.log.termAt(state, message.lastIncludedIndex);
+  if (message.term > state.currentTerm) {
+    adoptTerm(state, message.term);
+    await ctx.persist();
+    if (message.term < state.currentTerm) return { term: state.currentTerm };`,
+      },
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm)',
+        replace: 'if (heldTerm !== lastIncludedTerm)',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L9-CONFLICT-ON-DISK',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace:
+          'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;\nstate.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\nvoid ctx.persist();\nif (conflicts) state.log = [];',
+      },
+      {
+        find: 'if (state.snapshot === null) return;',
+        replace:
+          'if (state.snapshot === null) return;\nconst covered = state.snapshot.lastIncludedIndex - state.lastDiscardedIndex;\nconst term = state.snapshot.lastIncludedTerm;\nif (covered > 0) { state.log = state.log.slice(covered);\nstate.lastDiscardedIndex += covered; }',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-CONFLICT-ON-DISK',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace: 'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;',
+      },
+      {
+        find: 'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);\nif (conflicts) state.log = [];',
+      },
+    ],
+  },
+  {
     about: "compares a reply's term before a write, and adopts it afterwards",
     step: 7,
     edits: [
       { find: 'export function onInstallSnapshotReply(', replace: 'export async function onInstallSnapshotReply(' },
       { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
-    ],
-  },
-  {
-    about: "compares an InstallSnapshot's term before a write, and adopts it afterwards",
-    step: 6,
-    edits: [
-      { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
-      { find: 'adoptTerm(state, message.term);', replace: 'await ctx.persist(); adoptTerm(state, message.term);' },
     ],
   },
   {
@@ -772,26 +1776,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L9-CAPTURE-RACE',
-    edits: [
-      {
-        find: 'structuredClone({ machine: state.machine, sessions: state.sessions })',
-        replace: '{ machine: structuredClone(state.machine), sessions: state.sessions }',
-      },
-    ],
-  },
-  {
-    about: 'copies the state machine on restore, but shares the sessions with the snapshot',
-    step: 2,
-    design: 'two-writes',
-    edits: [
-      {
-        find: 'state.sessions = sessions;',
-        replace: 'state.sessions = (state.snapshot.data as unknown as [unknown, typeof sessions])[1];',
-      },
-    ],
-  },
-  {
     about: 'restores a snapshot only after a write, and treats an older snapshot as new meanwhile',
     step: 7,
     design: 'trailing-entries',
@@ -805,16 +1789,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: "treats the rejection of an earlier term's InstallSnapshot as an acknowledgement",
-    step: 5,
-    edits: [
-      {
-        find: "state.role !== 'leader' || request.term !== state.currentTerm",
-        replace: "state.role !== 'leader' || reply.term !== state.currentTerm",
-      },
-    ],
-  },
-  {
     about: "compacts to its own snapshot's index, although the leader's snapshot arrived during the write",
     step: 7,
     design: 'two-writes',
@@ -823,49 +1797,6 @@ export const mutants: Mutants = [
         find: '  state.snapshot = takeSnapshot(state, ctx);\n  await ctx.persist();\n  discardCovered(state, ctx);',
         replace:
           '  state.snapshot = takeSnapshot(state, ctx);\n  const end = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(end - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = end;',
-      },
-    ],
-  },
-  {
-    about: "sends entries although it doesn't know their prevLogTerm",
-    step: 5,
-    design: 'cut-later',
-    edits: [
-      {
-        find: ' && log.termAt(state, prevLogIndex) !== undefined;\n  if (canSendEntries',
-        replace: ';\n  if (canSendEntries',
-      },
-    ],
-  },
-  {
-    about: "compares its entry's term with the leader's term instead of lastIncludedTerm",
-    step: 7,
-    edits: [
-      {
-        find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
-        replace: 'ctx.log.termAt(state, lastIncludedIndex) !== message.term) state.log = [];',
-      },
-    ],
-  },
-  {
-    about: 'clears votedFor on every chunk of a snapshot',
-    step: 6,
-    design: 'chunks',
-    edits: [
-      {
-        find: "  state.role = 'follower';\n  if (message.term >",
-        replace: "  state.role = 'follower';\n  state.votedFor = null;\n  if (message.term >",
-      },
-    ],
-  },
-  {
-    about: 'caches the term of an InstallSnapshot per snapshot, so it sends a stale term',
-    step: 5,
-    edits: [
-      {
-        find: "  return { type: 'InstallSnapshot', term: state.currentTerm,",
-        replace:
-          "  const term = Number((state.own[`term of ${state.snapshot.lastIncludedIndex}`] ??= state.currentTerm));\n  return { type: 'InstallSnapshot', term,",
       },
     ],
   },
@@ -889,17 +1820,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'serialises Maps but not Sets',
-    step: 2,
-    design: 'serialised-text',
-    edits: [{ find: '    if (item instanceof Set) return { $set: [...item] };\n', replace: '' }],
-  },
-  {
-    about: 'copies the sessions through JSON, which loses a Map',
-    step: 2,
-    edits: [{ find: 'sessions: state.sessions }', replace: 'sessions: JSON.parse(JSON.stringify(state.sessions)) }' }],
-  },
-  {
     about: 'never compacts its log as a candidate',
     step: 3,
     edits: [
@@ -917,70 +1837,6 @@ export const mutants: Mutants = [
         find: 'state.log.slice(index - state.lastDiscardedIndex - 1);',
         replace: 'state.log.slice(index - state.lastDiscardedIndex - 1).slice(0, 64);',
       },
-    ],
-  },
-  {
-    about: "returns the snapshot's term for every discarded index",
-    edits: [{ find: 'index === state.lastDiscardedIndex', replace: 'index <= state.lastDiscardedIndex' }],
-  },
-  {
-    about: 'restores into the old machine object',
-    edits: [{ find: 'state.machine = machine;', replace: 'Object.assign(state.machine, machine);' }],
-  },
-  {
-    about: 'keeps the old prevLogTerm in a trimmed message',
-    edits: [{ find: 'prevLogTerm: ctx.log.termAt(state, lastDiscarded) ?? 0,', replace: '' }],
-  },
-  {
-    about: 'sends the snapshot to a follower that needs only the entries after it',
-    edits: [{ find: 'nextIndex > state.lastDiscardedIndex', replace: 'nextIndex > state.lastDiscardedIndex + 1' }],
-  },
-  {
-    about: 'lets a late reply lower matchIndex',
-    edits: [
-      {
-        find: 'Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex)',
-        replace: 'request.lastIncludedIndex',
-      },
-    ],
-  },
-  {
-    about: 'lets a late reply lower nextIndex',
-    edits: [
-      {
-        find: 'Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from] + 1)',
-        replace: 'request.lastIncludedIndex + 1',
-      },
-    ],
-  },
-  {
-    about: 'credits a follower with its latest snapshot instead of the one that it sent',
-    edits: [{ find: '?? 0, request.lastIncludedIndex)', replace: '?? 0, state.lastDiscardedIndex)' }],
-  },
-  {
-    about: 'does not persist a higher term from a reply',
-    edits: [{ find: 'adoptTerm(state, reply.term); void ctx.persist();', replace: 'adoptTerm(state, reply.term);' }],
-  },
-  {
-    about: 'does not persist a higher term that comes with a stale snapshot',
-    edits: [
-      { find: 'adoptTerm(state, message.term); void ctx.persist();', replace: 'adoptTerm(state, message.term);' },
-    ],
-  },
-  {
-    about: 'stays a candidate after a stale snapshot from the leader of its term',
-    step: 7,
-    edits: [
-      {
-        find: "state.role = 'follower'; if (message.term",
-        replace: "if (message.lastIncludedIndex > state.commitIndex) state.role = 'follower'; if (message.term",
-      },
-    ],
-  },
-  {
-    about: 'keeps the entries after a conflict with the snapshot',
-    edits: [
-      { find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', replace: '' },
     ],
   },
   {
@@ -1004,16 +1860,6 @@ export const mutants: Mutants = [
     edits: [{ find: '`${term} ${leaderId} ${lastIncludedIndex}`', replace: '`${term} ${leaderId}`' }],
   },
   {
-    about: 'lowers commitIndex when it installs a snapshot of committed entries',
-    edits: [
-      {
-        find: 'Math.max(state.commitIndex, state.snapshot.lastIncludedIndex)',
-        replace: 'state.snapshot.lastIncludedIndex',
-      },
-      { find: 'lastIncludedIndex > state.commitIndex', replace: 'lastIncludedIndex > state.lastApplied' },
-    ],
-  },
-  {
     about: "commits its own entries up to a snapshot's index without comparing the term",
     design: 'trailing-entries',
     step: 7,
@@ -1021,84 +1867,6 @@ export const mutants: Mutants = [
       {
         find: 'if (log.termAt(state, lastIncludedIndex) === lastIncludedTerm)',
         replace: 'if (log.lastIndex(state) >= lastIncludedIndex)',
-      },
-    ],
-  },
-  {
-    about: 'counts unapplied entries towards the threshold, and so writes for ever',
-    step: 3,
-    edits: [
-      {
-        find: 'state.lastApplied - state.lastDiscardedIndex < snapshotThreshold',
-        replace: 'state.log.length < snapshotThreshold',
-      },
-    ],
-  },
-  {
-    about: 'reads the log before a write in compact, and so loses the entries appended meanwhile',
-    step: 3,
-    edits: [
-      { find: 'export function compact(', replace: 'export async function compact(' },
-      {
-        find: 'ctx: RaftContext): void {\n  if (state.lastApplied -',
-        replace:
-          "ctx: RaftContext): Promise<void> {\n  if (state.own['isCompacting'] === true) return;\n  if (state.lastApplied -",
-      },
-      {
-        find: '  saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
-        replace:
-          "  const snapshot = takeSnapshot(state, ctx);\n  const entries = state.log;\n  state.own['isCompacting'] = true;\n  await ctx.persist();\n  state.own['isCompacting'] = false;\n  state.log = entries;\n  saveSnapshot(state, snapshot, ctx);",
-      },
-    ],
-  },
-  {
-    about: 'reads matchIndex before a write, and so lowers it afterwards',
-    step: 5,
-    edits: [
-      { find: 'export function onInstallSnapshotReply(', replace: 'export async function onInstallSnapshotReply(' },
-      { find: '  ctx: RaftContext,\n): void {', replace: '  ctx: RaftContext,\n): Promise<void> {' },
-      {
-        find: '  state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0,',
-        replace:
-          '  const matchIndex = state.matchIndex[from] ?? 0;\n  await ctx.persist();\n  state.matchIndex[from] = Math.max(matchIndex,',
-      },
-    ],
-  },
-  {
-    about: 'never empties its log when it installs a snapshot',
-    step: 6,
-    edits: [
-      { find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', replace: '' },
-    ],
-    'checkpointEdits': [{ find: 'state.log = [];', replace: '' }],
-  },
-  {
-    about: "keeps the entries after a conflicting entry of a higher term than the snapshot's",
-    step: 7,
-    edits: [
-      {
-        find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm',
-        replace: '(ctx.log.termAt(state, lastIncludedIndex) ?? 0) < lastIncludedTerm',
-      },
-    ],
-  },
-  {
-    about: 'compares its log with the snapshot before it awaits the write of a new term',
-    step: 7,
-    edits: [
-      { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
-      { find: '): InstallSnapshotReply {', replace: '): Promise<InstallSnapshotReply> {' },
-      {
-        find: 'if (message.term > state.currentTerm) { adoptTerm(state, message.term); void ctx.persist();',
-        replace: `const heldTerm = ctx.log.termAt(state, message.lastIncludedIndex);
-  if (message.term > state.currentTerm) {
-    adoptTerm(state, message.term);
-    await ctx.persist();
-    if (message.term < state.currentTerm) return { term: state.currentTerm };`,
-      },
-      {
-        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm)',
-        replace: 'if (heldTerm !== lastIncludedTerm)',
       },
     ],
   },
@@ -1117,23 +1885,6 @@ export const mutants: Mutants = [
         find: '  if (state.snapshot === null) return;\n  discardCovered(state, ctx);',
         replace:
           '  if (state.snapshot === null) return;\n  if (ctx.log.lastIndex(state) < state.snapshot.lastIncludedIndex) discardCovered(state, ctx);',
-      },
-    ],
-  },
-  {
-    about: 'saves a received snapshot first, and after a crash keeps the conflicting entries that follow it',
-    step: 7,
-    firstSuite: 'cluster',
-    edits: [
-      {
-        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
-        replace:
-          'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;\nstate.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\nvoid ctx.persist();\nif (conflicts) state.log = [];',
-      },
-      {
-        find: 'if (state.snapshot === null) return;',
-        replace:
-          'if (state.snapshot === null) return;\nconst covered = state.snapshot.lastIncludedIndex - state.lastDiscardedIndex;\nconst term = state.snapshot.lastIncludedTerm;\nif (covered > 0) { state.log = state.log.slice(covered);\nstate.lastDiscardedIndex += covered; }',
       },
     ],
   },
@@ -1168,22 +1919,6 @@ export const mutants: Mutants = [
         find: 'if (state.snapshot === null) return;',
         replace:
           'if (state.snapshot === null) return;\nconst covered = state.snapshot.lastIncludedIndex - state.lastDiscardedIndex;\nconst term = state.snapshot.lastIncludedTerm;\nif (covered > 0) { state.log = [];\nstate.lastDiscardedIndex += covered; }',
-      },
-    ],
-  },
-  {
-    about: 'discards a conflicting log only after it has saved it with the snapshot',
-    step: 7,
-    firstSuite: 'cluster',
-    edits: [
-      {
-        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
-        replace: 'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;',
-      },
-      {
-        find: 'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
-        replace:
-          'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);\nif (conflicts) state.log = [];',
       },
     ],
   },

@@ -20,25 +20,4 @@ export const mistake: Mistake = {
   ],
   source: 'Raft §7, Fig. 13 (receiver 6)',
   step: 7,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: "the log matched the snapshot's last entry, but the two entries after it were dropped",
-      seen: ({ rows }) =>
-        rows({ tag: 'log-beyond-snapshot', kind: 'log-end', details: { actual: 24, expected: 26 } }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: "a server's log matched a snapshot's last entry, but the server dropped the entries after it",
-      seen: ({ installs }) => installs.some(({ lostSuffix }) => lostSuffix),
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a leader counted entries that the peer no longer had',
-      seen: ({ broke }) => broke('MATCH-SOUND') || broke('LC'),
-    },
-  ],
 };

@@ -14,14 +14,8 @@ export const mistake: Mistake = {
     'Restoring resets the state machine to its state at lastIncludedIndex (Raft Fig. 13, receiver 8). ' +
       'lastApplied is the last entry that the state machine has applied (Fig. 2). Every entry in a snapshot is ' +
       'committed (§7).',
-    "In restore, besides machine and sessions, set lastApplied to the snapshot's last included index and raise commitIndex to it. Call restore wherever a snapshot replaces the state machine.",
+    "In restore, besides machine and sessions, set lastApplied to the snapshot's last included index and raise commitIndex to it.",
   ],
-  fixes: {
-    restore:
-      "In restore, set lastApplied to the snapshot's lastIncludedIndex, besides bringing back machine and sessions. If commitIndex is below that index, raise it too.",
-    onInstallSnapshot:
-      "After you store the message's snapshot in state.snapshot, call restore. It loads the state machine, and moves lastApplied and commitIndex up to the snapshot's last index.",
-  },
   source: 'Raft §7, Fig. 2 (volatile state), Fig. 13 (receiver 8)',
   step: 2,
 };

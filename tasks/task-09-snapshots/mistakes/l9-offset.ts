@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L9-OFFSET',
-  title: 'an index calculation or comparison goes wrong once the log is compacted',
+  title: 'log indices are converted to the wrong positions in state.log',
   symptom:
     'Everything works until the first snapshot. Then the server compares the wrong terms, repeats or skips ' +
     'entries, or rejects an AppendEntries that starts right after the snapshot.',
@@ -12,7 +12,7 @@ export const mistake: Mistake = {
   hints: [
     'Entries 1 to 10 are discarded. Which entry is state.log[0]? What does your code do with the indices 9, 10 and 11?',
     'Compaction removes a prefix of the log, but the remaining entries keep their indices. The snapshot stores the index and term of its last entry, because the consistency check needs them (Raft §7).',
-    "Entry i is at position i - lastDiscardedIndex - 1. Handle a lower index before you compute that, because slice counts a negative position from the end. Of the discarded entries, only the term of the snapshot's last one is known.",
+    'Entry i is at position i - lastDiscardedIndex - 1 of state.log, and the last index is lastDiscardedIndex plus the length of state.log. Use this in lastIndex, termAt, entriesFrom and truncateFrom alike.',
   ],
   fixes: {
     'log.lastIndex':
@@ -23,11 +23,6 @@ export const mistake: Mistake = {
       'Entry i is at position i - lastDiscardedIndex - 1 of state.log, so return the array from there on. If the index is at most lastDiscardedIndex, return no entries. Check that first, because slice counts a negative position from the end.',
     'log.truncateFrom':
       'Entry i is at position i - lastDiscardedIndex - 1 of state.log. Keep only the part of the array before that position.',
-    compact:
-      'Keep exactly the entries after the new lastDiscardedIndex. A log index is not a position in state.log, so get them with log.entriesFrom. Do that first, while lastDiscardedIndex still has its old value.',
-    trim: "Return the message unchanged only if prevLogIndex is at least lastDiscardedIndex. Otherwise return a copy without its first lastDiscardedIndex - prevLogIndex entries. The copy's prevLogIndex is lastDiscardedIndex, and its prevLogTerm is the term at that index.",
-    makeInstallSnapshot:
-      "Return the snapshot if the follower's nextIndex is at most lastDiscardedIndex, because that entry is discarded. Otherwise return undefined. If you keep entries that the snapshot covers, also send it whenever you don't know the term at nextIndex - 1.",
   },
   source: 'Raft §7, Fig. 12',
   step: 1,

@@ -17,36 +17,4 @@ export const mistake: Mistake = {
   ],
   source: 'Raft §7, Fig. 2 (volatile state)',
   step: 7,
-  signals: [
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'a late snapshot rolled the server back to an older state',
-      seen: ({ rows }) =>
-        rows({
-          tag: 'late-snapshot',
-          kind: ['last-applied', 'wrong-machine', 'wrong-sessions', 'commit-index', 'wrong-snapshot'],
-          details: { index: 24 },
-        }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'lastApplied or commitIndex decreased when a snapshot arrived',
-      seen: ({ installs }) => installs.some(({ wentBack }) => wentBack),
-    },
-    {
-      kind: 'test',
-      weight: 1,
-      says: 'installing a snapshot lowers commitIndex to lastIncludedIndex',
-      seen: ({ rows }) =>
-        rows({ tag: 'commit-beyond-snapshot', kind: 'commit-index', details: { index: 24 } }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: 'a server lowered lastApplied, or applied an entry out of order',
-      seen: ({ broke }) => broke('APPLY-ORDER'),
-    },
-  ],
 };
