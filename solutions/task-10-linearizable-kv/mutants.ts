@@ -80,25 +80,10 @@ export const mutants: Mutants = [
   {
     mistake: 'L10-LOCAL-READ',
     design: 'read-index',
-    second: true,
     edits: [
       {
         find: 'const isConfirmed = await confirmLeadership(state, ctx, parts);',
         replace: `const isConfirmed = state.role === 'leader' && parts.noop?.canServeRead(state, ctx) === true;`,
-      },
-    ],
-  },
-  {
-    mistake: 'L10-LOCAL-READ',
-    step: 3,
-    design: 'forwarding',
-    second: true,
-    edits: [
-      {
-        find: '  const { leaderId } = state;\n',
-        replace: `  const { leaderId } = state;
-  if (request.type === 'read' && leaderId !== null) return toReply(request, ctx.query(state, { op: 'get', key: request.key }));
-`,
       },
     ],
   },
@@ -161,6 +146,38 @@ export const mutants: Mutants = [
     ],
   },
   {
+    mistake: 'L10-DEFINITE-FAIL',
+    step: 5,
+    design: 'forwarding',
+    second: true,
+    edits: [
+      {
+        find: 'return reply !== undefined && wasExecuted(reply) ? reply :',
+        replace: "return reply === undefined ? { type: 'error', code: NOT_LEADER } : wasExecuted(reply) ? reply :",
+      },
+      { find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect = true;' },
+    ],
+  },
+  {
+    mistake: 'L10-DEFINITE-FAIL',
+    step: 5,
+    design: 'forwarding',
+    second: true,
+    edits: [
+      { find: 'reply !== undefined && wasExecuted(reply) ? reply', replace: 'reply !== undefined ? reply' },
+      { find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect = true;' },
+    ],
+  },
+  {
+    mistake: 'L10-DEFINITE-FAIL',
+    edits: [
+      {
+        find: "code: OUTCOME_UNKNOWN, text: 'leadership",
+        replace: "code: request.type === 'cas' ? OUTCOME_UNKNOWN : NOT_LEADER, text: 'leadership",
+      },
+    ],
+  },
+  {
     mistake: 'L10-DEFINITE-RETRY',
     edits: [
       {
@@ -197,6 +214,14 @@ export const mutants: Mutants = [
     edits: [{ find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect = !isRejected;' }],
   },
   {
+    mistake: 'L10-DEFINITE-RETRY',
+    edits: [
+      { find: 'if (error?.code !== NOT_LEADER) mayTakeEffect', replace: 'if (!error) mayTakeEffect' },
+      asksFirst(1),
+      timesOutAfter(80),
+    ],
+  },
+  {
     mistake: 'L10-RETRY-TWICE',
     edits: [
       { find: 'seq: ++state.seq };\n  let mayTakeEffect', replace: 'seq: state.seq + 1 };\n  let mayTakeEffect' },
@@ -222,8 +247,47 @@ export const mutants: Mutants = [
   {
     mistake: 'L10-NO-SESSION',
     design: 'forwarding',
-    second: true,
     edits: [{ find: 'value: request.to, clientId, seq };', replace: 'value: request.to };' }],
+  },
+  {
+    mistake: 'L10-NO-SESSION',
+    edits: [
+      {
+        find: "{ op: 'put', key, value: request.value, clientId, seq }",
+        replace: "{ op: 'put', key, value: request.value }",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-NO-SESSION',
+    edits: [
+      {
+        find: "{ op: 'cas', key, expected: request.from, value: request.to, clientId, seq }",
+        replace: "{ op: 'cas', key, expected: request.from, value: request.to }",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-NO-SESSION',
+    edits: [
+      {
+        find: "{ op: 'put', key, value: request.value, clientId, seq }",
+        replace: "{ op: 'put', key, value: request.value, clientId }",
+      },
+      {
+        find: "{ op: 'cas', key, expected: request.from, value: request.to, clientId, seq }",
+        replace: "{ op: 'cas', key, expected: request.from, value: request.to, clientId }",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-NO-SESSION',
+    edits: [
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace: 'await ctx.propose(request, { ...commandOf(request), clientId: ctx.id });',
+      },
+    ],
   },
   {
     mistake: 'L10-RETRY-TWICE',
@@ -295,6 +359,30 @@ export const mutants: Mutants = [
     ],
   },
   {
+    mistake: 'L10-READINDEX-STALE-ACK',
+    edits: readsWithoutLog("if (!(await hearsMajority(() => true))) return { type: 'error', code: NOT_LEADER };"),
+  },
+  {
+    mistake: 'L10-READINDEX-STALE-ACK',
+    design: 'read-index',
+    edits: [
+      {
+        find: "return reply.term === term && state.currentTerm === term && state.role === 'leader';",
+        replace: 'return true;',
+      },
+      asksFirst(1),
+      { find: 'knownLeader = state.leaderId;', replace: 'knownLeader = null;' },
+    ],
+  },
+  {
+    mistake: 'L10-READINDEX-STALE-ACK',
+    design: 'read-index',
+    edits: [
+      { find: 'const round = rounds.begun + 1;', replace: 'const round = rounds.begun + (rounds.isUnderWay ? 0 : 1);' },
+      asksFirst(1),
+    ],
+  },
+  {
     mistake: 'L10-LEASE-SKEW',
     design: 'lease-reads',
     edits: [
@@ -329,6 +417,43 @@ export const mutants: Mutants = [
         find: 'Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax)',
         replace: 'raftTiming.electionTimeoutMsMax / clockDriftMax',
       },
+    ],
+  },
+  {
+    mistake: 'L10-LEASE-SKEW',
+    edits: readsWithoutLog(
+      `const now = ctx.now();
+    if (now >= Number(_state.own['leaseEnd'] ?? 0)) {
+      if (!(await hearsMajority((term) => term === currentTerm))) return { type: 'error', code: NOT_LEADER };
+      _state.own['leaseEnd'] = now + 150;
+    }`,
+      'export const admitsVote = (state: RaftState, _: unknown, ctx: StoreContext) => ctx.now() - state.heardAtMs >= 150;',
+    ),
+  },
+  {
+    mistake: 'L10-LEASE-SKEW',
+    design: 'lease-reads',
+    edits: [{ find: 'export function admitsVote(', replace: 'function admitsVote(' }, asksFirst(1)],
+  },
+  {
+    mistake: 'L10-LEASE-SKEW',
+    design: 'lease-reads',
+    edits: [
+      {
+        find: 'Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax)',
+        replace: 'raftTiming.electionTimeoutMsMin',
+      },
+      asksFirst(3),
+      forgetsLeader,
+    ],
+  },
+  {
+    mistake: 'L10-LEASE-SKEW',
+    design: 'lease-reads',
+    edits: [
+      { find: 'untilMs: sentAtMs + LEASE_MS', replace: 'untilMs: ctx.now() + LEASE_MS' },
+      asksFirst(1),
+      timesOutAfter(1000),
     ],
   },
   {
@@ -374,14 +499,476 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: "the client keeps retrying a leader that doesn't reply",
-    step: 5,
+    mistake: 'L10-CLIENT-DROPS-INFO',
+    edits: [
+      { find: "mayTakeEffect ? { type: 'info' } :", replace: "mayTakeEffect ? { type: 'fail', code: 0 } :" },
+      timesOutAfter(1000),
+    ],
+  },
+
+  { mistake: 'L10-SPEC-FALSY', edits: [{ find: 'result: value === undefined ?', replace: 'result: !value ?' }] },
+  { mistake: 'L10-SPEC-FALSY', edits: [{ find: 'if (value === undefined) return', replace: 'if (!value) return' }] },
+  {
+    mistake: 'L10-SPEC-FALSY',
+    edits: [
+      { find: 'result: value === undefined ?', replace: 'result: !value ?' },
+      { find: 'if (value === undefined) return', replace: 'if (!value) return' },
+    ],
+  },
+
+  {
+    mistake: 'L10-SPEC-IDENTITY',
+    edits: [
+      {
+        find: '!isEqual(value, operation.from)',
+        replace: 'JSON.stringify(value) !== JSON.stringify(operation.from)',
+      },
+    ],
+  },
+  {
+    mistake: 'L10-SPEC-IDENTITY',
+    edits: [{ find: '!isEqual(value, operation.from)', replace: 'value !== operation.from' }],
+  },
+  {
+    mistake: 'L10-SPEC-IDENTITY',
+    edits: [{ find: '!isEqual(value, operation.from)', replace: 'value != operation.from' }],
+  },
+
+  {
+    mistake: 'L10-SPEC-MISSING',
+    edits: [{ find: 'result: value === undefined ?', replace: 'result: value === null ?' }],
+  },
+  {
+    mistake: 'L10-SPEC-MISSING',
+    edits: [
+      {
+        find: "if (value === undefined) return { value, result: { type: 'error', code: KEY_MISSING } };",
+        replace: "if (value === undefined) return { value: operation.to, result: { type: 'cas_ok' } };",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-SPEC-VALUE-CHANGED',
+    edits: [
+      {
+        find: "return { value, result: { type: 'error', code: VALUE_DIFFERS } };",
+        replace: "return { value: operation.to, result: { type: 'error', code: VALUE_DIFFERS } };",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-SPEC-VALUE-CHANGED',
+    edits: [
+      {
+        find: "return { value, result: { type: 'error', code: VALUE_DIFFERS } };",
+        replace: "return { value: undefined, result: { type: 'error', code: VALUE_DIFFERS } };",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-SPEC-VALUE-CHANGED',
+    edits: [
+      {
+        find: "return { value, result: { type: 'error', code: VALUE_DIFFERS } };",
+        replace: "return { value: operation.from, result: { type: 'error', code: VALUE_DIFFERS } };",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-SPEC-VALUE-CHANGED',
+    edits: [
+      { find: '{ value, result: value === undefined ?', replace: '{ value: undefined, result: value === undefined ?' },
+    ],
+  },
+  {
+    mistake: 'L10-SPEC-VALUE-CHANGED',
+    edits: [
+      {
+        find: '{ value, result: value === undefined ?',
+        replace: '{ value: value ?? null, result: value === undefined ?',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-SPEC-NOT-STORED',
+    edits: [{ find: '{ value: operation.to,', replace: '{ value: operation.to || value,' }],
+  },
+  { mistake: 'L10-SPEC-NOT-STORED', edits: [{ find: '{ value: operation.to,', replace: '{ value,' }] },
+  { mistake: 'L10-SPEC-NOT-STORED', edits: [{ find: '{ value: operation.value,', replace: '{ value,' }] },
+
+  {
+    mistake: 'L10-SPEC-CAS-ERROR',
+    edits: [
+      {
+        find: "return { value, result: { type: 'error', code: VALUE_DIFFERS } };",
+        replace: "return { value, result: { type: 'error', code: KEY_MISSING } };",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-SPEC-CAS-CONDITION',
+    edits: [{ find: '!isEqual(value, operation.from)', replace: '!isEqual(value, operation.to)' }],
+  },
+  {
+    mistake: 'L10-SPEC-CAS-CONDITION',
+    edits: [{ find: '!isEqual(value, operation.from)', replace: 'isEqual(value, operation.from)' }],
+  },
+  {
+    mistake: 'L10-SPEC-CAS-CONDITION',
+    edits: [
+      {
+        find: "if (!isEqual(value, operation.from)) return { value, result: { type: 'error', code: VALUE_DIFFERS } };",
+        replace: '',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-SPEC-WRITE-MISSING',
+    edits: [
+      {
+        find: 'switch (operation.type) {',
+        replace:
+          "if (value === undefined) return { value, result: { type: 'error', code: KEY_MISSING } };\n  switch (operation.type) {",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-READ-DROPPED',
+    edits: [
+      { find: '_state: RaftState,', replace: 'state: RaftState,' },
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "if (request.type === 'read' && state.role === 'leader') return undefined;\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: "return toReply(request, ctx.query(state, { op: 'get', key: request.key }));",
+        replace: 'return undefined;',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-COMMAND-FIELDS',
+    edits: [
+      {
+        find: "{ op: 'cas', key, expected: request.from, value: request.to, clientId, seq }",
+        replace: "{ op: 'cas', key, from: request.from, to: request.to, clientId, seq } as never",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-COMMAND-FIELDS',
+    edits: [
+      { find: 'expected: request.from, value: request.to', replace: 'expected: request.to, value: request.from' },
+    ],
+  },
+  {
+    mistake: 'L10-COMMAND-FIELDS',
+    edits: [
+      { find: 'expected: request.from, value: request.to', replace: 'expected: request.from, value: request.from' },
+    ],
+  },
+  {
+    mistake: 'L10-COMMAND-FIELDS',
+    edits: [
+      {
+        find: "{ op: 'put', key, value: request.value, clientId, seq }",
+        replace: "{ op: 'write', key, value: request.value, clientId, seq } as never",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-COMMAND-FIELDS',
+    edits: [
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace: 'await ctx.propose(request, { ...request, op: request.type } as never);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-REPLIES-AT-ONCE',
+    edits: [
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "await ctx.propose(request, commandOf(request));\n  if (request.type !== 'read') return { type: `${request.type}_ok` };",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-LOCAL-UPDATE',
+    edits: [
+      { find: 'onRequest(_state: RaftState', replace: 'onRequest(state: RaftState' },
+      {
+        find: '  await ctx.propose(',
+        replace:
+          "  const local = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'write' && state.role === 'leader' && state.waiting.length === 0 && local.ok && local.value === request.value) return { type: 'write_ok' };\n  await ctx.propose(",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-LOCAL-UPDATE',
+    edits: [
+      { find: '_state: RaftState,', replace: 'state: RaftState,' },
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "const local = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'cas' && local.ok && !isEqual(local.value, request.from)) return { type: 'error', code: 22 };\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "const local = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'cas' && local.ok && !isEqual(local.value, request.from)) return { type: 'error', code: 22 };\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-FOLLOWER-READ',
+    edits: [
+      { find: '_state: RaftState,', replace: 'state: RaftState,' },
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "if (request.type === 'read') return toReply(request, ctx.query(state, { op: 'get', key: request.key }));\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "if (request.type === 'read') return toReply(request, ctx.query(state, { op: 'get', key: request.key }));\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-FOLLOWER-READ',
+    design: 'forwarding',
+    edits: [
+      {
+        find: '  const { leaderId } = state;\n',
+        replace: `  const { leaderId } = state;
+  if (request.type === 'read' && leaderId !== null) return toReply(request, ctx.query(state, { op: 'get', key: request.key }));
+`,
+      },
+    ],
+  },
+
+  { mistake: 'L10-READ-FALSY', edits: [{ find: 'return value === null ?', replace: 'return !value ?' }] },
+
+  {
+    mistake: 'L10-READ-MISSING',
+    edits: [{ find: 'return value === null ?', replace: 'return value === undefined ?' }],
+  },
+
+  {
+    mistake: 'L10-NULL-UPDATE',
+    edits: [{ find: "if (type !== 'read') return", replace: "if (type !== 'read' && value !== null) return" }],
+  },
+  { mistake: 'L10-NULL-UPDATE', edits: [{ find: '{ type: `${type}_ok` }', replace: "{ type: 'write_ok' }" }] },
+
+  {
+    mistake: 'L10-READ-VALUE',
+    edits: [
+      {
+        find: 'successReply(request, outcome.value)',
+        replace: 'successReply(request, outcome.value === null ? null : outcome)',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-CAS-REFUSED',
+    edits: [
+      {
+        find: 'switch (outcome.error) {',
+        replace:
+          "if (request.type === 'cas') return { type: 'error', code: outcome.error === 'no such key' ? KEY_MISSING : VALUE_DIFFERS };\n  switch (outcome.error) {",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-CAS-REFUSED',
+    edits: [
+      {
+        find: "case 'not-leader':",
+        replace: "case 'not-leader':\n      if (request.type === 'cas') return { type: 'error', code: VALUE_DIFFERS };",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-CAS-DIFFERS',
+    edits: [
+      {
+        find: "outcome.error === 'no such key' ? KEY_MISSING : VALUE_DIFFERS",
+        replace: "outcome.error === 'no such key' ? KEY_MISSING : OUTCOME_UNKNOWN",
+      },
+    ],
+  },
+  {
+    mistake: 'L10-CAS-DIFFERS',
+    edits: [{ find: "outcome.error === 'no such key' ? KEY_MISSING : VALUE_DIFFERS", replace: 'OUTCOME_UNKNOWN' }],
+  },
+
+  {
+    mistake: 'L10-CAS-MISSING',
+    edits: [
+      {
+        find: "outcome.error === 'no such key' ? KEY_MISSING : VALUE_DIFFERS",
+        replace: "outcome.error === 'no such key' ? OUTCOME_UNKNOWN : VALUE_DIFFERS",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-RESULT-AS-FAILURE',
+    edits: [{ find: ' || reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS', replace: '' }],
+  },
+  {
+    mistake: 'L10-RESULT-AS-FAILURE',
+    edits: [
+      {
+        find: 'if (reply && wasExecuted(reply))',
+        replace:
+          "if (reply?.type === 'error' && wasExecuted(reply)) return { type: 'fail', code: reply.code };\n    if (reply && wasExecuted(reply))",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-SEQ-REUSED',
+    'edits': [
+      { 'find': 'seq: ++state.seq', 'replace': 'seq: state.seq + 1' },
+      { 'find': 'state.leaderId = server;', 'replace': 'state.leaderId = server;\n      state.seq = request.seq;' },
+    ],
+    'checkpointEdits': [
+      { 'find': 'seq: ++state.seq', 'replace': 'seq: state.seq + 1' },
+      {
+        'find': "  if (reply && wasExecuted(reply)) return { type: 'ok', result: reply };",
+        'replace':
+          "  if (reply && wasExecuted(reply)) {\n    state.seq = request.seq;\n    return { type: 'ok', result: reply };\n  }",
+      },
+    ],
+  },
+  { mistake: 'L10-SEQ-REUSED', edits: [{ find: 'seq: ++state.seq', replace: 'seq: state.seq + 1' }] },
+
+  {
+    mistake: 'L10-TIMEOUT-UNCAUGHT',
+    edits: [
+      {
+        find: '(await ctx.rpc(server, request, ATTEMPT_TIMEOUT_MS)) as KvReply',
+        replace: 'ctx.rpc(server, request, ATTEMPT_TIMEOUT_MS) as Promise<KvReply>',
+      },
+    ],
+  },
+
+  { mistake: 'L10-BARE-REPLY', edits: [{ find: "{ type: 'ok', result: reply }", replace: 'reply as never' }] },
+
+  {
+    mistake: 'L10-SAME-SERVER',
     edits: [
       {
         find: 'state.leaderId = error?.leaderId ?? null;',
         replace: 'if (error) state.leaderId = error.leaderId ?? null;',
       },
     ],
+  },
+  {
+    mistake: 'L10-SAME-SERVER',
+    design: 'forwarding',
+    edits: [
+      {
+        find: "state.own['place'] = peerCounter + 1;",
+        replace: "if (reply !== undefined) state.own['place'] = peerCounter + 1;",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-HINT-LOOP',
+    edits: [
+      {
+        find: '    state.leaderId = error?.leaderId ?? null;',
+        replace:
+          '    state.leaderId = error?.leaderId ?? (ctx.peers[(ctx.peers.indexOf(server) + 1) % ctx.peers.length] as NodeId);',
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-UNKNOWN-AS-RESULT',
+    edits: [
+      { find: 'reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS', replace: 'reply.code !== NOT_LEADER' },
+    ],
+  },
+
+  {
+    mistake: 'L10-RETRY-REFUSED',
+    edits: [
+      { find: '_state: RaftState,', replace: 'state: RaftState,' },
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "const session = state.sessions[`client ${request.clientId}`] as { seq: number } | undefined;\n  if (state.role === 'leader' && session?.seq !== request.seq) {\n    if (state.own[request.clientId] === request.seq) return { type: 'error', code: OUTCOME_UNKNOWN };\n    state.own[request.clientId] = request.seq;\n  }\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+  },
+
+  {
+    mistake: 'L10-READ-BEFORE-NOOP',
+    design: 'read-index',
+    edits: [{ find: 'parts.noop?.canServeRead(state, ctx) !== true', replace: "state.role !== 'leader'" }],
+  },
+  {
+    mistake: 'L10-READ-BEFORE-NOOP',
+    edits: [
+      ...readsWithoutLog(
+        "if (!(await hearsMajority((term) => term === currentTerm))) return { type: 'error', code: OUTCOME_UNKNOWN };",
+      ),
+      { find: '_parts.noop?.canServeRead(_state, ctx)', replace: "_state.role === 'leader'" },
+    ],
+  },
+
+  {
+    mistake: 'L10-READ-BEFORE-APPLY',
+    design: 'read-index',
+    edits: [{ find: '  while (state.lastApplied < index) await ctx.after(2);\n', replace: '' }, asksFirst(3)],
+  },
+  {
+    mistake: 'L10-READ-BEFORE-APPLY',
+    edits: [
+      ...readsWithoutLog(
+        "if (!(await hearsMajority((term) => term === currentTerm))) return { type: 'error', code: OUTCOME_UNKNOWN };",
+      ),
+      { find: 'while (_state.lastApplied < commitIndex) await ctx.after(2);', replace: '' },
+    ],
+  },
+
+  {
+    mistake: 'L10-READ-LEFT-WAITING',
+    design: 'read-index',
+    firstSuite: 'cluster',
+    edits: [{ find: 'for (const read of readyReads)', replace: 'for (const read of readyReads.slice(0, 1))' }],
+  },
+  {
+    mistake: 'L10-READ-LEFT-WAITING',
+    edits: readsWithoutLog(
+      "_state.own['reader'] = request.clientId;\nif (!(await hearsMajority((term) => term === currentTerm))) return { type: 'error', code: OUTCOME_UNKNOWN };\nif (_state.own['reader'] !== request.clientId) await new Promise(() => undefined);",
+    ),
   },
   {
     about: "the client keeps retrying a leader that doesn't reply",
@@ -393,23 +980,6 @@ export const mutants: Mutants = [
         replace: '    pending.mayTakeEffect = true;',
       },
     ],
-  },
-  {
-    about: 'the client tries another server after an error, but not after a timeout',
-    step: 5,
-    design: 'forwarding',
-    edits: [
-      {
-        find: "state.own['place'] = peerCounter + 1;",
-        replace: "if (reply !== undefined) state.own['place'] = peerCounter + 1;",
-      },
-    ],
-  },
-  {
-    about: 'a new leader serves reads before it has committed an entry of its own term',
-    step: 6,
-    design: 'read-index',
-    edits: [{ find: 'parts.noop?.canServeRead(state, ctx) !== true', replace: "state.role !== 'leader'" }],
   },
   {
     about: 'a new leader serves reads before it has committed an entry of its own term',
@@ -468,52 +1038,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L10-DEFINITE-FAIL',
-    step: 5,
-    design: 'forwarding',
-    second: true,
-    edits: [
-      {
-        find: 'return reply !== undefined && wasExecuted(reply) ? reply :',
-        replace: "return reply === undefined ? { type: 'error', code: NOT_LEADER } : wasExecuted(reply) ? reply :",
-      },
-      { find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect = true;' },
-    ],
-  },
-  {
-    mistake: 'L10-DEFINITE-FAIL',
-    step: 5,
-    design: 'forwarding',
-    second: true,
-    edits: [
-      { find: 'reply !== undefined && wasExecuted(reply) ? reply', replace: 'reply !== undefined ? reply' },
-      { find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect = true;' },
-    ],
-  },
-  {
-    about: 'acknowledges a write without the log if its own state machine already has that value',
-    step: 2,
-    edits: [
-      { find: 'onRequest(_state: RaftState', replace: 'onRequest(state: RaftState' },
-      {
-        find: '  await ctx.propose(',
-        replace:
-          "  const local = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'write' && state.role === 'leader' && state.waiting.length === 0 && local.ok && local.value === request.value) return { type: 'write_ok' };\n  await ctx.propose(",
-      },
-    ],
-  },
-  {
-    about: 'picks the server after the one that timed out, so a stale hint makes it loop',
-    step: 5,
-    edits: [
-      {
-        find: '    state.leaderId = error?.leaderId ?? null;',
-        replace:
-          '    state.leaderId = error?.leaderId ?? (ctx.peers[(ctx.peers.indexOf(server) + 1) % ctx.peers.length] as NodeId);',
-      },
-    ],
-  },
-  {
     about: 'rejects the empty key',
     step: 2,
     edits: [
@@ -524,11 +1048,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'a cas to a falsy value keeps the old value',
-    step: 1,
-    edits: [{ find: '{ value: operation.to,', replace: '{ value: operation.to || value,' }],
-  },
-  {
     about: 'turns a cas from a value to itself into a read',
     step: 2,
     edits: [
@@ -536,47 +1055,6 @@ export const mutants: Mutants = [
         find: "{ op: 'cas', key,",
         replace: "request.from === request.to ? { op: 'get', key, clientId, seq } : { op: 'cas', key,",
       },
-    ],
-  },
-  {
-    mistake: 'L10-READINDEX-STALE-ACK',
-    edits: readsWithoutLog("if (!(await hearsMajority(() => true))) return { type: 'error', code: NOT_LEADER };"),
-  },
-  {
-    mistake: 'L10-LEASE-SKEW',
-    edits: readsWithoutLog(
-      `const now = ctx.now();
-    if (now >= Number(_state.own['leaseEnd'] ?? 0)) {
-      if (!(await hearsMajority((term) => term === currentTerm))) return { type: 'error', code: NOT_LEADER };
-      _state.own['leaseEnd'] = now + 150;
-    }`,
-      'export const admitsVote = (state: RaftState, _: unknown, ctx: StoreContext) => ctx.now() - state.heardAtMs >= 150;',
-    ),
-  },
-  {
-    mistake: 'L10-LEASE-SKEW',
-    design: 'lease-reads',
-    edits: [{ find: 'export function admitsVote(', replace: 'function admitsVote(' }, asksFirst(1)],
-  },
-  {
-    mistake: 'L10-LEASE-SKEW',
-    design: 'lease-reads',
-    edits: [
-      {
-        find: 'Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax)',
-        replace: 'raftTiming.electionTimeoutMsMin',
-      },
-      asksFirst(3),
-      forgetsLeader,
-    ],
-  },
-  {
-    mistake: 'L10-LEASE-SKEW',
-    design: 'lease-reads',
-    edits: [
-      { find: 'untilMs: sentAtMs + LEASE_MS', replace: 'untilMs: ctx.now() + LEASE_MS' },
-      asksFirst(1),
-      timesOutAfter(1000),
     ],
   },
   {
@@ -635,56 +1113,10 @@ export const mutants: Mutants = [
     ],
   },
   {
-    mistake: 'L10-READINDEX-STALE-ACK',
-    design: 'read-index',
-    edits: [
-      {
-        find: "return reply.term === term && state.currentTerm === term && state.role === 'leader';",
-        replace: 'return true;',
-      },
-      asksFirst(1),
-      { find: 'knownLeader = state.leaderId;', replace: 'knownLeader = null;' },
-    ],
-  },
-  {
-    mistake: 'L10-READINDEX-STALE-ACK',
-    design: 'read-index',
-    edits: [
-      { find: 'const round = rounds.begun + 1;', replace: 'const round = rounds.begun + (rounds.isUnderWay ? 0 : 1);' },
-      asksFirst(1),
-    ],
-  },
-  {
     about: "takes one peer's confirmation for a majority",
     step: 6,
     design: 'read-index',
     edits: [{ find: 'Math.floor((ctx.peers.length + 1) / 2) + 1', replace: 'Math.min(2, ctx.peers.length + 1)' }],
-  },
-  {
-    about: 'serves a read before the state machine has reached the read index',
-    step: 6,
-    design: 'read-index',
-    edits: [{ find: '  while (state.lastApplied < index) await ctx.after(2);\n', replace: '' }, asksFirst(3)],
-  },
-  {
-    mistake: 'L10-DEFINITE-RETRY',
-    edits: [
-      { find: 'if (error?.code !== NOT_LEADER) mayTakeEffect', replace: 'if (!error) mayTakeEffect' },
-      asksFirst(1),
-      timesOutAfter(80),
-    ],
-  },
-  {
-    mistake: 'L10-CLIENT-DROPS-INFO',
-    edits: [
-      { find: "mayTakeEffect ? { type: 'info' } :", replace: "mayTakeEffect ? { type: 'fail', code: 0 } :" },
-      timesOutAfter(1000),
-    ],
-  },
-  {
-    about: 'the client retries after errors 20 and 22, as if they were no results',
-    step: 4,
-    edits: [{ find: ' || reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS', replace: '' }],
   },
   {
     about: 'the client asks S3 first, and then the server after the one that timed out',
@@ -699,42 +1131,6 @@ export const mutants: Mutants = [
     ],
   },
   {
-    about: 'replies to a read of a missing key with the value null',
-    step: 3,
-    edits: [{ find: 'return value === null ?', replace: 'return value === undefined ?' }],
-  },
-  {
-    about: 'models a read of a missing key as a success',
-    step: 1,
-    edits: [{ find: 'result: value === undefined ?', replace: 'result: value === null ?' }],
-  },
-  {
-    about: 'compares values as JSON text, so the order of their fields matters',
-    step: 1,
-    edits: [
-      {
-        find: '!isEqual(value, operation.from)',
-        replace: 'JSON.stringify(value) !== JSON.stringify(operation.from)',
-      },
-    ],
-  },
-  {
-    'about': 'reuses its seq after an operation without a result',
-    'step': 4,
-    'edits': [
-      { 'find': 'seq: ++state.seq', 'replace': 'seq: state.seq + 1' },
-      { 'find': 'state.leaderId = server;', 'replace': 'state.leaderId = server;\n      state.seq = request.seq;' },
-    ],
-    'checkpointEdits': [
-      { 'find': 'seq: ++state.seq', 'replace': 'seq: state.seq + 1' },
-      {
-        'find': "  if (reply && wasExecuted(reply)) return { type: 'ok', result: reply };",
-        'replace':
-          "  if (reply && wasExecuted(reply)) {\n    state.seq = request.seq;\n    return { type: 'ok', result: reply };\n  }",
-      },
-    ],
-  },
-  {
     'about': 'refuses reads while any follower is behind',
     'step': 6,
     'edits': [
@@ -743,18 +1139,6 @@ export const mutants: Mutants = [
         'find': 'await ctx.propose(request, commandOf(request));',
         'replace':
           "const isAnyBehind = ctx.peers.some((peer) => (state.matchIndex[peer] ?? 0) < state.commitIndex);\n  if (request.type === 'read' && state.role === 'leader' && isAnyBehind) return { type: 'error', code: NOT_LEADER };\n  await ctx.propose(request, commandOf(request));",
-      },
-    ],
-  },
-  {
-    about: 'refuses a retry while its request is in progress, even if a later leader has replaced that entry',
-    step: 6,
-    edits: [
-      { find: '_state: RaftState,', replace: 'state: RaftState,' },
-      {
-        find: 'await ctx.propose(request, commandOf(request));',
-        replace:
-          "const session = state.sessions[`client ${request.clientId}`] as { seq: number } | undefined;\n  if (state.role === 'leader' && session?.seq !== request.seq) {\n    if (state.own[request.clientId] === request.seq) return { type: 'error', code: OUTCOME_UNKNOWN };\n    state.own[request.clientId] = request.seq;\n  }\n  await ctx.propose(request, commandOf(request));",
       },
     ],
   },
@@ -783,13 +1167,6 @@ export const mutants: Mutants = [
           "!(state.own['mayRead'] = state.role === 'leader' && (state.own['mayRead'] || parts.noop?.canServeRead(state, ctx)))",
       },
     ],
-  },
-  {
-    about: 'replies only to the first of the reads that share a round',
-    design: 'read-index',
-    step: 6,
-    firstSuite: 'cluster',
-    edits: [{ find: 'for (const read of readyReads)', replace: 'for (const read of readyReads.slice(0, 1))' }],
   },
   {
     about: 'drops the reads that exceed the size of a batch',

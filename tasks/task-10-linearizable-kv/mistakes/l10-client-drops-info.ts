@@ -34,20 +34,5 @@ export const mistake: Mistake = {
       says: 'the client reported ok or fail, although no attempt got a reply',
       seen: inventsOutcome,
     },
-    {
-      kind: 'trace',
-      weight: 0,
-      says: 'the client reported fail, although an attempt got no reply',
-      seen: ({ clients }) =>
-        clients.operations.some(
-          ({ attempts, outcome }) => outcome?.type === 'fail' && attempts.some(({ reply }) => reply === undefined),
-        ),
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: 'the client reported an outcome that it could not know',
-      seen: ({ broke }) => broke('OUTCOME'),
-    },
   ],
 };

@@ -27,18 +27,6 @@ export const mistake: Mistake = {
   affects: ['toReply', 'onRequest'],
   signals: [
     {
-      kind: 'test',
-      weight: 4,
-      says: 'toReply does not return an indefinite error when leadership was lost',
-      seen: ({ rows }) =>
-        rows({
-          test: 'returns a definite error only when the outcome is certain',
-          tag: 'leadership-lost',
-          kind: 'wrong-reply',
-          details: { hasErrorCode: true },
-        }).length > 0,
-    },
-    {
       kind: 'trace',
       weight: 4,
       says: 'a server returned a definite error for a command that it had appended or forwarded',

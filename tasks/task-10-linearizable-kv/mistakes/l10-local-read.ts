@@ -1,17 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** An upper bound on any lease: the longest election timeout, measured on the slowest clock. */
-const LEASE_MS_MAX = 400;
-
-/**
- * Whether a read was served immediately by a non-leader, or by a leader whose last acknowledgement by a majority is too
- * old for a lease.
- */
-const servesReadLocally = ({ clients }: Evidence): boolean =>
-  clients.reads.some(
-    ({ isLogged, isAtOnce, wasLeader, confirmedMsAgo }) =>
-      !isLogged && isAtOnce && (!wasLeader || confirmedMsAgo > LEASE_MS_MAX),
-  );
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L10-LOCAL-READ',
@@ -35,20 +22,4 @@ export const mistake: Mistake = {
   source: 'Raft §8; thesis §6.4',
   step: 6,
   affects: ['onRequest'],
-  signals: [
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a server replies to a read without hearing from any other server',
-      seen: ({ rows }) =>
-        rows({ test: 'answers no request from local state alone', kind: 'premature-reply' }).length > 0 ||
-        rows({ tag: 'follower-read', kind: 'premature-reply' }).length > 0,
-    },
-    {
-      kind: 'trace',
-      weight: 3,
-      says: 'a server served a read immediately, although no majority had recently confirmed it as leader',
-      seen: servesReadLocally,
-    },
-  ],
 };

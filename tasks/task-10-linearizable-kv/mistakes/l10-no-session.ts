@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L10-NO-SESSION',
-  title: "a command goes into the log without its request's clientId and seq, so a retry is executed again",
+  title: "a command goes into the log without its request's clientId and seq, so the sessions can't recognize a retry",
   symptom:
     'A reply is lost, the client sends the same request again, and the operation is executed twice. A repeated ' +
     "write can overwrite another client's newer value.",
