@@ -80,9 +80,9 @@ test('only the signals of a mistake without a step see the later steps', () => {
   const result = steppedResult('- - + +');
   const signals: EvidenceSignal[] = [{ kind: 'test', weight: 3, says: '', seen: ({ passed }) => passed('3.1') }];
   const mistakes = [
-    { id: 'STEPPED', step: 1, signals },
-    { id: 'WHOLE', signals },
-  ] as Mistake[];
+    { id: 'STEPPED', title: '', step: 1, signals },
+    { id: 'WHOLE', title: '', signals },
+  ];
   const shown = result.tests[0] as FailedTestResult;
   expect(idsNamed(result, shown, mistakes)).toEqual(['WHOLE']);
 });
@@ -107,7 +107,7 @@ test("a table's rule is no evidence if an incidental check fails", () => {
   const signals: EvidenceSignal[] = [{ kind: 'rule', weight: 3, says: '', seen: ({ broke }) => broke('R') }];
   const failure = { summary: '', rows: [{ name: '' }], rule: { id: 'R', name: '', source: '' } };
   const namedFor = (more: object) =>
-    named([{ ...table(1), failure: { ...failure, ...more } }], [{ id: 'A', signals } as Mistake]);
+    named([{ ...table(1), failure: { ...failure, ...more } }], [{ id: 'A', title: '', signals }]);
   expect([namedFor({}), namedFor({ purpose: 'Another check.' })]).toEqual([['A'], []]);
 });
 
@@ -143,7 +143,7 @@ test('does not name the mistake of a later step', () => {
   const counterexample = counterexampleOf(result);
   if (!counterexample) throw new Error('Nothing fails.');
   const signals: EvidenceSignal[] = [{ kind: 'test', weight: 3, says: '', seen: () => true }];
-  const mistakes = [1, 2, 3].map((step) => ({ id: `STEP-${step}`, step, signals }) as Mistake);
+  const mistakes = [1, 2, 3].map((step) => ({ id: `STEP-${step}`, title: '', step, signals }));
   expect(idsNamed(result, counterexample, mistakes)).toEqual(['STEP-1', 'STEP-2']);
 });
 

@@ -123,6 +123,14 @@ describe('heldBack (delayed commits)', () => {
   });
 });
 
+test('records an AppendEntries sent by a non-leader in its current term', () => {
+  const deposed = { ...leaderState, role: 'follower' } as const;
+  expect(observe(step(0, heartbeat, leaderState, { role: 'follower' }), sends(0, 'S2')).strays).toHaveLength(1);
+  expect(observe(step(0, heartbeat), sends(0, 'S2')).strays).toEqual([]);
+  // The message was created while S1 led term 2, and emitted later.
+  expect(observe(step(0, heartbeat, deposed, { currentTerm: 3 }), sends(0, 'S2')).strays).toEqual([]);
+});
+
 describe('client requests', () => {
   const ok = {
     kind: 'leave',

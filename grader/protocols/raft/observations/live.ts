@@ -22,6 +22,8 @@ export interface ReplicationObservations {
   readonly heldBack: readonly ObservedInterval[];
   /** For each commit by a leader, how many peers had acknowledged the entry. */
   readonly counted: readonly CommitAckCount[];
+  /** A non-leader sent AppendEntries in its current term. */
+  readonly strays: readonly ObservationSite[];
   /** A server replied ok to a client before committing the entry. */
   readonly earlyOks: readonly ObservationSite[];
   /** For commands not appended on arrival, the delay until the append or the end of the run. */
@@ -79,6 +81,7 @@ class ReplicationObserver extends ClusterObserver<RaftTypes> implements Replicat
   readonly hushes: ObservedInterval[] = [];
   readonly heldBack: ObservedInterval[] = [];
   readonly counted: CommitAckCount[] = [];
+  readonly strays: ObservationSite[] = [];
   readonly earlyOks: ObservationSite[] = [];
   readonly lateAppends: ObservedInterval[] = [];
   readonly lateWaits: ObservationSite[] = [];
@@ -216,6 +219,8 @@ class ReplicationObserver extends ClusterObserver<RaftTypes> implements Replicat
     if (effect.kind === 'persist') this.#writeStartTimes.set(node, this.nowMs);
     if (effect.kind === 'answer') return this.#readClientReply(node, effect.request, effect.reply);
     if (effect.kind !== 'send' || !isAppendEntries(effect.message)) return;
+    const state = this.states.get(node);
+    if (state && state.role !== 'leader' && effect.message.term === state.currentTerm) this.strays.push(this.at(node));
     const leadership = this.#leaderships.get(node);
     if (!leadership) return;
     this.#recordSilence(node, leadership);
