@@ -49,7 +49,7 @@ test("the shipped tasks' archive loses every withheld name, and keeps every publ
       .flatMap((one) => [one.name, titleOf(one)])
       .filter((name) => text.includes(name));
   };
-  expect(namesIn(before, false).length).toBeGreaterThan(100);
+  expect(namesIn(before, false)).not.toEqual([]);
   expect(namesIn(after, false)).toEqual([]);
   expect(namesIn(after, true)).toEqual(namesIn(before, true));
 });

@@ -85,10 +85,8 @@ test('filters rows by test, name and outcome text', () => {
 test('has empty observations without a trace', () => {
   expect(readEvidence(taskResult(failing({})))).toMatchObject({
     answers: [],
-    appends: [],
-    commits: [],
-    sent: [],
-    installs: [],
+    elections: [],
+    lateSends: [],
     unpersistedCommands: [],
     lateChanges: [],
   });

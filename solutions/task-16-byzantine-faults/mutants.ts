@@ -253,6 +253,10 @@ export const mutants: Mutants = [
     edits: [{ 'find': "if (kind === 'missed')", 'replace': "if (kind === 'missed' || kind === 'late')" }],
   },
 
+  {
+    mistake: 'L16-FALSE-SIGN-OF-LIFE',
+    edits: [{ find: "|| kind === 'late';", replace: "|| kind === 'late' || kind === 'arrived';" }],
+  },
   // L16-SIGNS-OF-LIFE
   {
     mistake: 'L16-SIGNS-OF-LIFE',

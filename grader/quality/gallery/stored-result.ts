@@ -77,7 +77,10 @@ function shownFailure(failure: Failure, run: StoredRun | undefined): Failure {
 
 function briefFailure(failure: Failure): Failure {
   const fields = BRIEF_FIELDS.map((field) => [field, failure[field]] as const);
-  const rows = failure.rows?.map(({ name }) => ({ name }));
+  const rows = failure.rows?.map(({ name, mismatch }) => ({
+    name,
+    ...(mismatch && { mismatch: omit(mismatch, ['actual', 'expected', 'details']) }),
+  }));
   const { schedule } = withShortSchedule(failure);
   return {
     summary: failure.summary,

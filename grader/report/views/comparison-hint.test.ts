@@ -24,6 +24,10 @@ test.for<[Failure['wrong'], string]>([
   expect(compare({ ...(wrong && { wrong }) })).toBe(text);
 });
 
+test("a call that reads the submission's earlier data is not compared with the reference's", () => {
+  expect(compare({ wrong: keptVote, place: { ...place, readsEarlierData: true } })).toBeUndefined();
+});
+
 test("an example's wrong value is compared only if it arose before the call that was checked", () => {
   const example = [{ call: 1 }, { call: 2, lastCall: 3 }] as unknown as NonNullable<Failure['example']>;
   const inCall = (callNumber: number) =>

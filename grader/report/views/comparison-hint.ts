@@ -25,6 +25,8 @@ export function describeComparison(failure: Failure): string | undefined {
   };
   if (cause.isWait)
     return `Your ${cause.function} waits for a write ${timeOf(cause.call?.number)}, and other events are handled meanwhile. If the write took no time, this run would pass.`;
+  // The reference can't use the submission's private data, so it may do less than a correct function would.
+  if (place.readsEarlierData) return undefined;
   const contrast = neededContrasts(failure)
     .map((one) => ({ ...one, did: readableText(rename(one.did)), should: readableText(rename(one.should)) }))
     .find(({ about, did, should }) => [did, should].every((text) => isPlain(text, about)));

@@ -473,6 +473,14 @@ test('applies and reports each entry once, and sends no replies', async () => {
       }),
       // A command that fails is reported like any other.
       ...failingCommands.map((example) => logRow({ ...example, tags: ['failing-command'] })),
+      logRow({
+        name: 'the last command of the log fails',
+        steps: [
+          [set('k', 1), okNull],
+          [cas('k', 2, 3), anyFailure],
+        ],
+        because: 'A failed command counts as applied, so lastApplied must reach it.',
+      }),
       // The same commands, repeated once a second, must have the same results.
       repeatedRoundsRow(6),
       growingLogRow({

@@ -206,8 +206,8 @@ function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences
   // Truncation can make different values format identically. Prefer the visible differences.
   const visible = pairs.filter(({ did, should }) => did !== should);
   const shown = visible.length > 0 ? visible : pairs;
-  const wording = (of: 'did' | 'should'): string =>
-    `${step.of === 'write' ? 'on disk, ' : ''}${[...new Set(shown.map((pair) => pair[of]))].join('; ')}`;
+  const where = step.of === 'write' ? 'on disk, ' : '';
+  const wording = (of: 'did' | 'should'): string => where + [...new Set(shown.map((pair) => pair[of]))].join('; ');
   return pairs.length === 0
     ? undefined
     : {
@@ -215,7 +215,10 @@ function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences
         should: wording('should'),
         fields: [...new Set(pairs.flatMap(({ fields }) => fields))],
         deviations: shown.flatMap(({ deviations = [] }) => deviations).slice(0, DEVIATIONS_MAX),
-        contrasts: shown.slice(0, DEVIATIONS_MAX).flatMap((one) => one.contrasts ?? contrastOf(one)),
+        contrasts: shown
+          .slice(0, DEVIATIONS_MAX)
+          .flatMap((one) => one.contrasts ?? contrastOf(one))
+          .map((one) => ({ ...one, did: where + one.did, should: where + one.should })),
       };
 }
 

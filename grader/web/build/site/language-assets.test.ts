@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { withPublicTests } from '../../../authoring/hand-out.ts';
 import { loadCatalogue, type Catalogue } from '../../../diagnosis/load-mistakes.ts';
 import type { Task } from '../../../results/model.ts';
-import { titleOf } from '../../../results/test-title.ts';
+import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { discover } from '../../../workbook/discover.ts';
 import { mistakesAsset } from '../../site/language/asset-names.ts';
 import { mistakeAssets } from './language-assets.ts';
@@ -11,18 +11,30 @@ import { mistakeAssets } from './language-assets.ts';
 const root = join(import.meta.dirname, '../../../..');
 const task = (await discover(root)).tasks.find(({ id }) => id === 'task-03-commitment') as Task;
 
-async function assetOf(published: Task): Promise<string> {
-  const files = await mistakeAssets({ root, workbook: root, tasks: [published], hasSolutions: true });
-  return String(files[mistakesAsset(task.id)]);
+async function catalogueOnSite(workbook: string, published: Task): Promise<Catalogue> {
+  const files = await mistakeAssets({ root, workbook, tasks: [published], hasSolutions: true });
+  return (await import(
+    `data:text/javascript,${encodeURIComponent(String(files[mistakesAsset(task.id)]))}`
+  )) as Catalogue;
 }
 
-test('a site with all tests has the whole checklist', async () => {
-  const { checklist } = (await import(`data:text/javascript,${encodeURIComponent(await assetOf(task))}`)) as Catalogue;
-  expect(checklist).toEqual((await loadCatalogue(root, [task.id])).checklist);
+test("a site has each mistake's signature", async () => {
+  const signatures = ({ mistakes }: Catalogue) => mistakes.map(({ id, outcomes }) => [id, outcomes]);
+  expect(signatures(await catalogueOnSite(root, task))).toEqual(signatures(await loadCatalogue(root, [task.id])));
 });
 
-test("with only public tests, task 3's mistakes and checklist name no withheld test", async () => {
-  const asset = await assetOf(withPublicTests(task));
-  const named = task.manifest.tests.filter((one) => asset.includes(one.name) || asset.includes(titleOf(one)));
-  expect(new Set(named.map(({ suite }) => suite))).toEqual(new Set(['unit']));
+test("with only public tests, a course's checklist names no withheld test", async () => {
+  const [shown, withheld] = ['unit', 'cluster'].map(
+    (name) => task.manifest.tests.find(({ suite }) => suite === name)?.name,
+  );
+  const checklist = [
+    { title: 'both', tests: [shown, withheld] },
+    { title: 'withheld', tests: [withheld] },
+  ];
+  const book = emptyWorkbook();
+  book.write(`tasks/${task.id}/mistakes/ours.ts`, `export const checklist = ${JSON.stringify(checklist)};`);
+  expect((await catalogueOnSite(book.root, task)).checklist).toMatchObject(checklist);
+  expect((await catalogueOnSite(book.root, withPublicTests(task))).checklist).toMatchObject([
+    { title: 'both', tests: [shown] },
+  ]);
 });
