@@ -767,12 +767,12 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     ],
   },
   {
-    'about': 'stores at most 1,024 entries of a message, but confirms all',
-    'firstSuite': 'cluster',
-    'edits': [
+    about: 'stores at most 1,024 entries of a message, but confirms all',
+    firstSuite: 'cluster',
+    edits: [
       {
-        'find': '...entries.slice(firstNew)',
-        'replace': '...entries.slice(firstNew, firstNew + 1024)',
+        find: '...entries.slice(firstNew)',
+        replace: '...entries.slice(firstNew, firstNew + 1024)',
       },
     ],
   },

@@ -603,12 +603,12 @@ function canonicalString(`,
     ],
   },
   {
-    'about': 'applies at most 256 entries in one call, and relies on later calls for the rest',
-    'firstSuite': 'cluster',
-    'edits': [
+    about: 'applies at most 256 entries in one call, and relies on later calls for the rest',
+    firstSuite: 'cluster',
+    edits: [
       {
-        'find': 'while (state.lastApplied < state.commitIndex) {',
-        'replace':
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace:
           'const last = Math.min(state.commitIndex, state.lastApplied + 256);\n  while (state.lastApplied < last) {',
       },
     ],

@@ -19,7 +19,6 @@ const ownVote = 'state.votesGranted = [ctx.id];';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L5-LONGER-WINS
   {
     mistake: 'L5-LONGER-WINS',
     puzzle: {
@@ -89,7 +88,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-TERM-ONLY
   {
     mistake: 'L5-TERM-ONLY',
     puzzle: {
@@ -133,7 +131,6 @@ export const mutants: Mutants = [
     edits: [{ find: compareTerms, replace: 'if (candidate.lastLogTerm >= voter.lastLogTerm) return true;' }],
   },
 
-  // L5-STRICT
   {
     mistake: 'L5-STRICT',
     edits: [
@@ -168,7 +165,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'indexDifference >= 0', replace: 'indexDifference > 0' }],
   },
 
-  // L5-VOTE-VOLATILE
   {
     mistake: 'L5-VOTE-VOLATILE',
     edits: [
@@ -263,7 +259,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-NO-ADOPT
   {
     mistake: 'L5-NO-ADOPT',
     edits: [
@@ -344,7 +339,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-VOTE-FORGOTTEN
   {
     mistake: 'L5-VOTE-FORGOTTEN',
     puzzle: {
@@ -441,7 +435,6 @@ export const mutants: Mutants = [
     edits: [{ find: isHigherReply, replace: 'reply.term >= state.currentTerm' }],
   },
 
-  // L5-TIMER
   {
     mistake: 'L5-TIMER',
     edits: [
@@ -502,7 +495,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-VOTE-VOLATILE
   {
     mistake: 'L5-VOTE-VOLATILE',
     puzzle: {
@@ -584,7 +576,6 @@ export const mutants: Mutants = [
       },
     ],
   },
-  // L5-HALF
   {
     mistake: 'L5-HALF',
     edits: [
@@ -606,7 +597,6 @@ export const mutants: Mutants = [
     design: 'sticky',
     edits: [{ find: 'Math.floor((ctx.peers.length + 1) / 2) + 1', replace: 'Math.ceil((ctx.peers.length + 1) / 2)' }],
   },
-  // L5-NEW-TERM-ONLY
   {
     mistake: 'L5-NEW-TERM-ONLY',
     edits: [
@@ -628,7 +618,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-APART
   {
     mistake: 'L5-APART',
     edits: [
@@ -650,7 +639,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-LONE
   {
     mistake: 'L5-LONE',
     edits: [
@@ -684,7 +672,6 @@ export const mutants: Mutants = [
     edits: [{ find: hasMajority, replace: 'state.votesGranted.length >= clusterSize / 2 + 1' }],
   },
 
-  // L5-REFUSED
   {
     mistake: 'L5-REFUSED',
     edits: [
@@ -709,7 +696,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-LEADER-KEPT
   {
     mistake: 'L5-LEADER-KEPT',
     edits: [
@@ -739,7 +725,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-NO-WAIT
   {
     mistake: 'L5-NO-WAIT',
     edits: [
@@ -774,7 +759,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L5-TERM-AFTER-WAIT
   {
     mistake: 'L5-TERM-AFTER-WAIT',
     puzzle: {
@@ -978,12 +962,12 @@ export const mutants: Mutants = [
     edits: [{ find: 'state.currentTerm += 1;', replace: "if (state.role !== 'candidate') state.currentTerm += 1;" }],
   },
   {
-    'about': 'votes for a log that is over 1,024 entries longer, whatever its last term',
-    'firstSuite': 'cluster',
-    'edits': [
+    about: 'votes for a log that is over 1,024 entries longer, whatever its last term',
+    firstSuite: 'cluster',
+    edits: [
       {
-        'find': 'return candidate.lastLogTerm > voter.lastLogTerm;',
-        'replace':
+        find: 'return candidate.lastLogTerm > voter.lastLogTerm;',
+        replace:
           'return candidate.lastLogTerm > voter.lastLogTerm || candidate.lastLogIndex > voter.lastLogIndex + 1024;',
       },
     ],

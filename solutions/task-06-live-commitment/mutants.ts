@@ -1700,12 +1700,12 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    'about': 'forgets the oldest waiter when more than 128 clients wait',
-    'firstSuite': 'cluster',
-    'edits': [
+    about: 'forgets the oldest waiter when more than 128 clients wait',
+    firstSuite: 'cluster',
+    edits: [
       {
-        'find': 'term: state.currentTerm, request: ctx.request });',
-        'replace': 'term: state.currentTerm, request: ctx.request });\n    state.waiting = state.waiting.slice(-128);',
+        find: 'term: state.currentTerm, request: ctx.request });',
+        replace: 'term: state.currentTerm, request: ctx.request });\n    state.waiting = state.waiting.slice(-128);',
       },
     ],
   },

@@ -1352,12 +1352,12 @@ function apply(`,
     ],
   },
   {
-    'about': 'deletes the oldest session when there are more than 1,024',
-    'firstSuite': 'cluster',
-    'edits': [
+    about: 'deletes the oldest session when there are more than 1,024',
+    firstSuite: 'cluster',
+    edits: [
       {
-        'find': 'state.sessions[sessionKey(clientId)] = { seq, result } satisfies Session;',
-        'replace':
+        find: 'state.sessions[sessionKey(clientId)] = { seq, result } satisfies Session;',
+        replace:
           'state.sessions[sessionKey(clientId)] = { seq, result } satisfies Session;\n  const keys = Object.keys(state.sessions);\n  if (keys.length > 1024) delete state.sessions[keys[0] as string];',
       },
     ],

@@ -766,12 +766,12 @@ export const mutants: Mutants = [
     ],
   },
   {
-    'about': 'serves no reads while its log has more than 1,024 entries',
-    'firstSuite': 'cluster',
-    'edits': [
+    about: 'serves no reads while its log has more than 1,024 entries',
+    firstSuite: 'cluster',
+    edits: [
       {
-        'find': "return state.role === 'leader'",
-        'replace': "return state.log.length <= 1024 && state.role === 'leader'",
+        find: "return state.role === 'leader'",
+        replace: "return state.log.length <= 1024 && state.role === 'leader'",
       },
     ],
   },

@@ -1457,7 +1457,7 @@ export const mutants: Mutants = [
     edits: [
       { find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', replace: '' },
     ],
-    'checkpointEdits': [{ find: 'state.log = [];', replace: '' }],
+    checkpointEdits: [{ find: 'state.log = [];', replace: '' }],
   },
   {
     mistake: 'L9-LOG-KEPT',

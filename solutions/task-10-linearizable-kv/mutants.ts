@@ -851,15 +851,15 @@ export const mutants: Mutants = [
 
   {
     mistake: 'L10-SEQ-REUSED',
-    'edits': [
-      { 'find': 'seq: ++state.seq', 'replace': 'seq: state.seq + 1' },
-      { 'find': 'state.leaderId = server;', 'replace': 'state.leaderId = server;\n      state.seq = request.seq;' },
+    edits: [
+      { find: 'seq: ++state.seq', replace: 'seq: state.seq + 1' },
+      { find: 'state.leaderId = server;', replace: 'state.leaderId = server;\n      state.seq = request.seq;' },
     ],
-    'checkpointEdits': [
-      { 'find': 'seq: ++state.seq', 'replace': 'seq: state.seq + 1' },
+    checkpointEdits: [
+      { find: 'seq: ++state.seq', replace: 'seq: state.seq + 1' },
       {
-        'find': "  if (reply && wasExecuted(reply)) return { type: 'ok', result: reply };",
-        'replace':
+        find: "  if (reply && wasExecuted(reply)) return { type: 'ok', result: reply };",
+        replace:
           "  if (reply && wasExecuted(reply)) {\n    state.seq = request.seq;\n    return { type: 'ok', result: reply };\n  }",
       },
     ],
@@ -1131,13 +1131,13 @@ export const mutants: Mutants = [
     ],
   },
   {
-    'about': 'refuses reads while any follower is behind',
-    'step': 6,
-    'edits': [
-      { 'find': '_state: RaftState,', 'replace': 'state: RaftState,' },
+    about: 'refuses reads while any follower is behind',
+    step: 6,
+    edits: [
+      { find: '_state: RaftState,', replace: 'state: RaftState,' },
       {
-        'find': 'await ctx.propose(request, commandOf(request));',
-        'replace':
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
           "const isAnyBehind = ctx.peers.some((peer) => (state.matchIndex[peer] ?? 0) < state.commitIndex);\n  if (request.type === 'read' && state.role === 'leader' && isAnyBehind) return { type: 'error', code: NOT_LEADER };\n  await ctx.propose(request, commandOf(request));",
       },
     ],

@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L11-COLLIDE
   {
     mistake: 'L11-COLLIDE',
     edits: [{ find: 'round + 1, id };', replace: "round + 1, id: '' };" }],
@@ -59,7 +58,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-COMPARE
   {
     mistake: 'L11-COMPARE',
     edits: [
@@ -152,7 +150,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-ROUND-ONLY
   {
     mistake: 'L11-ROUND-ONLY',
     edits: [
@@ -181,7 +178,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-PART-OF-NAME
   {
     mistake: 'L11-PART-OF-NAME',
     edits: [
@@ -194,7 +190,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-REVERSED-ORDER
   {
     mistake: 'L11-REVERSED-ORDER',
     edits: [
@@ -209,7 +204,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'return left.round - right.round;', replace: 'return right.round - left.round;' }],
   },
 
-  // L11-NEVER-EQUAL
   {
     mistake: 'L11-NEVER-EQUAL',
     edits: [
@@ -229,7 +223,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-NAME-AS-NUMBER
   {
     mistake: 'L11-NAME-AS-NUMBER',
     edits: [
@@ -240,7 +233,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-SAME-ROUND
   {
     mistake: 'L11-SAME-ROUND',
     edits: [{ find: '(highest as RoundBallot).round + 1', replace: '(highest as RoundBallot).round' }],
@@ -255,7 +247,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-KEEPS-NAME
   {
     mistake: 'L11-KEEPS-NAME',
     edits: [
@@ -267,7 +258,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-UNSAVED-BALLOT
   {
     mistake: 'L11-UNSAVED-BALLOT',
     edits: [
@@ -301,13 +291,11 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-LAST-BALLOT-KEPT
   {
     mistake: 'L11-LAST-BALLOT-KEPT',
     edits: [{ find: '  state.lastBallot = n;\n  state.ballot = n;', replace: '  state.ballot = n;' }],
   },
 
-  // L11-SAVES-OLD-BALLOT
   {
     mistake: 'L11-SAVES-OLD-BALLOT',
     edits: [
@@ -322,7 +310,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-FEW-PREPARES
   {
     mistake: 'L11-FEW-PREPARES',
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 5))' }],
@@ -336,7 +323,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, Math.floor(ctx.peers.length / 2)))' }],
   },
 
-  // L11-BALLOT-UNSET
   {
     mistake: 'L11-BALLOT-UNSET',
     edits: [{ find: 'state.ballot = n;', replace: '' }],
@@ -352,7 +338,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-NOT-FROM-LAST
   {
     mistake: 'L11-NOT-FROM-LAST',
     edits: [
@@ -378,7 +363,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-TOCTOU
   {
     mistake: 'L11-TOCTOU',
     edits: [
@@ -481,7 +465,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-OMIT-ACCEPTED
   {
     mistake: 'L11-OMIT-ACCEPTED',
     puzzle: {
@@ -545,7 +528,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-WRONG-VOTE-BALLOT
   {
     mistake: 'L11-WRONG-VOTE-BALLOT',
     edits: [
@@ -581,7 +563,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-FALSY-VOTE
   {
     mistake: 'L11-FALSY-VOTE',
     edits: [{ find: 'acceptedV: state.acceptedV };\n', replace: 'acceptedV: state.acceptedV || null };\n' }],
@@ -640,7 +621,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-CHANGES-VOTE
   {
     mistake: 'L11-CHANGES-VOTE',
     edits: [
@@ -661,7 +641,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-NACK-REVERSED
   {
     mistake: 'L11-NACK-REVERSED',
     edits: [
@@ -672,13 +651,11 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-ALWAYS-NACK
   {
     mistake: 'L11-ALWAYS-NACK',
     edits: [{ find: 'if (order < 0)', replace: 'if (n <= state.promised)' }],
   },
 
-  // L11-PREPARE-BY-ROUND
   {
     mistake: 'L11-PREPARE-BY-ROUND',
     edits: [
@@ -701,7 +678,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-FIRST-PREPARE
   {
     mistake: 'L11-FIRST-PREPARE',
     edits: [
@@ -726,7 +702,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-NOT-RECORDED
   {
     mistake: 'L11-NOT-RECORDED',
     edits: [{ find: 'state.promised = n;', replace: '' }],
@@ -736,7 +711,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'state.promised = n;', replace: 'state.promised ??= n;' }],
   },
 
-  // L11-PROMISE-BALLOT
   {
     mistake: 'L11-PROMISE-BALLOT',
     edits: [
@@ -745,7 +719,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-NACK-FIELDS
   {
     mistake: 'L11-NACK-FIELDS',
     edits: [{ find: "{ type: 'nack', n, promised: state.promised }", replace: "{ type: 'nack', n, promised: n }" }],
@@ -769,7 +742,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-DUPLICATE-PROMISE
   {
     mistake: 'L11-DUPLICATE-PROMISE',
     edits: [
@@ -806,7 +778,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-COUNT
   {
     mistake: 'L11-COUNT',
     puzzle: {
@@ -888,7 +859,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-HALF
   {
     mistake: 'L11-HALF',
     edits: [{ find: 'Math.floor(ctx.peers.length / 2) + 1;', replace: 'Math.ceil(ctx.peers.length / 2);' }],
@@ -916,7 +886,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'Math.floor(ctx.peers.length / 2) + 1', replace: '2' }],
   },
 
-  // L11-KEPT-PROMISES
   {
     mistake: 'L11-KEPT-PROMISES',
     edits: [{ find: '  state.promises = {};\n', replace: '' }],
@@ -962,7 +931,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-TWICE
   {
     mistake: 'L11-TWICE',
     edits: [
@@ -1081,7 +1049,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-COUNTS-AFTER-AWAIT
   {
     mistake: 'L11-COUNTS-AFTER-AWAIT',
     edits: [
@@ -1105,7 +1072,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-TOO-MANY
   {
     mistake: 'L11-TOO-MANY',
     edits: [
@@ -1128,7 +1094,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'Math.floor(ctx.peers.length / 2) + 1', replace: 'ctx.peers.length' }],
   },
 
-  // L11-NEVER-STARTS
   {
     mistake: 'L11-NEVER-STARTS',
     edits: [{ find: 'Math.floor(ctx.peers.length / 2) + 1', replace: 'ctx.peers.length / 2 + 1' }],
@@ -1140,7 +1105,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-NO-BALLOT
   {
     mistake: 'L11-NO-BALLOT',
     edits: [
@@ -1151,7 +1115,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-ONLY-ONE-BALLOT
   {
     mistake: 'L11-ONLY-ONE-BALLOT',
     edits: [
@@ -1167,7 +1130,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-NACK-LOWERS
   {
     mistake: 'L11-NACK-LOWERS',
     edits: [
@@ -1205,7 +1167,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-ACCEPT-NACK
   {
     mistake: 'L11-ACCEPT-NACK',
     edits: [
@@ -1217,7 +1178,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-NO-TIMER
   {
     mistake: 'L11-NO-TIMER',
     edits: [{ find: "{ type: 'prepare', n }); scheduleRetry(ctx);", replace: "{ type: 'prepare', n });" }],
@@ -1236,7 +1196,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-TIMER-CANCELLED
   {
     mistake: 'L11-TIMER-CANCELLED',
     edits: [
@@ -1276,13 +1235,11 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-SAME-MAJORITY
   {
     mistake: 'L11-SAME-MAJORITY',
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, (ctx.peers.length >> 1) + 1))' }],
   },
 
-  // L11-NACK-IGNORED
   {
     mistake: 'L11-NACK-IGNORED',
     edits: [
@@ -1310,7 +1267,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'state.lastBallot = reply.promised;', replace: 'state.ballot = reply.promised;' }],
   },
 
-  // L11-OLD-NACK
   {
     mistake: 'L11-OLD-NACK',
     edits: [
@@ -1322,7 +1278,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-VOLATILE
   {
     mistake: 'L11-VOLATILE',
     puzzle: {
@@ -1380,7 +1335,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-SOME-SAVED
   {
     mistake: 'L11-SOME-SAVED',
     design: 'silent-tuples',
@@ -1419,7 +1373,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-STALE-REPORT
   {
     mistake: 'L11-STALE-REPORT',
     edits: [
@@ -1431,7 +1384,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L11-FIXED-WAIT
   {
     mistake: 'L11-FIXED-WAIT',
     edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '200' }],

@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L12-OWN-VALUE
   {
     mistake: 'L12-OWN-VALUE',
     edits: [
@@ -80,7 +79,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'return value;', replace: 'return state.proposal ? state.proposal.v : value;' }],
   },
 
-  // L12-FIRST-REPORT
   {
     mistake: 'L12-FIRST-REPORT',
     edits: [{ find: ' && ctx.compare(acceptedN, highest) <= 0', replace: '' }],
@@ -100,7 +98,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-LAST-REPORT
   {
     mistake: 'L12-LAST-REPORT',
     edits: [{ find: 'if (highest !== null && ctx.compare(acceptedN, highest) <= 0) continue;', replace: '' }],
@@ -116,7 +113,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-LOWEST-REPORT
   {
     mistake: 'L12-LOWEST-REPORT',
     edits: [{ find: 'ctx.compare(acceptedN, highest) <= 0)', replace: 'ctx.compare(acceptedN, highest) >= 0)' }],
@@ -132,7 +128,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-NOT-HIGHEST
   {
     mistake: 'L12-NOT-HIGHEST',
     edits: [
@@ -171,7 +166,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'highest = acceptedN;', replace: 'highest ??= acceptedN;' }],
   },
 
-  // L12-FALSY
   {
     mistake: 'L12-FALSY',
     edits: [
@@ -227,7 +221,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-WRAPPED-VALUE
   {
     mistake: 'L12-WRAPPED-VALUE',
     edits: [{ find: 'let value = state.proposal?.v;', replace: 'let value: Plain = state.proposal;' }],
@@ -247,7 +240,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'value = acceptedV;', replace: 'value = { v: acceptedV };' }],
   },
 
-  // L12-EMPTY-PROMISE
   {
     mistake: 'L12-EMPTY-PROMISE',
     edits: [
@@ -256,7 +248,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-NO-OWN-VALUE
   {
     mistake: 'L12-NO-OWN-VALUE',
     edits: [
@@ -276,7 +267,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'let value = state.proposal?.v;', replace: 'let value: Plain;' }],
   },
 
-  // L12-REPORT-BY-FIELDS
   {
     mistake: 'L12-REPORT-BY-FIELDS',
     edits: [
@@ -296,7 +286,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-BALLOT-AFTER-WAIT
   {
     mistake: 'L12-BALLOT-AFTER-WAIT',
     edits: [
@@ -322,7 +311,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-FEW-REQUESTS
   {
     mistake: 'L12-FEW-REQUESTS',
     edits: [{ find: 'of ctx.peers', replace: 'of ctx.peers.slice(0, Math.ceil(ctx.peers.length / 2))' }],
@@ -346,7 +334,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-REQUEST-BALLOT
   {
     mistake: 'L12-REQUEST-BALLOT',
     edits: [
@@ -367,7 +354,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-FALSY-REQUEST
   {
     mistake: 'L12-FALSY-REQUEST',
     edits: [
@@ -387,7 +373,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-VALUE-PER-ACCEPTOR
   {
     mistake: 'L12-VALUE-PER-ACCEPTOR',
     edits: [
@@ -400,7 +385,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-CHOSEN-WHEN-PROPOSED
   {
     mistake: 'L12-CHOSEN-WHEN-PROPOSED',
     edits: [
@@ -411,7 +395,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-STRICT
   {
     mistake: 'L12-STRICT',
     edits: [
@@ -444,7 +427,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-NO-RAISE
   {
     mistake: 'L12-NO-RAISE',
     edits: [{ find: '  state.promised = n;\n', replace: '' }],
@@ -474,7 +456,6 @@ export const mutants: Mutants = [
     edits: [{ find: '  state.promised = n;\n', replace: '  if (state.promised === null) state.promised = n;\n' }],
   },
 
-  // L12-SAVES-TOO-EARLY
   {
     mistake: 'L12-SAVES-TOO-EARLY',
     edits: [
@@ -509,7 +490,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-SAME-VALUE
   {
     mistake: 'L12-SAME-VALUE',
     edits: [
@@ -571,7 +551,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-VOTE-AFTER-AWAIT
   {
     mistake: 'L12-VOTE-AFTER-AWAIT',
     edits: [
@@ -595,7 +574,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-VOTE-NOT-RECORDED
   {
     mistake: 'L12-VOTE-NOT-RECORDED',
     edits: [{ find: 'state.acceptedN = n;', replace: '' }],
@@ -622,7 +600,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-ONLY-PROMISED
   {
     mistake: 'L12-ONLY-PROMISED',
     edits: [{ find: 'ctx.compare(n, state.promised) < 0', replace: 'ctx.compare(n, state.promised) !== 0' }],
@@ -681,7 +658,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-NULL-PROMISE
   {
     mistake: 'L12-NULL-PROMISE',
     edits: [
@@ -696,25 +672,21 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-NACK-REVERSED
   {
     mistake: 'L12-NACK-REVERSED',
     edits: [{ find: 'ctx.compare(n, state.promised) < 0', replace: 'ctx.compare(n, state.promised) > 0' }],
   },
 
-  // L12-NO-REJECTION
   {
     mistake: 'L12-NO-REJECTION',
     edits: [{ find: 'ctx.compare(n, state.promised) < 0', replace: 'n < state.promised' }],
   },
 
-  // L12-ACCEPT-BY-ROUND
   {
     mistake: 'L12-ACCEPT-BY-ROUND',
     edits: [{ find: 'ctx.compare(n, state.promised) < 0', replace: 'Object(n).round < Object(state.promised).round' }],
   },
 
-  // L12-COMPARES-VOTE
   {
     mistake: 'L12-COMPARES-VOTE',
     edits: [
@@ -725,7 +697,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-FIRST-VOTE-KEPT
   {
     mistake: 'L12-FIRST-VOTE-KEPT',
     edits: [
@@ -741,13 +712,11 @@ export const mutants: Mutants = [
     edits: [{ find: 'state.acceptedV = v;', replace: 'state.acceptedV ??= v;' }],
   },
 
-  // L12-NO-REPLY
   {
     mistake: 'L12-NO-REPLY',
     edits: [{ find: "return { type: 'accepted', n, v };", replace: 'return undefined;' }],
   },
 
-  // L12-NACK-FIELDS
   {
     mistake: 'L12-NACK-FIELDS',
     edits: [{ find: "{ type: 'nack', n, promised: state.promised }", replace: "{ type: 'nack', n, promised: n }" }],
@@ -771,7 +740,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-REJECTION-CHANGES-STATE
   {
     mistake: 'L12-REJECTION-CHANGES-STATE',
     edits: [
@@ -794,7 +762,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-UNSAVED-VOTE
   {
     mistake: 'L12-UNSAVED-VOTE',
     edits: [{ find: 'void ctx.persist();', replace: '' }],
@@ -822,7 +789,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-ANNOUNCES-AGAIN
   {
     mistake: 'L12-ANNOUNCES-AGAIN',
     edits: [{ find: 'if (state.chosen !== null) return;', replace: '' }],
@@ -867,7 +833,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-MINORITY
   {
     mistake: 'L12-MINORITY',
     edits: [{ find: 'matchingVotes.length <=', replace: 'matchingVotes.length <' }],
@@ -904,7 +869,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-TOO-MANY
   {
     mistake: 'L12-TOO-MANY',
     edits: [
@@ -939,7 +903,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-FALSY-CHOSEN
   {
     mistake: 'L12-FALSY-CHOSEN',
     edits: [{ find: 'if (state.chosen !== null) return;', replace: 'if (state.chosen?.v) return;' }],
@@ -963,7 +926,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-HALF-ANNOUNCED
   {
     mistake: 'L12-HALF-ANNOUNCED',
     edits: [{ find: 'state.chosen = { v };', replace: '' }],
@@ -981,7 +943,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'ctx.decide(v);', replace: 'ctx.decide(state.chosen);' }],
   },
 
-  // L12-ANNOUNCES-OWN
   {
     mistake: 'L12-ANNOUNCES-OWN',
     edits: [
@@ -992,7 +953,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-DUPLICATE-VOTE
   {
     mistake: 'L12-DUPLICATE-VOTE',
     edits: [
@@ -1028,7 +988,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-COUNTS-ITSELF
   {
     mistake: 'L12-COUNTS-ITSELF',
     edits: [
@@ -1039,7 +998,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-STRING-KEY
   {
     mistake: 'L12-STRING-KEY',
     edits: [
@@ -1058,7 +1016,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-ANY-VOTE
   {
     mistake: 'L12-ANY-VOTE',
     edits: [
@@ -1092,7 +1049,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-VALUE-IDENTITY
   {
     mistake: 'L12-VALUE-IDENTITY',
     edits: [
@@ -1111,7 +1067,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-BALLOT-IDENTITY
   {
     mistake: 'L12-BALLOT-IDENTITY',
     edits: [
@@ -1147,7 +1102,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-ONLY-FIRST-VOTE
   {
     mistake: 'L12-ONLY-FIRST-VOTE',
     edits: [
@@ -1167,7 +1121,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-CROSS-BALLOT
   {
     mistake: 'L12-CROSS-BALLOT',
     edits: [
@@ -1300,7 +1253,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-LATE-VOTE
   {
     mistake: 'L12-LATE-VOTE',
     design: 'asked-by-rpc',
@@ -1323,7 +1275,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-BALLOT-FIELDS
   {
     mistake: 'L12-BALLOT-FIELDS',
     edits: [
@@ -1334,7 +1285,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L12-ONLY-HIGHEST-BALLOT
   {
     mistake: 'L12-ONLY-HIGHEST-BALLOT',
     edits: [

@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L13-PROMISE-ORDER
   {
     mistake: 'L13-PROMISE-ORDER',
     edits: [
@@ -35,7 +34,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-REPEATED-PROPOSAL
   {
     mistake: 'L13-REPEATED-PROPOSAL',
     edits: [{ find: ' && event.v !== v', replace: '' }],
@@ -51,7 +49,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-TOO-STRONG
   {
     mistake: 'L13-TOO-STRONG',
     design: 'layers',
@@ -74,7 +71,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-LAST-PROMISE
   {
     mistake: 'L13-LAST-PROMISE',
     edits: [
@@ -86,7 +82,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-OTHERS-PROMISE
   {
     mistake: 'L13-OTHERS-PROMISE',
     edits: [
@@ -116,7 +111,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-FIRST-PROMISE
   {
     mistake: 'L13-FIRST-PROMISE',
     edits: [
@@ -128,7 +122,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-EQUAL-PROMISE
   {
     mistake: 'L13-EQUAL-PROMISE',
     edits: [{ find: 'event.n > n', replace: 'event.n >= n' }],
@@ -148,7 +141,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-PROMISE-REVERSED
   {
     mistake: 'L13-PROMISE-REVERSED',
     edits: [{ find: 'event.n > n', replace: 'event.n < n' }],
@@ -165,7 +157,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-LATER-PROMISE
   {
     mistake: 'L13-LATER-PROMISE',
     edits: [
@@ -177,19 +168,16 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-INDEX-ZERO
   {
     mistake: 'L13-INDEX-ZERO',
     edits: [{ find: 'higherPromises.length > 0', replace: 'higherPromises.some((index) => index > 0)' }],
   },
 
-  // L13-NO-PROMISE-CHECK
   {
     mistake: 'L13-NO-PROMISE-CHECK',
     edits: [{ find: 'higherPromises.length > 0', replace: 'higherPromises.length < 0' }],
   },
 
-  // L13-NO-VALUE-CHECK
   {
     mistake: 'L13-NO-VALUE-CHECK',
     edits: [{ find: 'conflicts.length > 0', replace: 'conflicts.length < 0' }],
@@ -204,13 +192,11 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-VERDICT-LOST
   {
     mistake: 'L13-VERDICT-LOST',
     edits: [{ find: 'if (violation) return violation;', replace: 'if (violation) break;' }],
   },
 
-  // L13-FALSY-PROPOSAL
   {
     mistake: 'L13-FALSY-PROPOSAL',
     edits: [
@@ -230,7 +216,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-LOOSE-VALUES
   {
     mistake: 'L13-LOOSE-VALUES',
     edits: [
@@ -241,7 +226,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-ANY-BALLOT-PROPOSAL
   {
     mistake: 'L13-ANY-BALLOT-PROPOSAL',
     edits: [
@@ -252,7 +236,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-LAST-PROPOSAL
   {
     mistake: 'L13-LAST-PROPOSAL',
     edits: [
@@ -264,7 +247,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-WITNESS
   {
     mistake: 'L13-WITNESS',
     edits: [{ find: 'witness: higherPromises', replace: 'witness: [step]' }],
@@ -302,7 +284,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-WRONG-STEP
   {
     mistake: 'L13-WRONG-STEP',
     edits: [
@@ -310,7 +291,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-CURRENT-STATE
   {
     mistake: 'L13-CURRENT-STATE',
     edits: [
@@ -409,7 +389,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-TWICE
   {
     mistake: 'L13-TWICE',
     step: 5,
@@ -442,7 +421,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-CROSS-BALLOT
   {
     mistake: 'L13-CROSS-BALLOT',
     edits: [{ find: 'keyOf([event.n, event.v])', replace: 'keyOf(event.v)' }],
@@ -486,7 +464,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-VOTE-AS-CHOICE
   {
     mistake: 'L13-VOTE-AS-CHOICE',
     edits: [
@@ -508,7 +485,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-HALF
   {
     mistake: 'L13-HALF',
     step: 5,
@@ -538,7 +514,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-ONLY-HIGHER-CHOICE
   {
     mistake: 'L13-ONLY-HIGHER-CHOICE',
     design: 'depth-first',
@@ -556,7 +531,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-FALSY-CHOICE
   {
     mistake: 'L13-FALSY-CHOICE',
     edits: [{ find: 'v !== thisChoice.v', replace: 'String(v) !== String(thisChoice.v)' }],
@@ -571,7 +545,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-AGREE-WITNESS
   {
     mistake: 'L13-AGREE-WITNESS',
     edits: [{ find: '[...thisChoice.indices, ...otherChoice.indices]', replace: 'otherChoice.indices' }],
@@ -586,7 +559,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-LATE-CHOICE
   {
     mistake: 'L13-LATE-CHOICE',
     edits: [{ find: 'indices.includes(step)', replace: 'indices.indexOf(step) > 0' }],
@@ -601,7 +573,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-SAME-CHOICE
   {
     mistake: 'L13-SAME-CHOICE',
     edits: [
@@ -612,7 +583,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-ALL-PROMISES
   {
     mistake: 'L13-ALL-PROMISES',
     edits: [
@@ -642,7 +612,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-PROMISE-TWICE
   {
     mistake: 'L13-PROMISE-TWICE',
     edits: [
@@ -650,7 +619,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-OTHER-BALLOT
   {
     mistake: 'L13-OTHER-BALLOT',
     edits: [
@@ -679,7 +647,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-PROMISE-HALF
   {
     mistake: 'L13-PROMISE-HALF',
     edits: [
@@ -718,7 +685,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-PROMISE-TOO-LATE
   {
     mistake: 'L13-PROMISE-TOO-LATE',
     edits: [
@@ -735,7 +701,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-ANY-REPORT
   {
     mistake: 'L13-ANY-REPORT',
     edits: [
@@ -755,7 +720,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-ANY-VALUE
   {
     mistake: 'L13-ANY-VALUE',
     edits: [
@@ -776,7 +740,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-FALSY-REPORT
   {
     mistake: 'L13-FALSY-REPORT',
     edits: [
@@ -796,7 +759,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-SUPPORT-TOO-NARROW
   {
     mistake: 'L13-SUPPORT-TOO-NARROW',
     edits: [
@@ -824,7 +786,6 @@ export const mutants: Mutants = [
     edits: [{ find: '(acceptedN ?? NO_VOTE) <= ballot', replace: 'acceptedN === null || acceptedN === ballot' }],
   },
 
-  // L13-NO-FREE-CHOICE
   {
     mistake: 'L13-NO-FREE-CHOICE',
     edits: [{ find: 'if (hasMajorityAtMost(NO_VOTE)) return true;', replace: '' }],
@@ -834,7 +795,6 @@ export const mutants: Mutants = [
     edits: [{ find: '(acceptedN ?? NO_VOTE) <= ballot', replace: '(acceptedN ?? NO_VOTE) < ballot' }],
   },
 
-  // L13-EXPLAIN-ORDER
   {
     mistake: 'L13-EXPLAIN-ORDER',
     design: 'safe-votes',
@@ -845,7 +805,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'return explanations;', replace: 'return explanations.sort((a, b) => a.n - b.n);' }],
   },
 
-  // L13-EXPLAINED-AGAIN
   {
     mistake: 'L13-EXPLAINED-AGAIN',
     edits: [{ find: 'explained.add(n);', replace: 'explained.clear();\n    explained.add(n);' }],
@@ -855,7 +814,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'explained.add(n);', replace: '' }],
   },
 
-  // L13-EXPLAIN-LATER
   {
     mistake: 'L13-EXPLAIN-LATER',
     edits: [
@@ -871,7 +829,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'highestReporters(events.slice(0, step), n)', replace: 'highestReporters(events, n)' }],
   },
 
-  // L13-ONE-FORCER
   {
     mistake: 'L13-ONE-FORCER',
     edits: [{ find: '[...new Set(reporters)]', replace: 'reporters.slice(0, 1)' }],
@@ -881,7 +838,6 @@ export const mutants: Mutants = [
     edits: [{ find: '[...new Set(reporters)]', replace: 'reporters.slice(-1)' }],
   },
 
-  // L13-EXPLAIN-OTHER-BALLOT
   {
     mistake: 'L13-EXPLAIN-OTHER-BALLOT',
     edits: [
@@ -901,7 +857,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-LOWER-FORCERS
   {
     mistake: 'L13-LOWER-FORCERS',
     edits: [
@@ -940,7 +895,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-FORCED-WITHOUT-VOTE
   {
     mistake: 'L13-FORCED-WITHOUT-VOTE',
     edits: [
@@ -960,7 +914,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-EXPLAIN-FALSY
   {
     mistake: 'L13-EXPLAIN-FALSY',
     edits: [
@@ -971,13 +924,11 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-EXPLAIN-STEP
   {
     mistake: 'L13-EXPLAIN-STEP',
     edits: [{ find: 'explanations.push({ step,', replace: 'explanations.push({ step: explanations.length,' }],
   },
 
-  // L13-SCOPE
   {
     mistake: 'L13-SCOPE',
     edits: [
@@ -1048,7 +999,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'if (event.n > scope.ballots) continue;', replace: 'if (event.n > scope.ballots) break;' }],
   },
 
-  // L13-STATE-KEY
   {
     mistake: 'L13-STATE-KEY',
     edits: [{ find: 'keyOf([visit.state, new Set(visit.history.map(keyOf))])', replace: 'keyOf(visit.state)' }],
@@ -1105,7 +1055,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'new Set(visit.history.map(keyOf))', replace: 'visit.history.map(keyOf).sort()' }],
   },
 
-  // L13-VACUOUS
   {
     mistake: 'L13-VACUOUS',
     edits: [
@@ -1166,7 +1115,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-ONE-EVENT
   {
     mistake: 'L13-ONE-EVENT',
     edits: [{ find: '...happened]', replace: '...happened.slice(0, 1)]' }],
@@ -1181,7 +1129,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-UNCHANGED-SKIPPED
   {
     mistake: 'L13-UNCHANGED-SKIPPED',
     edits: [
@@ -1192,7 +1139,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-PATH
   {
     mistake: 'L13-PATH',
     edits: [{ find: 'events: path', replace: 'events: visit.path' }],
@@ -1206,7 +1152,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'events: path', replace: 'events: history as unknown as ModelEvent[]' }],
   },
 
-  // L13-SHARED-ARRAYS
   {
     mistake: 'L13-SHARED-ARRAYS',
     edits: [
@@ -1217,7 +1162,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L13-CHOICE-COUNT
   {
     mistake: 'L13-CHOICE-COUNT',
     edits: [

@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L14-TWICE
   {
     mistake: 'L14-TWICE',
     edits: [
@@ -52,7 +51,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-ONLY-LAST-RETRY
   {
     mistake: 'L14-ONLY-LAST-RETRY',
     edits: [
@@ -63,7 +61,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-LATEST-RETRY
   {
     mistake: 'L14-LATEST-RETRY',
     design: 'thrifty',
@@ -79,7 +76,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'seq <= session.seq', replace: 'seq < session.seq' }],
   },
 
-  // L14-SESSION-OVERWRITTEN
   {
     mistake: 'L14-SESSION-OVERWRITTEN',
     edits: [
@@ -101,7 +97,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-RETRY-RESULT
   {
     mistake: 'L14-RETRY-RESULT',
     edits: [
@@ -128,7 +123,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-ONE-SLOT
   {
     mistake: 'L14-ONE-SLOT',
     edits: [
@@ -139,7 +133,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-OUT-OF-ORDER
   {
     mistake: 'L14-OUT-OF-ORDER',
     edits: [
@@ -150,7 +143,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-SLOT-AGAIN
   {
     mistake: 'L14-SLOT-AGAIN',
     edits: [
@@ -162,7 +154,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-EARLY-SLOT-DROPPED
   {
     mistake: 'L14-EARLY-SLOT-DROPPED',
     edits: [
@@ -173,7 +164,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-WRONG-SLOT
   {
     mistake: 'L14-WRONG-SLOT',
     edits: [{ find: 'ctx.apply(state.lastApplied, command, result);', replace: 'ctx.apply(slot, command, result);' }],
@@ -189,7 +179,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'const command = state.chosen[state.lastApplied] as Command;', replace: 'const command = v;' }],
   },
 
-  // L14-SLOT-NOT-REPORTED
   {
     mistake: 'L14-SLOT-NOT-REPORTED',
     edits: [
@@ -228,7 +217,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-RETRY-WITHOUT-NO-OP
   {
     mistake: 'L14-RETRY-WITHOUT-NO-OP',
     edits: [
@@ -236,7 +224,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-SHARED-SESSION
   {
     mistake: 'L14-SHARED-SESSION',
     edits: [{ find: "`client ${clientId ?? ''}`", replace: "'client'" }],
@@ -246,7 +233,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'const { clientId, seq } = command;', replace: 'const { clientId, seq = 0 } = command;' }],
   },
 
-  // L14-FIRST-REQUEST-ONLY
   {
     mistake: 'L14-FIRST-REQUEST-ONLY',
     edits: [{ find: 'seq <= session.seq', replace: 'seq >= session.seq' }],
@@ -261,7 +247,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-NEXT-SLOT-ONLY
   {
     mistake: 'L14-NEXT-SLOT-ONLY',
     step: 3,
@@ -339,7 +324,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-CHOSEN-FORGOTTEN
   {
     mistake: 'L14-CHOSEN-FORGOTTEN',
     puzzle: {
@@ -397,7 +381,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-STALE-SKIP
   {
     mistake: 'L14-STALE-SKIP',
     edits: [
@@ -498,7 +481,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-FROM-SLOT
   {
     mistake: 'L14-FROM-SLOT',
     edits: [{ find: 'fromSlot <= slot && slot <= toSlot', replace: 'fromSlot < slot && slot <= toSlot' }],
@@ -514,7 +496,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-SAVES-TOO-EARLY
   {
     mistake: 'L14-SAVES-TOO-EARLY',
     edits: [
@@ -543,7 +524,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L14-CHECK-BEFORE-AWAIT
   {
     mistake: 'L14-CHECK-BEFORE-AWAIT',
     step: 3,
@@ -613,7 +593,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-NOT-RAISED
   {
     mistake: 'L14-NOT-RAISED',
     edits: [
@@ -665,7 +644,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-UNSAVED-REPLY
   {
     mistake: 'L14-UNSAVED-REPLY',
     edits: [{ find: "void ctx.persist(); return { type: 'promise'", replace: "return { type: 'promise'" }],
@@ -690,7 +668,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-LAST-SLOT-OMITTED
   {
     mistake: 'L14-LAST-SLOT-OMITTED',
     design: 'by-batches',
@@ -701,7 +678,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     edits: [{ find: 'fromSlot <= slot && slot <= toSlot', replace: 'fromSlot <= slot && slot < toSlot' }],
   },
 
-  // L14-NO-TO-SLOT
   {
     mistake: 'L14-NO-TO-SLOT',
     edits: [
@@ -712,7 +688,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-STOPS-AT-GAP
   {
     mistake: 'L14-STOPS-AT-GAP',
     edits: [
@@ -724,7 +699,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-SLOT-AS-TEXT
   {
     mistake: 'L14-SLOT-AS-TEXT',
     edits: [
@@ -736,7 +710,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-VOTE-RESTAMPED
   {
     mistake: 'L14-VOTE-RESTAMPED',
     edits: [
@@ -768,7 +741,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-PROMISE-LOWERED
   {
     mistake: 'L14-PROMISE-LOWERED',
     edits: [
@@ -779,7 +751,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-EQUAL-REJECTED
   {
     mistake: 'L14-EQUAL-REJECTED',
     edits: [
@@ -791,7 +762,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-EQUAL-DEPOSES
   {
     mistake: 'L14-EQUAL-DEPOSES',
     edits: [
@@ -815,7 +785,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     edits: [{ find: 'if (state.ballot === null || ctx.compare(n, state.ballot) <= 0) return;', replace: '' }],
   },
 
-  // L14-NO-REJECTION
   {
     mistake: 'L14-NO-REJECTION',
     edits: [
@@ -862,7 +831,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-NACK-FIELDS
   {
     mistake: 'L14-NACK-FIELDS',
     edits: [
@@ -894,7 +862,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-OLD-VOTE-KEPT
   {
     mistake: 'L14-OLD-VOTE-KEPT',
     edits: [
@@ -915,7 +882,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-OPEN-SLOTS-SKIPPED
   {
     mistake: 'L14-OPEN-SLOTS-SKIPPED',
     edits: [
@@ -964,7 +930,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-UNSAVED-BALLOT
   {
     mistake: 'L14-UNSAVED-BALLOT',
     edits: [
@@ -992,13 +957,11 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     edits: [{ find: 'state.ballot = n; state.promised = n;', replace: 'state.ballot = n;' }],
   },
 
-  // L14-BALLOT-TOO-LOW
   {
     mistake: 'L14-BALLOT-TOO-LOW',
     edits: [{ find: 'ctx.nextBallot(state.promised)', replace: 'ctx.nextBallot(state.ballot)' }],
   },
 
-  // L14-NOT-CANDIDATE
   {
     mistake: 'L14-NOT-CANDIDATE',
     edits: [{ find: "state.role = 'candidate';", replace: '' }],
@@ -1008,13 +971,11 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     edits: [{ find: 'state.ballot = n; state.promised = n;', replace: 'state.promised = n;' }],
   },
 
-  // L14-FROM-EXECUTED-SLOT
   {
     mistake: 'L14-FROM-EXECUTED-SLOT',
     edits: [{ find: 'state.fromSlot = state.lastApplied + 1;', replace: 'state.fromSlot = state.lastApplied;' }],
   },
 
-  // L14-OLD-PROMISE
   {
     mistake: 'L14-OLD-PROMISE',
     edits: [
@@ -1046,7 +1007,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-OLD-BALLOT
   {
     mistake: 'L14-OLD-BALLOT',
     edits: [
@@ -1121,7 +1081,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-PROPOSES-AFTER-AWAIT
   {
     mistake: 'L14-PROPOSES-AFTER-AWAIT',
     edits: [
@@ -1134,7 +1093,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-OWN-PROMISE
   {
     mistake: 'L14-OWN-PROMISE',
     edits: [{ find: 'votesFrom(state, state.fromSlot)', replace: '[]' }],
@@ -1149,7 +1107,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-OWN-VOTE
   {
     mistake: 'L14-OWN-VOTE',
     edits: [
@@ -1173,7 +1130,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     edits: [{ find: 'state.accepted[slot] = { n, v }; state.votes[slot]', replace: 'state.votes[slot]' }],
   },
 
-  // L14-SLOT-SHARED
   {
     mistake: 'L14-SLOT-SHARED',
     edits: [
@@ -1198,7 +1154,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     edits: [{ find: 'state.nextSlot++', replace: 'state.lastApplied + 1' }],
   },
 
-  // L14-KEPT-PROMISES
   {
     mistake: 'L14-KEPT-PROMISES',
     edits: [
@@ -1209,7 +1164,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-TOO-FEW-PROMISES
   {
     mistake: 'L14-TOO-FEW-PROMISES',
     edits: [
@@ -1229,7 +1183,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-DUPLICATE-PROMISE
   {
     mistake: 'L14-DUPLICATE-PROMISE',
     edits: [
@@ -1240,7 +1193,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-NO-TAKEOVER
   {
     mistake: 'L14-NO-TAKEOVER',
     edits: [
@@ -1264,7 +1216,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     edits: [{ find: "state.role = 'leader';", replace: '' }],
   },
 
-  // L14-TAKES-OVER-AGAIN
   {
     mistake: 'L14-TAKES-OVER-AGAIN',
     edits: [
@@ -1275,7 +1226,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-NOT-HIGHEST
   {
     mistake: 'L14-NOT-HIGHEST',
     edits: [
@@ -1304,7 +1254,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-LAST-PROMISE-ONLY
   {
     mistake: 'L14-LAST-PROMISE-ONLY',
     edits: [
@@ -1316,7 +1265,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-LAST-SLOT-SKIPPED
   {
     mistake: 'L14-LAST-SLOT-SKIPPED',
     edits: [{ find: 'slot <= lastSlot; slot++', replace: 'slot < lastSlot; slot++' }],
@@ -1331,7 +1279,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-NEXT-SLOT
   {
     mistake: 'L14-NEXT-SLOT',
     edits: [{ find: 'state.nextSlot = lastSlot + 1;', replace: 'state.nextSlot = lastSlot;' }],
@@ -1367,7 +1314,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     edits: [{ find: 'state.nextSlot++', replace: '++state.nextSlot' }],
   },
 
-  // L14-EXTRA-NO-OP
   {
     mistake: 'L14-EXTRA-NO-OP',
     edits: [
@@ -1378,7 +1324,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-WATERMARK
   {
     mistake: 'L14-WATERMARK',
     edits: [{ find: 'if (vote && ctx.compare(vote.n, message.n) === 0) learn', replace: 'if (vote) learn' }],
@@ -1450,13 +1395,11 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-DECIDE-BALLOT
   {
     mistake: 'L14-DECIDE-BALLOT',
     edits: [{ find: '  onBallot(state, message.n, ctx);\n', replace: '' }],
   },
 
-  // L14-TOO-FEW-VOTES
   {
     mistake: 'L14-TOO-FEW-VOTES',
     edits: [
@@ -1495,13 +1438,11 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-DUPLICATE-VOTE
   {
     mistake: 'L14-DUPLICATE-VOTE',
     edits: [{ find: '!voters || voters.includes(from)', replace: '!voters' }],
   },
 
-  // L14-OLD-VOTE
   {
     mistake: 'L14-OLD-VOTE',
     edits: [{ find: "state.role !== 'leader' || !isOwnBallot(state, n, ctx)", replace: "state.role !== 'leader'" }],
@@ -1514,7 +1455,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-VOTES-DROPPED
   {
     mistake: 'L14-VOTES-DROPPED',
     edits: [
@@ -1538,7 +1478,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-LATER-SLOT-LOST
   {
     mistake: 'L14-LATER-SLOT-LOST',
     edits: [
@@ -1549,7 +1488,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-NOT-LEARNED
   {
     mistake: 'L14-NOT-LEARNED',
     edits: [{ find: 'state.votes[slot] = [ctx.id];', replace: 'state.votes[slot] = [];' }],
@@ -1583,7 +1521,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-OLD-SLOTS-RESENT
   {
     mistake: 'L14-OLD-SLOTS-RESENT',
     edits: [
@@ -1595,7 +1532,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-NO-RESEND
   {
     mistake: 'L14-NO-RESEND',
     edits: [
@@ -1646,7 +1582,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-RESEND-DIFFERS
   {
     mistake: 'L14-RESEND-DIFFERS',
     edits: [
@@ -1670,7 +1605,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-TAKEOVER-NOT-RESENT
   {
     mistake: 'L14-TAKEOVER-NOT-RESENT',
     edits: [
@@ -1691,7 +1625,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-HOLE
   {
     mistake: 'L14-HOLE',
     edits: [
@@ -1743,7 +1676,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-LEADING-GAP
   {
     mistake: 'L14-LEADING-GAP',
     edits: [
@@ -1751,7 +1683,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-RETRY-DROPPED
   {
     mistake: 'L14-RETRY-DROPPED',
     edits: [
@@ -1770,7 +1701,6 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
     ],
   },
 
-  // L14-NO-OP-WITHOUT-VOTES
   {
     mistake: 'L14-NO-OP-WITHOUT-VOTES',
     edits: [

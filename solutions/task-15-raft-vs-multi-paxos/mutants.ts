@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L15-EMPTY-AS-REPLICATION
   {
     mistake: 'L15-EMPTY-AS-REPLICATION',
     edits: [{ find: "requestType === 'AppendEntries' || ", replace: '' }],
@@ -33,7 +32,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-HEARTBEATS
   {
     mistake: 'L15-HEARTBEATS',
     step: 3,
@@ -71,7 +69,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-FETCH-AS-HEARTBEAT
   {
     mistake: 'L15-FETCH-AS-HEARTBEAT',
     edits: [
@@ -98,7 +95,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-REPLY-KIND
   {
     mistake: 'L15-REPLY-KIND',
     edits: [
@@ -143,7 +139,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-ELECTION-TYPE
   {
     mistake: 'L15-ELECTION-TYPE',
     edits: [
@@ -177,7 +172,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-PROMISE-AS-REPLICATION
   {
     mistake: 'L15-PROMISE-AS-REPLICATION',
     edits: [
@@ -189,7 +183,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-DECIDE-AS-HEARTBEAT
   {
     mistake: 'L15-DECIDE-AS-HEARTBEAT',
     edits: [
@@ -201,7 +194,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-PRE-VOTE-KIND
   {
     mistake: 'L15-PRE-VOTE-KIND',
     edits: [
@@ -213,13 +205,11 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-PRE-VOTE-ATTEMPT
   {
     mistake: 'L15-PRE-VOTE-ATTEMPT',
     edits: [{ find: ' && !isPreVote', replace: '' }],
   },
 
-  // L15-REPLY-ATTEMPT
   {
     mistake: 'L15-REPLY-ATTEMPT',
     edits: [{ find: ' && !isReply', replace: '' }],
@@ -251,7 +241,6 @@ export const mutants: Mutants = [
     edits: [{ find: ' && !isReply', replace: " && (!isReply || readMessage(sent).requestType === 'prepare')" }],
   },
 
-  // L15-ANY-ATTEMPT
   {
     mistake: 'L15-ANY-ATTEMPT',
     edits: [
@@ -280,7 +269,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-MISSED-ATTEMPT
   {
     mistake: 'L15-MISSED-ATTEMPT',
     edits: [
@@ -300,13 +288,11 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-NULL-ATTEMPT
   {
     mistake: 'L15-NULL-ATTEMPT',
     edits: [{ find: '? stamp : undefined', replace: '? stamp : null' }],
   },
 
-  // L15-REPLY-ENTRIES
   {
     mistake: 'L15-REPLY-ENTRIES',
     edits: [
@@ -328,7 +314,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-HARDCODED
   {
     mistake: 'L15-HARDCODED',
     design: 'without-helpers',
@@ -406,7 +391,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-ROUND-TRIP
   {
     mistake: 'L15-ROUND-TRIP',
     edits: [{ find: 'tookMs / roundTripMs', replace: 'tookMs / 16' }],
@@ -429,7 +413,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'tookMs / roundTripMs', replace: 'tookMs / (2 * roundTripMs)' }],
   },
 
-  // L15-PER-COMMIT
   {
     mistake: 'L15-PER-COMMIT',
     edits: [{ find: 'sumBy(commits, (commit) => commit.commands)', replace: 'commits.length' }],
@@ -452,7 +435,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'heartbeats.length / commands', replace: 'heartbeats.length / commits.length' }],
   },
 
-  // L15-PER-SUBMITTED
   {
     mistake: 'L15-PER-SUBMITTED',
     edits: [
@@ -461,7 +443,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-OTHER-KINDS
   {
     mistake: 'L15-OTHER-KINDS',
     edits: [{ find: "messages.filter(({ kind }) => kind === 'replication')", replace: 'messages' }],
@@ -498,7 +479,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'replication.length / commands', replace: 'messages.length / commands' }],
   },
 
-  // L15-ELECTIONS-AS-HEARTBEATS
   {
     mistake: 'L15-ELECTIONS-AS-HEARTBEATS',
     edits: [
@@ -509,7 +489,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-NOT-PER-COMMAND
   {
     mistake: 'L15-NOT-PER-COMMAND',
     edits: [{ find: 'replication.length / commands', replace: 'replication.length' }],
@@ -528,7 +507,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'heartbeats.length / commands', replace: 'heartbeats.length' }],
   },
 
-  // L15-BYTES-PER-MESSAGE
   {
     mistake: 'L15-BYTES-PER-MESSAGE',
     edits: [
@@ -539,7 +517,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-TIME-PER-COMMAND
   {
     mistake: 'L15-TIME-PER-COMMAND',
     edits: [
@@ -550,7 +527,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-TIME-NOT-MEAN
   {
     mistake: 'L15-TIME-NOT-MEAN',
     edits: [
@@ -561,7 +537,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-ROUNDED
   {
     mistake: 'L15-ROUNDED',
     edits: [
@@ -591,7 +566,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-STEADY-PHASE
   {
     mistake: 'L15-STEADY-PHASE',
     edits: [{ find: 'measureSteadyPhase(phases.steady', replace: 'measureSteadyPhase(phases.beforeCrash' }],
@@ -629,7 +603,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-PHASE1-ONLY
   {
     mistake: 'L15-PHASE1-ONLY',
     edits: [{ find: 'phases.untilNewCommit', replace: 'phases.untilElected' }],
@@ -683,7 +656,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-PER-ENTRY
   {
     mistake: 'L15-PER-ENTRY',
     design: 'without-helpers',
@@ -758,7 +730,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-CHANGE-HEARTBEATS
   {
     mistake: 'L15-CHANGE-HEARTBEATS',
     design: 'without-helpers',
@@ -774,13 +745,11 @@ export const mutants: Mutants = [
     edits: [{ find: 'messages: messages.length,', replace: 'messages: change.messages.length,' }],
   },
 
-  // L15-ZERO-STAMP
   {
     mistake: 'L15-ZERO-STAMP',
     edits: [{ find: 'attempt !== undefined', replace: 'attempt' }],
   },
 
-  // L15-OLD-AS-RESTAMPED
   {
     mistake: 'L15-OLD-AS-RESTAMPED',
     edits: [{ find: 'isOld && hasNewStamp', replace: 'isOld' }],
@@ -796,13 +765,11 @@ export const mutants: Mutants = [
     edits: [{ find: 'stampsByEntry.get(key) ?? new Set()', replace: 'new Set<string>()' }],
   },
 
-  // L15-NEW-AS-RESTAMPED
   {
     mistake: 'L15-NEW-AS-RESTAMPED',
     edits: [{ find: 'isOld && hasNewStamp', replace: 'hasNewStamp' }],
   },
 
-  // L15-UNCOMMITTED-PHASE
   {
     mistake: 'L15-UNCOMMITTED-PHASE',
     design: 'without-helpers',
@@ -858,7 +825,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-ELECTION-KEY
   {
     mistake: 'L15-ELECTION-KEY',
     edits: [{ find: '[from, attempt]', replace: 'attempt' }],
@@ -868,7 +834,6 @@ export const mutants: Mutants = [
     edits: [{ find: '[from, attempt]', replace: 'from' }],
   },
 
-  // L15-UNCOMMITTED-COMMANDS
   {
     mistake: 'L15-UNCOMMITTED-COMMANDS',
     edits: [
@@ -879,7 +844,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-ELECTION-MESSAGES
   {
     mistake: 'L15-ELECTION-MESSAGES',
     edits: [
@@ -887,7 +851,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-RESTAMPED-TWICE
   {
     mistake: 'L15-RESTAMPED-TWICE',
     edits: [{ find: 'countDistinct(restamped.map(({ at }) => at))', replace: 'restamped.length' }],
@@ -897,7 +860,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'countDistinct(restamped.map(({ at }) => at))', replace: 'countDistinct(restamped)' }],
   },
 
-  // L15-CHANGE-WITHOUT-ELECTION
   {
     mistake: 'L15-CHANGE-WITHOUT-ELECTION',
     edits: [
@@ -908,7 +870,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-CARRIED-ONCE
   {
     mistake: 'L15-CARRIED-ONCE',
     edits: [
@@ -928,7 +889,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-ELECTION-ENTRIES
   {
     mistake: 'L15-ELECTION-ENTRIES',
     edits: [
@@ -939,7 +899,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-UNFAIR
   {
     mistake: 'L15-UNFAIR',
     edits: [{ find: "'raft', options", replace: "'raft', { ...options, tuning: { batch: 4 } }" }],
@@ -995,7 +954,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'tuning: { delayMs: 6 } });', replace: "tuning: { delayMs: stack === 'raft' ? 6 : 10 } });" }],
   },
 
-  // L15-ONE-SEED
   {
     mistake: 'L15-ONE-SEED',
     edits: [
@@ -1057,7 +1015,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-OWN-SEEDS
   {
     mistake: 'L15-OWN-SEEDS',
     design: 'without-helpers',
@@ -1078,7 +1035,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-NOT-AWAITED
   {
     mistake: 'L15-NOT-AWAITED',
     edits: [
@@ -1089,7 +1045,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L15-STACKS-SWAPPED
   {
     mistake: 'L15-STACKS-SWAPPED',
     edits: [{ find: 'buildReport(ofRaft, ofMultiPaxos', replace: 'buildReport(ofMultiPaxos, ofRaft' }],
@@ -1099,7 +1054,6 @@ export const mutants: Mutants = [
     edits: [{ find: "benchmarkStack('multi-paxos'", replace: "benchmarkStack('raft'" }],
   },
 
-  // L15-NOT-EVERY-SEED
   {
     mistake: 'L15-NOT-EVERY-SEED',
     edits: [

@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L16-AMNESIA
   {
     mistake: 'L16-AMNESIA',
     edits: [
@@ -43,7 +42,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L16-BLAME-NETWORK
   {
     mistake: 'L16-BLAME-NETWORK',
     edits: [
@@ -101,8 +99,8 @@ export const mutants: Mutants = [
     mistake: 'L16-BLAME-NETWORK',
     edits: [
       {
-        'find': "kind === 'missed' || kind === 'restarted'",
-        'replace': "kind === 'missed' || kind === 'restarted' || kind === 'lost'",
+        find: "kind === 'missed' || kind === 'restarted'",
+        replace: "kind === 'missed' || kind === 'restarted' || kind === 'lost'",
       },
     ],
   },
@@ -110,12 +108,12 @@ export const mutants: Mutants = [
     mistake: 'L16-BLAME-NETWORK',
     edits: [
       {
-        'find': "kind === 'missed' || kind === 'restarted'",
-        'replace': "kind === 'missed' || kind === 'restarted' || kind === 'lost' || kind === 'unheard'",
+        find: "kind === 'missed' || kind === 'restarted'",
+        replace: "kind === 'missed' || kind === 'restarted' || kind === 'lost' || kind === 'unheard'",
       },
       {
-        'find': "if (kind === 'missed')",
-        'replace': "if (kind === 'missed' || kind === 'lost' || kind === 'unheard')",
+        find: "if (kind === 'missed')",
+        replace: "if (kind === 'missed' || kind === 'lost' || kind === 'unheard')",
       },
     ],
   },
@@ -123,18 +121,18 @@ export const mutants: Mutants = [
     mistake: 'L16-BLAME-NETWORK',
     edits: [
       {
-        'find': "kind === 'missed' || kind === 'restarted'",
-        'replace': "kind === 'missed' || kind === 'restarted' || kind === 'lost'",
+        find: "kind === 'missed' || kind === 'restarted'",
+        replace: "kind === 'missed' || kind === 'restarted' || kind === 'lost'",
       },
-      { 'find': "if (kind === 'missed')", 'replace': "if (kind === 'missed' || kind === 'lost')" },
+      { find: "if (kind === 'missed')", replace: "if (kind === 'missed' || kind === 'lost')" },
     ],
   },
   {
     mistake: 'L16-BLAME-NETWORK',
     edits: [
       {
-        'find': 'const equivocation = findEquivocation(observations);',
-        'replace':
+        find: 'const equivocation = findEquivocation(observations);',
+        replace:
           "const blamed = observations.findIndex(({ kind }) => kind === 'accused');\n  if (blamed >= 0) return { class: 'byzantine', witness: [blamed] };\n  const equivocation = findEquivocation(observations);",
       },
     ],
@@ -143,8 +141,8 @@ export const mutants: Mutants = [
     mistake: 'L16-BLAME-NETWORK',
     edits: [
       {
-        'find': 'const equivocation = findEquivocation(observations);',
-        'replace':
+        find: 'const equivocation = findEquivocation(observations);',
+        replace:
           "const blamed = observations.findIndex(({ kind }) => kind === 'garbled');\n  if (blamed >= 0) return { class: 'byzantine', witness: [blamed] };\n  const equivocation = findEquivocation(observations);",
       },
     ],
@@ -153,14 +151,13 @@ export const mutants: Mutants = [
     mistake: 'L16-BLAME-NETWORK',
     edits: [
       {
-        'find': 'const equivocation = findEquivocation(observations);',
-        'replace':
+        find: 'const equivocation = findEquivocation(observations);',
+        replace:
           "const blamed = observations.findIndex(({ kind }) => kind === 'accused' || kind === 'garbled');\n  if (blamed >= 0) return { class: 'byzantine', witness: [blamed] };\n  const equivocation = findEquivocation(observations);",
       },
     ],
   },
 
-  // L16-SILENCE
   {
     mistake: 'L16-SILENCE',
     edits: [{ find: "{ class: 'crash',", replace: "{ class: 'byzantine'," }],
@@ -189,7 +186,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L16-RESTART-NO-EXCUSE
   {
     mistake: 'L16-RESTART-NO-EXCUSE',
     design: 'rules',
@@ -202,10 +198,9 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L16-RESTART-NO-EXCUSE',
-    edits: [{ 'find': "if (kind === 'restarted') firstMissed = undefined;", 'replace': '' }],
+    edits: [{ find: "if (kind === 'restarted') firstMissed = undefined;", replace: '' }],
   },
 
-  // L16-RESTART-EXCUSES-ALL
   {
     mistake: 'L16-RESTART-EXCUSES-ALL',
     edits: [{ find: 'if (omission)', replace: "if (omission && observations.at(-1)?.kind !== 'restarted')" }],
@@ -213,81 +208,77 @@ export const mutants: Mutants = [
   {
     mistake: 'L16-RESTART-EXCUSES-ALL',
     edits: [
-      { 'find': 'if (omission)', 'replace': "if (omission && !observations.some(({ kind }) => kind === 'restarted'))" },
+      { find: 'if (omission)', replace: "if (omission && !observations.some(({ kind }) => kind === 'restarted'))" },
     ],
   },
   {
     mistake: 'L16-RESTART-EXCUSES-ALL',
     edits: [
       {
-        'find': "if (kind === 'restarted') firstMissed = undefined;",
-        'replace': "if (kind === 'restarted' && firstMissed !== undefined) return undefined;",
+        find: "if (kind === 'restarted') firstMissed = undefined;",
+        replace: "if (kind === 'restarted' && firstMissed !== undefined) return undefined;",
       },
     ],
   },
 
-  // L16-SENT-BEFORE-MISS
   {
     mistake: 'L16-SENT-BEFORE-MISS',
     edits: [
       {
-        'find': 'const omission = findOmission(observations);',
-        'replace':
+        find: 'const omission = findOmission(observations);',
+        replace:
           "const pair = ['missed', 'sent'].map((wanted) => observations.findIndex(({ kind }) => kind === wanted));\n  const omission = pair.includes(-1) ? findOmission(observations) : pair;",
       },
     ],
   },
 
-  // L16-LATE-IS-FAULT
   {
     mistake: 'L16-LATE-IS-FAULT',
     edits: [
       {
-        'find': "kind === 'missed' || kind === 'restarted'",
-        'replace': "kind === 'missed' || kind === 'restarted' || kind === 'late'",
+        find: "kind === 'missed' || kind === 'restarted'",
+        replace: "kind === 'missed' || kind === 'restarted' || kind === 'late'",
       },
     ],
   },
   {
     mistake: 'L16-LATE-IS-FAULT',
-    edits: [{ 'find': "if (kind === 'missed')", 'replace': "if (kind === 'missed' || kind === 'late')" }],
+    edits: [{ find: "if (kind === 'missed')", replace: "if (kind === 'missed' || kind === 'late')" }],
+  },
+
+  {
+    mistake: 'L16-SIGNS-OF-LIFE',
+    edits: [{ find: "kind === 'sent' || kind === 'signed' || kind === 'late'", replace: "kind === 'sent'" }],
+  },
+  {
+    mistake: 'L16-SIGNS-OF-LIFE',
+    edits: [
+      {
+        find: "kind === 'sent' || kind === 'signed' || kind === 'late'",
+        replace: "kind === 'sent' || kind === 'late'",
+      },
+    ],
+  },
+  {
+    mistake: 'L16-SIGNS-OF-LIFE',
+    edits: [
+      {
+        find: "kind === 'sent' || kind === 'signed' || kind === 'late'",
+        replace: "kind === 'sent' || kind === 'signed'",
+      },
+    ],
   },
 
   {
     mistake: 'L16-FALSE-SIGN-OF-LIFE',
     edits: [{ find: "|| kind === 'late';", replace: "|| kind === 'late' || kind === 'arrived';" }],
   },
-  // L16-SIGNS-OF-LIFE
-  {
-    mistake: 'L16-SIGNS-OF-LIFE',
-    edits: [{ 'find': "kind === 'sent' || kind === 'signed' || kind === 'late'", 'replace': "kind === 'sent'" }],
-  },
-  {
-    mistake: 'L16-SIGNS-OF-LIFE',
-    edits: [
-      {
-        'find': "kind === 'sent' || kind === 'signed' || kind === 'late'",
-        'replace': "kind === 'sent' || kind === 'late'",
-      },
-    ],
-  },
-  {
-    mistake: 'L16-SIGNS-OF-LIFE',
-    edits: [
-      {
-        'find': "kind === 'sent' || kind === 'signed' || kind === 'late'",
-        'replace': "kind === 'sent' || kind === 'signed'",
-      },
-    ],
-  },
-
-  // L16-FALSE-SIGN-OF-LIFE
   {
     mistake: 'L16-FALSE-SIGN-OF-LIFE',
     edits: [
       {
-        'find': "kind === 'sent' || kind === 'signed' || kind === 'late'",
-        'replace': "kind !== 'missed' && kind !== 'restarted'",
+        find: "kind === 'sent' || kind === 'signed' || kind === 'late'",
+        replace: "kind !== 'missed' && kind !== 'restarted'",
       },
     ],
   },
@@ -295,8 +286,8 @@ export const mutants: Mutants = [
     mistake: 'L16-FALSE-SIGN-OF-LIFE',
     edits: [
       {
-        'find': "kind === 'sent' || kind === 'signed' || kind === 'late'",
-        'replace': "kind !== 'restarted' && position !== firstMissed",
+        find: "kind === 'sent' || kind === 'signed' || kind === 'late'",
+        replace: "kind !== 'restarted' && position !== firstMissed",
       },
     ],
   },
@@ -304,54 +295,51 @@ export const mutants: Mutants = [
     mistake: 'L16-FALSE-SIGN-OF-LIFE',
     edits: [
       {
-        'find': "kind === 'sent' || kind === 'signed' || kind === 'late'",
-        'replace':
+        find: "kind === 'sent' || kind === 'signed' || kind === 'late'",
+        replace:
           "kind === 'sent' || kind === 'signed' || kind === 'late' || kind === 'arrived' || kind === 'lost' || kind === 'garbled'",
       },
     ],
   },
 
-  // L16-NEXT-ONLY
   {
     mistake: 'L16-NEXT-ONLY',
     edits: [
       {
-        'find': 'if (isActivity && firstMissed !== undefined) return [firstMissed, position];',
-        'replace': "if (isActivity && observations[position - 1]?.kind === 'missed') return [position - 1, position];",
+        find: 'if (isActivity && firstMissed !== undefined) return [firstMissed, position];',
+        replace: "if (isActivity && observations[position - 1]?.kind === 'missed') return [position - 1, position];",
       },
     ],
   },
 
-  // L16-POSITION-ZERO
   {
     mistake: 'L16-POSITION-ZERO',
-    edits: [{ 'find': 'if (crash >= 0)', 'replace': 'if (crash > 0)' }],
+    edits: [{ find: 'if (crash >= 0)', replace: 'if (crash > 0)' }],
   },
   {
     mistake: 'L16-POSITION-ZERO',
-    edits: [{ 'find': 'isActivity && firstMissed !== undefined', 'replace': 'isActivity && firstMissed' }],
+    edits: [{ find: 'isActivity && firstMissed !== undefined', replace: 'isActivity && firstMissed' }],
   },
 
-  // L16-FIRST-FAULT
   {
     mistake: 'L16-FIRST-FAULT',
     edits: [
       {
-        'find': 'if (equivocation)',
-        'replace': 'if (equivocation && !findOmission(observations.slice(0, equivocation[1])))',
+        find: 'if (equivocation)',
+        replace: 'if (equivocation && !findOmission(observations.slice(0, equivocation[1])))',
       },
     ],
   },
   {
     mistake: 'L16-FIRST-FAULT',
-    edits: [{ 'find': 'if (equivocation)', 'replace': 'if (equivocation && !findOmission(observations))' }],
+    edits: [{ find: 'if (equivocation)', replace: 'if (equivocation && !findOmission(observations))' }],
   },
   {
     mistake: 'L16-FIRST-FAULT',
     edits: [
       {
-        'find': 'const equivocation = findEquivocation(observations);',
-        'replace':
+        find: 'const equivocation = findEquivocation(observations);',
+        replace:
           "const fault = observations.findIndex(({ kind }) => kind === 'missed' || kind === 'restarted');\n  if (fault >= 0) return { class: 'crash', witness: [fault] };\n  const equivocation = findEquivocation(observations);",
       },
     ],
@@ -360,71 +348,63 @@ export const mutants: Mutants = [
     mistake: 'L16-FIRST-FAULT',
     edits: [
       {
-        'find': 'if (omission)',
-        'replace': "if (omission && !observations.some(({ kind }) => kind === 'missed' || kind === 'restarted'))",
+        find: 'if (omission)',
+        replace: "if (omission && !observations.some(({ kind }) => kind === 'missed' || kind === 'restarted'))",
       },
     ],
   },
 
-  // L16-REPEAT-IS-CONFLICT
   {
     mistake: 'L16-REPEAT-IS-CONFLICT',
-    edits: [{ 'find': 'if (first && first.value !== value)', 'replace': 'if (first)' }],
+    edits: [{ find: 'if (first && first.value !== value)', replace: 'if (first)' }],
   },
 
-  // L16-PLACE-IGNORED
   {
     mistake: 'L16-PLACE-IGNORED',
     edits: [
       {
-        'find': 'const { place, value } = observation;',
-        'replace': "const { value } = observation;\n    const place = 'any';",
+        find: 'const { place, value } = observation;',
+        replace: "const { value } = observation;\n    const place = 'any';",
       },
     ],
   },
 
-  // L16-LAST-SIGNED-ONLY
   {
     mistake: 'L16-LAST-SIGNED-ONLY',
     edits: [
       {
-        'find': 'if (!first) firstSigned.set(place, { value, position });',
-        'replace': 'firstSigned.clear();\n    firstSigned.set(place, { value, position });',
+        find: 'if (!first) firstSigned.set(place, { value, position });',
+        replace: 'firstSigned.clear();\n    firstSigned.set(place, { value, position });',
       },
     ],
   },
 
-  // L16-EMPTY-VALUE
   {
     mistake: 'L16-EMPTY-VALUE',
     edits: [{ find: 'if (first && first.value', replace: 'if (first?.value && first.value' }],
   },
 
-  // L16-RESTART-NO-CRASH
   {
     mistake: 'L16-RESTART-NO-CRASH',
-    edits: [{ 'find': "kind === 'missed' || kind === 'restarted'", 'replace': "kind === 'missed'" }],
+    edits: [{ find: "kind === 'missed' || kind === 'restarted'", replace: "kind === 'missed'" }],
   },
 
-  // L16-MISS-NO-CRASH
   {
     mistake: 'L16-MISS-NO-CRASH',
-    edits: [{ 'find': "kind === 'missed' || kind === 'restarted'", 'replace': "kind === 'restarted'" }],
+    edits: [{ find: "kind === 'missed' || kind === 'restarted'", replace: "kind === 'restarted'" }],
   },
 
-  // L16-EXCUSED-NO-CRASH
   {
     mistake: 'L16-EXCUSED-NO-CRASH',
     edits: [
       {
-        'find': "observations.findIndex(({ kind }) => kind === 'missed' || kind === 'restarted')",
-        'replace':
+        find: "observations.findIndex(({ kind }) => kind === 'missed' || kind === 'restarted')",
+        replace:
           "observations.findIndex(({ kind }, at) => kind === 'missed' && !observations.slice(at).some((later) => later.kind === 'restarted'))",
       },
     ],
   },
 
-  // L16-WITNESS
   {
     mistake: 'L16-WITNESS',
     edits: [{ find: 'witness: equivocation', replace: 'witness: [...observations.keys()]' }],
@@ -432,40 +412,40 @@ export const mutants: Mutants = [
   {
     mistake: 'L16-WITNESS',
     edits: [
-      { 'find': 'witness: omission', 'replace': 'witness: [...observations.keys()]' },
-      { 'find': 'witness: equivocation', 'replace': 'witness: [...observations.keys()]' },
-      { 'find': 'witness: [crash]', 'replace': 'witness: [...observations.keys()]' },
+      { find: 'witness: omission', replace: 'witness: [...observations.keys()]' },
+      { find: 'witness: equivocation', replace: 'witness: [...observations.keys()]' },
+      { find: 'witness: [crash]', replace: 'witness: [...observations.keys()]' },
     ],
   },
   {
     mistake: 'L16-WITNESS',
-    edits: [{ 'find': 'witness: omission', 'replace': 'witness: omission.slice(0, 1)' }],
+    edits: [{ find: 'witness: omission', replace: 'witness: omission.slice(0, 1)' }],
   },
   {
     mistake: 'L16-WITNESS',
-    edits: [{ 'find': 'witness: omission', 'replace': 'witness: omission.slice(1)' }],
+    edits: [{ find: 'witness: omission', replace: 'witness: omission.slice(1)' }],
   },
   {
     mistake: 'L16-WITNESS',
-    edits: [{ 'find': 'witness: equivocation', 'replace': 'witness: equivocation.slice(1)' }],
+    edits: [{ find: 'witness: equivocation', replace: 'witness: equivocation.slice(1)' }],
   },
   {
     mistake: 'L16-WITNESS',
     edits: [
-      { 'find': 'witness: omission', 'replace': 'witness: omission.slice(1)' },
-      { 'find': 'witness: equivocation', 'replace': 'witness: equivocation.slice(1)' },
+      { find: 'witness: omission', replace: 'witness: omission.slice(1)' },
+      { find: 'witness: equivocation', replace: 'witness: equivocation.slice(1)' },
     ],
   },
   {
     mistake: 'L16-WITNESS',
-    edits: [{ 'find': 'witness: [crash]', 'replace': 'witness: []' }],
+    edits: [{ find: 'witness: [crash]', replace: 'witness: []' }],
   },
   {
     mistake: 'L16-WITNESS',
     edits: [
       {
-        'find': 'const equivocation = findEquivocation(observations);',
-        'replace':
+        find: 'const equivocation = findEquivocation(observations);',
+        replace:
           "observations = observations.filter(({ kind }) => ['sent', 'signed', 'missed', 'late', 'restarted'].includes(kind));\n  const equivocation = findEquivocation(observations);",
       },
     ],
@@ -474,24 +454,22 @@ export const mutants: Mutants = [
     mistake: 'L16-WITNESS',
     edits: [
       {
-        'find': 'of observations.entries()) {\n    if (observation.kind',
-        'replace': "of observations.filter(({ kind }) => kind === 'signed').entries()) {\n    if (observation.kind",
+        find: 'of observations.entries()) {\n    if (observation.kind',
+        replace: "of observations.filter(({ kind }) => kind === 'signed').entries()) {\n    if (observation.kind",
       },
     ],
   },
 
-  // L16-WITNESS-EXCUSED
   {
     mistake: 'L16-WITNESS-EXCUSED',
     edits: [
       {
-        'find': 'return [firstMissed, position];',
-        'replace': "return [observations.findIndex((other) => other.kind === 'missed'), position];",
+        find: 'return [firstMissed, position];',
+        replace: "return [observations.findIndex((other) => other.kind === 'missed'), position];",
       },
     ],
   },
 
-  // L16-SUPER-ADVERSARY
   {
     mistake: 'L16-SUPER-ADVERSARY',
     edits: [
@@ -548,7 +526,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L16-WEAK-ADVERSARY
   {
     mistake: 'L16-WEAK-ADVERSARY',
     edits: [
@@ -588,13 +565,12 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L16-SIDES
   {
     mistake: 'L16-SIDES',
     edits: [
       {
-        'find': "{ do: 'connect', groups: [['S1', 'S3'], ['S2', 'S3']] },",
-        'replace': "{ do: 'connect', groups: [['S1', 'S2', 'S3']] },",
+        find: "{ do: 'connect', groups: [['S1', 'S3'], ['S2', 'S3']] },",
+        replace: "{ do: 'connect', groups: [['S1', 'S2', 'S3']] },",
       },
     ],
   },
@@ -602,114 +578,104 @@ export const mutants: Mutants = [
     mistake: 'L16-SIDES',
     edits: [
       {
-        'find': "{ do: 'connect', groups: [['S1', 'S3'], ['S2', 'S3']] },",
-        'replace': "{ do: 'connect', groups: [['S1', 'S3'], ['S2']] },",
+        find: "{ do: 'connect', groups: [['S1', 'S3'], ['S2', 'S3']] },",
+        replace: "{ do: 'connect', groups: [['S1', 'S3'], ['S2']] },",
       },
     ],
   },
   {
     mistake: 'L16-SIDES',
     step: 3,
-    edits: [{ 'find': "{ do: 'connect', groups: [['S1', 'S3'], ['S2']] },", 'replace': '' }],
+    edits: [{ find: "{ do: 'connect', groups: [['S1', 'S3'], ['S2']] },", replace: '' }],
   },
   {
     mistake: 'L16-SIDES',
     step: 4,
     edits: [
-      { 'find': "[...linksBetween('C1', 'S2'), ...linksBetween('C2', 'S1')]", 'replace': "linksBetween('C2', 'S1')" },
+      { find: "[...linksBetween('C1', 'S2'), ...linksBetween('C2', 'S1')]", replace: "linksBetween('C2', 'S1')" },
     ],
   },
 
-  // L16-NO-WAIT
   {
     mistake: 'L16-NO-WAIT',
-    edits: [{ 'find': "timer: 'election' }, wait(100)]", 'replace': "timer: 'election' }]" }],
+    edits: [{ find: "timer: 'election' }, wait(100)]", replace: "timer: 'election' }]" }],
   },
   {
     mistake: 'L16-NO-WAIT',
     step: 3,
-    edits: [{ 'find': 'wait(300),', 'replace': '' }],
+    edits: [{ find: 'wait(300),', replace: '' }],
   },
   {
     mistake: 'L16-NO-WAIT',
     step: 4,
     edits: [
-      { 'find': "{ propose: 'a' } },\n wait(100),", 'replace': "{ propose: 'a' } }," },
-      { 'find': "{ propose: 'b' } },\n wait(100),", 'replace': "{ propose: 'b' } }," },
-      { 'find': "timer: 'retry' },\n wait(100),", 'replace': "timer: 'retry' }," },
+      { find: "{ propose: 'a' } },\n wait(100),", replace: "{ propose: 'a' } }," },
+      { find: "{ propose: 'b' } },\n wait(100),", replace: "{ propose: 'b' } }," },
+      { find: "timer: 'retry' },\n wait(100),", replace: "timer: 'retry' }," },
     ],
   },
 
-  // L16-ONE-ELECTION
   {
     mistake: 'L16-ONE-ELECTION',
-    edits: [{ 'find': "...elect('S2'),\n ...elect('S2'),", 'replace': "...elect('S2')," }],
+    edits: [{ find: "...elect('S2'),\n ...elect('S2'),", replace: "...elect('S2')," }],
   },
 
-  // L16-TWO-CUTS
   {
     mistake: 'L16-TWO-CUTS',
     edits: [
       {
-        'find': "{ do: 'cut', links: [...linksBetween('C1', 'S2'), ...linksBetween('C2', 'S1')] },",
-        'replace':
+        find: "{ do: 'cut', links: [...linksBetween('C1', 'S2'), ...linksBetween('C2', 'S1')] },",
+        replace:
           "{ do: 'cut', links: linksBetween('C1', 'S2') },\n      { do: 'cut', links: linksBetween('C2', 'S1') },",
       },
     ],
   },
 
-  // L16-LIE-INVERTED
   {
     mistake: 'L16-LIE-INVERTED',
     edits: [
       {
-        'find': 'if (!behaviour.to.includes(out.to)) return [out.message];',
-        'replace': 'if (behaviour.to.includes(out.to)) return [out.message];',
+        find: 'if (!behaviour.to.includes(out.to)) return [out.message];',
+        replace: 'if (behaviour.to.includes(out.to)) return [out.message];',
       },
     ],
   },
 
-  // L16-LIE-TO-ALL
   {
     mistake: 'L16-LIE-TO-ALL',
-    edits: [{ 'find': 'if (!behaviour.to.includes(out.to)) return [out.message];', 'replace': '' }],
+    edits: [{ find: 'if (!behaviour.to.includes(out.to)) return [out.message];', replace: '' }],
   },
 
-  // L16-LIE-TO-NOBODY
   {
     mistake: 'L16-LIE-TO-NOBODY',
-    edits: [{ 'find': '[view.lies.contradict(out.message) ?? out.message]', 'replace': '[out.message]' }],
+    edits: [{ find: '[view.lies.contradict(out.message) ?? out.message]', replace: '[out.message]' }],
   },
 
-  // L16-OTHERS-GET-NOTHING
   {
     mistake: 'L16-OTHERS-GET-NOTHING',
     edits: [
       {
-        'find': 'if (!behaviour.to.includes(out.to)) return [out.message];',
-        'replace': 'if (!behaviour.to.includes(out.to)) return [];',
+        find: 'if (!behaviour.to.includes(out.to)) return [out.message];',
+        replace: 'if (!behaviour.to.includes(out.to)) return [];',
       },
     ],
   },
 
-  // L16-LIE-TO-FIRST
   {
     mistake: 'L16-LIE-TO-FIRST',
     edits: [{ find: '!behaviour.to.includes(out.to)', replace: 'behaviour.to[0] !== out.to' }],
   },
 
-  // L16-BOTH-STORIES
   {
     mistake: 'L16-BOTH-STORIES',
     edits: [
       {
-        'find': '[view.lies.contradict(out.message) ?? out.message]',
-        'replace': '[out.message, view.lies.contradict(out.message) ?? []].flat()',
+        find: '[view.lies.contradict(out.message) ?? out.message]',
+        replace: '[out.message, view.lies.contradict(out.message) ?? []].flat()',
       },
     ],
   },
 
-  // L16-NO-CONTRADICTION
   {
     mistake: 'L16-NO-CONTRADICTION',
     edits: [
@@ -723,13 +689,12 @@ export const mutants: Mutants = [
     mistake: 'L16-NO-CONTRADICTION',
     edits: [
       {
-        'find': '[view.lies.contradict(out.message) ?? out.message]',
-        'replace': '[view.lies.contradict(out.message) as Message]',
+        find: '[view.lies.contradict(out.message) ?? out.message]',
+        replace: '[view.lies.contradict(out.message) as Message]',
       },
     ],
   },
 
-  // L16-NOT-PASSED-ON
   {
     mistake: 'L16-NOT-PASSED-ON',
     edits: [
@@ -779,48 +744,46 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L16-NOT-PASSED-ON',
-    edits: [{ 'find': 'return suppliedFaults.sends(behaviour, out, view);', 'replace': 'return [out.message];' }],
+    edits: [{ find: 'return suppliedFaults.sends(behaviour, out, view);', replace: 'return [out.message];' }],
   },
   {
     mistake: 'L16-NOT-PASSED-ON',
-    edits: [{ 'find': 'return suppliedFaults.replies(behaviour, out, view);', 'replace': 'return [out.reply];' }],
+    edits: [{ find: 'return suppliedFaults.replies(behaviour, out, view);', replace: 'return [out.reply];' }],
   },
   {
     mistake: 'L16-NOT-PASSED-ON',
-    edits: [{ 'find': 'return suppliedFaults.hears(behaviour, heard, view);', 'replace': 'return { says: [] };' }],
+    edits: [{ find: 'return suppliedFaults.hears(behaviour, heard, view);', replace: 'return { says: [] };' }],
   },
   {
     mistake: 'L16-NOT-PASSED-ON',
     edits: [
-      { 'find': 'return suppliedFaults.replies(behaviour, out, view);', 'replace': 'return [out.reply];' },
-      { 'find': 'return suppliedFaults.hears(behaviour, heard, view);', 'replace': 'return { says: [] };' },
+      { find: 'return suppliedFaults.replies(behaviour, out, view);', replace: 'return [out.reply];' },
+      { find: 'return suppliedFaults.hears(behaviour, heard, view);', replace: 'return { says: [] };' },
     ],
   },
   {
     mistake: 'L16-NOT-PASSED-ON',
     edits: [
-      { 'find': 'return suppliedFaults.sends(behaviour, out, view);', 'replace': 'return [out.message];' },
-      { 'find': 'return suppliedFaults.replies(behaviour, out, view);', 'replace': 'return [out.reply];' },
-      { 'find': 'return suppliedFaults.hears(behaviour, heard, view);', 'replace': 'return { says: [] };' },
+      { find: 'return suppliedFaults.sends(behaviour, out, view);', replace: 'return [out.message];' },
+      { find: 'return suppliedFaults.replies(behaviour, out, view);', replace: 'return [out.reply];' },
+      { find: 'return suppliedFaults.hears(behaviour, heard, view);', replace: 'return { says: [] };' },
     ],
   },
   {
     mistake: 'L16-NOT-PASSED-ON',
-    edits: [{ 'find': 'return suppliedFaults.sends(behaviour, out, view);', 'replace': 'return [];' }],
+    edits: [{ find: 'return suppliedFaults.sends(behaviour, out, view);', replace: 'return [];' }],
   },
 
-  // L16-LIE-IN-REPLIES
   {
     mistake: 'L16-LIE-IN-REPLIES',
     edits: [
       {
-        'find': 'return suppliedFaults.replies(behaviour, out, view);',
-        'replace': "return behaviour.do === 'equivocate' ? [] : suppliedFaults.replies(behaviour, out, view);",
+        find: 'return suppliedFaults.replies(behaviour, out, view);',
+        replace: "return behaviour.do === 'equivocate' ? [] : suppliedFaults.replies(behaviour, out, view);",
       },
     ],
   },
 
-  // L16-NO-CHECK
   {
     mistake: 'L16-NO-CHECK',
     edits: [
@@ -842,17 +805,16 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L16-NO-CHECK',
-    edits: [{ 'find': 'if (message !== undefined && digest(message) === checksum)', 'replace': 'if (message)' }],
+    edits: [{ find: 'if (message !== undefined && digest(message) === checksum)', replace: 'if (message)' }],
   },
   {
     mistake: 'L16-NO-CHECK',
     edits: [
-      { 'find': 'checksum: digest(message)', 'replace': 'checksum: digest(message.type)' },
-      { 'find': 'digest(message) === checksum', 'replace': 'digest(message.type) === checksum' },
+      { find: 'checksum: digest(message)', replace: 'checksum: digest(message.type)' },
+      { find: 'digest(message) === checksum', replace: 'digest(message.type) === checksum' },
     ],
   },
 
-  // L16-PARTIAL-CHECKSUM
   {
     mistake: 'L16-PARTIAL-CHECKSUM',
     edits: [
@@ -863,28 +825,25 @@ export const mutants: Mutants = [
   {
     mistake: 'L16-PARTIAL-CHECKSUM',
     edits: [
-      { 'find': 'checksum: digest(message)', 'replace': 'checksum: digest(Object.values(message))' },
-      { 'find': 'digest(message) === checksum', 'replace': 'digest(Object.values(message)) === checksum' },
+      { find: 'checksum: digest(message)', replace: 'checksum: digest(Object.values(message))' },
+      { find: 'digest(message) === checksum', replace: 'digest(Object.values(message)) === checksum' },
     ],
   },
 
-  // L16-INTACT-DROPPED
   {
     mistake: 'L16-INTACT-DROPPED',
-    edits: [{ 'find': 'digest(message) === checksum', 'replace': 'digest(envelope) === checksum' }],
+    edits: [{ find: 'digest(message) === checksum', replace: 'digest(envelope) === checksum' }],
   },
 
-  // L16-ENVELOPE-DELIVERED
   {
     mistake: 'L16-ENVELOPE-DELIVERED',
-    edits: [{ 'find': 'listener(from, message);', 'replace': 'listener(from, envelope);' }],
+    edits: [{ find: 'listener(from, message);', replace: 'listener(from, envelope);' }],
   },
   {
     mistake: 'L16-ENVELOPE-DELIVERED',
-    edits: [{ 'find': 'listener(from, message);', 'replace': 'listener(from, { ...message, checksum } as Message);' }],
+    edits: [{ find: 'listener(from, message);', replace: 'listener(from, { ...message, checksum } as Message);' }],
   },
 
-  // L16-DROPS-REPEATS
   {
     mistake: 'L16-DROPS-REPEATS',
     edits: [
@@ -903,18 +862,17 @@ export const mutants: Mutants = [
     mistake: 'L16-DROPS-REPEATS',
     edits: [
       {
-        'find': 'transport.onReceive((from, envelope) => {',
-        'replace': 'const delivered = new Set<string>();\n      transport.onReceive((from, envelope) => {',
+        find: 'transport.onReceive((from, envelope) => {',
+        replace: 'const delivered = new Set<string>();\n      transport.onReceive((from, envelope) => {',
       },
       {
-        'find': 'if (message !== undefined && digest(message) === checksum) listener(from, message);',
-        'replace':
+        find: 'if (message !== undefined && digest(message) === checksum) listener(from, message);',
+        replace:
           'if (message === undefined || digest(message) !== checksum || delivered.has(checksum)) return;\n        delivered.add(checksum);\n        listener(from, message);',
       },
     ],
   },
 
-  // L16-ALWAYS-HANDLED
   {
     mistake: 'L16-ALWAYS-HANDLED',
     edits: [{ find: 'n >= 3 * f + 1', replace: 'f < n' }],
@@ -935,22 +893,20 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
-    edits: [{ 'find': 'n >= 3 * f + 1', 'replace': 'n >= 3 * f' }],
+    edits: [{ find: 'n >= 3 * f + 1', replace: 'n >= 3 * f' }],
   },
 
-  // L16-BFT-STRICT
   {
     mistake: 'L16-BFT-STRICT',
-    edits: [{ 'find': 'n >= 3 * f + 1', 'replace': 'n > 3 * f + 1' }],
+    edits: [{ find: 'n >= 3 * f + 1', replace: 'n > 3 * f + 1' }],
   },
 
-  // L16-BFT-LIARS-ONLY
   {
     mistake: 'L16-BFT-LIARS-ONLY',
     edits: [
       {
-        'find': 'n >= 3 * f + 1',
-        'replace': 'n >= 3 * behaviours.filter((behaviour) => !isOmission(behaviour, checksum)).length + 1',
+        find: 'n >= 3 * f + 1',
+        replace: 'n >= 3 * behaviours.filter((behaviour) => !isOmission(behaviour, checksum)).length + 1',
       },
     ],
   },
@@ -958,19 +914,17 @@ export const mutants: Mutants = [
     mistake: 'L16-BFT-LIARS-ONLY',
     edits: [
       {
-        'find': 'n >= 3 * f + 1',
-        'replace': 'n >= 3 * behaviours.filter((behaviour) => !isOmission(behaviour, false)).length + 1',
+        find: 'n >= 3 * f + 1',
+        replace: 'n >= 3 * behaviours.filter((behaviour) => !isOmission(behaviour, false)).length + 1',
       },
     ],
   },
 
-  // L16-TENDERMINT-AS-RAFT
   {
     mistake: 'L16-TENDERMINT-AS-RAFT',
-    edits: [{ 'find': " || protocol === 'tendermint'", 'replace': '' }],
+    edits: [{ find: " || protocol === 'tendermint'", replace: '' }],
   },
 
-  // L16-SLOW-IS-FAULTY
   {
     mistake: 'L16-SLOW-IS-FAULTY',
     edits: [{ find: 'n >= 3 * f + 1', replace: 'n >= 3 * Object.keys(faulty).length + 1' }],
@@ -979,8 +933,8 @@ export const mutants: Mutants = [
     mistake: 'L16-SLOW-IS-FAULTY',
     edits: [
       {
-        'find': "Object.values(faulty).filter((behaviour) => behaviour.do !== 'delay')",
-        'replace': 'Object.values(faulty)',
+        find: "Object.values(faulty).filter((behaviour) => behaviour.do !== 'delay')",
+        replace: 'Object.values(faulty)',
       },
     ],
   },
@@ -988,111 +942,102 @@ export const mutants: Mutants = [
     mistake: 'L16-SLOW-IS-FAULTY',
     edits: [
       {
-        'find': "Object.values(faulty).filter((behaviour) => behaviour.do !== 'delay')",
-        'replace': 'Object.values(faulty)',
+        find: "Object.values(faulty).filter((behaviour) => behaviour.do !== 'delay')",
+        replace: 'Object.values(faulty)',
       },
-      { 'find': "kind === 'silent' ||", 'replace': "kind === 'silent' || kind === 'delay' ||" },
+      { find: "kind === 'silent' ||", replace: "kind === 'silent' || kind === 'delay' ||" },
     ],
   },
   {
     mistake: 'L16-SLOW-IS-FAULTY',
-    edits: [{ 'find': 'behaviours.every(', 'replace': 'Object.values(faulty).every(' }],
+    edits: [{ find: 'behaviours.every(', replace: 'Object.values(faulty).every(' }],
   },
   {
     mistake: 'L16-SLOW-IS-FAULTY',
-    edits: [{ 'find': 'n >= 2 * f + 1', 'replace': 'n >= 2 * Object.keys(faulty).length + 1' }],
+    edits: [{ find: 'n >= 2 * f + 1', replace: 'n >= 2 * Object.keys(faulty).length + 1' }],
   },
 
-  // L16-FLIP-DESPITE-CHECKSUM
   {
     mistake: 'L16-FLIP-DESPITE-CHECKSUM',
     edits: [{ find: " || (kind === 'bit-flip' && hasChecksum);", replace: ';' }],
   },
 
-  // L16-FLIP-WITHOUT-CHECKSUM
   {
     mistake: 'L16-FLIP-WITHOUT-CHECKSUM',
-    edits: [{ 'find': "(kind === 'bit-flip' && hasChecksum)", 'replace': "kind === 'bit-flip'" }],
+    edits: [{ find: "(kind === 'bit-flip' && hasChecksum)", replace: "kind === 'bit-flip'" }],
   },
 
-  // L16-FLIP-NO-FAULT
   {
     mistake: 'L16-FLIP-NO-FAULT',
     edits: [
       {
-        'find': "behaviour.do !== 'delay'",
-        'replace': "behaviour.do !== 'delay' && !(checksum && behaviour.do === 'bit-flip')",
+        find: "behaviour.do !== 'delay'",
+        replace: "behaviour.do !== 'delay' && !(checksum && behaviour.do === 'bit-flip')",
       },
     ],
   },
 
-  // L16-CHECKSUM-STOPS-LIES
   {
     mistake: 'L16-CHECKSUM-STOPS-LIES',
     edits: [{ find: "(kind === 'bit-flip' && hasChecksum)", replace: 'hasChecksum' }],
   },
 
-  // L16-LIE-IS-OMISSION
   {
     mistake: 'L16-LIE-IS-OMISSION',
     edits: [{ find: "kind === 'silent' ||", replace: "kind === 'silent' || kind === 'replay' ||" }],
   },
   {
     mistake: 'L16-LIE-IS-OMISSION',
-    edits: [{ 'find': "kind === 'silent' ||", 'replace': "kind === 'silent' || kind === 'impersonate' ||" }],
+    edits: [{ find: "kind === 'silent' ||", replace: "kind === 'silent' || kind === 'impersonate' ||" }],
   },
   {
     mistake: 'L16-LIE-IS-OMISSION',
-    edits: [{ 'find': "kind === 'silent' ||", 'replace': "kind === 'silent' || kind === 'puppet' ||" }],
+    edits: [{ find: "kind === 'silent' ||", replace: "kind === 'silent' || kind === 'puppet' ||" }],
   },
   {
     mistake: 'L16-LIE-IS-OMISSION',
     edits: [
       {
-        'find': "kind === 'silent' ||",
-        'replace': "kind === 'silent' || kind === 'replay' || kind === 'impersonate' || kind === 'puppet' ||",
+        find: "kind === 'silent' ||",
+        replace: "kind === 'silent' || kind === 'replay' || kind === 'impersonate' || kind === 'puppet' ||",
       },
     ],
   },
   {
     mistake: 'L16-LIE-IS-OMISSION',
-    edits: [{ 'find': 'behaviours.every((behaviour) => isOmission(behaviour, checksum)) && ', 'replace': '' }],
+    edits: [{ find: 'behaviours.every((behaviour) => isOmission(behaviour, checksum)) && ', replace: '' }],
   },
   {
     mistake: 'L16-LIE-IS-OMISSION',
-    edits: [{ 'find': 'behaviours.every(', 'replace': 'behaviours.some(' }],
+    edits: [{ find: 'behaviours.every(', replace: 'behaviours.some(' }],
   },
 
-  // L16-SELECTIVE-IS-LIE
   {
     mistake: 'L16-SELECTIVE-IS-LIE',
-    edits: [{ 'find': " || kind === 'selective'", 'replace': '' }],
+    edits: [{ find: " || kind === 'selective'", replace: '' }],
   },
 
-  // L16-HALF-IS-MAJORITY
   {
     mistake: 'L16-HALF-IS-MAJORITY',
     edits: [{ find: 'n >= 2 * f + 1', replace: 'n >= 2 * f' }],
   },
 
-  // L16-NO-MAJORITY-CHECK
   {
     mistake: 'L16-NO-MAJORITY-CHECK',
-    edits: [{ 'find': ' && n >= 2 * f + 1', 'replace': '' }],
+    edits: [{ find: ' && n >= 2 * f + 1', replace: '' }],
   },
 
-  // L16-CRASH-BOUND-STRICT
   {
     mistake: 'L16-CRASH-BOUND-STRICT',
     edits: [{ find: 'n >= 2 * f + 1', replace: "n >= (protocol === 'raft' ? 2 : 3) * f + 1" }],
   },
   {
     mistake: 'L16-CRASH-BOUND-STRICT',
-    edits: [{ 'find': 'n >= 2 * f + 1', 'replace': 'n > 2 * f + 1' }],
+    edits: [{ find: 'n >= 2 * f + 1', replace: 'n > 2 * f + 1' }],
   },
   {
     mistake: 'L16-CRASH-BOUND-STRICT',
-    edits: [{ 'find': 'n >= 2 * f + 1', 'replace': 'n >= 3 * f + 1' }],
+    edits: [{ find: 'n >= 2 * f + 1', replace: 'n >= 3 * f + 1' }],
   },
 
   // Bugs that match no named mistake.

@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L17-GAP
   {
     mistake: 'L17-GAP',
     edits: [
@@ -31,13 +30,12 @@ export const mutants: Mutants = [
     mistake: 'L17-GAP',
     edits: [
       {
-        'find': 'if (!isSignedBy(message.client, message, ctx)) return;',
-        'replace': 'if (!isSignedBy(message.client, message, ctx)) return void state.seq++;',
+        find: 'if (!isSignedBy(message.client, message, ctx)) return;',
+        replace: 'if (!isSignedBy(message.client, message, ctx)) return void state.seq++;',
       },
     ],
   },
 
-  // L17-AWAIT-HIGH
   {
     mistake: 'L17-AWAIT-HIGH',
     design: 'certificates',
@@ -47,27 +45,25 @@ export const mutants: Mutants = [
     mistake: 'L17-AWAIT-HIGH',
     edits: [
       {
-        'find': 'export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: PbftContext): void {',
-        'replace':
+        find: 'export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: PbftContext): void {',
+        replace:
           'export async function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: PbftContext): Promise<void> {',
       },
-      { 'find': 'state.seq++;', 'replace': 'await ctx.after(1);\n  state.seq++;' },
+      { find: 'state.seq++;', replace: 'await ctx.after(1);\n  state.seq++;' },
     ],
   },
 
-  // L17-FORGED-REQUEST-BLOCKS
   {
     mistake: 'L17-FORGED-REQUEST-BLOCKS',
     edits: [
       {
-        'find': 'if (!isSignedBy(message.client, message, ctx)) return;',
-        'replace':
+        find: 'if (!isSignedBy(message.client, message, ctx)) return;',
+        replace:
           'const seen = `seen ${message.client} ${message.timestamp}`;\n  const isSeen = seen in state.sessions;\n  state.sessions[seen] = true;\n  if (isSeen || !isSignedBy(message.client, message, ctx)) return;',
       },
     ],
   },
 
-  // L17-FIXED-VIEW
   {
     mistake: 'L17-FIXED-VIEW',
     step: 4,
@@ -75,29 +71,28 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L17-FIXED-VIEW',
-    edits: [{ 'find': 'const primary = ctx.primaryOf(view);', 'replace': 'const primary = ctx.primaryOf(0);' }],
+    edits: [{ find: 'const primary = ctx.primaryOf(view);', replace: 'const primary = ctx.primaryOf(0);' }],
   },
   {
     mistake: 'L17-FIXED-VIEW',
     edits: [
       {
-        'find': "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
-        'replace': "{ type: 'pre-prepare' as const, view: 0, seq: state.seq, digest, request: message }",
+        find: "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
+        replace: "{ type: 'pre-prepare' as const, view: 0, seq: state.seq, digest, request: message }",
       },
     ],
   },
   {
     mistake: 'L17-FIXED-VIEW',
     step: 2,
-    edits: [{ 'find': 'isSignedBy(ctx.primaryOf(view),', 'replace': 'isSignedBy(ctx.primaryOf(0),' }],
+    edits: [{ find: 'isSignedBy(ctx.primaryOf(view),', replace: 'isSignedBy(ctx.primaryOf(0),' }],
   },
   {
     mistake: 'L17-FIXED-VIEW',
     step: 2,
-    edits: [{ 'find': "'prepare' as const, view,", 'replace': "'prepare' as const, view: 0," }],
+    edits: [{ find: "'prepare' as const, view,", replace: "'prepare' as const, view: 0," }],
   },
 
-  // L17-REQUEST-SIGNER
   {
     mistake: 'L17-REQUEST-SIGNER',
     edits: [{ find: 'isSignedBy(message.client, message, ctx)', replace: 'ctx.verify(message)' }],
@@ -113,71 +108,64 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L17-REQUEST-SIGNER',
-    edits: [{ 'find': 'if (!isSignedBy(message.client, message, ctx)) return;', 'replace': '' }],
+    edits: [{ find: 'if (!isSignedBy(message.client, message, ctx)) return;', replace: '' }],
   },
   {
     mistake: 'L17-REQUEST-SIGNER',
-    edits: [{ 'find': 'isSignedBy(message.client, message, ctx)', 'replace': '(message.signer === message.client)' }],
+    edits: [{ find: 'isSignedBy(message.client, message, ctx)', replace: '(message.signer === message.client)' }],
   },
 
-  // L17-BACKUP-ASSIGNS
   {
     mistake: 'L17-BACKUP-ASSIGNS',
-    edits: [{ 'find': 'if (primary !== ctx.id) return ctx.send(primary, message);', 'replace': '' }],
+    edits: [{ find: 'if (primary !== ctx.id) return ctx.send(primary, message);', replace: '' }],
   },
 
-  // L17-ABOVE-HIGH
   {
     mistake: 'L17-ABOVE-HIGH',
-    edits: [{ 'find': 'state.seq >= high ||', 'replace': '' }],
+    edits: [{ find: 'state.seq >= high ||', replace: '' }],
   },
   {
     mistake: 'L17-ABOVE-HIGH',
-    edits: [{ 'find': 'state.seq >= high ||', 'replace': 'state.seq > high ||' }],
+    edits: [{ find: 'state.seq >= high ||', replace: 'state.seq > high ||' }],
   },
 
-  // L17-HIGH-UNUSED
   {
     mistake: 'L17-HIGH-UNUSED',
-    edits: [{ 'find': 'state.seq >= high ||', 'replace': 'state.seq + 1 >= high ||' }],
+    edits: [{ find: 'state.seq >= high ||', replace: 'state.seq + 1 >= high ||' }],
   },
 
-  // L17-SEQ-NOT-STORED
   {
     mistake: 'L17-SEQ-NOT-STORED',
     edits: [
-      { 'find': 'state.seq++;', 'replace': '' },
+      { find: 'state.seq++;', replace: '' },
       {
-        'find': "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
-        'replace': "{ type: 'pre-prepare' as const, view, seq: state.seq + 1, digest, request: message }",
+        find: "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
+        replace: "{ type: 'pre-prepare' as const, view, seq: state.seq + 1, digest, request: message }",
       },
     ],
   },
 
-  // L17-SEQ-BEFORE
   {
     mistake: 'L17-SEQ-BEFORE',
     edits: [
       {
-        'find': "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
-        'replace': "{ type: 'pre-prepare' as const, view, seq: state.seq - 1, digest, request: message }",
+        find: "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
+        replace: "{ type: 'pre-prepare' as const, view, seq: state.seq - 1, digest, request: message }",
       },
     ],
   },
 
-  // L17-PARTIAL-DIGEST
   {
     mistake: 'L17-PARTIAL-DIGEST',
     edits: [
       {
-        'find': "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
-        'replace':
+        find: "{ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message }",
+        replace:
           "{ type: 'pre-prepare' as const, view, seq: state.seq, digest: ctx.digest(message.op), request: message }",
       },
     ],
   },
 
-  // L17-SECOND-PP
   {
     mistake: 'L17-SECOND-PP',
     edits: [{ find: '  if (slot.accepted !== null) return;\n', replace: '' }],
@@ -244,7 +232,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-INVALID-BLOCKS
   {
     mistake: 'L17-INVALID-BLOCKS',
     edits: [
@@ -262,12 +249,12 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-INVALID-BLOCKS',
     edits: [
-      { 'find': 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;', 'replace': '' },
-      { 'find': 'if (!isSignedBy(request.client, request, ctx)) return;', 'replace': '' },
-      { 'find': 'if (digest !== ctx.digest(request)) return;', 'replace': '' },
+      { find: 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;', replace: '' },
+      { find: 'if (!isSignedBy(request.client, request, ctx)) return;', replace: '' },
+      { find: 'if (digest !== ctx.digest(request)) return;', replace: '' },
       {
-        'find': 'slot.accepted = message;',
-        'replace':
+        find: 'slot.accepted = message;',
+        replace:
           'slot.accepted = message;\n  if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;\n  if (!isSignedBy(request.client, request, ctx)) return;\n  if (digest !== ctx.digest(request)) return;',
       },
     ],
@@ -275,25 +262,24 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-INVALID-BLOCKS',
     edits: [
-      { 'find': 'if (digest !== ctx.digest(request)) return;', 'replace': '' },
+      { find: 'if (digest !== ctx.digest(request)) return;', replace: '' },
       {
-        'find': 'slot.accepted = message;',
-        'replace': 'slot.accepted = message;\n  if (digest !== ctx.digest(request)) return;',
+        find: 'slot.accepted = message;',
+        replace: 'slot.accepted = message;\n  if (digest !== ctx.digest(request)) return;',
       },
     ],
   },
   {
     mistake: 'L17-INVALID-BLOCKS',
     edits: [
-      { 'find': 'if (!isSignedBy(request.client, request, ctx)) return;', 'replace': '' },
+      { find: 'if (!isSignedBy(request.client, request, ctx)) return;', replace: '' },
       {
-        'find': 'slot.accepted = message;',
-        'replace': 'slot.accepted = message;\n  if (!isSignedBy(request.client, request, ctx)) return;',
+        find: 'slot.accepted = message;',
+        replace: 'slot.accepted = message;\n  if (!isSignedBy(request.client, request, ctx)) return;',
       },
     ],
   },
 
-  // L17-HIGH-REJECTED
   {
     mistake: 'L17-HIGH-REJECTED',
     step: 4,
@@ -306,107 +292,99 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L17-HIGH-REJECTED',
-    edits: [{ 'find': 'seq <= state.high', 'replace': 'seq < state.high' }],
+    edits: [{ find: 'seq <= state.high', replace: 'seq < state.high' }],
   },
 
-  // L17-INNER-REQUEST
   {
     mistake: 'L17-INNER-REQUEST',
     edits: [{ find: 'isSignedBy(request.client, request, ctx)', replace: 'ctx.verify(request)' }],
   },
   {
     mistake: 'L17-INNER-REQUEST',
-    edits: [{ 'find': 'if (!isSignedBy(request.client, request, ctx)) return;', 'replace': '' }],
+    edits: [{ find: 'if (!isSignedBy(request.client, request, ctx)) return;', replace: '' }],
   },
   {
     mistake: 'L17-INNER-REQUEST',
-    edits: [{ 'find': 'isSignedBy(request.client, request, ctx)', 'replace': '(request.signer === request.client)' }],
+    edits: [{ find: 'isSignedBy(request.client, request, ctx)', replace: '(request.signer === request.client)' }],
   },
 
-  // L17-DIGEST-UNCHECKED
   {
     mistake: 'L17-DIGEST-UNCHECKED',
     edits: [{ find: 'if (digest !== ctx.digest(request)) return;', replace: '' }],
   },
 
-  // L17-OTHER-VIEW
   {
     mistake: 'L17-OTHER-VIEW',
     edits: [{ find: 'view === state.view', replace: 'view >= state.view' }],
   },
   {
     mistake: 'L17-OTHER-VIEW',
-    edits: [{ 'find': 'view === state.view && ', 'replace': '' }],
+    edits: [{ find: 'view === state.view && ', replace: '' }],
   },
   {
     mistake: 'L17-OTHER-VIEW',
     edits: [
-      { 'find': 'view === state.view && ', 'replace': '' },
-      { 'find': 'isSignedBy(ctx.primaryOf(view),', 'replace': 'isSignedBy(ctx.primaryOf(state.view),' },
+      { find: 'view === state.view && ', replace: '' },
+      { find: 'isSignedBy(ctx.primaryOf(view),', replace: 'isSignedBy(ctx.primaryOf(state.view),' },
     ],
   },
 
-  // L17-OUTSIDE-WATERMARKS
   {
     mistake: 'L17-OUTSIDE-WATERMARKS',
     edits: [{ find: 'seq > state.low', replace: 'seq >= state.low' }],
   },
   {
     mistake: 'L17-OUTSIDE-WATERMARKS',
-    edits: [{ 'find': ' && seq > state.low && seq <= state.high', 'replace': '' }],
+    edits: [{ find: ' && seq > state.low && seq <= state.high', replace: '' }],
   },
   {
     mistake: 'L17-OUTSIDE-WATERMARKS',
-    edits: [{ 'find': ' && seq <= state.high', 'replace': '' }],
+    edits: [{ find: ' && seq <= state.high', replace: '' }],
   },
   {
     mistake: 'L17-OUTSIDE-WATERMARKS',
-    edits: [{ 'find': ' && seq > state.low', 'replace': '' }],
+    edits: [{ find: ' && seq > state.low', replace: '' }],
   },
 
-  // L17-PREPARE-NAME
   {
     mistake: 'L17-PREPARE-NAME',
     edits: [
       {
-        'find': "'prepare' as const, view, seq, digest, replica: ctx.id",
-        'replace': "'prepare' as const, view, seq, digest, replica: message.signer",
+        find: "'prepare' as const, view, seq, digest, replica: ctx.id",
+        replace: "'prepare' as const, view, seq, digest, replica: message.signer",
       },
     ],
   },
 
-  // L17-WATERMARKS-SWAPPED
   {
     mistake: 'L17-WATERMARKS-SWAPPED',
-    edits: [{ 'find': 'seq > state.low && seq <= state.high', 'replace': 'seq >= state.low && seq < state.high' }],
+    edits: [{ find: 'seq > state.low && seq <= state.high', replace: 'seq >= state.low && seq < state.high' }],
   },
 
-  // L17-IN-ORDER-ONLY
   {
     mistake: 'L17-IN-ORDER-ONLY',
     edits: [
       {
-        'find': 'if (!hasValidViewAndSeq(state, message)) return;',
-        'replace': 'if (!hasValidViewAndSeq(state, message) || seq !== state.seq + 1) return;',
+        find: 'if (!hasValidViewAndSeq(state, message)) return;',
+        replace: 'if (!hasValidViewAndSeq(state, message) || seq !== state.seq + 1) return;',
       },
       {
-        'find': 'if (slot.accepted !== null) return;',
-        'replace': 'if (slot.accepted !== null) return;\n  state.seq = seq;',
+        find: 'if (slot.accepted !== null) return;',
+        replace: 'if (slot.accepted !== null) return;\n  state.seq = seq;',
       },
     ],
   },
 
-  // L17-PRE-PREPARE-SIGNER
   {
     mistake: 'L17-PRE-PREPARE-SIGNER',
-    edits: [{ 'find': 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;', 'replace': '' }],
+    edits: [{ find: 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;', replace: '' }],
   },
   {
     mistake: 'L17-PRE-PREPARE-SIGNER',
     edits: [
       {
-        'find': 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;',
-        'replace': 'if (!ctx.verify(message)) return;',
+        find: 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;',
+        replace: 'if (!ctx.verify(message)) return;',
       },
     ],
   },
@@ -414,19 +392,17 @@ export const mutants: Mutants = [
     mistake: 'L17-PRE-PREPARE-SIGNER',
     edits: [
       {
-        'find': 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;',
-        'replace': 'if (message.signer !== ctx.primaryOf(view)) return;',
+        find: 'if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;',
+        replace: 'if (message.signer !== ctx.primaryOf(view)) return;',
       },
     ],
   },
 
-  // L17-ONE-PER-VIEW
   {
     mistake: 'L17-ONE-PER-VIEW',
-    edits: [{ 'find': 'log[`${view}/${seq}`]', 'replace': 'log[`${view}`]' }],
+    edits: [{ find: 'log[`${view}/${seq}`]', replace: 'log[`${view}`]' }],
   },
 
-  // L17-PRIMARY-TWICE
   {
     mistake: 'L17-PRIMARY-TWICE',
     edits: [{ find: '  if (replica === ctx.primaryOf(view)) return;\n', replace: '' }],
@@ -457,7 +433,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-PREPARED-COUNT
   {
     mistake: 'L17-PREPARED-COUNT',
     edits: [
@@ -493,7 +468,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'own + countPeerVotes(', replace: 'own + 1 + countPeerVotes(' }],
   },
 
-  // L17-REPEATED-VOTE
   {
     mistake: 'L17-REPEATED-VOTE',
     edits: [
@@ -527,8 +501,8 @@ export const mutants: Mutants = [
     mistake: 'L17-REPEATED-VOTE',
     edits: [
       {
-        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);',
-        'replace': 'if (replica !== ctx.id) (slot.prepares[digest] ??= []).push(replica);',
+        find: 'slot.prepares = withVote(slot.prepares, digest, replica);',
+        replace: 'if (replica !== ctx.id) (slot.prepares[digest] ??= []).push(replica);',
       },
     ],
   },
@@ -537,8 +511,8 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find': 'slot.commits = withVote(slot.commits, digest, replica);',
-        'replace': 'if (replica !== ctx.id) (slot.commits[digest] ??= []).push(replica);',
+        find: 'slot.commits = withVote(slot.commits, digest, replica);',
+        replace: 'if (replica !== ctx.id) (slot.commits[digest] ??= []).push(replica);',
       },
     ],
   },
@@ -547,13 +521,12 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'withVote(state.replies as Votes, digest, replica)',
-        'replace': 'withVote(state.replies as Votes, digest, message.signature)',
+        find: 'withVote(state.replies as Votes, digest, replica)',
+        replace: 'withVote(state.replies as Votes, digest, message.signature)',
       },
     ],
   },
 
-  // L17-DIGEST
   {
     mistake: 'L17-DIGEST',
     edits: [
@@ -626,18 +599,17 @@ export const mutants: Mutants = [
     mistake: 'L17-DIGEST',
     edits: [
       {
-        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);',
-        'replace':
+        find: 'slot.prepares = withVote(slot.prepares, digest, replica);',
+        replace:
           'if (slot.accepted && slot.accepted.digest !== digest) return;\n  slot.prepares = withVote(slot.prepares, digest, replica);',
       },
       {
-        'find': 'votersFor(slot.prepares, digest).length',
-        'replace': 'new Set(Object.values(slot.prepares).flat()).size',
+        find: 'votersFor(slot.prepares, digest).length',
+        replace: 'new Set(Object.values(slot.prepares).flat()).size',
       },
     ],
   },
 
-  // L17-CLAIMED-SENDER
   {
     mistake: 'L17-CLAIMED-SENDER',
     edits: [{ find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && ctx.verify(message);' }],
@@ -698,9 +670,8 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find':
-          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
-        'replace':
+        find: 'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        replace:
           'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !ctx.peers.includes(replica) || !ctx.verify(message)) return;',
       },
     ],
@@ -710,8 +681,8 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'if (!isSignedByReplica(message, ctx)) return undefined;',
-        'replace': 'if (!ctx.peers.includes(replica) || !ctx.verify(message)) return undefined;',
+        find: 'if (!isSignedByReplica(message, ctx)) return undefined;',
+        replace: 'if (!ctx.peers.includes(replica) || !ctx.verify(message)) return undefined;',
       },
     ],
   },
@@ -720,9 +691,8 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find':
-          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
-        'replace':
+        find: 'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        replace:
           'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !ctx.peers.includes(replica) || message.signer !== replica) return;',
       },
     ],
@@ -732,8 +702,8 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'if (!isSignedByReplica(message, ctx)) return undefined;',
-        'replace': 'if (!ctx.peers.includes(replica) || message.signer !== replica) return undefined;',
+        find: 'if (!isSignedByReplica(message, ctx)) return undefined;',
+        replace: 'if (!ctx.peers.includes(replica) || message.signer !== replica) return undefined;',
       },
     ],
   },
@@ -742,9 +712,8 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find':
-          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
-        'replace':
+        find: 'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        replace:
           'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !ctx.peers.includes(replica)) return;',
       },
     ],
@@ -754,13 +723,12 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'if (!isSignedByReplica(message, ctx)) return undefined;',
-        'replace': 'if (!ctx.peers.includes(replica)) return undefined;',
+        find: 'if (!isSignedByReplica(message, ctx)) return undefined;',
+        replace: 'if (!ctx.peers.includes(replica)) return undefined;',
       },
     ],
   },
 
-  // L17-EARLY
   {
     mistake: 'L17-EARLY',
     step: 4,
@@ -817,38 +785,33 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L17-EARLY',
-    edits: [
-      { 'find': 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);', 'replace': 'ctx.send(peer, prepare);' },
-    ],
+    edits: [{ find: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);', replace: 'ctx.send(peer, prepare);' }],
   },
   {
     mistake: 'L17-EARLY',
     edits: [
       {
-        'find': 'slot.accepted = message;',
-        'replace': 'Object.assign(slot, { accepted: message, prepares: {}, commits: {} });',
+        find: 'slot.accepted = message;',
+        replace: 'Object.assign(slot, { accepted: message, prepares: {}, commits: {} });',
       },
     ],
   },
   {
     mistake: 'L17-EARLY',
     step: 4,
-    edits: [
-      { 'find': 'slot.accepted = message;', 'replace': 'Object.assign(slot, { accepted: message, commits: {} });' },
-    ],
+    edits: [{ find: 'slot.accepted = message;', replace: 'Object.assign(slot, { accepted: message, commits: {} });' }],
   },
   {
     mistake: 'L17-EARLY',
     step: 4,
     edits: [
       {
-        'find': 'slot.commits = withVote(slot.commits, digest, replica);',
-        'replace': 'if (slot.accepted === null) return;\n  slot.commits = withVote(slot.commits, digest, replica);',
+        find: 'slot.commits = withVote(slot.commits, digest, replica);',
+        replace: 'if (slot.accepted === null) return;\n  slot.commits = withVote(slot.commits, digest, replica);',
       },
     ],
   },
 
-  // L17-CLIENT-VOTES
   {
     mistake: 'L17-CLIENT-VOTES',
     edits: [
@@ -872,9 +835,8 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find':
-          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
-        'replace':
+        find: 'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        replace:
           'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedBy(replica, message, ctx)) return;',
       },
     ],
@@ -884,54 +846,48 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'if (!isSignedByReplica(message, ctx)) return undefined;',
-        'replace': 'if (!isSignedBy(replica, message, ctx)) return undefined;',
+        find: 'if (!isSignedByReplica(message, ctx)) return undefined;',
+        replace: 'if (!isSignedBy(replica, message, ctx)) return undefined;',
       },
     ],
   },
 
-  // L17-OWN-PREPARE
   {
     mistake: 'L17-OWN-PREPARE',
-    edits: [{ 'find': 'slot.prepares = withVote(slot.prepares, digest, ctx.id);', 'replace': '' }],
+    edits: [{ find: 'slot.prepares = withVote(slot.prepares, digest, ctx.id);', replace: '' }],
   },
 
-  // L17-OWN-PRE-PREPARE
   {
     mistake: 'L17-OWN-PRE-PREPARE',
-    edits: [{ 'find': 'slotOf(state, prePrepare).accepted = prePrepare;', 'replace': '' }],
+    edits: [{ find: 'slotOf(state, prePrepare).accepted = prePrepare;', replace: '' }],
   },
 
-  // L17-PREPARE-TOO-MANY
   {
     mistake: 'L17-PREPARE-TOO-MANY',
     edits: [
-      { 'find': 'votersFor(slot.prepares, digest).length', 'replace': 'votersFor(slot.prepares, digest).length - 1' },
+      { find: 'votersFor(slot.prepares, digest).length', replace: 'votersFor(slot.prepares, digest).length - 1' },
     ],
   },
 
-  // L17-NO-PRE-PREPARE
   {
     mistake: 'L17-NO-PRE-PREPARE',
     edits: [
       {
-        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);',
-        'replace':
+        find: 'slot.prepares = withVote(slot.prepares, digest, replica);',
+        replace:
           "slot.prepares = withVote(slot.prepares, digest, replica);\n  if (slot.accepted === null && votersFor(slot.prepares, message.digest).length >= 2 * state.config.f) {\n    const commit = ctx.sign({ type: 'commit' as const, view, seq: message.seq, digest, replica: ctx.id });\n    for (const peer of ctx.peers) ctx.send(peer, commit);\n  }",
       },
     ],
   },
 
-  // L17-VOTE-VIEW
   {
     mistake: 'L17-VOTE-VIEW',
     edits: [
       {
-        'find':
-          'const { view, digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
-        'replace': 'const { view, digest, replica } = message;\n  if (!isSignedByReplica(message, ctx)) return;',
+        find: 'const { view, digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        replace: 'const { view, digest, replica } = message;\n  if (!isSignedByReplica(message, ctx)) return;',
       },
-      { 'find': 'log[`${view}/${seq}`]', 'replace': 'log[seq]' },
+      { find: 'log[`${view}/${seq}`]', replace: 'log[seq]' },
     ],
   },
   {
@@ -939,22 +895,19 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find':
-          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
-        'replace': 'const { digest, replica } = message;\n  if (!isSignedByReplica(message, ctx)) return;',
+        find: 'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        replace: 'const { digest, replica } = message;\n  if (!isSignedByReplica(message, ctx)) return;',
       },
-      { 'find': 'log[`${view}/${seq}`]', 'replace': 'log[seq]' },
+      { find: 'log[`${view}/${seq}`]', replace: 'log[seq]' },
     ],
   },
 
-  // L17-FORGED-VOTE-BLOCKS
   {
     mistake: 'L17-FORGED-VOTE-BLOCKS',
     edits: [
       {
-        'find':
-          'const { view, digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
-        'replace':
+        find: 'const { view, digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        replace:
           'const { view, digest, replica } = message;\n  const seen = `prepare ${message.view} ${message.seq} ${replica}`;\n  if (state.own[seen]) return;\n  state.own[seen] = true;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
       },
     ],
@@ -964,15 +917,13 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find':
-          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
-        'replace':
+        find: 'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
+        replace:
           'const { digest, replica } = message;\n  const seen = `commit ${message.view} ${message.seq} ${replica}`;\n  if (state.own[seen]) return;\n  state.own[seen] = true;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;',
       },
     ],
   },
 
-  // L17-UNPREPARED-COMMIT
   {
     mistake: 'L17-UNPREPARED-COMMIT',
     edits: [
@@ -1039,7 +990,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-COMMIT-COUNT
   {
     mistake: 'L17-COMMIT-COUNT',
     edits: [
@@ -1091,7 +1041,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-EXEC-ORDER
   {
     mistake: 'L17-EXEC-ORDER',
     puzzle: {
@@ -1141,7 +1090,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-EXECUTED-TWICE
   {
     mistake: 'L17-EXECUTED-TWICE',
     edits: [
@@ -1179,13 +1127,12 @@ export const mutants: Mutants = [
     mistake: 'L17-EXECUTED-TWICE',
     edits: [
       {
-        'find': 'if (last && timestamp <= last.timestamp) return;',
-        'replace': 'if (last && timestamp < last.timestamp) return;',
+        find: 'if (last && timestamp <= last.timestamp) return;',
+        replace: 'if (last && timestamp < last.timestamp) return;',
       },
     ],
   },
 
-  // L17-WAITING
   {
     mistake: 'L17-WAITING',
     edits: [
@@ -1260,7 +1207,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-STOPS-AFTER-SKIP
   {
     mistake: 'L17-STOPS-AFTER-SKIP',
     edits: [
@@ -1272,7 +1218,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-FALSY-RESULT
   {
     mistake: 'L17-FALSY-RESULT',
     edits: [{ find: 'ctx.execute(seq, request);', replace: 'ctx.execute(seq, request) || null;' }],
@@ -1282,13 +1227,12 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'const digest = ctx.digest(result);',
-        'replace': 'if (!result) return undefined;\n  const digest = ctx.digest(result);',
+        find: 'const digest = ctx.digest(result);',
+        replace: 'if (!result) return undefined;\n  const digest = ctx.digest(result);',
       },
     ],
   },
 
-  // L17-SHARED-TIMESTAMP
   {
     mistake: 'L17-SHARED-TIMESTAMP',
     edits: [
@@ -1302,12 +1246,11 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-SHARED-TIMESTAMP',
     edits: [
-      { 'find': 'const last = lastReply(state, client);', 'replace': "const last = lastReply(state, 'any');" },
-      { 'find': 'state.sessions[client] = reply;', 'replace': "state.sessions['any'] = reply;" },
+      { find: 'const last = lastReply(state, client);', replace: "const last = lastReply(state, 'any');" },
+      { find: 'state.sessions[client] = reply;', replace: "state.sessions['any'] = reply;" },
     ],
   },
 
-  // L17-NEXT-REQUEST-IGNORED
   {
     mistake: 'L17-NEXT-REQUEST-IGNORED',
     edits: [
@@ -1318,7 +1261,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-COMMIT-UNSENT
   {
     mistake: 'L17-COMMIT-UNSENT',
     edits: [
@@ -1330,7 +1272,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-EXECUTE-TRIGGER
   {
     mistake: 'L17-EXECUTE-TRIGGER',
     edits: [
@@ -1344,10 +1285,10 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-EXECUTE-TRIGGER',
     edits: [
-      { 'find': '  executeInOrder(state, ctx);\n}', 'replace': '}' },
+      { find: '  executeInOrder(state, ctx);\n}', replace: '}' },
       {
-        'find': 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
-        'replace':
+        find: 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+        replace:
           'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
       },
     ],
@@ -1355,126 +1296,118 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-EXECUTE-TRIGGER',
     edits: [
-      { 'find': '  executeInOrder(state, ctx);\n}', 'replace': '}' },
+      { find: '  executeInOrder(state, ctx);\n}', replace: '}' },
       {
-        'find': 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
-        'replace':
+        find: 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+        replace:
           'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
       },
       {
-        'find': 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);',
-        'replace': 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
+        find: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);',
+        replace: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
       },
     ],
   },
   {
     mistake: 'L17-EXECUTE-TRIGGER',
     edits: [
-      { 'find': '  executeInOrder(state, ctx);\n}', 'replace': '}' },
+      { find: '  executeInOrder(state, ctx);\n}', replace: '}' },
       {
-        'find': 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
-        'replace':
+        find: 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+        replace:
           'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
       },
       {
-        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx);',
-        'replace':
+        find: 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx);',
+        replace:
           'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx);\n  executeInOrder(state, ctx);',
       },
     ],
   },
 
-  // L17-COMMIT-NO-TRIGGER
   {
     mistake: 'L17-COMMIT-NO-TRIGGER',
     edits: [
       {
-        'find': 'if (slot.accepted === null) return;',
-        'replace': 'if (slot.accepted === null || slot.isPrepared) return;',
+        find: 'if (slot.accepted === null) return;',
+        replace: 'if (slot.accepted === null || slot.isPrepared) return;',
       },
     ],
   },
 
-  // L17-OWN-COMMIT
   {
     mistake: 'L17-OWN-COMMIT',
-    edits: [{ 'find': 'slot.commits = withVote(slot.commits, digest, ctx.id);', 'replace': '' }],
+    edits: [{ find: 'slot.commits = withVote(slot.commits, digest, ctx.id);', replace: '' }],
   },
   {
     mistake: 'L17-OWN-COMMIT',
     edits: [
       {
-        'find': 'votersFor(commits, accepted.digest).length',
-        'replace': 'votersFor(commits, accepted.digest).length - 1',
+        find: 'votersFor(commits, accepted.digest).length',
+        replace: 'votersFor(commits, accepted.digest).length - 1',
       },
     ],
   },
 
-  // L17-PRIMARY-COMMIT
   {
     mistake: 'L17-PRIMARY-COMMIT',
     edits: [
       {
-        'find': 'slot.commits = withVote(slot.commits, digest, replica);',
-        'replace':
+        find: 'slot.commits = withVote(slot.commits, digest, replica);',
+        replace:
           'if (replica === ctx.primaryOf(message.view)) return;\n  slot.commits = withVote(slot.commits, digest, replica);',
       },
     ],
   },
 
-  // L17-VOTES-MIXED
   {
     mistake: 'L17-VOTES-MIXED',
     edits: [
       {
-        'find': 'slot.prepares = withVote(slot.prepares, digest, replica);',
-        'replace':
+        find: 'slot.prepares = withVote(slot.prepares, digest, replica);',
+        replace:
           'slot.prepares = withVote(slot.prepares, digest, replica);\n  slot.commits = withVote(slot.commits, digest, message.replica);',
       },
       {
-        'find': 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
-        'replace':
+        find: 'slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
+        replace:
           'slot.prepares = withVote(slot.prepares, digest, message.replica);\n  slot.commits = withVote(slot.commits, digest, replica);\n  advance(state, slot, ctx);',
       },
     ],
   },
 
-  // L17-SKIP-BLOCKS
   {
     mistake: 'L17-SKIP-BLOCKS',
     edits: [
       {
-        'find': 'state.lastExecuted = seq;',
-        'replace':
+        find: 'state.lastExecuted = seq;',
+        replace:
           'if (accepted.request.timestamp <= (lastReply(state, accepted.request.client)?.timestamp ?? -1)) return;\n    state.lastExecuted = seq;',
       },
     ],
   },
 
-  // L17-NUMBERED-IS-EXECUTED
   {
     mistake: 'L17-NUMBERED-IS-EXECUTED',
     edits: [
       {
-        'find': 'state.seq++;',
-        'replace': 'state.seq++;\n  state.sessions[message.client] = { timestamp: message.timestamp };',
+        find: 'state.seq++;',
+        replace: 'state.seq++;\n  state.sessions[message.client] = { timestamp: message.timestamp };',
       },
-      { 'find': 'if (message.timestamp === last.timestamp) ctx.send(message.client, last);', 'replace': '' },
+      { find: 'if (message.timestamp === last.timestamp) ctx.send(message.client, last);', replace: '' },
     ],
   },
 
-  // L17-WRONG-REPLY
   {
     mistake: 'L17-WRONG-REPLY',
     edits: [
       {
-        'find': 'state.sessions[client] = reply;\n  ctx.send(client, reply);',
-        'replace': 'state.sessions[client] = reply;',
+        find: 'state.sessions[client] = reply;\n  ctx.send(client, reply);',
+        replace: 'state.sessions[client] = reply;',
       },
     ],
   },
 
-  // L17-ONE-REPLY
   {
     mistake: 'L17-ONE-REPLY',
     edits: [
@@ -1510,14 +1443,13 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L17-ONE-REPLY',
-    edits: [{ 'find': '>= state.config.f + 1', 'replace': '>= state.config.f' }],
+    edits: [{ find: '>= state.config.f + 1', replace: '>= state.config.f' }],
   },
   {
     mistake: 'L17-ONE-REPLY',
-    edits: [{ 'find': '>= state.config.f + 1', 'replace': '>= 2' }],
+    edits: [{ find: '>= state.config.f + 1', replace: '>= 2' }],
   },
 
-  // L17-REPLIES-POOLED
   {
     mistake: 'L17-REPLIES-POOLED',
     edits: [{ find: 'const digest = ctx.digest(result);', replace: "const digest = '';" }],
@@ -1534,7 +1466,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-OTHER-REPLIES
   {
     mistake: 'L17-OTHER-REPLIES',
     design: 'primary-prepares',
@@ -1567,11 +1498,10 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-OTHER-REPLIES',
     edits: [
-      { 'find': 'if (client !== ctx.id || timestamp !== state.request?.timestamp) return undefined;', 'replace': '' },
+      { find: 'if (client !== ctx.id || timestamp !== state.request?.timestamp) return undefined;', replace: '' },
     ],
   },
 
-  // L17-REPLY-AWAIT
   {
     mistake: 'L17-REPLY-AWAIT',
     design: 'implicit-votes',
@@ -1596,44 +1526,39 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L17-TOO-MANY-REPLIES
   {
     mistake: 'L17-TOO-MANY-REPLIES',
     edits: [{ find: '>= state.config.f + 1', replace: '>= state.config.quorum' }],
   },
   {
     mistake: 'L17-TOO-MANY-REPLIES',
-    edits: [{ 'find': '>= state.config.f + 1', 'replace': '> state.config.f + 1' }],
+    edits: [{ find: '>= state.config.f + 1', replace: '> state.config.f + 1' }],
   },
 
-  // L17-RESULT-IDENTITY
   {
     mistake: 'L17-RESULT-IDENTITY',
-    edits: [{ 'find': 'const digest = ctx.digest(result);', 'replace': 'const digest = JSON.stringify(result);' }],
+    edits: [{ find: 'const digest = ctx.digest(result);', replace: 'const digest = JSON.stringify(result);' }],
   },
   {
     mistake: 'L17-RESULT-IDENTITY',
     edits: [
       {
-        'find': 'const digest = ctx.digest(result);',
-        'replace': "const digest = result !== null && typeof result === 'object' ? replica : ctx.digest(result);",
+        find: 'const digest = ctx.digest(result);',
+        replace: "const digest = result !== null && typeof result === 'object' ? replica : ctx.digest(result);",
       },
     ],
   },
 
-  // L17-RESULT-AS-TEXT
   {
     mistake: 'L17-RESULT-AS-TEXT',
-    edits: [{ 'find': 'const digest = ctx.digest(result);', 'replace': 'const digest = String(result);' }],
+    edits: [{ find: 'const digest = ctx.digest(result);', replace: 'const digest = String(result);' }],
   },
 
-  // L17-BARE-RESULT
   {
     mistake: 'L17-BARE-RESULT',
-    edits: [{ 'find': '? { result } : undefined', 'replace': '? (result as { result: Plain }) : undefined' }],
+    edits: [{ find: '? { result } : undefined', replace: '? (result as { result: Plain }) : undefined' }],
   },
 
-  // L17-MAJORITY
   {
     mistake: 'L17-MAJORITY',
     edits: [
@@ -1669,17 +1594,16 @@ export const mutants: Mutants = [
   {
     mistake: 'L17-MAJORITY',
     edits: [
-      { 'find': '>= state.config.quorum - 1', 'replace': '+ 1 > state.config.n / 2' },
-      { 'find': '< state.config.quorum)', 'replace': '<= state.config.n / 2)' },
+      { find: '>= state.config.quorum - 1', replace: '+ 1 > state.config.n / 2' },
+      { find: '< state.config.quorum)', replace: '<= state.config.n / 2)' },
     ],
   },
 
-  // L17-QUORUM-FORMULA
   {
     mistake: 'L17-QUORUM-FORMULA',
     edits: [
-      { 'find': '>= state.config.quorum - 1', 'replace': '>= Math.ceil(state.config.n / 2)' },
-      { 'find': '< state.config.quorum)', 'replace': '< Math.ceil(state.config.n / 2) + 1)' },
+      { find: '>= state.config.quorum - 1', replace: '>= Math.ceil(state.config.n / 2)' },
+      { find: '< state.config.quorum)', replace: '< Math.ceil(state.config.n / 2) + 1)' },
     ],
   },
 

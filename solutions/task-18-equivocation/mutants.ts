@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L18-CROSS-VIEW
   {
     mistake: 'L18-CROSS-VIEW',
     edits: [
@@ -68,22 +67,20 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L18-CROSS-VIEW',
-    edits: [
-      { 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${signer}${type}${view}${seq}`;' },
-    ],
+    edits: [{ find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer}${type}${view}${seq}`;' }],
   },
   {
     mistake: 'L18-CROSS-VIEW',
-    edits: [{ 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${signer} ${type}`;' }],
+    edits: [{ find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer} ${type}`;' }],
   },
   {
     mistake: 'L18-CROSS-VIEW',
-    edits: [{ 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${signer} ${seq}`;' }],
+    edits: [{ find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer} ${seq}`;' }],
   },
   {
     mistake: 'L18-CROSS-VIEW',
     edits: [
-      { 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${signer} ${type} ${view + seq}`;' },
+      { find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer} ${type} ${view + seq}`;' },
     ],
   },
   {
@@ -91,12 +88,12 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'keyOf(first) === keyOf(second)',
-        'replace': 'first.signer === second.signer && first.view === second.view && first.seq === second.seq',
+        find: 'keyOf(first) === keyOf(second)',
+        replace: 'first.signer === second.signer && first.view === second.view && first.seq === second.seq',
       },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
@@ -106,12 +103,12 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'keyOf(first) === keyOf(second)',
-        'replace': 'first.signer === second.signer && first.type === second.type && first.seq === second.seq',
+        find: 'keyOf(first) === keyOf(second)',
+        replace: 'first.signer === second.signer && first.type === second.type && first.seq === second.seq',
       },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
@@ -121,12 +118,12 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'keyOf(first) === keyOf(second)',
-        'replace': 'first.signer === second.signer && first.type === second.type && first.view === second.view',
+        find: 'keyOf(first) === keyOf(second)',
+        replace: 'first.signer === second.signer && first.type === second.type && first.view === second.view',
       },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
@@ -136,12 +133,12 @@ export const mutants: Mutants = [
     step: 5,
     edits: [
       {
-        'find': 'keyOf(first) === keyOf(second)',
-        'replace': 'first.signer === second.signer && first.seq === second.seq',
+        find: 'keyOf(first) === keyOf(second)',
+        replace: 'first.signer === second.signer && first.seq === second.seq',
       },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
@@ -150,16 +147,15 @@ export const mutants: Mutants = [
     mistake: 'L18-CROSS-VIEW',
     step: 5,
     edits: [
-      { 'find': 'keyOf(first) === keyOf(second)', 'replace': 'first.signer === second.signer' },
+      { find: 'keyOf(first) === keyOf(second)', replace: 'first.signer === second.signer' },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
   },
 
-  // L18-OVERWRITE
   {
     mistake: 'L18-OVERWRITE',
     edits: [
@@ -207,7 +203,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-NEVER-FOUND
   {
     mistake: 'L18-NEVER-FOUND',
     design: 'audit',
@@ -230,25 +225,23 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L18-NEVER-FOUND',
-    edits: [{ 'find': '(storeOf(state).heard ??= {})', 'replace': '(storeOf(state).heard ?? {})' }],
+    edits: [{ find: '(storeOf(state).heard ??= {})', replace: '(storeOf(state).heard ?? {})' }],
   },
   {
     mistake: 'L18-NEVER-FOUND',
     edits: [
       {
-        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
-        'replace': 'const first = (firstBallots[keyOf(ballot) + ballot.digest] ??= ballot);',
+        find: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        replace: 'const first = (firstBallots[keyOf(ballot) + ballot.digest] ??= ballot);',
       },
     ],
   },
 
-  // L18-KEY-NO-SIGNER
   {
     mistake: 'L18-KEY-NO-SIGNER',
-    edits: [{ 'find': 'return `${signer} ${type} ${view} ${seq}`;', 'replace': 'return `${type} ${view} ${seq}`;' }],
+    edits: [{ find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${type} ${view} ${seq}`;' }],
   },
 
-  // L18-ONE-VIEW
   {
     mistake: 'L18-ONE-VIEW',
     edits: [
@@ -260,28 +253,26 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-UNVERIFIED
   {
     mistake: 'L18-UNVERIFIED',
     edits: [{ find: '  if (!ctx.verify(ballot)) return null;\n', replace: '' }],
   },
   {
     mistake: 'L18-UNVERIFIED',
-    edits: [{ 'find': 'if (!ctx.verify(ballot)) return null;', 'replace': 'if (!ballot.signature) return null;' }],
+    edits: [{ find: 'if (!ctx.verify(ballot)) return null;', replace: 'if (!ballot.signature) return null;' }],
   },
   {
     mistake: 'L18-UNVERIFIED',
     edits: [
-      { 'find': 'if (!ctx.verify(ballot)) return null;', 'replace': '' },
+      { find: 'if (!ctx.verify(ballot)) return null;', replace: '' },
       {
-        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
-        'replace':
+        find: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        replace:
           'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (first === ballot && !ctx.verify(ballot)) Reflect.deleteProperty(firstBallots, keyOf(ballot));',
       },
     ],
   },
 
-  // L18-STORED-UNVERIFIED
   {
     mistake: 'L18-STORED-UNVERIFIED',
     design: 'audit',
@@ -296,26 +287,25 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-STORED-UNVERIFIED',
     edits: [
-      { 'find': 'if (!ctx.verify(ballot)) return null;', 'replace': '' },
+      { find: 'if (!ctx.verify(ballot)) return null;', replace: '' },
       {
-        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
-        'replace': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (!ctx.verify(ballot)) return null;',
+        find: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        replace: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (!ctx.verify(ballot)) return null;',
       },
     ],
   },
   {
     mistake: 'L18-STORED-UNVERIFIED',
     edits: [
-      { 'find': 'if (!ctx.verify(ballot)) return null;', 'replace': '' },
+      { find: 'if (!ctx.verify(ballot)) return null;', replace: '' },
       {
-        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
-        'replace':
+        find: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        replace:
           'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (!ctx.verify(first) || !ctx.verify(ballot)) return null;',
       },
     ],
   },
 
-  // L18-ACCUSED-UNVERIFIED
   {
     mistake: 'L18-ACCUSED-UNVERIFIED',
     step: 2,
@@ -341,18 +331,17 @@ export const mutants: Mutants = [
     mistake: 'L18-ACCUSED-UNVERIFIED',
     edits: [
       {
-        'find': 'if (!ctx.verify(ballot)) return null;',
-        'replace': 'if (!state.evidence[`caught ${ballot.signer}`] && !ctx.verify(ballot)) return null;',
+        find: 'if (!ctx.verify(ballot)) return null;',
+        replace: 'if (!state.evidence[`caught ${ballot.signer}`] && !ctx.verify(ballot)) return null;',
       },
       {
-        'find': 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
-        'replace':
+        find: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        replace:
           'const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  if (first.digest !== ballot.digest) state.evidence[`caught ${ballot.signer}`] = true;',
       },
     ],
   },
 
-  // L18-WHOLE-VOTES
   {
     mistake: 'L18-WHOLE-VOTES',
     edits: [
@@ -379,16 +368,13 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L18-WHOLE-VOTES',
-    edits: [{ 'find': 'first.digest === ballot.digest ? null', 'replace': 'first === ballot ? null' }],
+    edits: [{ find: 'first.digest === ballot.digest ? null', replace: 'first === ballot ? null' }],
   },
   {
     mistake: 'L18-WHOLE-VOTES',
-    edits: [
-      { 'find': 'first.digest === ballot.digest ? null', 'replace': 'first.signature === ballot.signature ? null' },
-    ],
+    edits: [{ find: 'first.digest === ballot.digest ? null', replace: 'first.signature === ballot.signature ? null' }],
   },
 
-  // L18-REPLICA-FIELD
   {
     mistake: 'L18-REPLICA-FIELD',
     edits: [
@@ -404,7 +390,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-FALSE-NAME-IGNORED
   {
     mistake: 'L18-FALSE-NAME-IGNORED',
     edits: [
@@ -415,7 +400,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-OLD-VOTES
   {
     mistake: 'L18-OLD-VOTES',
     edits: [
@@ -446,28 +430,26 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-SAME-VOTE-TWICE
   {
     mistake: 'L18-SAME-VOTE-TWICE',
-    edits: [{ 'find': '{ first, second: ballot }', 'replace': '{ first: ballot, second: ballot }' }],
+    edits: [{ find: '{ first, second: ballot }', replace: '{ first: ballot, second: ballot }' }],
   },
   {
     mistake: 'L18-SAME-VOTE-TWICE',
     edits: [
       {
-        'find': '{ first, second: ballot }',
-        'replace': '{ first: { ...ballot, digest: first.digest }, second: ballot }',
+        find: '{ first, second: ballot }',
+        replace: '{ first: { ...ballot, digest: first.digest }, second: ballot }',
       },
     ],
   },
 
-  // L18-SOME-TYPES
   {
     mistake: 'L18-SOME-TYPES',
     edits: [
       {
-        'find': 'if (!ctx.verify(ballot)) return null;',
-        'replace': "if (ballot.type === 'pre-prepare' || !ctx.verify(ballot)) return null;",
+        find: 'if (!ctx.verify(ballot)) return null;',
+        replace: "if (ballot.type === 'pre-prepare' || !ctx.verify(ballot)) return null;",
       },
     ],
   },
@@ -475,13 +457,12 @@ export const mutants: Mutants = [
     mistake: 'L18-SOME-TYPES',
     edits: [
       {
-        'find': 'if (!ctx.verify(ballot)) return null;',
-        'replace': "if (ballot.type !== 'pre-prepare' || !ctx.verify(ballot)) return null;",
+        find: 'if (!ctx.verify(ballot)) return null;',
+        replace: "if (ballot.type !== 'pre-prepare' || !ctx.verify(ballot)) return null;",
       },
     ],
   },
 
-  // L18-NO-GOSSIP
   {
     mistake: 'L18-NO-GOSSIP',
     edits: [
@@ -518,7 +499,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-NO-RELAY
   {
     mistake: 'L18-NO-RELAY',
     edits: [
@@ -546,31 +526,27 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-NOTICE-IGNORED
   {
     mistake: 'L18-NOTICE-IGNORED',
     edits: [
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace': "if (message.type === 'evidence') return;\n  for (const ballot of ballotsIn(message)) {",
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace: "if (message.type === 'evidence') return;\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
     checkpointEdits: [
       {
-        'find':
-          "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);",
-        'replace': "if (message.type === 'evidence') return;",
+        find: "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);",
+        replace: "if (message.type === 'evidence') return;",
       },
     ],
   },
 
-  // L18-RESENT
   {
     mistake: 'L18-RESENT',
     edits: [{ find: 'if (evidenceBySigner[offender]) return;', replace: '' }],
   },
 
-  // L18-EMBEDS-UNREAD
   {
     mistake: 'L18-EMBEDS-UNREAD',
     edits: [
@@ -581,7 +557,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-STOPS-AT-CONFLICT
   {
     mistake: 'L18-STOPS-AT-CONFLICT',
     design: 'shunning',
@@ -595,14 +570,13 @@ export const mutants: Mutants = [
     mistake: 'L18-STOPS-AT-CONFLICT',
     edits: [
       {
-        'find': 'if (evidence !== null) accuse(state, evidence, ctx);',
-        'replace':
+        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
+        replace:
           'if (evidence !== null) accuse(state, evidence, ctx);\n    if (storeOf(state).found?.[ballot.signer]) return;',
       },
     ],
   },
 
-  // L18-ONE-CULPRIT
   {
     mistake: 'L18-ONE-CULPRIT',
     edits: [
@@ -630,8 +604,8 @@ export const mutants: Mutants = [
     mistake: 'L18-ONE-CULPRIT',
     edits: [
       {
-        'find': 'if (evidenceBySigner[offender]) return;',
-        'replace': 'if (Object.keys(evidenceBySigner).length > 0) return;',
+        find: 'if (evidenceBySigner[offender]) return;',
+        replace: 'if (Object.keys(evidenceBySigner).length > 0) return;',
       },
     ],
   },
@@ -639,13 +613,12 @@ export const mutants: Mutants = [
     mistake: 'L18-ONE-CULPRIT',
     edits: [
       {
-        'find': 'Object.values(storeOf(state).found ?? {})',
-        'replace': 'Object.values(storeOf(state).found ?? {}).slice(-1)',
+        find: 'Object.values(storeOf(state).found ?? {})',
+        replace: 'Object.values(storeOf(state).found ?? {}).slice(-1)',
       },
     ],
   },
 
-  // L18-NO-EMPTY-REPORT
   {
     mistake: 'L18-NO-EMPTY-REPORT',
     edits: [
@@ -659,8 +632,8 @@ export const mutants: Mutants = [
     mistake: 'L18-NO-EMPTY-REPORT',
     edits: [
       {
-        'find': 'Object.values(storeOf(state).found ?? {})',
-        'replace': 'Object.values(storeOf(state).found as Record<NodeId, Evidence>)',
+        find: 'Object.values(storeOf(state).found ?? {})',
+        replace: 'Object.values(storeOf(state).found as Record<NodeId, Evidence>)',
       },
     ],
   },
@@ -668,33 +641,31 @@ export const mutants: Mutants = [
     mistake: 'L18-NO-EMPTY-REPORT',
     edits: [
       {
-        'find': 'Object.values(storeOf(state).found ?? {})',
-        'replace': '(storeOf(state).found && Object.values(storeOf(state).found ?? {})) as Evidence[]',
+        find: 'Object.values(storeOf(state).found ?? {})',
+        replace: '(storeOf(state).found && Object.values(storeOf(state).found ?? {})) as Evidence[]',
       },
     ],
   },
 
-  // L18-NOT-KEPT
   {
     mistake: 'L18-NOT-KEPT',
-    edits: [{ 'find': '(storeOf(state).found ??= {})', 'replace': '(storeOf(state).found ?? {})' }],
+    edits: [{ find: '(storeOf(state).found ??= {})', replace: '(storeOf(state).found ?? {})' }],
   },
   {
     mistake: 'L18-NOT-KEPT',
-    edits: [{ 'find': 'Object.values(storeOf(state).found ?? {})', 'replace': '[]' }],
+    edits: [{ find: 'Object.values(storeOf(state).found ?? {})', replace: '[]' }],
   },
   {
     mistake: 'L18-NOT-KEPT',
     edits: [
       {
-        'find': 'if (evidence !== null) accuse(state, evidence, ctx);',
-        'replace':
+        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
+        replace:
           "if (evidence !== null && message.type === 'evidence') accuse(state, evidence, ctx);\n    else if (evidence !== null) for (const peer of ctx.peers) ctx.send(peer, { type: 'evidence', evidence } as EvidenceNotice);",
       },
     ],
   },
 
-  // L18-ACCUSES-CARRIER
   {
     mistake: 'L18-ACCUSES-CARRIER',
     edits: [
@@ -707,14 +678,12 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-REJECTS-ALL
   {
     mistake: 'L18-REJECTS-ALL',
-    edits: [{ 'find': 'isConflict && ctx.verify(first) && ctx.verify(second)', 'replace': 'false' }],
-    checkpointEdits: [{ 'find': 'return true;', 'replace': 'return false;' }],
+    edits: [{ find: 'isConflict && ctx.verify(first) && ctx.verify(second)', replace: 'false' }],
+    checkpointEdits: [{ find: 'return true;', replace: 'return false;' }],
   },
 
-  // L18-MAJORITY-VALUE
   {
     mistake: 'L18-MAJORITY-VALUE',
     edits: [
@@ -778,22 +747,21 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L18-MAJORITY-VALUE',
-    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size > state.config.n / 2' }],
+    edits: [{ find: 'voters.size >= state.config.quorum', replace: 'voters.size > state.config.n / 2' }],
   },
   {
     mistake: 'L18-MAJORITY-VALUE',
-    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size >= 3' }],
+    edits: [{ find: 'voters.size >= state.config.quorum', replace: 'voters.size >= 3' }],
   },
   {
     mistake: 'L18-MAJORITY-VALUE',
-    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size >= state.config.quorum - 1' }],
+    edits: [{ find: 'voters.size >= state.config.quorum', replace: 'voters.size >= state.config.quorum - 1' }],
   },
   {
     mistake: 'L18-MAJORITY-VALUE',
-    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size > state.config.f' }],
+    edits: [{ find: 'voters.size >= state.config.quorum', replace: 'voters.size > state.config.f' }],
   },
 
-  // L18-SHRINK-QUORUM
   {
     mistake: 'L18-SHRINK-QUORUM',
     edits: [
@@ -857,70 +825,63 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-ANY-DIGEST
   {
     mistake: 'L18-ANY-DIGEST',
     edits: [
       {
-        'find': 'votes.filter((vote) => vote.digest === digest).map(({ signer }) => signer)',
-        'replace': 'votes.map(({ signer }) => signer)',
+        find: 'votes.filter((vote) => vote.digest === digest).map(({ signer }) => signer)',
+        replace: 'votes.map(({ signer }) => signer)',
       },
     ],
   },
   {
     mistake: 'L18-ANY-DIGEST',
-    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'votes.length >= state.config.quorum' }],
+    edits: [{ find: 'voters.size >= state.config.quorum', replace: 'votes.length >= state.config.quorum' }],
   },
 
-  // L18-OTHER-DIGEST
   {
     mistake: 'L18-OTHER-DIGEST',
     edits: [
       {
-        'find': 'return voters.size >= state.config.quorum',
-        'replace':
+        find: 'return voters.size >= state.config.quorum',
+        replace:
           'return Map.groupBy(votes, (vote) => vote.digest).values().some(({ length }) => length >= state.config.quorum)',
       },
     ],
   },
 
-  // L18-ABOVE-QUORUM
   {
     mistake: 'L18-ABOVE-QUORUM',
-    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size > state.config.quorum' }],
+    edits: [{ find: 'voters.size >= state.config.quorum', replace: 'voters.size > state.config.quorum' }],
   },
 
-  // L18-EXACT-QUORUM
   {
     mistake: 'L18-EXACT-QUORUM',
-    edits: [{ 'find': 'voters.size >= state.config.quorum', 'replace': 'voters.size === state.config.quorum' }],
+    edits: [{ find: 'voters.size >= state.config.quorum', replace: 'voters.size === state.config.quorum' }],
   },
 
-  // L18-PRE-PREPARE-UNCOUNTED
   {
     mistake: 'L18-PRE-PREPARE-UNCOUNTED',
     edits: [
       {
-        'find': 'votes.filter((vote) => vote.digest === digest).map(({ signer }) => signer)',
-        'replace':
+        find: 'votes.filter((vote) => vote.digest === digest).map(({ signer }) => signer)',
+        replace:
           "votes.filter((vote) => vote.digest === digest).flatMap((vote) => ('replica' in vote ? [vote.replica] : []))",
       },
     ],
   },
 
-  // L18-PRIMARY-TWICE
   {
     mistake: 'L18-PRIMARY-TWICE',
     edits: [
-      { 'find': '{ digest, votes }: Candidate', 'replace': '{ digest, votes, phase }: Candidate' },
+      { find: '{ digest, votes }: Candidate', replace: '{ digest, votes, phase }: Candidate' },
       {
-        'find': 'voters.size >= state.config.quorum',
-        'replace': "voters.size + (phase === 'prepared' ? 1 : 0) >= state.config.quorum",
+        find: 'voters.size >= state.config.quorum',
+        replace: "voters.size + (phase === 'prepared' ? 1 : 0) >= state.config.quorum",
       },
     ],
   },
 
-  // L18-NOT-SHARED
   {
     mistake: 'L18-NOT-SHARED',
     edits: [
@@ -941,10 +902,9 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L18-NOT-SHARED',
-    edits: [{ 'find': '[accepted]', 'replace': '[{ ...accepted, signer: _ctx.id }]' }],
+    edits: [{ find: '[accepted]', replace: '[{ ...accepted, signer: _ctx.id }]' }],
   },
 
-  // L18-SOME-SHARED
   {
     mistake: 'L18-SOME-SHARED',
     edits: [{ find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && ballot.seq === 1 ?" }],
@@ -967,7 +927,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-HEARSAY
   {
     mistake: 'L18-HEARSAY',
     edits: [{ find: ' && ctx.verify(first) && ctx.verify(second);', replace: ' && ctx.verify(first);' }],
@@ -989,10 +948,10 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-HEARSAY',
     edits: [
-      { 'find': 'isConflict && ctx.verify(first) && ctx.verify(second)', 'replace': 'true' },
+      { find: 'isConflict && ctx.verify(first) && ctx.verify(second)', replace: 'true' },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
@@ -1000,10 +959,10 @@ export const mutants: Mutants = [
   {
     mistake: 'L18-HEARSAY',
     edits: [
-      { 'find': 'isConflict && ctx.verify(first) && ctx.verify(second)', 'replace': 'isConflict' },
+      { find: 'isConflict && ctx.verify(first) && ctx.verify(second)', replace: 'isConflict' },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
@@ -1012,13 +971,12 @@ export const mutants: Mutants = [
     mistake: 'L18-HEARSAY',
     edits: [
       {
-        'find': 'isConflict && ctx.verify(first) && ctx.verify(second)',
-        'replace': 'isConflict && (ctx.verify(first) || ctx.verify(second))',
+        find: 'isConflict && ctx.verify(first) && ctx.verify(second)',
+        replace: 'isConflict && (ctx.verify(first) || ctx.verify(second))',
       },
     ],
   },
 
-  // L18-NOTICE-UNCHECKED
   {
     mistake: 'L18-NOTICE-UNCHECKED',
     edits: [
@@ -1040,17 +998,16 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L18-TWO-SIGNERS
   {
     mistake: 'L18-TWO-SIGNERS',
     edits: [
       {
-        'find': 'keyOf(first) === keyOf(second)',
-        'replace': 'first.type === second.type && first.view === second.view && first.seq === second.seq',
+        find: 'keyOf(first) === keyOf(second)',
+        replace: 'first.type === second.type && first.view === second.view && first.seq === second.seq',
       },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
@@ -1059,47 +1016,44 @@ export const mutants: Mutants = [
     mistake: 'L18-TWO-SIGNERS',
     edits: [
       {
-        'find': 'keyOf(first) === keyOf(second)',
-        'replace':
+        find: 'keyOf(first) === keyOf(second)',
+        replace:
           "keyOf({ ...first, signer: 'replica' in first ? first.replica : first.signer }) === keyOf({ ...second, signer: 'replica' in second ? second.replica : second.signer })",
       },
     ],
   },
 
-  // L18-SAME-DIGEST
   {
     mistake: 'L18-SAME-DIGEST',
     edits: [
-      { 'find': ' && first.digest !== second.digest', 'replace': '' },
+      { find: ' && first.digest !== second.digest', replace: '' },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
   },
   {
     mistake: 'L18-SAME-DIGEST',
-    edits: [{ 'find': 'first.digest !== second.digest', 'replace': 'first.signature !== second.signature' }],
+    edits: [{ find: 'first.digest !== second.digest', replace: 'first.signature !== second.signature' }],
   },
 
-  // L18-SIGNATURES-ONLY
   {
     mistake: 'L18-SIGNATURES-ONLY',
     edits: [
       {
-        'find': 'isConflict && ctx.verify(first) && ctx.verify(second)',
-        'replace': 'ctx.verify(first) && ctx.verify(second)',
+        find: 'isConflict && ctx.verify(first) && ctx.verify(second)',
+        replace: 'ctx.verify(first) && ctx.verify(second)',
       },
       {
-        'find': 'for (const ballot of ballotsIn(message)) {',
-        'replace':
+        find: 'for (const ballot of ballotsIn(message)) {',
+        replace:
           "if (message.type === 'evidence' && verifyEvidence(message.evidence, ctx)) accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {",
       },
     ],
   },
 
-  // L18-FALSE-NAME-ESCAPES
   {
     mistake: 'L18-FALSE-NAME-ESCAPES',
     edits: [

@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L19-2F1-ALWAYS
   {
     mistake: 'L19-2F1-ALWAYS',
     edits: [{ find: 'const least = Math.floor((n + f) / 2) + 1;', replace: 'const least = 2 * f + 1;' }],
@@ -27,7 +26,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L19-AVAIL-DIRECTION
   {
     mistake: 'L19-AVAIL-DIRECTION',
     edits: [
@@ -53,21 +51,20 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L19-AVAIL-DIRECTION',
-    edits: [{ 'find': 'const most = n - f;', 'replace': 'const most = n;' }],
+    edits: [{ find: 'const most = n - f;', replace: 'const most = n;' }],
   },
   {
     mistake: 'L19-AVAIL-DIRECTION',
-    edits: [{ 'find': 'const most = n - f;', 'replace': 'const most = n - f + 1;' }],
+    edits: [{ find: 'const most = n - f;', replace: 'const most = n - f + 1;' }],
   },
   {
     mistake: 'L19-AVAIL-DIRECTION',
     edits: [
-      { 'find': 'const most = n - f;', 'replace': 'const most = n;' },
-      { 'find': 'least <= most', 'replace': 'n > 3 * f' },
+      { find: 'const most = n - f;', replace: 'const most = n;' },
+      { find: 'least <= most', replace: 'n > 3 * f' },
     ],
   },
 
-  // L19-OVERLAP-ONE
   {
     mistake: 'L19-OVERLAP-ONE',
     edits: [{ find: 'const least = Math.floor((n + f) / 2) + 1;', replace: 'const least = Math.floor(n / 2) + 1;' }],
@@ -94,7 +91,6 @@ export const mutants: Mutants = [
     edits: [{ find: 'while (least + least <= n + f) least++;', replace: 'while (least + least - n < 1) least++;' }],
   },
 
-  // L19-ROUNDING
   {
     mistake: 'L19-ROUNDING',
     edits: [
@@ -120,126 +116,116 @@ export const mutants: Mutants = [
   {
     mistake: 'L19-ROUNDING',
     step: 2,
-    edits: [{ 'find': 'faulty.length <= f', 'replace': 'faulty.length < f' }],
+    edits: [{ find: 'faulty.length <= f', replace: 'faulty.length < f' }],
   },
   {
     mistake: 'L19-ROUNDING',
     step: 2,
     design: 'formula',
-    edits: [{ 'find': '2 * quorum - n >= f + 1', 'replace': '2 * quorum - n >= f' }],
+    edits: [{ find: '2 * quorum - n >= f + 1', replace: '2 * quorum - n >= f' }],
   },
 
-  // L19-THIRD-TOLERATED
   {
     mistake: 'L19-THIRD-TOLERATED',
     edits: [{ find: 'return Math.floor((n - 1) / 3);', replace: 'return Math.floor(n / 3);' }],
   },
   {
     mistake: 'L19-THIRD-TOLERATED',
-    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.ceil((n - 1) / 3)' }],
+    edits: [{ find: 'Math.floor((n - 1) / 3)', replace: 'Math.ceil((n - 1) / 3)' }],
   },
   {
     mistake: 'L19-THIRD-TOLERATED',
-    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.round((n - 1) / 3)' }],
+    edits: [{ find: 'Math.floor((n - 1) / 3)', replace: 'Math.round((n - 1) / 3)' }],
   },
   {
     mistake: 'L19-THIRD-TOLERATED',
-    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.ceil(n / 3)' }],
+    edits: [{ find: 'Math.floor((n - 1) / 3)', replace: 'Math.ceil(n / 3)' }],
   },
 
-  // L19-TOO-FEW-FAULTS
   {
     mistake: 'L19-TOO-FEW-FAULTS',
-    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.floor(n / 3) - 1' }],
+    edits: [{ find: 'Math.floor((n - 1) / 3)', replace: 'Math.floor(n / 3) - 1' }],
   },
   {
     mistake: 'L19-TOO-FEW-FAULTS',
-    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.max(0, Math.floor((n - 2) / 3))' }],
+    edits: [{ find: 'Math.floor((n - 1) / 3)', replace: 'Math.max(0, Math.floor((n - 2) / 3))' }],
   },
   {
     mistake: 'L19-TOO-FEW-FAULTS',
-    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.max(0, Math.floor(n / 3) - 1)' }],
+    edits: [{ find: 'Math.floor((n - 1) / 3)', replace: 'Math.max(0, Math.floor(n / 3) - 1)' }],
   },
 
-  // L19-CRASH-BOUND
   {
     mistake: 'L19-CRASH-BOUND',
-    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': 'Math.floor((n - 1) / 2)' }],
+    edits: [{ find: 'Math.floor((n - 1) / 3)', replace: 'Math.floor((n - 1) / 2)' }],
   },
 
-  // L19-FRACTION
   {
     mistake: 'L19-FRACTION',
     edits: [{ find: 'const least = Math.floor((n + f) / 2) + 1;', replace: 'const least = (n + f + 1) / 2;' }],
   },
   {
     mistake: 'L19-FRACTION',
-    edits: [{ 'find': 'Math.floor((n - 1) / 3)', 'replace': '(n - 1) / 3' }],
+    edits: [{ find: 'Math.floor((n - 1) / 3)', replace: '(n - 1) / 3' }],
   },
   {
     mistake: 'L19-FRACTION',
-    edits: [{ 'find': 'Math.floor((n + f) / 2) + 1', 'replace': '(n + f) / 2 + 1' }],
+    edits: [{ find: 'Math.floor((n + f) / 2) + 1', replace: '(n + f) / 2 + 1' }],
   },
 
-  // L19-LEAST-TOO-HIGH
   {
     mistake: 'L19-LEAST-TOO-HIGH',
-    edits: [{ 'find': 'Math.floor((n + f) / 2) + 1', 'replace': 'Math.ceil((n + f) / 2) + 1' }],
+    edits: [{ find: 'Math.floor((n + f) / 2) + 1', replace: 'Math.ceil((n + f) / 2) + 1' }],
   },
   {
     mistake: 'L19-LEAST-TOO-HIGH',
     edits: [
-      { 'find': 'Math.floor((n + f) / 2) + 1', 'replace': 'Math.floor((n + f + 1) / 2) + 1' },
+      { find: 'Math.floor((n + f) / 2) + 1', replace: 'Math.floor((n + f + 1) / 2) + 1' },
       {
-        'find': 'return least <= most ? { least, most } : null;',
-        'replace': 'return n > 3 * f ? { least, most } : null;',
+        find: 'return least <= most ? { least, most } : null;',
+        replace: 'return n > 3 * f ? { least, most } : null;',
       },
     ],
   },
   {
     mistake: 'L19-LEAST-TOO-HIGH',
-    edits: [{ 'find': 'Math.floor((n + f) / 2) + 1', 'replace': 'Math.floor(n / 2) + f + 1' }],
+    edits: [{ find: 'Math.floor((n + f) / 2) + 1', replace: 'Math.floor(n / 2) + f + 1' }],
   },
 
-  // L19-TWO-THIRDS
   {
     mistake: 'L19-TWO-THIRDS',
-    edits: [{ 'find': 'Math.floor((n + f) / 2) + 1', 'replace': 'Math.floor((2 * n) / 3) + 1' }],
+    edits: [{ find: 'Math.floor((n + f) / 2) + 1', replace: 'Math.floor((2 * n) / 3) + 1' }],
   },
 
-  // L19-SINGLE-SIZE
   {
     mistake: 'L19-SINGLE-SIZE',
-    edits: [{ 'find': 'least <= most', 'replace': 'least < most' }],
+    edits: [{ find: 'least <= most', replace: 'least < most' }],
   },
 
-  // L19-EMPTY-RANGE
   {
     mistake: 'L19-EMPTY-RANGE',
-    edits: [{ 'find': 'return least <= most ? { least, most } : null;', 'replace': 'return { least, most };' }],
+    edits: [{ find: 'return least <= most ? { least, most } : null;', replace: 'return { least, most };' }],
   },
   {
     mistake: 'L19-EMPTY-RANGE',
-    edits: [{ 'find': 'least <= most', 'replace': 'n >= 3 * f' }],
+    edits: [{ find: 'least <= most', replace: 'n >= 3 * f' }],
   },
   {
     mistake: 'L19-EMPTY-RANGE',
-    edits: [{ 'find': 'least <= most', 'replace': 'n > 2 * f' }],
+    edits: [{ find: 'least <= most', replace: 'n > 2 * f' }],
   },
 
-  // L19-MOST-TOO-LOW
   {
     mistake: 'L19-MOST-TOO-LOW',
-    edits: [{ 'find': 'const most = n - f;', 'replace': 'const most = n - f - 1;' }],
+    edits: [{ find: 'const most = n - f;', replace: 'const most = n - f - 1;' }],
   },
   {
     mistake: 'L19-MOST-TOO-LOW',
     step: 2,
     design: 'formula',
-    edits: [{ 'find': 'n - f >= quorum', 'replace': 'n - f > quorum' }],
+    edits: [{ find: 'n - f >= quorum', replace: 'n - f > quorum' }],
   },
 
-  // L19-SPLIT-WITNESS
   {
     mistake: 'L19-SPLIT-WITNESS',
     design: 'formula',
@@ -254,36 +240,36 @@ export const mutants: Mutants = [
     mistake: 'L19-SPLIT-WITNESS',
     edits: [
       {
-        'find': 'return { quorums: [first, second], faulty };',
-        'replace': 'return { quorums: [first, second], faulty: [] };',
+        find: 'return { quorums: [first, second], faulty };',
+        replace: 'return { quorums: [first, second], faulty: [] };',
       },
     ],
   },
   {
     mistake: 'L19-SPLIT-WITNESS',
     design: 'formula',
-    edits: [{ 'find': 'faulty: shared', 'replace': 'faulty: replicas.slice(0, f)' }],
+    edits: [{ find: 'faulty: shared', replace: 'faulty: replicas.slice(0, f)' }],
   },
   {
     mistake: 'L19-SPLIT-WITNESS',
     design: 'formula',
-    edits: [{ 'find': 'faulty: shared', 'replace': 'faulty: replicas.slice(-f)' }],
+    edits: [{ find: 'faulty: shared', replace: 'faulty: replicas.slice(-f)' }],
   },
   {
     mistake: 'L19-SPLIT-WITNESS',
     design: 'formula',
-    edits: [{ 'find': 'faulty: shared', 'replace': 'faulty: shared.slice(1)' }],
+    edits: [{ find: 'faulty: shared', replace: 'faulty: shared.slice(1)' }],
   },
   {
     mistake: 'L19-SPLIT-WITNESS',
     design: 'formula',
-    edits: [{ 'find': 'const back = replicas.slice(n - quorum);', 'replace': 'const back = replicas.slice(quorum);' }],
+    edits: [{ find: 'const back = replicas.slice(n - quorum);', replace: 'const back = replicas.slice(quorum);' }],
   },
   {
     mistake: 'L19-SPLIT-WITNESS',
     design: 'formula',
     edits: [
-      { 'find': 'const back = replicas.slice(n - quorum);', 'replace': 'const back = replicas.slice(n - quorum - 1);' },
+      { find: 'const back = replicas.slice(n - quorum);', replace: 'const back = replicas.slice(n - quorum - 1);' },
     ],
   },
   {
@@ -291,29 +277,12 @@ export const mutants: Mutants = [
     design: 'formula',
     edits: [
       {
-        'find': 'const back = replicas.slice(n - quorum);',
-        'replace': 'const back = replicas.slice(quorum - f, 2 * quorum - f);',
+        find: 'const back = replicas.slice(n - quorum);',
+        replace: 'const back = replicas.slice(quorum - f, 2 * quorum - f);',
       },
       {
-        'find': 'const shared = replicas.slice(n - quorum, quorum);',
-        'replace': 'const shared = front.filter((id) => back.includes(id));',
-      },
-    ],
-  },
-  {
-    mistake: 'L19-SPLIT-WITNESS',
-    design: 'formula',
-    edits: [
-      { 'find': 'const back = replicas.slice(n - quorum);', 'replace': 'const back = replicas.slice(1, quorum + 1);' },
-    ],
-  },
-  {
-    mistake: 'L19-SPLIT-WITNESS',
-    design: 'formula',
-    edits: [
-      {
-        'find': 'const shared = replicas.slice(n - quorum, quorum);',
-        'replace': 'const shared = replicas.slice(0, 2 * quorum - n);',
+        find: 'const shared = replicas.slice(n - quorum, quorum);',
+        replace: 'const shared = front.filter((id) => back.includes(id));',
       },
     ],
   },
@@ -321,14 +290,30 @@ export const mutants: Mutants = [
     mistake: 'L19-SPLIT-WITNESS',
     design: 'formula',
     edits: [
+      { find: 'const back = replicas.slice(n - quorum);', replace: 'const back = replicas.slice(1, quorum + 1);' },
+    ],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [
       {
-        'find': 'const shared = replicas.slice(n - quorum, quorum);',
-        'replace': 'const shared = front.slice(-(2 * quorum - n));',
+        find: 'const shared = replicas.slice(n - quorum, quorum);',
+        replace: 'const shared = replicas.slice(0, 2 * quorum - n);',
+      },
+    ],
+  },
+  {
+    mistake: 'L19-SPLIT-WITNESS',
+    design: 'formula',
+    edits: [
+      {
+        find: 'const shared = replicas.slice(n - quorum, quorum);',
+        replace: 'const shared = front.slice(-(2 * quorum - n));',
       },
     ],
   },
 
-  // L19-SILENT-WITNESS
   {
     mistake: 'L19-SILENT-WITNESS',
     edits: [
@@ -342,8 +327,8 @@ export const mutants: Mutants = [
     mistake: 'L19-SILENT-WITNESS',
     edits: [
       {
-        'find': 'if (isEveryQuorumBlocked) return silent;',
-        'replace': 'if (isEveryQuorumBlocked) return replicas.slice(f);',
+        find: 'if (isEveryQuorumBlocked) return silent;',
+        replace: 'if (isEveryQuorumBlocked) return replicas.slice(f);',
       },
     ],
   },
@@ -351,17 +336,16 @@ export const mutants: Mutants = [
     mistake: 'L19-SILENT-WITNESS',
     edits: [
       {
-        'find': 'if (isEveryQuorumBlocked) return silent;',
-        'replace': 'if (isEveryQuorumBlocked) return silent.slice(1);',
+        find: 'if (isEveryQuorumBlocked) return silent;',
+        replace: 'if (isEveryQuorumBlocked) return silent.slice(1);',
       },
     ],
   },
   {
     mistake: 'L19-SILENT-WITNESS',
-    edits: [{ 'find': 'if (isEveryQuorumBlocked) return silent;', 'replace': 'if (isEveryQuorumBlocked) return [];' }],
+    edits: [{ find: 'if (isEveryQuorumBlocked) return silent;', replace: 'if (isEveryQuorumBlocked) return [];' }],
   },
 
-  // L19-VERDICTS-COUPLED
   {
     mistake: 'L19-VERDICTS-COUPLED',
     edits: [{ find: 'findStall(replicas, quorums, f);', replace: 'split ? null : findStall(replicas, quorums, f);' }],
@@ -370,8 +354,8 @@ export const mutants: Mutants = [
     mistake: 'L19-VERDICTS-COUPLED',
     edits: [
       {
-        'find': 'const split = findSplit(quorums, f);',
-        'replace': 'const split = findStall(replicas, quorums, f) ? null : findSplit(quorums, f);',
+        find: 'const split = findSplit(quorums, f);',
+        replace: 'const split = findStall(replicas, quorums, f) ? null : findSplit(quorums, f);',
       },
     ],
   },
@@ -379,33 +363,32 @@ export const mutants: Mutants = [
     mistake: 'L19-VERDICTS-COUPLED',
     design: 'formula',
     edits: [
-      { 'find': '2 * quorum - n >= f + 1', 'replace': 'quorum >= (quorumRange(n, f)?.least ?? Infinity)' },
-      { 'find': 'n - f >= quorum', 'replace': 'quorum <= (quorumRange(n, f)?.most ?? 0)' },
+      { find: '2 * quorum - n >= f + 1', replace: 'quorum >= (quorumRange(n, f)?.least ?? Infinity)' },
+      { find: 'n - f >= quorum', replace: 'quorum <= (quorumRange(n, f)?.most ?? 0)' },
     ],
   },
   {
     mistake: 'L19-VERDICTS-COUPLED',
     design: 'formula',
-    edits: [{ 'find': '2 * quorum - n >= f + 1', 'replace': 'quorum >= (quorumRange(n, f)?.least ?? Infinity)' }],
+    edits: [{ find: '2 * quorum - n >= f + 1', replace: 'quorum >= (quorumRange(n, f)?.least ?? Infinity)' }],
   },
   {
     mistake: 'L19-VERDICTS-COUPLED',
     design: 'formula',
-    edits: [{ 'find': 'n - f >= quorum', 'replace': 'quorum <= (quorumRange(n, f)?.most ?? 0)' }],
+    edits: [{ find: 'n - f >= quorum', replace: 'quorum <= (quorumRange(n, f)?.most ?? 0)' }],
   },
   {
     mistake: 'L19-VERDICTS-COUPLED',
     design: 'formula',
-    edits: [{ 'find': 'n - f >= quorum', 'replace': 'safe && n - f >= quorum' }],
+    edits: [{ find: 'n - f >= quorum', replace: 'safe && n - f >= quorum' }],
   },
 
-  // L19-NEEDLESS-WITNESS
   {
     mistake: 'L19-NEEDLESS-WITNESS',
     edits: [
       {
-        'find': 'return { safe: split === null, live: silent === null, split, silent };',
-        'replace': 'return { safe: split === null, live: silent === null, split, silent: silent ?? [] };',
+        find: 'return { safe: split === null, live: silent === null, split, silent };',
+        replace: 'return { safe: split === null, live: silent === null, split, silent: silent ?? [] };',
       },
     ],
   },
@@ -414,19 +397,17 @@ export const mutants: Mutants = [
     design: 'formula',
     edits: [
       {
-        'find': 'safe ? null : { quorums: [front, back], faulty: shared }',
-        'replace': '{ quorums: [front, back], faulty: shared }',
+        find: 'safe ? null : { quorums: [front, back], faulty: shared }',
+        replace: '{ quorums: [front, back], faulty: shared }',
       },
     ],
   },
 
-  // L19-OVERLAP-TOO-STRICT
   {
     mistake: 'L19-OVERLAP-TOO-STRICT',
-    edits: [{ 'find': 'faulty.length <= f', 'replace': 'faulty.length <= f + 1' }],
+    edits: [{ find: 'faulty.length <= f', replace: 'faulty.length <= f + 1' }],
   },
 
-  // L19-STALL-IS-SPLIT
   {
     mistake: 'L19-STALL-IS-SPLIT',
     edits: [{ find: "{ breaks: 'progress', faulty:", replace: "{ breaks: 'agreement', faulty:" }],
@@ -452,13 +433,12 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L19-CORRECT-PRIMARY
   {
     mistake: 'L19-CORRECT-PRIMARY',
     edits: [
       {
-        'find': 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
-        'replace': 'splitAttack(replicas.slice(n - f), replicas.slice(0, n - f))',
+        find: 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
+        replace: 'splitAttack(replicas.slice(n - f), replicas.slice(0, n - f))',
       },
     ],
   },
@@ -466,14 +446,13 @@ export const mutants: Mutants = [
     mistake: 'L19-CORRECT-PRIMARY',
     edits: [
       {
-        'find': 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
-        'replace': 'splitAttack(replicas.slice(n - f), replicas.slice(0, n - f))',
+        find: 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
+        replace: 'splitAttack(replicas.slice(n - f), replicas.slice(0, n - f))',
       },
-      { 'find': '{ liar: primary, says', 'replace': "{ liar: 'S1', says" },
+      { find: '{ liar: primary, says', replace: "{ liar: 'S1', says" },
     ],
   },
 
-  // L19-MISSING-VOTE
   {
     mistake: 'L19-MISSING-VOTE',
     edits: [{ find: '...backups.map(', replace: '...backups.slice(0, 1).map(' }],
@@ -482,19 +461,16 @@ export const mutants: Mutants = [
     mistake: 'L19-MISSING-VOTE',
     edits: [
       {
-        'find': "...faulty.map((liar): AttackStep => ({ liar, says: 'commit'",
-        'replace': "...backups.map((liar): AttackStep => ({ liar, says: 'commit'",
+        find: "...faulty.map((liar): AttackStep => ({ liar, says: 'commit'",
+        replace: "...backups.map((liar): AttackStep => ({ liar, says: 'commit'",
       },
     ],
   },
   {
     mistake: 'L19-MISSING-VOTE',
-    edits: [
-      { 'find': "...backups.map((liar): AttackStep => ({ liar, says: 'prepare', request, to })),", 'replace': '' },
-    ],
+    edits: [{ find: "...backups.map((liar): AttackStep => ({ liar, says: 'prepare', request, to })),", replace: '' }],
   },
 
-  // L19-UNEVEN-GROUPS
   {
     mistake: 'L19-UNEVEN-GROUPS',
     edits: [
@@ -503,39 +479,36 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L19-UNEVEN-GROUPS',
-    edits: [{ 'find': 'Math.ceil(correct.length / 2)', 'replace': '1' }],
+    edits: [{ find: 'Math.ceil(correct.length / 2)', replace: '1' }],
   },
   {
     mistake: 'L19-UNEVEN-GROUPS',
-    edits: [{ 'find': "stepsFor('x', correct.slice(0, half))", 'replace': "stepsFor('x', correct)" }],
+    edits: [{ find: "stepsFor('x', correct.slice(0, half))", replace: "stepsFor('x', correct)" }],
   },
 
-  // L19-SILENT-PRIMARY
   {
     mistake: 'L19-SILENT-PRIMARY',
     edits: [{ find: 'replicas.slice(n - f)', replace: 'replicas.slice(0, f)' }],
   },
 
-  // L19-ATTACK-CHOICE
   {
     mistake: 'L19-ATTACK-CHOICE',
     edits: [
       {
-        'find': 'const { safe, live } = verify(n, f, quorum);',
-        'replace': 'if (n > 3 * f) return null;\n  const { safe, live } = verify(n, f, quorum);',
+        find: 'const { safe, live } = verify(n, f, quorum);',
+        replace: 'if (n > 3 * f) return null;\n  const { safe, live } = verify(n, f, quorum);',
       },
     ],
   },
   {
     mistake: 'L19-ATTACK-CHOICE',
-    edits: [{ 'find': 'return live ? null :', 'replace': 'return safe ? null :' }],
+    edits: [{ find: 'return live ? null :', replace: 'return safe ? null :' }],
   },
   {
     mistake: 'L19-ATTACK-CHOICE',
-    edits: [{ 'find': 'return live ? null :', 'replace': 'return quorum < n - f ? null :' }],
+    edits: [{ find: 'return live ? null :', replace: 'return quorum < n - f ? null :' }],
   },
 
-  // L19-UNQUALIFIED
   {
     mistake: 'L19-UNQUALIFIED',
     edits: [
@@ -546,7 +519,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L19-SIGNED-SUFFICES
   {
     mistake: 'L19-SIGNED-SUFFICES',
     design: 'formula',
@@ -554,25 +526,22 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L19-SIGNED-SUFFICES',
-    edits: [{ 'find': 'return !(isSynchronous && isSigned);', 'replace': 'return !isSigned;' }],
+    edits: [{ find: 'return !(isSynchronous && isSigned);', replace: 'return !isSigned;' }],
   },
 
-  // L19-SYNCHRONY-SUFFICES
   {
     mistake: 'L19-SYNCHRONY-SUFFICES',
-    edits: [{ 'find': 'return !(isSynchronous && isSigned);', 'replace': 'return !isSynchronous;' }],
+    edits: [{ find: 'return !(isSynchronous && isSigned);', replace: 'return !isSynchronous;' }],
   },
 
-  // L19-EITHER-SUFFICES
   {
     mistake: 'L19-EITHER-SUFFICES',
-    edits: [{ 'find': 'return !(isSynchronous && isSigned);', 'replace': 'return !isSynchronous && !isSigned;' }],
+    edits: [{ find: 'return !(isSynchronous && isSigned);', replace: 'return !isSynchronous && !isSigned;' }],
   },
 
-  // L19-INVERTED
   {
     mistake: 'L19-INVERTED',
-    edits: [{ 'find': 'return !(isSynchronous && isSigned);', 'replace': 'return isSynchronous && isSigned;' }],
+    edits: [{ find: 'return !(isSynchronous && isSigned);', replace: 'return isSynchronous && isSigned;' }],
   },
 
   // Bugs that match no named mistake.

@@ -2,7 +2,6 @@ import type { Mutants } from '#mistake';
 
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants: Mutants = [
-  // L20-ANY-PROPOSAL
   {
     mistake: 'L20-ANY-PROPOSAL',
     edits: [
@@ -22,7 +21,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-RESIGN
   {
     mistake: 'L20-RESIGN',
     puzzle: {
@@ -99,8 +97,8 @@ export const mutants: Mutants = [
     mistake: 'L20-RESIGN',
     edits: [
       {
-        'find': 'void ctx.persist();\n  ctx.broadcast(message);',
-        'replace': "if (content.type !== 'proposal') void ctx.persist();\n  ctx.broadcast(message);",
+        find: 'void ctx.persist();\n  ctx.broadcast(message);',
+        replace: "if (content.type !== 'proposal') void ctx.persist();\n  ctx.broadcast(message);",
       },
     ],
   },
@@ -109,8 +107,8 @@ export const mutants: Mutants = [
     step: 2,
     edits: [
       {
-        'find': 'void ctx.persist();\n  ctx.broadcast(message);',
-        'replace': "if (content.type !== 'precommit') void ctx.persist();\n  ctx.broadcast(message);",
+        find: 'void ctx.persist();\n  ctx.broadcast(message);',
+        replace: "if (content.type !== 'precommit') void ctx.persist();\n  ctx.broadcast(message);",
       },
     ],
   },
@@ -118,24 +116,22 @@ export const mutants: Mutants = [
     mistake: 'L20-RESIGN',
     edits: [
       {
-        'find': 'void ctx.persist();\n  ctx.broadcast(message);',
-        'replace':
+        find: 'void ctx.persist();\n  ctx.broadcast(message);',
+        replace:
           "if (content.type === 'proposal' || content.id !== null) void ctx.persist();\n  ctx.broadcast(message);",
       },
     ],
   },
 
-  // L20-WRONG-PROPOSER
   {
     mistake: 'L20-WRONG-PROPOSER',
-    edits: [{ 'find': 'ctx.proposer(height, round) !== ctx.id', 'replace': "ctx.id !== 'S1'" }],
+    edits: [{ find: 'ctx.proposer(height, round) !== ctx.id', replace: "ctx.id !== 'S1'" }],
   },
   {
     mistake: 'L20-WRONG-PROPOSER',
-    edits: [{ 'find': 'ctx.proposer(height, round) !== ctx.id', 'replace': 'ctx.proposer(1, round) !== ctx.id' }],
+    edits: [{ find: 'ctx.proposer(height, round) !== ctx.id', replace: 'ctx.proposer(1, round) !== ctx.id' }],
   },
 
-  // L20-OWN-PROPOSAL
   {
     mistake: 'L20-OWN-PROPOSAL',
     design: 'locked-first',
@@ -145,33 +141,29 @@ export const mutants: Mutants = [
     mistake: 'L20-OWN-PROPOSAL',
     edits: [
       {
-        'find': 'if (signer === ctx.proposer(height, round))',
-        'replace': 'if (signer !== ctx.id && signer === ctx.proposer(height, round))',
+        find: 'if (signer === ctx.proposer(height, round))',
+        replace: 'if (signer !== ctx.id && signer === ctx.proposer(height, round))',
       },
     ],
   },
 
-  // L20-PREVOTES-TWICE
   {
     mistake: 'L20-PREVOTES-TWICE',
     edits: [
       {
-        'find':
-          'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);',
-        'replace':
+        find: 'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);',
+        replace:
           "export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  const id = ctx.idOf(message.value);\n  if (state.step === 'prevote' && roundOf(state, state.round).proposals[id]) vote(state, 'prevote', ctx.isValid(message.value) ? id : null, ctx);",
       },
     ],
   },
 
-  // L20-STALE-AWAIT
   {
     mistake: 'L20-STALE-AWAIT',
     edits: [
       {
-        'find':
-          'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
-        'replace':
+        find: 'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
+        replace:
           "export async function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): Promise<void> {\n  store(state, message, ctx);\n  const id = ctx.idOf(message.value);\n  if (state.step === 'propose' && roundOf(state, state.round).proposals[id]) {\n    await ctx.persist();\n    vote(state, 'prevote', ctx.isValid(message.value) ? id : null, ctx);\n  }\n",
       },
     ],
@@ -181,9 +173,8 @@ export const mutants: Mutants = [
     step: 2,
     edits: [
       {
-        'find':
-          'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
-        'replace':
+        find: 'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
+        replace:
           "export async function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): Promise<void> {\n  store(state, message, ctx);\n  const { proposals, prevotes } = roundOf(state, state.round);\n  for (const [id, { value }] of Object.entries(proposals)) {\n    if (state.step !== 'prevote' || !isQuorum(prevotes[id], ctx) || !ctx.isValid(value)) continue;\n    state.lockedValue = value;\n    state.lockedRound = state.round;\n    await ctx.persist();\n    vote(state, 'precommit', id, ctx);\n    break;\n  }\n",
       },
     ],
@@ -193,9 +184,8 @@ export const mutants: Mutants = [
     step: 2,
     edits: [
       {
-        'find':
-          'export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
-        'replace':
+        find: 'export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
+        replace:
           'export async function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): Promise<void> {\n  store(state, message, ctx);\n  const { proposals, precommits } = roundOf(state, message.round);\n  for (const [id, { value }] of Object.entries(proposals)) {\n    if (!isQuorum(precommits[id], ctx) || !ctx.isValid(value)) continue;\n    await ctx.persist();\n    ctx.commit(value);\n    startNextHeight(state, ctx);\n    break;\n  }\n',
       },
     ],
@@ -205,14 +195,13 @@ export const mutants: Mutants = [
     step: 3,
     edits: [
       {
-        'find':
-          'export function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): void {',
-        'replace':
+        find: 'export function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): void {',
+        replace:
           'export async function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): Promise<void> {',
       },
       {
-        'find': "if (step === 'propose' && state.step === 'propose') vote(state, 'prevote', null, ctx);",
-        'replace':
+        find: "if (step === 'propose' && state.step === 'propose') vote(state, 'prevote', null, ctx);",
+        replace:
           "if (step === 'propose' && state.step === 'propose') {\n    await ctx.persist();\n    vote(state, 'prevote', null, ctx);\n  }",
       },
     ],
@@ -222,49 +211,44 @@ export const mutants: Mutants = [
     step: 3,
     edits: [
       {
-        'find':
-          'export function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): void {',
-        'replace':
+        find: 'export function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): void {',
+        replace:
           'export async function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): Promise<void> {',
       },
       {
-        'find': "state.step === 'prevote') vote(state, 'precommit', null, ctx);",
-        'replace':
-          "state.step === 'prevote') {\n    await ctx.persist();\n    vote(state, 'precommit', null, ctx);\n  }",
+        find: "state.step === 'prevote') vote(state, 'precommit', null, ctx);",
+        replace: "state.step === 'prevote') {\n    await ctx.persist();\n    vote(state, 'precommit', null, ctx);\n  }",
       },
     ],
   },
 
-  // L20-INVALID-PREVOTED
   {
     mistake: 'L20-INVALID-PREVOTED',
-    edits: [{ 'find': 'const isAcceptable = ctx.isValid(value) &&', 'replace': 'const isAcceptable =' }],
+    edits: [{ find: 'const isAcceptable = ctx.isValid(value) &&', replace: 'const isAcceptable =' }],
     checkpointEdits: [
       {
-        'find': "vote(state, 'prevote', ctx.isValid(value) ? id : null, ctx);",
-        'replace': "vote(state, 'prevote', id, ctx);",
+        find: "vote(state, 'prevote', ctx.isValid(value) ? id : null, ctx);",
+        replace: "vote(state, 'prevote', id, ctx);",
       },
     ],
   },
 
-  // L20-INVALID-SILENT
   {
     mistake: 'L20-INVALID-SILENT',
     edits: [
       {
-        'find': 'if (signer === ctx.proposer(height, round))',
-        'replace': 'if (signer === ctx.proposer(height, round) && ctx.isValid(message.value))',
+        find: 'if (signer === ctx.proposer(height, round))',
+        replace: 'if (signer === ctx.proposer(height, round) && ctx.isValid(message.value))',
       },
     ],
   },
 
-  // L20-FALSY-VALUE
   {
     mistake: 'L20-FALSY-VALUE',
     edits: [
       {
-        'find': 'if (signer === ctx.proposer(height, round))',
-        'replace': 'if (signer === ctx.proposer(height, round) && message.value)',
+        find: 'if (signer === ctx.proposer(height, round))',
+        replace: 'if (signer === ctx.proposer(height, round) && message.value)',
       },
     ],
   },
@@ -272,19 +256,18 @@ export const mutants: Mutants = [
     mistake: 'L20-FALSY-VALUE',
     edits: [
       {
-        'find': 'const isAcceptable = ctx.isValid(value) &&',
-        'replace': 'const isAcceptable = Boolean(value) && ctx.isValid(value) &&',
+        find: 'const isAcceptable = ctx.isValid(value) &&',
+        replace: 'const isAcceptable = Boolean(value) && ctx.isValid(value) &&',
       },
     ],
     checkpointEdits: [
       {
-        'find': "vote(state, 'prevote', ctx.isValid(value) ? id : null, ctx);",
-        'replace': "vote(state, 'prevote', value && ctx.isValid(value) ? id : null, ctx);",
+        find: "vote(state, 'prevote', ctx.isValid(value) ? id : null, ctx);",
+        replace: "vote(state, 'prevote', value && ctx.isValid(value) ? id : null, ctx);",
       },
     ],
   },
 
-  // L20-ARRIVAL-ONLY
   {
     mistake: 'L20-ARRIVAL-ONLY',
     edits: [
@@ -355,8 +338,8 @@ export const mutants: Mutants = [
     mistake: 'L20-ARRIVAL-ONLY',
     edits: [
       {
-        'find': 'while (rules.some((rule) => rule(state, ctx))) {',
-        'replace': 'if (rules.some((rule) => rule(state, ctx))) {',
+        find: 'while (rules.some((rule) => rule(state, ctx))) {',
+        replace: 'if (rules.some((rule) => rule(state, ctx))) {',
       },
     ],
   },
@@ -364,13 +347,12 @@ export const mutants: Mutants = [
     mistake: 'L20-ARRIVAL-ONLY',
     edits: [
       {
-        'find': 'while (rules.some((rule) => rule(state, ctx))) {',
-        'replace': 'for (const rule of rules) {\n    rule(state, ctx);',
+        find: 'while (rules.some((rule) => rule(state, ctx))) {',
+        replace: 'for (const rule of rules) {\n    rule(state, ctx);',
       },
     ],
   },
 
-  // L20-CURRENT-ROUND
   {
     mistake: 'L20-CURRENT-ROUND',
     edits: [{ find: 'of Object.values(roundsOf(state))) {', replace: 'of [roundOf(state, state.round)]) {' }],
@@ -408,7 +390,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-GE
   {
     mistake: 'L20-GE',
     edits: [
@@ -451,8 +432,8 @@ export const mutants: Mutants = [
     mistake: 'L20-GE',
     edits: [
       {
-        'find': 'return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;',
-        'replace': 'return 2 * powerOf(voters ?? [], ctx) > ctx.totalPower;',
+        find: 'return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;',
+        replace: 'return 2 * powerOf(voters ?? [], ctx) > ctx.totalPower;',
       },
     ],
   },
@@ -460,13 +441,12 @@ export const mutants: Mutants = [
     mistake: 'L20-GE',
     edits: [
       {
-        'find': 'return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;',
-        'replace': 'return powerOf(voters ?? [], ctx) >= 2 * Math.floor((ctx.totalPower - 1) / 3) + 1;',
+        find: 'return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;',
+        replace: 'return powerOf(voters ?? [], ctx) >= 2 * Math.floor((ctx.totalPower - 1) / 3) + 1;',
       },
     ],
   },
 
-  // L20-NEXT-HEIGHT
   {
     mistake: 'L20-NEXT-HEIGHT',
     edits: [{ find: '  state.lockedValue = null;\n  state.lockedRound = -1;\n', replace: '' }],
@@ -478,14 +458,13 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L20-NEXT-HEIGHT',
-    edits: [{ 'find': 'state.lockedRound = -1;', 'replace': '' }],
+    edits: [{ find: 'state.lockedRound = -1;', replace: '' }],
   },
   {
     mistake: 'L20-NEXT-HEIGHT',
-    edits: [{ 'find': 'state.lockedValue = null;', 'replace': '' }],
+    edits: [{ find: 'state.lockedValue = null;', replace: '' }],
   },
 
-  // L20-ONE-VOTE
   {
     mistake: 'L20-ONE-VOTE',
     edits: [
@@ -510,14 +489,13 @@ export const mutants: Mutants = [
     mistake: 'L20-ONE-VOTE',
     edits: [
       {
-        'find': 'const messages = roundOf(state, round);',
-        'replace':
+        find: 'const messages = roundOf(state, round);',
+        replace:
           "const messages = roundOf(state, round);\n  if (type === 'prevote' && Object.values(messages.prevotes).flat().includes(signer)) return;",
       },
     ],
   },
 
-  // L20-OWN-VOTE
   {
     mistake: 'L20-OWN-VOTE',
     edits: [
@@ -538,7 +516,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-POOL-ROUNDS
   {
     mistake: 'L20-POOL-ROUNDS',
     edits: [
@@ -586,13 +563,12 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-OTHER-ROUND-DROPPED
   {
     mistake: 'L20-OTHER-ROUND-DROPPED',
     edits: [
       {
-        'find': 'if (signer === ctx.proposer(height, round))',
-        'replace': 'if (signer === ctx.proposer(height, state.round))',
+        find: 'if (signer === ctx.proposer(height, round))',
+        replace: 'if (signer === ctx.proposer(height, state.round))',
       },
     ],
   },
@@ -622,8 +598,8 @@ export const mutants: Mutants = [
     mistake: 'L20-OTHER-ROUND-DROPPED',
     edits: [
       {
-        'find': 'if (signer === ctx.proposer(height, round))',
-        'replace': 'if (round === state.round && signer === ctx.proposer(height, round))',
+        find: 'if (signer === ctx.proposer(height, round))',
+        replace: 'if (round === state.round && signer === ctx.proposer(height, round))',
       },
     ],
   },
@@ -631,8 +607,8 @@ export const mutants: Mutants = [
     mistake: 'L20-OTHER-ROUND-DROPPED',
     edits: [
       {
-        'find': 'if (height !== state.height) return;',
-        'replace': 'if (height !== state.height || round !== state.round) return;',
+        find: 'if (height !== state.height) return;',
+        replace: 'if (height !== state.height || round !== state.round) return;',
       },
     ],
   },
@@ -640,13 +616,12 @@ export const mutants: Mutants = [
     mistake: 'L20-OTHER-ROUND-DROPPED',
     edits: [
       {
-        'find': 'if (height !== state.height) return;',
-        'replace': 'if (height !== state.height || round > state.round) return;',
+        find: 'if (height !== state.height) return;',
+        replace: 'if (height !== state.height || round > state.round) return;',
       },
     ],
   },
 
-  // L20-HEADCOUNT
   {
     mistake: 'L20-HEADCOUNT',
     edits: [
@@ -680,25 +655,23 @@ export const mutants: Mutants = [
     mistake: 'L20-HEADCOUNT',
     edits: [
       {
-        'find': 'return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;',
-        'replace': 'return 3 * (voters ?? []).length > 2 * ctx.totalPower;',
+        find: 'return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;',
+        replace: 'return 3 * (voters ?? []).length > 2 * ctx.totalPower;',
       },
     ],
   },
 
-  // L20-DUPLICATE-VOTE
   {
     mistake: 'L20-DUPLICATE-VOTE',
-    edits: [{ 'find': 'if (voters.includes(signer)) return votes;', 'replace': '' }],
+    edits: [{ find: 'if (voters.includes(signer)) return votes;', replace: '' }],
   },
 
-  // L20-MIXED-IDS
   {
     mistake: 'L20-MIXED-IDS',
     edits: [
       {
-        'find': '!isQuorum(prevotes[id], ctx) || !ctx.isValid(value)',
-        'replace': '!isQuorum([...new Set(Object.values(prevotes).flat())], ctx) || !ctx.isValid(value)',
+        find: '!isQuorum(prevotes[id], ctx) || !ctx.isValid(value)',
+        replace: '!isQuorum([...new Set(Object.values(prevotes).flat())], ctx) || !ctx.isValid(value)',
       },
     ],
   },
@@ -706,8 +679,8 @@ export const mutants: Mutants = [
     mistake: 'L20-MIXED-IDS',
     edits: [
       {
-        'find': '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)',
-        'replace': '!isQuorum([...new Set(Object.values(precommits).flat())], ctx) || !ctx.isValid(value)',
+        find: '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)',
+        replace: '!isQuorum([...new Set(Object.values(precommits).flat())], ctx) || !ctx.isValid(value)',
       },
     ],
   },
@@ -715,12 +688,12 @@ export const mutants: Mutants = [
     mistake: 'L20-MIXED-IDS',
     edits: [
       {
-        'find': '!isQuorum(prevotes[id], ctx) || !ctx.isValid(value)',
-        'replace': '!isQuorum([...new Set(Object.values(prevotes).flat())], ctx) || !ctx.isValid(value)',
+        find: '!isQuorum(prevotes[id], ctx) || !ctx.isValid(value)',
+        replace: '!isQuorum([...new Set(Object.values(prevotes).flat())], ctx) || !ctx.isValid(value)',
       },
       {
-        'find': '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)',
-        'replace': '!isQuorum([...new Set(Object.values(precommits).flat())], ctx) || !ctx.isValid(value)',
+        find: '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)',
+        replace: '!isQuorum([...new Set(Object.values(precommits).flat())], ctx) || !ctx.isValid(value)',
       },
     ],
   },
@@ -728,64 +701,57 @@ export const mutants: Mutants = [
     mistake: 'L20-MIXED-IDS',
     edits: [
       {
-        'find': "state.step !== 'prevote' || !isQuorum(roundOf(state, state.round).prevotes[NIL], ctx)",
-        'replace':
+        find: "state.step !== 'prevote' || !isQuorum(roundOf(state, state.round).prevotes[NIL], ctx)",
+        replace:
           "state.step !== 'prevote' || !isQuorum([...new Set(Object.values(roundOf(state, state.round).prevotes).flat())], ctx)",
       },
     ],
   },
 
-  // L20-INVALID-QUORUM
+  {
+    mistake: 'L20-INVALID-QUORUM',
+    edits: [{ find: '!isQuorum(prevotes[id], ctx) || !ctx.isValid(value)', replace: '!isQuorum(prevotes[id], ctx)' }],
+  },
   {
     mistake: 'L20-INVALID-QUORUM',
     edits: [
-      { 'find': '!isQuorum(prevotes[id], ctx) || !ctx.isValid(value)', 'replace': '!isQuorum(prevotes[id], ctx)' },
+      { find: '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)', replace: '!isQuorum(precommits[id], ctx)' },
     ],
   },
   {
     mistake: 'L20-INVALID-QUORUM',
     edits: [
-      { 'find': '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)', 'replace': '!isQuorum(precommits[id], ctx)' },
-    ],
-  },
-  {
-    mistake: 'L20-INVALID-QUORUM',
-    edits: [
-      { 'find': '!isQuorum(prevotes[id], ctx) || !ctx.isValid(value)', 'replace': '!isQuorum(prevotes[id], ctx)' },
-      { 'find': '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)', 'replace': '!isQuorum(precommits[id], ctx)' },
+      { find: '!isQuorum(prevotes[id], ctx) || !ctx.isValid(value)', replace: '!isQuorum(prevotes[id], ctx)' },
+      { find: '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)', replace: '!isQuorum(precommits[id], ctx)' },
     ],
   },
 
-  // L20-ONE-PROPOSAL
   {
     mistake: 'L20-ONE-PROPOSAL',
     edits: [
       {
-        'find': 'roundOf(state, round).proposals[ctx.idOf(message.value)] ??= message;',
-        'replace':
+        find: 'roundOf(state, round).proposals[ctx.idOf(message.value)] ??= message;',
+        replace:
           'if (Object.keys(roundOf(state, round).proposals).length === 0) roundOf(state, round).proposals[ctx.idOf(message.value)] ??= message;',
       },
     ],
   },
 
-  // L20-NO-NIL-RULE
   {
     mistake: 'L20-NO-NIL-RULE',
-    edits: [{ 'find': 'lockRule, nilRule]', 'replace': 'lockRule]' }],
+    edits: [{ find: 'lockRule, nilRule]', replace: 'lockRule]' }],
   },
 
-  // L20-PRECOMMIT-EARLY
   {
     mistake: 'L20-PRECOMMIT-EARLY',
     edits: [
       {
-        'find': "state.step !== 'prevote' || !isQuorum(roundOf(state, state.round).prevotes[NIL], ctx)",
-        'replace': "state.step === 'precommit' || !isQuorum(roundOf(state, state.round).prevotes[NIL], ctx)",
+        find: "state.step !== 'prevote' || !isQuorum(roundOf(state, state.round).prevotes[NIL], ctx)",
+        replace: "state.step === 'precommit' || !isQuorum(roundOf(state, state.round).prevotes[NIL], ctx)",
       },
     ],
   },
 
-  // L20-LOCK-NOT-RECORDED
   {
     mistake: 'L20-LOCK-NOT-RECORDED',
     edits: [{ find: '      state.lockedValue = value;\n      state.lockedRound = round;\n', replace: '' }],
@@ -797,26 +763,24 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L20-LOCK-NOT-RECORDED',
-    edits: [{ 'find': 'state.lockedValue = value;', 'replace': 'state.lockedValue = id;' }],
+    edits: [{ find: 'state.lockedValue = value;', replace: 'state.lockedValue = id;' }],
   },
   {
     mistake: 'L20-LOCK-NOT-RECORDED',
-    edits: [{ 'find': 'state.lockedRound = round;', 'replace': '' }],
+    edits: [{ find: 'state.lockedRound = round;', replace: '' }],
   },
 
-  // L20-OLD-MESSAGES
   {
     mistake: 'L20-OLD-MESSAGES',
-    edits: [{ 'find': 'state.log = {};', 'replace': '' }],
+    edits: [{ find: 'state.log = {};', replace: '' }],
   },
 
-  // L20-NO-NEXT-ROUND
   {
     mistake: 'L20-NO-NEXT-ROUND',
     edits: [
       {
-        'find': 'startRound(state, 0, ctx);\n  void ctx.persist();',
-        'replace': "state.round = 0;\n  state.step = 'propose';\n  void ctx.persist();",
+        find: 'startRound(state, 0, ctx);\n  void ctx.persist();',
+        replace: "state.round = 0;\n  state.step = 'propose';\n  void ctx.persist();",
       },
     ],
   },
@@ -824,8 +788,8 @@ export const mutants: Mutants = [
     mistake: 'L20-NO-NEXT-ROUND',
     edits: [
       {
-        'find': 'startRound(state, 0, ctx);\n  void ctx.persist();',
-        'replace': 'state.round = 0;\n  void ctx.persist();',
+        find: 'startRound(state, 0, ctx);\n  void ctx.persist();',
+        replace: 'state.round = 0;\n  void ctx.persist();',
       },
     ],
   },
@@ -834,30 +798,27 @@ export const mutants: Mutants = [
     step: 3,
     edits: [
       {
-        'find': 'startRound(state, 0, ctx);\n  void ctx.persist();',
-        'replace': 'startRound(state, state.round, ctx);\n  void ctx.persist();',
+        find: 'startRound(state, 0, ctx);\n  void ctx.persist();',
+        replace: 'startRound(state, state.round, ctx);\n  void ctx.persist();',
       },
     ],
   },
 
-  // L20-COMMIT-LATE
   {
     mistake: 'L20-COMMIT-LATE',
     edits: [
       {
-        'find': 'ctx.commit(value);\n      startNextHeight(state, ctx);',
-        'replace': 'startNextHeight(state, ctx);\n      ctx.commit(value);',
+        find: 'ctx.commit(value);\n      startNextHeight(state, ctx);',
+        replace: 'startNextHeight(state, ctx);\n      ctx.commit(value);',
       },
     ],
   },
 
-  // L20-HEIGHT-UNSAVED
   {
     mistake: 'L20-HEIGHT-UNSAVED',
-    edits: [{ 'find': 'startRound(state, 0, ctx);\n  void ctx.persist();', 'replace': 'startRound(state, 0, ctx);' }],
+    edits: [{ find: 'startRound(state, 0, ctx);\n  void ctx.persist();', replace: 'startRound(state, 0, ctx);' }],
   },
 
-  // L20-DECIDES-UNSAVED
   {
     mistake: 'L20-DECIDES-UNSAVED',
     edits: [
@@ -869,18 +830,16 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-DECIDES-IN-STEP
   {
     mistake: 'L20-DECIDES-IN-STEP',
     edits: [
       {
-        'find': '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)',
-        'replace': "state.step !== 'precommit' || !isQuorum(precommits[id], ctx) || !ctx.isValid(value)",
+        find: '!isQuorum(precommits[id], ctx) || !ctx.isValid(value)',
+        replace: "state.step !== 'precommit' || !isQuorum(precommits[id], ctx) || !ctx.isValid(value)",
       },
     ],
   },
 
-  // L20-STALE-TIMER
   {
     mistake: 'L20-STALE-TIMER',
     edits: [
@@ -956,37 +915,35 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L20-STALE-TIMER',
-    edits: [{ 'find': 'if (height !== state.height || round !== state.round) return;', 'replace': '' }],
+    edits: [{ find: 'if (height !== state.height || round !== state.round) return;', replace: '' }],
   },
   {
     mistake: 'L20-STALE-TIMER',
     edits: [
       {
-        'find': 'height !== state.height || round !== state.round',
-        'replace': 'height !== state.height && round !== state.round',
+        find: 'height !== state.height || round !== state.round',
+        replace: 'height !== state.height && round !== state.round',
       },
     ],
   },
   {
     mistake: 'L20-STALE-TIMER',
     edits: [
-      { 'find': "step === 'propose' && state.step === 'propose'", 'replace': "step === 'propose'" },
-      { 'find': "step === 'prevote' && state.step === 'prevote'", 'replace': "step === 'prevote'" },
+      { find: "step === 'propose' && state.step === 'propose'", replace: "step === 'propose'" },
+      { find: "step === 'prevote' && state.step === 'prevote'", replace: "step === 'prevote'" },
     ],
   },
 
-  // L20-PRECOMMIT-TIMEOUT-STEP
   {
     mistake: 'L20-PRECOMMIT-TIMEOUT-STEP',
     edits: [
       {
-        'find': "if (step === 'precommit') startRound(state, round + 1, ctx);",
-        'replace': "if (step === 'precommit' && state.step === step) startRound(state, round + 1, ctx);",
+        find: "if (step === 'precommit') startRound(state, round + 1, ctx);",
+        replace: "if (step === 'precommit' && state.step === step) startRound(state, round + 1, ctx);",
       },
     ],
   },
 
-  // L20-RULES-AFTER-ROUND
   {
     mistake: 'L20-RULES-AFTER-ROUND',
     edits: [
@@ -1031,8 +988,8 @@ export const mutants: Mutants = [
     mistake: 'L20-RULES-AFTER-ROUND',
     edits: [
       {
-        'find': "if (step === 'precommit') startRound(state, round + 1, ctx);\n  tryRules(state, ctx);",
-        'replace': "if (step === 'precommit') startRound(state, round + 1, ctx);",
+        find: "if (step === 'precommit') startRound(state, round + 1, ctx);\n  tryRules(state, ctx);",
+        replace: "if (step === 'precommit') startRound(state, round + 1, ctx);",
       },
     ],
   },
@@ -1040,13 +997,12 @@ export const mutants: Mutants = [
     mistake: 'L20-RULES-AFTER-ROUND',
     edits: [
       {
-        'find': "if (step === 'precommit') startRound(state, round + 1, ctx);",
-        'replace': "if (step === 'precommit') return startRound(state, round + 1, ctx);",
+        find: "if (step === 'precommit') startRound(state, round + 1, ctx);",
+        replace: "if (step === 'precommit') return startRound(state, round + 1, ctx);",
       },
     ],
   },
 
-  // L20-NIL-ENDS-ROUND
   {
     mistake: 'L20-NIL-ENDS-ROUND',
     edits: [
@@ -1061,8 +1017,8 @@ export const mutants: Mutants = [
     mistake: 'L20-NIL-ENDS-ROUND',
     edits: [
       {
-        'find': 'state.own[key] = true;',
-        'replace': "if (step === 'precommit') return startRound(state, round + 1, ctx);\n  state.own[key] = true;",
+        find: 'state.own[key] = true;',
+        replace: "if (step === 'precommit') return startRound(state, round + 1, ctx);\n  state.own[key] = true;",
       },
     ],
   },
@@ -1070,14 +1026,13 @@ export const mutants: Mutants = [
     mistake: 'L20-NIL-ENDS-ROUND',
     edits: [
       {
-        'find': 'if (laterRounds.length === 0) return false;',
-        'replace':
+        find: 'if (laterRounds.length === 0) return false;',
+        replace:
           'if (isQuorum(roundOf(state, state.round).precommits[NIL], ctx)) laterRounds.push(state.round + 1);\n  if (laterRounds.length === 0) return false;',
       },
     ],
   },
 
-  // L20-SKIP-TOO-EASY
   {
     mistake: 'L20-SKIP-TOO-EASY',
     edits: [{ find: 'ctx) > ctx.totalPower);', replace: 'ctx) >= ctx.totalPower);' }],
@@ -1086,8 +1041,8 @@ export const mutants: Mutants = [
     mistake: 'L20-SKIP-TOO-EASY',
     edits: [
       {
-        'find': '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
-        'replace': 'Object.keys({ ...roundOf(state, round).prevotes, ...roundOf(state, round).precommits }).length > 0',
+        find: '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
+        replace: 'Object.keys({ ...roundOf(state, round).prevotes, ...roundOf(state, round).precommits }).length > 0',
       },
     ],
   },
@@ -1095,8 +1050,8 @@ export const mutants: Mutants = [
     mistake: 'L20-SKIP-TOO-EASY',
     edits: [
       {
-        'find': '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
-        'replace':
+        find: '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
+        replace:
           '3 * powerOf([...Object.values(roundOf(state, round).prevotes), ...Object.values(roundOf(state, round).precommits)].flat(), ctx) > ctx.totalPower',
       },
     ],
@@ -1105,24 +1060,23 @@ export const mutants: Mutants = [
     mistake: 'L20-SKIP-TOO-EASY',
     edits: [
       {
-        'find': '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
-        'replace':
+        find: '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
+        replace:
           '3 * powerOf([...new Set(Object.entries(roundsOf(state)).flatMap(([other, messages]) => (Number(other) > state.round ? signersIn(messages) : [])))], ctx) > ctx.totalPower',
       },
     ],
   },
 
-  // L20-NO-SKIP
   {
     mistake: 'L20-NO-SKIP',
-    edits: [{ 'find': 'decideRule, skipRule,', 'replace': 'decideRule,' }],
+    edits: [{ find: 'decideRule, skipRule,', replace: 'decideRule,' }],
   },
   {
     mistake: 'L20-NO-SKIP',
     edits: [
       {
-        'find': '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
-        'replace':
+        find: '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
+        replace:
           'Object.keys(roundOf(state, round).proposals).length > 0 && 3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
       },
     ],
@@ -1131,72 +1085,67 @@ export const mutants: Mutants = [
     mistake: 'L20-NO-SKIP',
     edits: [
       {
-        'find': '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
-        'replace':
+        find: '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
+        replace:
           '3 * powerOf([...new Set(Object.values(roundOf(state, round).prevotes).flat())], ctx) > ctx.totalPower',
       },
     ],
   },
   {
     mistake: 'L20-NO-SKIP',
-    edits: [{ 'find': 'round > state.round &&', 'replace': 'round === state.round + 1 &&' }],
+    edits: [{ find: 'round > state.round &&', replace: 'round === state.round + 1 &&' }],
   },
 
-  // L20-PRECOMMITS-TWICE
   {
     mistake: 'L20-PRECOMMITS-TWICE',
     edits: [
       {
-        'find': "if (step === 'prevote') {\n      state.lockedValue",
-        'replace': 'if (state.lockedRound !== round) {\n      state.lockedValue',
+        find: "if (step === 'prevote') {\n      state.lockedValue",
+        replace: 'if (state.lockedRound !== round) {\n      state.lockedValue',
       },
     ],
     checkpointEdits: [
       {
-        'find': "if (step !== 'prevote') return false;",
-        'replace': "if (step === 'propose' || state.lockedRound === round) return false;",
+        find: "if (step !== 'prevote') return false;",
+        replace: "if (step === 'propose' || state.lockedRound === round) return false;",
       },
     ],
   },
 
-  // L20-TIMEOUT-MARKS
   {
     mistake: 'L20-TIMEOUT-MARKS',
-    edits: [{ 'find': 'state.own = {};', 'replace': '' }],
+    edits: [{ find: 'state.own = {};', replace: '' }],
   },
   {
     mistake: 'L20-TIMEOUT-MARKS',
-    edits: [{ 'find': 'const key = `${step} ${round}`;', 'replace': 'const key = step;' }],
+    edits: [{ find: 'const key = `${step} ${round}`;', replace: 'const key = step;' }],
   },
   {
     mistake: 'L20-TIMEOUT-MARKS',
     edits: [
-      { 'find': 'state.own = {};', 'replace': '' },
+      { find: 'state.own = {};', replace: '' },
       {
-        'find':
-          "if (ctx.proposer(height, round) !== ctx.id) return ctx.schedule({ step: 'propose', height, round }, timeoutMs(round));",
-        'replace':
+        find: "if (ctx.proposer(height, round) !== ctx.id) return ctx.schedule({ step: 'propose', height, round }, timeoutMs(round));",
+        replace:
           "if (ctx.proposer(height, round) !== ctx.id) {\n    if (!state.own[`propose ${round}`]) ctx.schedule({ step: 'propose', height, round }, timeoutMs(round));\n    state.own[`propose ${round}`] = true;\n    return;\n  }",
       },
     ],
   },
 
-  // L20-TIMEOUT-QUORUM
   {
     mistake: 'L20-TIMEOUT-QUORUM',
     edits: [
       {
-        'find': '!isQuorum([...new Set(Object.values(votes).flat())], ctx)',
-        'replace': '!Object.values(votes).some((voters) => isQuorum(voters, ctx))',
+        find: '!isQuorum([...new Set(Object.values(votes).flat())], ctx)',
+        replace: '!Object.values(votes).some((voters) => isQuorum(voters, ctx))',
       },
     ],
   },
   {
     mistake: 'L20-TIMEOUT-QUORUM',
-    edits: [{ 'find': "step === 'prevote' && state.step !== step", 'replace': 'state.step !== step' }],
+    edits: [{ find: "step === 'prevote' && state.step !== step", replace: 'state.step !== step' }],
   },
 
-  // L20-TIMEOUTS-FIXED
   {
     mistake: 'L20-TIMEOUTS-FIXED',
     edits: [{ find: 'TIMEOUT_INCREMENT_MS = 60;', replace: 'TIMEOUT_INCREMENT_MS = 0;' }],
@@ -1220,7 +1169,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-LOCK-RESET
   {
     mistake: 'L20-LOCK-RESET',
     puzzle: {
@@ -1273,11 +1221,10 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L20-LOCK-RESET',
-    edits: [{ 'find': '(canVoteFreely || ctx.idOf(state.lockedValue) === id)', 'replace': 'true' }],
-    checkpointEdits: [{ 'find': '(lockedRound === -1 || ctx.idOf(state.lockedValue) === id)', 'replace': 'true' }],
+    edits: [{ find: '(canVoteFreely || ctx.idOf(state.lockedValue) === id)', replace: 'true' }],
+    checkpointEdits: [{ find: '(lockedRound === -1 || ctx.idOf(state.lockedValue) === id)', replace: 'true' }],
   },
 
-  // L20-NIL-UNLOCK
   {
     mistake: 'L20-NIL-UNLOCK',
     edits: [
@@ -1320,30 +1267,28 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-LOCK-ROUND-ZERO
   {
     mistake: 'L20-LOCK-ROUND-ZERO',
     edits: [
       {
-        'find': '(canVoteFreely || ctx.idOf(state.lockedValue) === id)',
-        'replace': '(lockedRound <= 0 || canVoteFreely || ctx.idOf(state.lockedValue) === id)',
+        find: '(canVoteFreely || ctx.idOf(state.lockedValue) === id)',
+        replace: '(lockedRound <= 0 || canVoteFreely || ctx.idOf(state.lockedValue) === id)',
       },
     ],
     checkpointEdits: [
       {
-        'find': '(lockedRound === -1 || ctx.idOf(state.lockedValue) === id)',
-        'replace': '(lockedRound <= 0 || ctx.idOf(state.lockedValue) === id)',
+        find: '(lockedRound === -1 || ctx.idOf(state.lockedValue) === id)',
+        replace: '(lockedRound <= 0 || ctx.idOf(state.lockedValue) === id)',
       },
     ],
   },
 
-  // L20-NIL-VOTE-UNLOCKS
   {
     mistake: 'L20-NIL-VOTE-UNLOCKS',
     edits: [
       {
-        'find': 'state.step = type satisfies Step;',
-        'replace':
+        find: 'state.step = type satisfies Step;',
+        replace:
           "if (type === 'precommit' && id === null) Object.assign(state, { lockedValue: null, lockedRound: -1 });\n  state.step = type satisfies Step;",
       },
     ],
@@ -1352,55 +1297,51 @@ export const mutants: Mutants = [
     mistake: 'L20-NIL-VOTE-UNLOCKS',
     edits: [
       {
-        'find': "if (step === 'prevote' && state.step === 'prevote') vote",
-        'replace':
+        find: "if (step === 'prevote' && state.step === 'prevote') vote",
+        replace:
           "if (step === 'prevote' && state.step === 'prevote') Object.assign(state, { lockedValue: null, lockedRound: -1 });\n  if (step === 'prevote' && state.step === 'prevote') vote",
       },
     ],
   },
 
-  // L20-SKIP-UNLOCKS
   {
     mistake: 'L20-SKIP-UNLOCKS',
     edits: [
       {
-        'find': 'startRound(state, Math.max(...laterRounds), ctx);',
-        'replace':
+        find: 'startRound(state, Math.max(...laterRounds), ctx);',
+        replace:
           'Object.assign(state, { lockedValue: null, lockedRound: -1 });\n  startRound(state, Math.max(...laterRounds), ctx);',
       },
     ],
   },
 
-  // L20-LOCKED-VALUE-REFUSED
   {
     mistake: 'L20-LOCKED-VALUE-REFUSED',
     edits: [
       {
-        'find': '(canVoteFreely || ctx.idOf(state.lockedValue) === id)',
-        'replace': '(canVoteFreely || state.lockedValue === id)',
+        find: '(canVoteFreely || ctx.idOf(state.lockedValue) === id)',
+        replace: '(canVoteFreely || state.lockedValue === id)',
       },
     ],
     checkpointEdits: [
       {
-        'find': '(lockedRound === -1 || ctx.idOf(state.lockedValue) === id)',
-        'replace': '(lockedRound === -1 || state.lockedValue === id)',
+        find: '(lockedRound === -1 || ctx.idOf(state.lockedValue) === id)',
+        replace: '(lockedRound === -1 || state.lockedValue === id)',
       },
     ],
   },
 
-  // L20-LOCKED-SILENT
   {
     mistake: 'L20-LOCKED-SILENT',
     edits: [
       {
-        'find': "vote(state, 'prevote', isAcceptable ? id : null, ctx);",
-        'replace':
+        find: "vote(state, 'prevote', isAcceptable ? id : null, ctx);",
+        replace:
           "if (!isAcceptable && ctx.isValid(value)) return false;\n    vote(state, 'prevote', isAcceptable ? id : null, ctx);",
       },
     ],
   },
 
-  // L20-LOCK-STAYS-OLD
   {
     mistake: 'L20-LOCK-STAYS-OLD',
     step: 6,
@@ -1416,13 +1357,12 @@ export const mutants: Mutants = [
     mistake: 'L20-LOCK-STAYS-OLD',
     edits: [
       {
-        'find': 'state.lockedValue = value;\n      state.lockedRound = round;',
-        'replace': 'if (state.lockedRound < 0) Object.assign(state, { lockedValue: value, lockedRound: round });',
+        find: 'state.lockedValue = value;\n      state.lockedRound = round;',
+        replace: 'if (state.lockedRound < 0) Object.assign(state, { lockedValue: value, lockedRound: round });',
       },
     ],
   },
 
-  // L20-VALID-LOCKED
   {
     mistake: 'L20-VALID-LOCKED',
     edits: [
@@ -1458,24 +1398,23 @@ export const mutants: Mutants = [
     mistake: 'L20-VALID-LOCKED',
     edits: [
       {
-        'find': "step === 'propose' || state.validRound === round",
-        'replace':
+        find: "step === 'propose' || state.validRound === round",
+        replace:
           "step === 'propose' || state.validRound === round || (step === 'precommit' && state.own['last'] !== 'prevote')",
       },
       {
-        'find': 'const { type, height, round, signer } = message;',
-        'replace': "const { type, height, round, signer } = message;\n  state.own['last'] = type;",
+        find: 'const { type, height, round, signer } = message;',
+        replace: "const { type, height, round, signer } = message;\n  state.own['last'] = type;",
       },
     ],
   },
 
-  // L20-VALID-ROUND-ZERO
   {
     mistake: 'L20-VALID-ROUND-ZERO',
     edits: [
       {
-        'find': 'const value = validRound >= 0 ? state.validValue : ctx.getValue();',
-        'replace': 'const value = validRound > 0 ? state.validValue : ctx.getValue();',
+        find: 'const value = validRound >= 0 ? state.validValue : ctx.getValue();',
+        replace: 'const value = validRound > 0 ? state.validValue : ctx.getValue();',
       },
     ],
   },
@@ -1483,13 +1422,12 @@ export const mutants: Mutants = [
     mistake: 'L20-VALID-ROUND-ZERO',
     edits: [
       {
-        'find': 'const { validRound } = state;',
-        'replace': 'const validRound = state.validRound > 0 ? state.validRound : -1;',
+        find: 'const { validRound } = state;',
+        replace: 'const validRound = state.validRound > 0 ? state.validRound : -1;',
       },
     ],
   },
 
-  // L20-WRONG-VALID-ROUND
   {
     mistake: 'L20-WRONG-VALID-ROUND',
     edits: [
@@ -1500,22 +1438,20 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-VALID-ONCE
   {
     mistake: 'L20-VALID-ONCE',
     edits: [
       {
-        'find': "step === 'propose' || state.validRound === round",
-        'replace': "step === 'propose' || (step === 'precommit' && state.validRound >= 0)",
+        find: "step === 'propose' || state.validRound === round",
+        replace: "step === 'propose' || (step === 'precommit' && state.validRound >= 0)",
       },
       {
-        'find': 'state.validValue = value;\n    state.validRound = round;',
-        'replace': 'if (state.validRound < 0) Object.assign(state, { validValue: value, validRound: round });',
+        find: 'state.validValue = value;\n    state.validRound = round;',
+        replace: 'if (state.validRound < 0) Object.assign(state, { validValue: value, validRound: round });',
       },
     ],
   },
 
-  // L20-OLD-POLKA
   {
     mistake: 'L20-OLD-POLKA',
     edits: [
@@ -1543,7 +1479,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-TRUST-VR
   {
     mistake: 'L20-TRUST-VR',
     edits: [
@@ -1593,21 +1528,21 @@ export const mutants: Mutants = [
     mistake: 'L20-TRUST-VR',
     edits: [
       {
-        'find': 'roundOf(state, validRound).prevotes[id]',
-        'replace': '[...new Set(Object.values(roundOf(state, validRound).prevotes).flat())]',
+        find: 'roundOf(state, validRound).prevotes[id]',
+        replace: '[...new Set(Object.values(roundOf(state, validRound).prevotes).flat())]',
       },
     ],
   },
   {
     mistake: 'L20-TRUST-VR',
-    edits: [{ 'find': 'if (validRound >= round) continue;', 'replace': 'if (validRound > round) continue;' }],
+    edits: [{ find: 'if (validRound >= round) continue;', replace: 'if (validRound > round) continue;' }],
   },
   {
     mistake: 'L20-TRUST-VR',
     edits: [
       {
-        'find': 'if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
-        'replace': 'if (validRound > 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
+        find: 'if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
+        replace: 'if (validRound > 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
       },
     ],
   },
@@ -1615,26 +1550,24 @@ export const mutants: Mutants = [
     mistake: 'L20-TRUST-VR',
     edits: [
       {
-        'find': 'if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
-        'replace':
+        find: 'if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
+        replace:
           'if (lockedRound >= 0 && validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
       },
     ],
   },
 
-  // L20-NIL-WITHOUT-PROOF
   {
     mistake: 'L20-NIL-WITHOUT-PROOF',
     edits: [
       {
-        'find': 'if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
-        'replace':
+        find: 'if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
+        replace:
           "if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) {\n      vote(state, 'prevote', null, ctx);\n      return true;\n    }",
       },
     ],
   },
 
-  // L20-LATE-PROOF
   {
     mistake: 'L20-LATE-PROOF',
     edits: [
@@ -1649,15 +1582,13 @@ export const mutants: Mutants = [
     mistake: 'L20-LATE-PROOF',
     edits: [
       {
-        'find':
-          'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);',
-        'replace':
+        find: 'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);',
+        replace:
           'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  if (message.round < state.round) return;',
       },
     ],
   },
 
-  // L20-PROOF-ROUND
   {
     mistake: 'L20-PROOF-ROUND',
     edits: [
@@ -1669,47 +1600,43 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L20-PROOF-ROUND',
-    edits: [{ 'find': 'roundOf(state, validRound).prevotes[id]', 'replace': 'roundOf(state, round).prevotes[id]' }],
+    edits: [{ find: 'roundOf(state, validRound).prevotes[id]', replace: 'roundOf(state, round).prevotes[id]' }],
   },
   {
     mistake: 'L20-PROOF-ROUND',
     edits: [
-      { 'find': 'roundOf(state, validRound).prevotes[id]', 'replace': 'roundOf(state, state.validRound).prevotes[id]' },
+      { find: 'roundOf(state, validRound).prevotes[id]', replace: 'roundOf(state, state.validRound).prevotes[id]' },
     ],
   },
 
-  // L20-NO-OVERRIDE
   {
     mistake: 'L20-NO-OVERRIDE',
     edits: [
-      { 'find': 'validRound >= 0 ? lockedRound <= validRound : lockedRound === -1', 'replace': 'lockedRound === -1' },
+      { find: 'validRound >= 0 ? lockedRound <= validRound : lockedRound === -1', replace: 'lockedRound === -1' },
     ],
   },
 
-  // L20-OVERRIDE-REVERSED
   {
     mistake: 'L20-OVERRIDE-REVERSED',
     edits: [
       {
-        'find': 'validRound >= 0 ? lockedRound <= validRound : lockedRound === -1',
-        'replace': 'lockedRound === -1 || (validRound >= 0 && lockedRound >= validRound)',
+        find: 'validRound >= 0 ? lockedRound <= validRound : lockedRound === -1',
+        replace: 'lockedRound === -1 || (validRound >= 0 && lockedRound >= validRound)',
       },
     ],
   },
 
-  // L20-PROPOSAL-STOPS-TIMEOUT
   {
     mistake: 'L20-PROPOSAL-STOPS-TIMEOUT',
     edits: [
       {
-        'find': "step === 'propose' && state.step === 'propose'",
-        'replace':
+        find: "step === 'propose' && state.step === 'propose'",
+        replace:
           "step === 'propose' && state.step === 'propose' && Object.keys(roundOf(state, round).proposals).length === 0",
       },
     ],
   },
 
-  // L20-LOCK-VOLATILE
   {
     mistake: 'L20-LOCK-VOLATILE',
     edits: [
@@ -1755,7 +1682,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-UNSENT
   {
     mistake: 'L20-UNSENT',
     edits: [
@@ -1800,12 +1726,9 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'L20-UNSENT',
-    edits: [
-      { 'find': 'store(state, message, ctx);\n    ctx.broadcast(message);', 'replace': 'ctx.broadcast(message);' },
-    ],
+    edits: [{ find: 'store(state, message, ctx);\n    ctx.broadcast(message);', replace: 'ctx.broadcast(message);' }],
   },
 
-  // L20-ROUND-RESET
   {
     mistake: 'L20-ROUND-RESET',
     edits: [
@@ -1816,7 +1739,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-HALF-WRITE
   {
     mistake: 'L20-HALF-WRITE',
     edits: [
@@ -1827,7 +1749,6 @@ export const mutants: Mutants = [
     ],
   },
 
-  // L20-RESTART-STALLS
   {
     mistake: 'L20-RESTART-STALLS',
     edits: [

@@ -80,7 +80,11 @@ export function studyView(workbook: Workbook): StudyView {
   const titles = new Map(tasks.map(({ id, manifest }) => [id, escapeText(manifest.title)]));
   return {
     questions: questionsChapter(workbook),
-    mistakes: mistakesChapter(mistakes, titles),
+    // The others are too many to study.
+    mistakes: mistakesChapter(
+      mistakes.filter(({ hints }) => hints),
+      titles,
+    ),
     comparisons: comparisons.map(comparisonView),
     concepts: glossary.map(({ term, also, text, source, tasks: ids }) => ({
       term,
@@ -134,15 +138,8 @@ function mistakesChapter(
   return { count: mistakes.length, groups: groups.filter(({ entries }) => entries.length > 0) };
 }
 
-function mistakeView({
-  title,
-  symptom = '',
-  hints,
-  why = '',
-  source = '',
-  fix: shortFix = '',
-}: LoadedMistake): MistakeView {
-  const [question = '', rule = '', fix = shortFix] = hints ?? [];
+function mistakeView({ title, symptom = '', hints, why = '', source = '' }: LoadedMistake): MistakeView {
+  const [question = '', rule = '', fix = ''] = hints ?? [];
   const texts = { title, symptom, question, rule, why, fix, source };
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, escapeText(text)])) as typeof texts;
 }

@@ -42,14 +42,14 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-NOT-OWNER',
-    edits: [{ 'find': 'lease?.client === client && lease.token === token', 'replace': 'lease?.token === token' }],
+    edits: [{ find: 'lease?.client === client && lease.token === token', replace: 'lease?.token === token' }],
   },
   {
     mistake: 'LS-NOT-OWNER',
     edits: [
       {
-        'find': 'lease?.client === client && lease.token === token',
-        'replace': 'lease !== undefined && (lease.client === client || lease.token === token)',
+        find: 'lease?.client === client && lease.token === token',
+        replace: 'lease !== undefined && (lease.client === client || lease.token === token)',
       },
     ],
   },
@@ -57,9 +57,8 @@ export const mutants: Mutants = [
     mistake: 'LS-NOT-OWNER',
     edits: [
       {
-        'find':
-          "case 'renew':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
-        'replace':
+        find: "case 'renew':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        replace:
           "case 'renew':\n      if (lease?.client !== command.client) return { ok: false, error: 'not-holder' };",
       },
     ],
@@ -68,9 +67,8 @@ export const mutants: Mutants = [
     mistake: 'LS-NOT-OWNER',
     edits: [
       {
-        'find':
-          "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
-        'replace':
+        find: "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        replace:
           "case 'release':\n      if (lease?.client !== command.client) return { ok: false, error: 'not-holder' };",
       },
     ],
@@ -79,11 +77,11 @@ export const mutants: Mutants = [
   {
     mistake: 'LS-RETRY',
     edits: [
-      { 'find': 'if (session?.seq === command.seq) return session.result;', 'replace': '' },
-      { 'find': 'command.seq < session.seq', 'replace': 'command.seq <= session.seq' },
+      { find: 'if (session?.seq === command.seq) return session.result;', replace: '' },
+      { find: 'command.seq < session.seq', replace: 'command.seq <= session.seq' },
     ],
   },
-  { mistake: 'LS-RETRY', edits: [{ 'find': 'return session.result;', 'replace': 'return { ok: true };' }] },
+  { mistake: 'LS-RETRY', edits: [{ find: 'return session.result;', replace: 'return { ok: true };' }] },
   {
     mistake: 'LS-LOCAL-SESSIONS',
     edits: [{ find: "state.machine['sessions']", replace: "state.own['sessions']" }],
@@ -100,17 +98,17 @@ export const mutants: Mutants = [
     mistake: 'LS-TOKEN-RESET',
     edits: [
       {
-        'find': 'const token = index;',
-        'replace': 'const token = (counts.get(command.lock) ?? 0) + 1;\n      counts.set(command.lock, token);',
+        find: 'const token = index;',
+        replace: 'const token = (counts.get(command.lock) ?? 0) + 1;\n      counts.set(command.lock, token);',
       },
       {
-        'find': 'const lease = leases.get(command.lock);',
-        'replace':
+        find: 'const lease = leases.get(command.lock);',
+        replace:
           "const lease = leases.get(command.lock);\n  const counts = (state.machine['counts'] ??= new Map()) as Map<string, number>;",
       },
       {
-        'find': "'stale' };\n      leases.delete(command.lock);",
-        'replace': "'stale' };\n      leases.delete(command.lock);\n      counts.delete(command.lock);",
+        find: "'stale' };\n      leases.delete(command.lock);",
+        replace: "'stale' };\n      leases.delete(command.lock);\n      counts.delete(command.lock);",
       },
     ],
   },
@@ -118,17 +116,17 @@ export const mutants: Mutants = [
     mistake: 'LS-TOKEN-RESET',
     edits: [
       {
-        'find': 'const token = index;',
-        'replace': 'const token = (counts.get(command.lock) ?? 0) + 1;\n      counts.set(command.lock, token);',
+        find: 'const token = index;',
+        replace: 'const token = (counts.get(command.lock) ?? 0) + 1;\n      counts.set(command.lock, token);',
       },
       {
-        'find': 'const lease = leases.get(command.lock);',
-        'replace':
+        find: 'const lease = leases.get(command.lock);',
+        replace:
           "const lease = leases.get(command.lock);\n  const counts = (state.machine['counts'] ??= new Map()) as Map<string, number>;",
       },
       {
-        'find': "'not-holder' };\n      leases.delete(command.lock);",
-        'replace': "'not-holder' };\n      leases.delete(command.lock);\n      counts.delete(command.lock);",
+        find: "'not-holder' };\n      leases.delete(command.lock);",
+        replace: "'not-holder' };\n      leases.delete(command.lock);\n      counts.delete(command.lock);",
       },
     ],
   },
@@ -151,11 +149,11 @@ export const mutants: Mutants = [
   { mistake: 'LS-STALE-EXPIRY', edits: [{ find: '{ ...lease, since: index,', replace: '{ ...lease,' }] },
   {
     mistake: 'LS-STALE-EXPIRY',
-    edits: [{ 'find': 'lease?.since !== command.since', 'replace': 'lease?.token !== command.since' }],
+    edits: [{ find: 'lease?.since !== command.since', replace: 'lease?.token !== command.since' }],
   },
   {
     mistake: 'LS-STALE-EXPIRY',
-    edits: [{ 'find': 'lease?.since !== command.since', 'replace': '!lease || command.since > lease.since' }],
+    edits: [{ find: 'lease?.since !== command.since', replace: '!lease || command.since > lease.since' }],
   },
   {
     mistake: 'LS-INHERITED',
@@ -180,28 +178,28 @@ export const mutants: Mutants = [
   { mistake: 'LS-OLD-DEADLINE', edits: [{ find: 'const key = lease.since;', replace: 'const key = lease.token;' }] },
   {
     mistake: 'LS-OLD-DEADLINE',
-    edits: [{ 'find': 'const key = lease.since;', 'replace': 'const key = lock as never;' }],
+    edits: [{ find: 'const key = lease.since;', replace: 'const key = lock as never;' }],
   },
   {
     mistake: 'LS-OLD-DEADLINE',
     edits: [
-      { 'find': 'const key = lease.since;', 'replace': 'const key = lease.token;' },
+      { find: 'const key = lease.since;', replace: 'const key = lease.token;' },
       {
-        'find': 'deadlines[key] = previousDeadlines[key] ?? ctx.now() + lease.ttlMs;',
-        'replace': 'deadlines[key] = previousDeadlines[key] ?? ctx.now();',
+        find: 'deadlines[key] = previousDeadlines[key] ?? ctx.now() + lease.ttlMs;',
+        replace: 'deadlines[key] = previousDeadlines[key] ?? ctx.now();',
       },
-      { 'find': 'ctx.now() >= deadlines[key]', 'replace': 'ctx.now() >= deadlines[key] + lease.ttlMs' },
+      { find: 'ctx.now() >= deadlines[key]', replace: 'ctx.now() >= deadlines[key] + lease.ttlMs' },
     ],
   },
   {
     mistake: 'LS-OLD-DEADLINE',
     edits: [
-      { 'find': 'const key = lease.since;', 'replace': 'const key = lock as never;' },
+      { find: 'const key = lease.since;', replace: 'const key = lock as never;' },
       {
-        'find': 'deadlines[key] = previousDeadlines[key] ?? ctx.now() + lease.ttlMs;',
-        'replace': 'deadlines[key] = previousDeadlines[key] ?? ctx.now();',
+        find: 'deadlines[key] = previousDeadlines[key] ?? ctx.now() + lease.ttlMs;',
+        replace: 'deadlines[key] = previousDeadlines[key] ?? ctx.now();',
       },
-      { 'find': 'ctx.now() >= deadlines[key]', 'replace': 'ctx.now() >= deadlines[key] + lease.ttlMs' },
+      { find: 'ctx.now() >= deadlines[key]', replace: 'ctx.now() >= deadlines[key] + lease.ttlMs' },
     ],
   },
   {
@@ -230,10 +228,10 @@ export const mutants: Mutants = [
       },
     ],
   },
-  { mistake: 'LS-UNFENCED', edits: [{ 'find': 'state.fences[lock] = token;', 'replace': '' }] },
+  { mistake: 'LS-UNFENCED', edits: [{ find: 'state.fences[lock] = token;', replace: '' }] },
   {
     mistake: 'LS-UNFENCED',
-    edits: [{ 'find': 'state.fences[lock] = token;', 'replace': 'state.fences[lock] ??= token;' }],
+    edits: [{ find: 'state.fences[lock] = token;', replace: 'state.fences[lock] ??= token;' }],
   },
   {
     mistake: 'LS-READ-UNFENCED',
@@ -264,8 +262,8 @@ export const mutants: Mutants = [
     mistake: 'LS-NOT-PERSISTED',
     edits: [
       {
-        'find': 'state.values[request.lock] = request.value;\n  raiseFence(state, request, ctx);',
-        'replace': 'raiseFence(state, request, ctx);\n  state.values[request.lock] = request.value;',
+        find: 'state.values[request.lock] = request.value;\n  raiseFence(state, request, ctx);',
+        replace: 'raiseFence(state, request, ctx);\n  state.values[request.lock] = request.value;',
       },
     ],
   },
@@ -275,26 +273,25 @@ export const mutants: Mutants = [
     mistake: 'LS-FREE-LOCK',
     edits: [
       {
-        'find': 'lease?.client === client && lease.token === token',
-        'replace': 'lease!.client === client && lease!.token === token',
+        find: 'lease?.client === client && lease.token === token',
+        replace: 'lease!.client === client && lease!.token === token',
       },
     ],
   },
   {
     mistake: 'LS-FREE-LOCK',
-    edits: [{ 'find': 'lease?.since !== command.since', 'replace': 'lease!.since !== command.since' }],
+    edits: [{ find: 'lease?.since !== command.since', replace: 'lease!.since !== command.since' }],
   },
   {
     mistake: 'LS-FREE-LOCK',
-    edits: [{ 'find': 'lease?.since !== command.since', 'replace': 'lease && lease.since !== command.since' }],
+    edits: [{ find: 'lease?.since !== command.since', replace: 'lease && lease.since !== command.since' }],
   },
   {
     mistake: 'LS-FREE-LOCK',
     edits: [
       {
-        'find':
-          "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
-        'replace':
+        find: "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        replace:
           "case 'release':\n      if (lease && !isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
       },
     ],
@@ -303,31 +300,31 @@ export const mutants: Mutants = [
     mistake: 'LS-FAILED-CHANGES',
     edits: [
       {
-        'find': "if (lease) return { ok: false, error: 'held' };",
-        'replace':
+        find: "if (lease) return { ok: false, error: 'held' };",
+        replace:
           "if (lease) {\n        leases.set(command.lock, { ...lease, token: lease.token + 1 });\n        return { ok: false, error: 'held' };\n      }",
       },
     ],
   },
-  { mistake: 'LS-LOCAL-LEASES', edits: [{ 'find': "state.machine['leases']", 'replace': "state.own['leases']" }] },
+  { mistake: 'LS-LOCAL-LEASES', edits: [{ find: "state.machine['leases']", replace: "state.own['leases']" }] },
   {
     mistake: 'LS-NOT-FREED',
-    edits: [{ 'find': "'not-holder' };\n      leases.delete(command.lock);", 'replace': "'not-holder' };" }],
+    edits: [{ find: "'not-holder' };\n      leases.delete(command.lock);", replace: "'not-holder' };" }],
   },
   {
     mistake: 'LS-NOT-FREED',
-    edits: [{ 'find': "'stale' };\n      leases.delete(command.lock);", 'replace': "'stale' };" }],
+    edits: [{ find: "'stale' };\n      leases.delete(command.lock);", replace: "'stale' };" }],
   },
   {
     mistake: 'LS-RENEW-TOKEN',
-    edits: [{ 'find': '{ ...lease, since: index,', 'replace': '{ ...lease, token: index, since: index,' }],
+    edits: [{ find: '{ ...lease, since: index,', replace: '{ ...lease, token: index, since: index,' }],
   },
   {
     mistake: 'LS-WRONG-ERROR',
     edits: [
       {
-        'find': 'if (lease?.since !== command.since)',
-        'replace': "if (!lease) return { ok: false, error: 'not-holder' };\n      if (lease.since !== command.since)",
+        find: 'if (lease?.since !== command.since)',
+        replace: "if (!lease) return { ok: false, error: 'not-holder' };\n      if (lease.since !== command.since)",
       },
     ],
   },
@@ -335,15 +332,13 @@ export const mutants: Mutants = [
     mistake: 'LS-WRONG-ERROR',
     edits: [
       {
-        'find':
-          "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
-        'replace':
+        find: "case 'release':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        replace:
           "case 'release':\n      if (!lease) return { ok: false, error: 'stale' };\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
       },
       {
-        'find':
-          "case 'renew':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
-        'replace':
+        find: "case 'renew':\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
+        replace:
           "case 'renew':\n      if (!lease) return { ok: false, error: 'stale' };\n      if (!isHeldBy(lease, command.client, command.token)) return { ok: false, error: 'not-holder' };",
       },
     ],
@@ -351,36 +346,35 @@ export const mutants: Mutants = [
   {
     mistake: 'LS-SEQ-PER-LOCK',
     edits: [
-      { 'find': 'sessions.get(command.client)', 'replace': 'sessions.get(`${command.client} ${command.lock}`)' },
-      { 'find': 'sessions.set(command.client,', 'replace': 'sessions.set(`${command.client} ${command.lock}`,' },
+      { find: 'sessions.get(command.client)', replace: 'sessions.get(`${command.client} ${command.lock}`)' },
+      { find: 'sessions.set(command.client,', replace: 'sessions.set(`${command.client} ${command.lock}`,' },
     ],
   },
   {
     mistake: 'LS-DUE-AT-ONCE',
-    edits: [{ 'find': 'ctx.now() >= deadlines[key]', 'replace': 'ctx.now() < deadlines[key]' }],
+    edits: [{ find: 'ctx.now() >= deadlines[key]', replace: 'ctx.now() < deadlines[key]' }],
   },
-  { mistake: 'LS-DUE-AT-ONCE', edits: [{ 'find': 'ctx.now() + lease.ttlMs', 'replace': 'ctx.now()' }] },
+  { mistake: 'LS-DUE-AT-ONCE', edits: [{ find: 'ctx.now() + lease.ttlMs', replace: 'ctx.now()' }] },
   {
     mistake: 'LS-EXTENDED',
     edits: [
       {
-        'find': "if (command.op === 'expire') return execute(state, entry);",
-        'replace':
+        find: "if (command.op === 'expire') return execute(state, entry);",
+        replace:
           "if (command.op === 'expire') return execute(state, entry);\n  const deadlines = (state.own['deadlines'] ?? {}) as Record<Index, Milliseconds>;\n  if ('ttlMs' in command) delete deadlines[leasesOf(state).get(command.lock)?.since ?? 0];",
       },
     ],
   },
   {
     mistake: 'LS-EXPIRE-SINCE',
-    edits: [{ 'find': 'lock, since: lease.since }', 'replace': 'lock, since: lease.token }' }],
+    edits: [{ find: 'lock, since: lease.since }', replace: 'lock, since: lease.token }' }],
   },
   {
     mistake: 'LS-FENCED-STORED',
     edits: [
       {
-        'find':
-          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.values[request.lock] = request.value;",
-        'replace':
+        find: "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.values[request.lock] = request.value;",
+        replace:
           "state.values[request.lock] = request.value;\n  if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };",
       },
     ],
@@ -389,9 +383,8 @@ export const mutants: Mutants = [
     mistake: 'LS-FENCED-STORED',
     edits: [
       {
-        'find':
-          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.values[request.lock] = request.value;",
-        'replace':
+        find: "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.values[request.lock] = request.value;",
+        replace:
           "if (hasStaleToken(state, request)) {\n    state.fences[request.lock] = request.token;\n    return { ok: false, error: 'fenced' };\n  }\n  state.values[request.lock] = request.value;",
       },
     ],
@@ -400,9 +393,8 @@ export const mutants: Mutants = [
     mistake: 'LS-READ-NOT-SAVED',
     edits: [
       {
-        'find':
-          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
-        'replace':
+        find: "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
+        replace:
           "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.fences[request.lock] = request.token;",
       },
     ],
@@ -411,9 +403,8 @@ export const mutants: Mutants = [
     mistake: 'LS-LATE-READ',
     edits: [
       {
-        'find':
-          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
-        'replace': 'raiseFence(state, request, ctx);',
+        find: "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
+        replace: 'raiseFence(state, request, ctx);',
       },
     ],
   },
@@ -421,9 +412,8 @@ export const mutants: Mutants = [
     mistake: 'LS-LATE-READ',
     edits: [
       {
-        'find':
-          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
-        'replace': 'if (!hasStaleToken(state, request)) raiseFence(state, request, ctx);',
+        find: "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
+        replace: 'if (!hasStaleToken(state, request)) raiseFence(state, request, ctx);',
       },
     ],
   },
@@ -431,9 +421,8 @@ export const mutants: Mutants = [
     mistake: 'LS-LATE-READ',
     edits: [
       {
-        'find':
-          "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
-        'replace':
+        find: "if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  raiseFence(state, request, ctx);",
+        replace:
           "const read = { ...request, lock: `read ${request.lock}` };\n  if (hasStaleToken(state, read)) return { ok: false, error: 'fenced' };\n  raiseFence(state, read, ctx);\n  if (!hasStaleToken(state, request)) raiseFence(state, request, ctx);",
       },
     ],
@@ -505,7 +494,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-OLDER-REQUEST',
-    edits: [{ 'find': 'session?.seq === command.seq', 'replace': 'session && command.seq <= session.seq' }],
+    edits: [{ find: 'session?.seq === command.seq', replace: 'session && command.seq <= session.seq' }],
   },
   {
     mistake: 'LS-REPORTED-ONCE',
@@ -521,8 +510,8 @@ export const mutants: Mutants = [
     mistake: 'LS-REPORTED-ONCE',
     edits: [
       {
-        'find': "state.own['deadlines'] = deadlines;",
-        'replace': "for (const { since } of expired) delete deadlines[since];\n  state.own['deadlines'] = deadlines;",
+        find: "state.own['deadlines'] = deadlines;",
+        replace: "for (const { since } of expired) delete deadlines[since];\n  state.own['deadlines'] = deadlines;",
       },
     ],
   },
@@ -551,7 +540,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'LS-READ-VALUE',
-    edits: [{ 'find': 'state.values[request.lock] ?? null', 'replace': 'state.values[request.lock]' }],
+    edits: [{ find: 'state.values[request.lock] ?? null', replace: 'state.values[request.lock]' }],
   },
   {
     mistake: 'LS-EMPTY-READ',
@@ -573,22 +562,22 @@ export const mutants: Mutants = [
     mistake: 'LS-INHERITED',
     edits: [
       {
-        'find': 'sessions.set(command.client, { seq: command.seq, result });',
-        'replace':
+        find: 'sessions.set(command.client, { seq: command.seq, result });',
+        replace:
           "sessions.set(command.client, { seq: command.seq, result });\n  const deadlines = (state.machine['deadlines'] ??= {}) as Record<Index, Milliseconds>;\n  if ('ttlMs' in command) deadlines[entry.index] = _ctx.now() + command.ttlMs;",
       },
-      { 'find': "(state.own['deadlines']", 'replace': "(state.machine['deadlines']" },
+      { find: "(state.own['deadlines']", replace: "(state.machine['deadlines']" },
     ],
   },
   {
     mistake: 'LS-INHERITED',
     edits: [
       {
-        'find': 'sessions.set(command.client, { seq: command.seq, result });',
-        'replace':
+        find: 'sessions.set(command.client, { seq: command.seq, result });',
+        replace:
           "sessions.set(command.client, { seq: command.seq, result });\n  const deadlines = (state.own['deadlines'] ??= {}) as Record<Index, Milliseconds>;\n  if ('ttlMs' in command) deadlines[entry.index] = _ctx.now() + command.ttlMs;",
       },
-      { 'find': '?? ctx.now() + lease.ttlMs', 'replace': '?? -Infinity' },
+      { find: '?? ctx.now() + lease.ttlMs', replace: '?? -Infinity' },
     ],
   },
   {

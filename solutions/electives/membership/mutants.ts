@@ -69,7 +69,7 @@ export const mutants: Mutants = [
   {
     mistake: 'MC-INDEX',
     edits: [
-      { 'find': 'return { index, servers', 'replace': 'return { index: index - state.lastDiscardedIndex - 1, servers' },
+      { find: 'return { index, servers', replace: 'return { index: index - state.lastDiscardedIndex - 1, servers' },
     ],
   },
   {
@@ -140,8 +140,8 @@ export const mutants: Mutants = [
     mistake: 'MC-MEMBERS-ONLY',
     edits: [
       {
-        'find': 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
-        'replace':
+        find: 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
+        replace:
           'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin && state.configuration.servers.includes(_request.candidateId)',
       },
     ],
@@ -150,8 +150,8 @@ export const mutants: Mutants = [
     mistake: 'MC-MEMBERS-ONLY',
     edits: [
       {
-        'find': 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
-        'replace':
+        find: 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
+        replace:
           'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin || state.configuration.servers.includes(_request.candidateId)',
       },
     ],
@@ -189,12 +189,12 @@ export const mutants: Mutants = [
     mistake: 'MC-OWN-TERM',
     edits: [
       {
-        'find': 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm',
-        'replace': "request.type === 'RemoveServer' && ctx.log.termAt(state, state.commitIndex) !== state.currentTerm",
+        find: 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm',
+        replace: "request.type === 'RemoveServer' && ctx.log.termAt(state, state.commitIndex) !== state.currentTerm",
       },
       {
-        'find': 'if (changeOf(state)) return',
-        'replace': 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
+        find: 'if (changeOf(state)) return',
+        replace: 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
       },
     ],
   },
@@ -202,12 +202,12 @@ export const mutants: Mutants = [
     mistake: 'MC-OWN-TERM',
     edits: [
       {
-        'find': 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm',
-        'replace': "request.type === 'AddServer' && ctx.log.termAt(state, state.commitIndex) !== state.currentTerm",
+        find: 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm',
+        replace: "request.type === 'AddServer' && ctx.log.termAt(state, state.commitIndex) !== state.currentTerm",
       },
       {
-        'find': 'if (changeOf(state)) return',
-        'replace': 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
+        find: 'if (changeOf(state)) return',
+        replace: 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
       },
     ],
   },
@@ -225,13 +225,13 @@ export const mutants: Mutants = [
     mistake: 'MC-OLD-READY',
     edits: [
       {
-        'find': 'if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm)',
-        'replace':
+        find: 'if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm)',
+        replace:
           "state.own['isReady'] ||= ctx.log.termAt(state, state.commitIndex) === state.currentTerm;\n  if (!state.own['isReady'])",
       },
       {
-        'find': 'if (changeOf(state)) return',
-        'replace': 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
+        find: 'if (changeOf(state)) return',
+        replace: 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
       },
     ],
   },
@@ -268,7 +268,7 @@ export const mutants: Mutants = [
   { mistake: 'MC-NO-TIMEOUT', edits: [{ find: 'round.number + 1', replace: 'round.number' }] },
   {
     mistake: 'MC-NO-TIMEOUT',
-    edits: [{ 'find': "ctx.now() - progress.atMs > STALL_MS ? 'failed' : 'running'", 'replace': "'running'" }],
+    edits: [{ find: "ctx.now() - progress.atMs > STALL_MS ? 'failed' : 'running'", replace: "'running'" }],
   },
   {
     mistake: 'MC-EARLY-REPLY',
@@ -286,14 +286,14 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-EARLY-REPLY',
-    edits: [{ 'find': 'if (state.configuration.index > state.commitIndex) return;', 'replace': '' }],
+    edits: [{ find: 'if (state.configuration.index > state.commitIndex) return;', replace: '' }],
   },
   {
     mistake: 'MC-EARLY-REPLY',
     edits: [
       {
-        'find': 'appendConfiguration(state, remaining, ctx);',
-        'replace': 'appendConfiguration(state, remaining, ctx);\n    return { ok: true };',
+        find: 'appendConfiguration(state, remaining, ctx);',
+        replace: 'appendConfiguration(state, remaining, ctx);\n    return { ok: true };',
       },
     ],
   },
@@ -301,15 +301,15 @@ export const mutants: Mutants = [
     mistake: 'MC-EARLY-REPLY',
     step: 5,
     edits: [
-      { 'find': 'delete change.catchUp;\n    }\n    return;', 'replace': 'delete change.catchUp;\n    } else return;' },
+      { find: 'delete change.catchUp;\n    }\n    return;', replace: 'delete change.catchUp;\n    } else return;' },
     ],
   },
   {
     mistake: 'MC-EARLIER-REMOVAL',
     edits: [
       {
-        'find': 'if (state.configuration.index > state.commitIndex) return;',
-        'replace': 'if (!changeOf(state) || state.configuration.index > state.commitIndex) return;',
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace: 'if (!changeOf(state) || state.configuration.index > state.commitIndex) return;',
       },
     ],
   },
@@ -353,8 +353,8 @@ export const mutants: Mutants = [
     mistake: 'MC-HALF',
     edits: [
       {
-        'find': '2 * servers.filter((id) => members.includes(id)).length > members.length',
-        'replace': 'servers.filter((id) => members.includes(id)).length >= Math.floor(members.length / 2)',
+        find: '2 * servers.filter((id) => members.includes(id)).length > members.length',
+        replace: 'servers.filter((id) => members.includes(id)).length >= Math.floor(members.length / 2)',
       },
     ],
   },
@@ -371,21 +371,21 @@ export const mutants: Mutants = [
     mistake: 'MC-FIRST',
     edits: [
       {
-        'find': 'for (let index = last; index > state.lastDiscardedIndex; index--)',
-        'replace': 'for (let index = state.lastDiscardedIndex + 1; index <= last; index++)',
+        find: 'for (let index = last; index > state.lastDiscardedIndex; index--)',
+        replace: 'for (let index = state.lastDiscardedIndex + 1; index <= last; index++)',
       },
     ],
   },
   {
     mistake: 'MC-POSITION',
-    edits: [{ 'find': 'state.log[index - state.lastDiscardedIndex - 1]', 'replace': 'state.log[index - 1]' }],
+    edits: [{ find: 'state.log[index - state.lastDiscardedIndex - 1]', replace: 'state.log[index - 1]' }],
   },
   {
     mistake: 'MC-POSITION',
     edits: [
       {
-        'find': 'configurationAt(state, state.lastApplied)',
-        'replace': 'configurationAt(state, state.lastApplied + state.lastDiscardedIndex)',
+        find: 'configurationAt(state, state.lastApplied)',
+        replace: 'configurationAt(state, state.lastApplied + state.lastDiscardedIndex)',
       },
     ],
   },
@@ -393,48 +393,48 @@ export const mutants: Mutants = [
     mistake: 'MC-POSITION',
     edits: [
       {
-        'find': 'configurationAt(state, ctx.log.lastIndex(state))',
-        'replace': 'configurationAt(state, state.log.length)',
+        find: 'configurationAt(state, ctx.log.lastIndex(state))',
+        replace: 'configurationAt(state, state.log.length)',
       },
     ],
   },
   {
     mistake: 'MC-SKIPPED-END',
-    edits: [{ 'find': 'index > state.lastDiscardedIndex;', 'replace': 'index > state.lastDiscardedIndex + 1;' }],
+    edits: [{ find: 'index > state.lastDiscardedIndex;', replace: 'index > state.lastDiscardedIndex + 1;' }],
   },
-  { mistake: 'MC-SKIPPED-END', edits: [{ 'find': 'let index = last;', 'replace': 'let index = last - 1;' }] },
+  { mistake: 'MC-SKIPPED-END', edits: [{ find: 'let index = last;', replace: 'let index = last - 1;' }] },
   {
     mistake: 'MC-SKIPPED-END',
     edits: [
       {
-        'find': 'configurationAt(state, state.lastApplied)',
-        'replace': 'configurationAt(state, state.lastApplied - 1)',
+        find: 'configurationAt(state, state.lastApplied)',
+        replace: 'configurationAt(state, state.lastApplied - 1)',
       },
     ],
   },
   {
     mistake: 'MC-SNAPSHOT-COMMIT',
     edits: [
-      { 'find': 'configurationAt(state, state.lastApplied)', 'replace': 'configurationAt(state, state.commitIndex)' },
+      { find: 'configurationAt(state, state.lastApplied)', replace: 'configurationAt(state, state.commitIndex)' },
     ],
   },
   {
     mistake: 'MC-LARGE-QUORUM',
     edits: [
       {
-        'find': '2 * servers.filter((id) => members.includes(id)).length > members.length',
-        'replace': 'servers.filter((id) => members.includes(id)).length >= members.length / 2 + 1',
+        find: '2 * servers.filter((id) => members.includes(id)).length > members.length',
+        replace: 'servers.filter((id) => members.includes(id)).length >= members.length / 2 + 1',
       },
     ],
   },
-  { mistake: 'MC-LARGE-QUORUM', edits: [{ 'find': '> members.length', 'replace': '> members.length + 1' }] },
-  { mistake: 'MC-PEERS', edits: [{ 'find': '> members.length', 'replace': '> _ctx.peers.length + 1' }] },
+  { mistake: 'MC-LARGE-QUORUM', edits: [{ find: '> members.length', replace: '> members.length + 1' }] },
+  { mistake: 'MC-PEERS', edits: [{ find: '> members.length', replace: '> _ctx.peers.length + 1' }] },
   {
     mistake: 'MC-ADDS-ITSELF',
     edits: [
       {
-        'find': '2 * servers.filter((id) => members.includes(id)).length',
-        'replace': '2 * (servers.filter((id) => members.includes(id)).length + 1)',
+        find: '2 * servers.filter((id) => members.includes(id)).length',
+        replace: '2 * (servers.filter((id) => members.includes(id)).length + 1)',
       },
     ],
   },
@@ -442,8 +442,8 @@ export const mutants: Mutants = [
     mistake: 'MC-ADDS-ITSELF',
     edits: [
       {
-        'find': 'servers.filter((id) => members.includes(id)).length',
-        'replace': 'members.filter((id) => id === _ctx.id || servers.includes(id)).length',
+        find: 'servers.filter((id) => members.includes(id)).length',
+        replace: 'members.filter((id) => id === _ctx.id || servers.includes(id)).length',
       },
     ],
   },
@@ -451,8 +451,8 @@ export const mutants: Mutants = [
     mistake: 'MC-OLD-MEMBERS',
     edits: [
       {
-        'find': 'const members = state.configuration.servers;\n  return',
-        'replace': 'const members = state.baseConfiguration.servers;\n  return',
+        find: 'const members = state.configuration.servers;\n  return',
+        replace: 'const members = state.baseConfiguration.servers;\n  return',
       },
     ],
   },
@@ -460,8 +460,8 @@ export const mutants: Mutants = [
     mistake: 'MC-MEMBER-WAITS',
     edits: [
       {
-        'find': 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
-        'replace': 'state.configuration.servers.includes(ctx.id) && state.configuration.index > state.commitIndex',
+        find: 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
+        replace: 'state.configuration.servers.includes(ctx.id) && state.configuration.index > state.commitIndex',
       },
     ],
   },
@@ -469,8 +469,8 @@ export const mutants: Mutants = [
     mistake: 'MC-MEMBER-WAITS',
     edits: [
       {
-        'find': 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
-        'replace': 'state.configuration.servers.includes(ctx.id) && state.configuration.index <= state.commitIndex',
+        find: 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
+        replace: 'state.configuration.servers.includes(ctx.id) && state.configuration.index <= state.commitIndex',
       },
     ],
   },
@@ -478,8 +478,8 @@ export const mutants: Mutants = [
     mistake: 'MC-EXACT-COMMIT',
     edits: [
       {
-        'find': 'if (state.configuration.index > state.commitIndex) return;',
-        'replace': 'if (state.configuration.index !== state.commitIndex) return;',
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace: 'if (state.configuration.index !== state.commitIndex) return;',
       },
     ],
   },
@@ -487,33 +487,32 @@ export const mutants: Mutants = [
     mistake: 'MC-LATE-REPLY',
     edits: [
       {
-        'find': 'if (state.configuration.index > state.commitIndex) return;',
-        'replace': 'if (state.configuration.index >= state.commitIndex) return;',
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace: 'if (state.configuration.index >= state.commitIndex) return;',
       },
     ],
   },
-  { mistake: 'MC-REPLIES-AGAIN', edits: [{ 'find': "delete state.own['change'];", 'replace': '' }] },
+  { mistake: 'MC-REPLIES-AGAIN', edits: [{ find: "delete state.own['change'];", replace: '' }] },
   {
     mistake: 'MC-REPLIES-AGAIN',
     step: 5,
     edits: [
       {
-        'find': "finishChange(state, { ok: false, error: 'timeout' }, ctx);",
-        'replace': "ctx.reply({ ok: false, error: 'timeout' }, change.request);",
+        find: "finishChange(state, { ok: false, error: 'timeout' }, ctx);",
+        replace: "ctx.reply({ ok: false, error: 'timeout' }, change.request);",
       },
     ],
   },
   {
     mistake: 'MC-WRONG-REQUEST',
-    edits: [{ 'find': 'ctx.reply(reply, change.request)', 'replace': 'ctx.reply(reply)' }],
+    edits: [{ find: 'ctx.reply(reply, change.request)', replace: 'ctx.reply(reply)' }],
   },
   {
     mistake: 'MC-NO-CHANGE',
     edits: [
       {
-        'find': "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
-        'replace':
-          "ctx.reply({ ok: false, error: 'unknown' }, changeOf(state)!.request);\n  delete state.own['change'];",
+        find: "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
+        replace: "ctx.reply({ ok: false, error: 'unknown' }, changeOf(state)!.request);\n  delete state.own['change'];",
       },
     ],
   },
@@ -521,8 +520,8 @@ export const mutants: Mutants = [
     mistake: 'MC-SILENT-STEP-DOWN',
     edits: [
       {
-        'find': 'finishChange(state, { ok: true }, ctx);',
-        'replace': 'if (state.configuration.servers.includes(ctx.id)) finishChange(state, { ok: true }, ctx);',
+        find: 'finishChange(state, { ok: true }, ctx);',
+        replace: 'if (state.configuration.servers.includes(ctx.id)) finishChange(state, { ok: true }, ctx);',
       },
     ],
   },
@@ -530,13 +529,13 @@ export const mutants: Mutants = [
     mistake: 'MC-KEPT-TARGET',
     edits: [
       {
-        'find': "finishChange(state, { ok: false, error: 'timeout' }, ctx);",
-        'replace':
+        find: "finishChange(state, { ok: false, error: 'timeout' }, ctx);",
+        replace:
           "{\n      state.own['learner'] = change.catchUp;\n      finishChange(state, { ok: false, error: 'timeout' }, ctx);\n    }",
       },
       {
-        'find': 'const catchUp = changeOf(state)?.catchUp;',
-        'replace': "const catchUp = changeOf(state)?.catchUp ?? (state.own['learner'] as CatchUp | undefined);",
+        find: 'const catchUp = changeOf(state)?.catchUp;',
+        replace: "const catchUp = changeOf(state)?.catchUp ?? (state.own['learner'] as CatchUp | undefined);",
       },
     ],
   },
@@ -544,8 +543,8 @@ export const mutants: Mutants = [
     mistake: 'MC-ROUND-START',
     edits: [
       {
-        'find': 'catchUp.round = beginRound(state, round.number + 1, ctx);',
-        'replace': 'catchUp.round = { ...beginRound(state, round.number + 1, ctx), startMs: round.startMs };',
+        find: 'catchUp.round = beginRound(state, round.number + 1, ctx);',
+        replace: 'catchUp.round = { ...beginRound(state, round.number + 1, ctx), startMs: round.startMs };',
       },
     ],
   },
@@ -553,18 +552,18 @@ export const mutants: Mutants = [
     mistake: 'MC-TOO-EARLY',
     edits: [
       {
-        'find': 'catchUp.round = beginRound(state, round.number + 1, ctx);',
-        'replace': 'catchUp.round = { ...beginRound(state, round.number + 1, ctx), target: round.target };',
+        find: 'catchUp.round = beginRound(state, round.number + 1, ctx);',
+        replace: 'catchUp.round = { ...beginRound(state, round.number + 1, ctx), target: round.target };',
       },
     ],
   },
-  { mistake: 'MC-APPENDS-AGAIN', edits: [{ 'find': 'delete change.catchUp;', 'replace': '' }] },
+  { mistake: 'MC-APPENDS-AGAIN', edits: [{ find: 'delete change.catchUp;', replace: '' }] },
   {
     mistake: 'MC-UNCOMMITTED-COMMANDS',
     edits: [
       {
-        'find': 'const { server } = request;',
-        'replace':
+        find: 'const { server } = request;',
+        replace:
           "if (state.commitIndex < ctx.log.lastIndex(state)) return { ok: false, error: 'not-ready' };\n  const { server } = request;",
       },
     ],
@@ -573,8 +572,8 @@ export const mutants: Mutants = [
     mistake: 'MC-UNCOMMITTED-COMMANDS',
     edits: [
       {
-        'find': 'const { server } = request;',
-        'replace':
+        find: 'const { server } = request;',
+        replace:
           "if (state.commitIndex < ctx.log.lastIndex(state)) return { ok: false, error: 'busy' };\n  const { server } = request;",
       },
     ],
@@ -583,14 +582,14 @@ export const mutants: Mutants = [
     mistake: 'MC-DISCARDED-TERM',
     edits: [
       {
-        'find': 'ctx.log.termAt(state, state.commitIndex)',
-        'replace': 'state.log[state.commitIndex - state.lastDiscardedIndex - 1]?.term',
+        find: 'ctx.log.termAt(state, state.commitIndex)',
+        replace: 'state.log[state.commitIndex - state.lastDiscardedIndex - 1]?.term',
       },
     ],
     checkpointEdits: [
       {
-        'find': 'const { server } = request;',
-        'replace':
+        find: 'const { server } = request;',
+        replace:
           "const committed = state.log[state.commitIndex - state.lastDiscardedIndex - 1];\n  if (committed?.term !== state.currentTerm) return { ok: false, error: 'not-ready' };\n  const { server } = request;",
       },
     ],
@@ -599,13 +598,13 @@ export const mutants: Mutants = [
     mistake: 'MC-INVALID-BLOCKS',
     edits: [
       {
-        'find': 'const { server } = request;',
-        'replace':
+        find: 'const { server } = request;',
+        replace:
           "if (state.own['isBusy']) return { ok: false, error: 'busy' };\n  state.own['isBusy'] = true;\n  const { server } = request;",
       },
       {
-        'find': 'if (change) ctx.reply(',
-        'replace': "if (change) delete state.own['isBusy'];\n  if (change) ctx.reply(",
+        find: 'if (change) ctx.reply(',
+        replace: "if (change) delete state.own['isBusy'];\n  if (change) ctx.reply(",
       },
     ],
   },
@@ -613,13 +612,13 @@ export const mutants: Mutants = [
     mistake: 'MC-INVALID-BLOCKS',
     edits: [
       {
-        'find': 'const { server } = request;',
-        'replace':
+        find: 'const { server } = request;',
+        replace:
           "if (state.own['isBusy']) return { ok: false, error: 'busy' };\n  if (request.type === 'AddServer') state.own['isBusy'] = true;\n  const { server } = request;",
       },
       {
-        'find': 'if (change) ctx.reply(',
-        'replace': "if (change) delete state.own['isBusy'];\n  if (change) ctx.reply(",
+        find: 'if (change) ctx.reply(',
+        replace: "if (change) delete state.own['isBusy'];\n  if (change) ctx.reply(",
       },
     ],
   },
@@ -627,8 +626,8 @@ export const mutants: Mutants = [
     mistake: 'MC-RESTART',
     edits: [
       {
-        'find': 'return configurationAt(state, ctx.log.lastIndex(state));',
-        'replace':
+        find: 'return configurationAt(state, ctx.log.lastIndex(state));',
+        replace:
           'if (state.configuration.servers.length === 0) return state.baseConfiguration;\n  return configurationAt(state, ctx.log.lastIndex(state));',
       },
     ],
@@ -656,8 +655,8 @@ export const mutants: Mutants = [
     mistake: 'MC-REMOVED-CAMPAIGNS',
     edits: [
       {
-        'find': 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
-        'replace': 'true',
+        find: 'state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex',
+        replace: 'true',
       },
     ],
   },
@@ -669,8 +668,8 @@ export const mutants: Mutants = [
     mistake: 'MC-VOTE-TIME',
     edits: [
       {
-        'find': 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
-        'replace': 'ctx.now() - state.heardAtMs < raftTiming.electionTimeoutMsMin',
+        find: 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
+        replace: 'ctx.now() - state.heardAtMs < raftTiming.electionTimeoutMsMin',
       },
     ],
   },
@@ -678,8 +677,8 @@ export const mutants: Mutants = [
     mistake: 'MC-VOTE-TIME',
     edits: [
       {
-        'find': 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
-        'replace': 'state.heardAtMs - ctx.now() >= raftTiming.electionTimeoutMsMin',
+        find: 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin',
+        replace: 'state.heardAtMs - ctx.now() >= raftTiming.electionTimeoutMsMin',
       },
     ],
   },
@@ -706,13 +705,11 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-STALL-CLOCK',
-    edits: [{ 'find': '{ matchIndex, atMs: ctx.now() }', 'replace': '{ ...catchUp.progress, matchIndex }' }],
+    edits: [{ find: '{ matchIndex, atMs: ctx.now() }', replace: '{ ...catchUp.progress, matchIndex }' }],
   },
   {
     mistake: 'MC-STALL-CLOCK',
-    edits: [
-      { 'find': 'progress: { matchIndex: 0, atMs: ctx.now() }', 'replace': 'progress: { matchIndex: 0, atMs: 0 }' },
-    ],
+    edits: [{ find: 'progress: { matchIndex: 0, atMs: ctx.now() }', replace: 'progress: { matchIndex: 0, atMs: 0 }' }],
   },
   {
     mistake: 'MC-TOO-EARLY',
@@ -725,25 +722,24 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-TOO-EARLY',
-    edits: [{ 'find': 'ctx.now() - round.startMs < raftTiming.electionTimeoutMsMax', 'replace': 'true' }],
+    edits: [{ find: 'ctx.now() - round.startMs < raftTiming.electionTimeoutMsMax', replace: 'true' }],
   },
   {
     mistake: 'MC-TOO-EARLY',
     edits: [
       {
-        'find':
-          'change.catchUp = { server, round: beginRound(state, 1, ctx), progress: { matchIndex: 0, atMs: ctx.now() } };',
-        'replace': 'appendConfiguration(state, [...members, server], ctx);',
+        find: 'change.catchUp = { server, round: beginRound(state, 1, ctx), progress: { matchIndex: 0, atMs: ctx.now() } };',
+        replace: 'appendConfiguration(state, [...members, server], ctx);',
       },
     ],
   },
   {
     mistake: 'MC-TOO-EARLY',
-    edits: [{ 'find': 'target: ctx.log.lastIndex(state)', 'replace': 'target: state.log.length' }],
+    edits: [{ find: 'target: ctx.log.lastIndex(state)', replace: 'target: state.log.length' }],
   },
   {
     mistake: 'MC-TOO-EARLY',
-    edits: [{ 'find': 'target: ctx.log.lastIndex(state)', 'replace': 'target: state.commitIndex' }],
+    edits: [{ find: 'target: ctx.log.lastIndex(state)', replace: 'target: state.commitIndex' }],
   },
   {
     mistake: 'MC-NOT-PERSISTED',
@@ -765,8 +761,8 @@ export const mutants: Mutants = [
     mistake: 'MC-LEFTOVER',
     edits: [
       {
-        'find': "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
-        'replace': "delete state.own['change'];",
+        find: "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
+        replace: "delete state.own['change'];",
       },
     ],
   },
@@ -800,13 +796,13 @@ export const mutants: Mutants = [
   {
     mistake: 'MC-OVERLAP',
     edits: [
-      { 'find': 'if (changeOf(state)) return', 'replace': 'if (false) return' },
-      { 'find': 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm', 'replace': 'false' },
+      { find: 'if (changeOf(state)) return', replace: 'if (false) return' },
+      { find: 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm', replace: 'false' },
     ],
     checkpointEdits: [
       {
-        'find': 'changeOf(state) || state.configuration.index > state.commitIndex) return',
-        'replace': 'false) return',
+        find: 'changeOf(state) || state.configuration.index > state.commitIndex) return',
+        replace: 'false) return',
       },
     ],
   },
@@ -892,6 +888,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'MC-STEP-DOWN',
-    edits: [{ 'find': "if (!state.configuration.servers.includes(ctx.id)) state.role = 'follower';", 'replace': '' }],
+    edits: [{ find: "if (!state.configuration.servers.includes(ctx.id)) state.role = 'follower';", replace: '' }],
   },
 ];

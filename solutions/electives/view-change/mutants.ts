@@ -29,8 +29,8 @@ export const mutants: Mutants = [
     mistake: 'VC-NESTED',
     edits: [
       {
-        'find': 'return isValidPrePrepare(prePrepare, ctx) &&',
-        'replace':
+        find: 'return isValidPrePrepare(prePrepare, ctx) &&',
+        replace:
           'return prePrepare.signer === ctx.primaryOf(view) && prePrepare.digest === ctx.digest(prePrepare.request) &&',
       },
     ],
@@ -39,23 +39,23 @@ export const mutants: Mutants = [
     mistake: 'VC-NESTED',
     edits: [
       {
-        'find': 'return isValidPrePrepare(prePrepare, ctx) &&',
-        'replace':
+        find: 'return isValidPrePrepare(prePrepare, ctx) &&',
+        replace:
           'return prePrepare.signer === ctx.primaryOf(view) && prePrepare.digest === ctx.digest(prePrepare.request) &&',
       },
-      { 'find': 'ctx.verify(vote) && ', 'replace': '' },
+      { find: 'ctx.verify(vote) && ', replace: '' },
     ],
   },
   { mistake: 'VC-COUNT', edits: [{ find: 'countSigners(votes)', replace: 'votes.length' }] },
   { mistake: 'VC-COUNT', edits: [{ find: ' && vote.signer !== ctx.primaryOf(view)', replace: '' }] },
-  { mistake: 'VC-COUNT', edits: [{ 'find': '>= 2 * state.config.f', 'replace': '>= state.config.f' }] },
-  { mistake: 'VC-COUNT', edits: [{ 'find': '>= 2 * state.config.f', 'replace': '>= state.config.f + 1' }] },
+  { mistake: 'VC-COUNT', edits: [{ find: '>= 2 * state.config.f', replace: '>= state.config.f' }] },
+  { mistake: 'VC-COUNT', edits: [{ find: '>= 2 * state.config.f', replace: '>= state.config.f + 1' }] },
   { mistake: 'VC-NOT-HIGHEST', edits: [{ find: '!known || prePrepare.view > known.view', replace: '!known' }] },
   {
     mistake: 'VC-NOT-HIGHEST',
     edits: [{ find: '!known || prePrepare.view > known.view', replace: '!known || prePrepare.view < known.view' }],
   },
-  { mistake: 'VC-NOT-HIGHEST', edits: [{ 'find': '!known || prePrepare.view > known.view', 'replace': 'true' }] },
+  { mistake: 'VC-NOT-HIGHEST', edits: [{ find: '!known || prePrepare.view > known.view', replace: 'true' }] },
   {
     mistake: 'VC-GAP',
     edits: [{ find: 'return plan;', replace: 'return plan.filter(({ seq }) => latest.has(seq));' }],
@@ -86,9 +86,9 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VC-CHECKPOINT',
-    edits: [{ 'find': 'Math.max(...viewChanges.map(({ checkpoint }) => checkpoint.seq))', 'replace': '0' }],
+    edits: [{ find: 'Math.max(...viewChanges.map(({ checkpoint }) => checkpoint.seq))', replace: '0' }],
   },
-  { mistake: 'VC-CHECKPOINT', edits: [{ 'find': 'seq = checkpointSeq + 1', 'replace': 'seq = checkpointSeq' }] },
+  { mistake: 'VC-CHECKPOINT', edits: [{ find: 'seq = checkpointSeq + 1', replace: 'seq = checkpointSeq' }] },
   {
     mistake: 'VC-TRUSTED',
     edits: [
@@ -111,8 +111,8 @@ export const mutants: Mutants = [
     mistake: 'VC-PLAN-LENGTH',
     edits: [
       {
-        'find': 'ctx.digest(proposed) ===',
-        'replace': 'ctx.digest(proposed.slice(0, planNewView(viewChanges).length)) ===',
+        find: 'ctx.digest(proposed) ===',
+        replace: 'ctx.digest(proposed.slice(0, planNewView(viewChanges).length)) ===',
       },
     ],
   },
@@ -120,9 +120,8 @@ export const mutants: Mutants = [
     mistake: 'VC-PLAN-LENGTH',
     edits: [
       {
-        'find': 'ctx.digest(proposed) === ctx.digest(planNewView(viewChanges))',
-        'replace':
-          'proposed.every((one) => planNewView(viewChanges).some((due) => ctx.digest(due) === ctx.digest(one)))',
+        find: 'ctx.digest(proposed) === ctx.digest(planNewView(viewChanges))',
+        replace: 'proposed.every((one) => planNewView(viewChanges).some((due) => ctx.digest(due) === ctx.digest(one)))',
       },
     ],
   },
@@ -134,26 +133,24 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VC-QUORUM',
-    edits: [
-      { 'find': 'report.view === view && isValidViewChange(state, report, ctx)', 'replace': 'report.view === view' },
-    ],
+    edits: [{ find: 'report.view === view && isValidViewChange(state, report, ctx)', replace: 'report.view === view' }],
   },
   {
     mistake: 'VC-QUORUM',
     edits: [
       {
-        'find': 'report.view === view && isValidViewChange(state, report, ctx)',
-        'replace': 'report.view === view && ctx.verify(report)',
+        find: 'report.view === view && isValidViewChange(state, report, ctx)',
+        replace: 'report.view === view && ctx.verify(report)',
       },
     ],
   },
-  { mistake: 'VC-QUORUM', edits: [{ 'find': 'report.view === view &&', 'replace': 'report.view >= view &&' }] },
+  { mistake: 'VC-QUORUM', edits: [{ find: 'report.view === view &&', replace: 'report.view >= view &&' }] },
   {
     mistake: 'VC-QUORUM',
     edits: [
       {
-        'find': 'countSigners(viewChanges) < state.config.quorum',
-        'replace': 'countSigners(viewChanges) < 2 * state.config.f',
+        find: 'countSigners(viewChanges) < state.config.quorum',
+        replace: 'countSigners(viewChanges) < 2 * state.config.f',
       },
     ],
   },
@@ -183,7 +180,7 @@ export const mutants: Mutants = [
   {
     mistake: 'VC-NO-TIMER',
     edits: [
-      { 'find': 'if (supportedView > state.view) moveTo', 'replace': 'if (supportedView > state.view) return moveTo' },
+      { find: 'if (supportedView > state.view) moveTo', replace: 'if (supportedView > state.view) return moveTo' },
     ],
   },
   {
@@ -205,10 +202,10 @@ export const mutants: Mutants = [
   {
     mistake: 'VC-BACKOFF',
     edits: [
-      { 'find': 'state.timeoutMs *= 2;', 'replace': '' },
+      { find: 'state.timeoutMs *= 2;', replace: '' },
       {
-        'find': 'moveTo(state, state.view + 1, ctx);',
-        'replace': 'state.timeoutMs *= 2;\n  moveTo(state, state.view + 1, ctx);',
+        find: 'moveTo(state, state.view + 1, ctx);',
+        replace: 'state.timeoutMs *= 2;\n  moveTo(state, state.view + 1, ctx);',
       },
     ],
   },
@@ -231,19 +228,18 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VC-OWN-VIEW',
-    edits: [{ 'find': "'view-change' as const, view,", 'replace': "'view-change' as const, view: state.view," }],
+    edits: [{ find: "'view-change' as const, view,", replace: "'view-change' as const, view: state.view," }],
   },
   {
     mistake: 'VC-OWN-VIEW',
-    edits: [{ 'find': "'view-change' as const, view,", 'replace': "'view-change' as const, view: state.view + 1," }],
+    edits: [{ find: "'view-change' as const, view,", replace: "'view-change' as const, view: state.view + 1," }],
   },
   {
     mistake: 'VC-UNSIGNED',
     edits: [
       {
-        'find':
-          "ctx.sign({ type: 'view-change' as const, view, checkpoint: state.checkpoint, prepared: state.prepared })",
-        'replace':
+        find: "ctx.sign({ type: 'view-change' as const, view, checkpoint: state.checkpoint, prepared: state.prepared })",
+        replace:
           "{ type: 'view-change' as const, view, checkpoint: state.checkpoint, prepared: state.prepared } as never",
       },
     ],
@@ -252,28 +248,27 @@ export const mutants: Mutants = [
     mistake: 'VC-UNSIGNED',
     edits: [
       {
-        'find':
-          "ctx.sign({ type: 'view-change' as const, view, checkpoint: state.checkpoint, prepared: state.prepared })",
-        'replace':
+        find: "ctx.sign({ type: 'view-change' as const, view, checkpoint: state.checkpoint, prepared: state.prepared })",
+        replace:
           "{ ...ctx.sign({ type: 'view-change' as const, view, checkpoint: state.checkpoint }), prepared: state.prepared }",
       },
     ],
   },
   {
     mistake: 'VC-CLAIMED-NAME',
-    edits: [{ 'find': 'countSigners(votes)', 'replace': 'new Set(votes.map(({ replica }) => replica)).size' }],
+    edits: [{ find: 'countSigners(votes)', replace: 'new Set(votes.map(({ replica }) => replica)).size' }],
   },
-  { mistake: 'VC-MANY-PREPARES', edits: [{ 'find': '>= 2 * state.config.f', 'replace': '>= state.config.quorum' }] },
+  { mistake: 'VC-MANY-PREPARES', edits: [{ find: '>= 2 * state.config.f', replace: '>= state.config.quorum' }] },
   {
     mistake: 'VC-DIGEST',
-    edits: [{ 'find': ' && prePrepare.digest === ctx.digest(prePrepare.request)', 'replace': '' }],
+    edits: [{ find: ' && prePrepare.digest === ctx.digest(prePrepare.request)', replace: '' }],
   },
   {
     mistake: 'VC-DIGEST',
     edits: [
       {
-        'find': 'prePrepare.digest === ctx.digest(prePrepare.request)',
-        'replace': '(prePrepare.request === null || prePrepare.digest === ctx.digest(prePrepare.request))',
+        find: 'prePrepare.digest === ctx.digest(prePrepare.request)',
+        replace: '(prePrepare.request === null || prePrepare.digest === ctx.digest(prePrepare.request))',
       },
     ],
   },
@@ -281,8 +276,8 @@ export const mutants: Mutants = [
     mistake: 'VC-NOT-PRIMARY',
     edits: [
       {
-        'find': 'return isValidPrePrepare(prePrepare, ctx) &&',
-        'replace': 'return ctx.verify(prePrepare) && prePrepare.digest === ctx.digest(prePrepare.request) &&',
+        find: 'return isValidPrePrepare(prePrepare, ctx) &&',
+        replace: 'return ctx.verify(prePrepare) && prePrepare.digest === ctx.digest(prePrepare.request) &&',
       },
     ],
   },
@@ -290,56 +285,54 @@ export const mutants: Mutants = [
     mistake: 'VC-WRONG-PRIMARY',
     edits: [
       {
-        'find': 'return view < message.view &&',
-        'replace': 'return certificate.prePrepare.signer === ctx.primaryOf(message.view) && view < message.view &&',
+        find: 'return view < message.view &&',
+        replace: 'return certificate.prePrepare.signer === ctx.primaryOf(message.view) && view < message.view &&',
       },
     ],
   },
   {
     mistake: 'VC-WRONG-PRIMARY',
-    edits: [{ 'find': 'vote.signer !== ctx.primaryOf(view)', 'replace': 'vote.signer !== ctx.primaryOf(state.view)' }],
+    edits: [{ find: 'vote.signer !== ctx.primaryOf(view)', replace: 'vote.signer !== ctx.primaryOf(state.view)' }],
   },
-  { mistake: 'VC-OUTER-SIGNATURE', edits: [{ 'find': '!ctx.verify(message) || ', 'replace': '' }] },
-  { mistake: 'VC-PLAN-END', edits: [{ 'find': 'seq <= lastSeq', 'replace': 'seq < lastSeq' }] },
-  { mistake: 'VC-PLAN-END', edits: [{ 'find': 'Math.max(...latest.keys())', 'replace': 'latest.size' }] },
+  { mistake: 'VC-OUTER-SIGNATURE', edits: [{ find: '!ctx.verify(message) || ', replace: '' }] },
+  { mistake: 'VC-PLAN-END', edits: [{ find: 'seq <= lastSeq', replace: 'seq < lastSeq' }] },
+  { mistake: 'VC-PLAN-END', edits: [{ find: 'Math.max(...latest.keys())', replace: 'latest.size' }] },
   {
     mistake: 'VC-PLAN-END',
-    edits: [{ 'find': 'Math.max(...latest.keys())', 'replace': 'checkpointSeq + latest.size' }],
+    edits: [{ find: 'Math.max(...latest.keys())', replace: 'checkpointSeq + latest.size' }],
   },
   {
     mistake: 'VC-PLAN-END',
-    edits: [{ 'find': 'Math.max(...latest.keys())', 'replace': 'Math.max(checkpointSeq + 1, ...latest.keys())' }],
+    edits: [{ find: 'Math.max(...latest.keys())', replace: 'Math.max(checkpointSeq + 1, ...latest.keys())' }],
   },
   {
     mistake: 'VC-PLAN-ORDER',
     edits: [
       {
-        'find': 'return plan;',
-        'replace':
+        find: 'return plan;',
+        replace:
           'const order = [...latest.keys()];\n  const rankOf = ({ seq }: Assignment): number => (latest.has(seq) ? order.indexOf(seq) : order.length);\n  return plan.sort((a, b) => rankOf(a) - rankOf(b));',
       },
     ],
   },
-  { mistake: 'VC-SORT', edits: [{ 'find': 'sort((a, b) => b - a)', 'replace': 'sort((a, b) => a - b)' }] },
-  { mistake: 'VC-SORT', edits: [{ 'find': 'sort((a, b) => b - a)', 'replace': 'sort().reverse()' }] },
-  { mistake: 'VC-SORT', edits: [{ 'find': 'sort((a, b) => b - a)', 'replace': 'sort()' }] },
-  { mistake: 'VC-LATE-JOIN', edits: [{ 'find': '[state.config.f] ?? 0', 'replace': '[state.config.f + 1] ?? 0' }] },
+  { mistake: 'VC-SORT', edits: [{ find: 'sort((a, b) => b - a)', replace: 'sort((a, b) => a - b)' }] },
+  { mistake: 'VC-SORT', edits: [{ find: 'sort((a, b) => b - a)', replace: 'sort().reverse()' }] },
+  { mistake: 'VC-SORT', edits: [{ find: 'sort((a, b) => b - a)', replace: 'sort()' }] },
+  { mistake: 'VC-LATE-JOIN', edits: [{ find: '[state.config.f] ?? 0', replace: '[state.config.f + 1] ?? 0' }] },
   {
     mistake: 'VC-ONE-VIEW',
-    edits: [{ 'find': 'moveTo(state, supportedView, ctx)', 'replace': 'moveTo(state, state.view + 1, ctx)' }],
+    edits: [{ find: 'moveTo(state, supportedView, ctx)', replace: 'moveTo(state, state.view + 1, ctx)' }],
   },
   {
     mistake: 'VC-JOINS-ONCE',
-    edits: [
-      { 'find': 'supportedView > state.view', 'replace': "supportedView > state.view && state.status === 'normal'" },
-    ],
+    edits: [{ find: 'supportedView > state.view', replace: "supportedView > state.view && state.status === 'normal'" }],
   },
   {
     mistake: 'VC-FORGOTTEN',
     edits: [
       {
-        'find': 'highestViewChanges(state)[ctx.id] = own;',
-        'replace': "delete state.own['viewChanges'];\n  highestViewChanges(state)[ctx.id] = own;",
+        find: 'highestViewChanges(state)[ctx.id] = own;',
+        replace: "delete state.own['viewChanges'];\n  highestViewChanges(state)[ctx.id] = own;",
       },
     ],
   },
@@ -348,20 +341,20 @@ export const mutants: Mutants = [
     step: 6,
     edits: [
       {
-        'find': 'ctx.enterView(message);',
-        'replace': "{\n    delete state.own['viewChanges'];\n    ctx.enterView(message);\n  }",
+        find: 'ctx.enterView(message);',
+        replace: "{\n    delete state.own['viewChanges'];\n    ctx.enterView(message);\n  }",
       },
     ],
   },
-  { mistake: 'VC-VIEW-NOT-SET', edits: [{ 'find': 'state.view = view;', 'replace': '' }] },
-  { mistake: 'VC-SILENT-MOVE', edits: [{ 'find': 'ctx.broadcast(own);', 'replace': '' }] },
+  { mistake: 'VC-VIEW-NOT-SET', edits: [{ find: 'state.view = view;', replace: '' }] },
+  { mistake: 'VC-SILENT-MOVE', edits: [{ find: 'ctx.broadcast(own);', replace: '' }] },
   {
     mistake: 'VC-SILENT-MOVE',
     edits: [
-      { 'find': 'ctx.broadcast(own);', 'replace': '' },
+      { find: 'ctx.broadcast(own);', replace: '' },
       {
-        'find': 'moveTo(state, state.view + 1, ctx);',
-        'replace': 'moveTo(state, state.view + 1, ctx);\n  ctx.broadcast(makeViewChange(state, state.view, ctx));',
+        find: 'moveTo(state, state.view + 1, ctx);',
+        replace: 'moveTo(state, state.view + 1, ctx);\n  ctx.broadcast(makeViewChange(state, state.view, ctx));',
       },
     ],
   },
@@ -369,53 +362,51 @@ export const mutants: Mutants = [
     mistake: 'VC-SILENT-MOVE',
     edits: [
       {
-        'find': 'ctx.broadcast(own);',
-        'replace': 'if (ctx.primaryOf(view) !== ctx.id) ctx.send(ctx.primaryOf(view), own);',
+        find: 'ctx.broadcast(own);',
+        replace: 'if (ctx.primaryOf(view) !== ctx.id) ctx.send(ctx.primaryOf(view), own);',
       },
     ],
   },
-  { mistake: 'VC-OWN-UNCOUNTED', edits: [{ 'find': 'highestViewChanges(state)[ctx.id] = own;', 'replace': '' }] },
+  { mistake: 'VC-OWN-UNCOUNTED', edits: [{ find: 'highestViewChanges(state)[ctx.id] = own;', replace: '' }] },
   {
     mistake: 'VC-NO-TIMER',
     edits: [
       {
-        'find': 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
-        'replace':
+        find: 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
+        replace:
           'received.filter(({ view, signer }) => signer !== ctx.id && view >= state.view).length >= state.config.quorum',
       },
     ],
   },
   {
     mistake: 'VC-NEW-VIEW-SIGNER',
-    edits: [{ 'find': '!isFromPrimary(message, ctx)', 'replace': '!ctx.verify(message)' }],
+    edits: [{ find: '!isFromPrimary(message, ctx)', replace: '!ctx.verify(message)' }],
   },
   {
     mistake: 'VC-NEW-VIEW-SIGNER',
-    edits: [{ 'find': '!isFromPrimary(message, ctx)', 'replace': 'message.signer !== ctx.primaryOf(view)' }],
+    edits: [{ find: '!isFromPrimary(message, ctx)', replace: 'message.signer !== ctx.primaryOf(view)' }],
   },
-  { mistake: 'VC-NEW-VIEW-SIGNER', edits: [{ 'find': '!isFromPrimary(message, ctx) || ', 'replace': '' }] },
+  { mistake: 'VC-NEW-VIEW-SIGNER', edits: [{ find: '!isFromPrimary(message, ctx) || ', replace: '' }] },
   {
     mistake: 'VC-HIGHER-ONLY',
-    edits: [{ 'find': '(isAwaited || message.view > state.view)', 'replace': 'message.view > state.view' }],
+    edits: [{ find: '(isAwaited || message.view > state.view)', replace: 'message.view > state.view' }],
   },
-  { mistake: 'VC-PRIMARY-OUTSIDE', edits: [{ 'find': 'ctx.enterView(newView);', 'replace': '' }] },
-  { mistake: 'VC-NO-NEW-VIEW', edits: [{ 'find': 'ctx.broadcast(newView);', 'replace': '' }] },
+  { mistake: 'VC-PRIMARY-OUTSIDE', edits: [{ find: 'ctx.enterView(newView);', replace: '' }] },
+  { mistake: 'VC-NO-NEW-VIEW', edits: [{ find: 'ctx.broadcast(newView);', replace: '' }] },
   {
     mistake: 'VC-PRIMARY-WAITS',
-    edits: [
-      { 'find': 'forThisView.length >= state.config.quorum', 'replace': 'forThisView.length > state.config.quorum' },
-    ],
+    edits: [{ find: 'forThisView.length >= state.config.quorum', replace: 'forThisView.length > state.config.quorum' }],
   },
   {
     mistake: 'VC-PRIMARY-WAITS',
     edits: [
       {
-        'find': 'if (supportedView > state.view) moveTo',
-        'replace': 'const moves = supportedView > state.view;\n  if (moves) moveTo',
+        find: 'if (supportedView > state.view) moveTo',
+        replace: 'const moves = supportedView > state.view;\n  if (moves) moveTo',
       },
       {
-        'find': 'if (ctx.id === ctx.primaryOf(state.view) &&',
-        'replace': 'if (!moves && ctx.id === ctx.primaryOf(state.view) &&',
+        find: 'if (ctx.id === ctx.primaryOf(state.view) &&',
+        replace: 'if (!moves && ctx.id === ctx.primaryOf(state.view) &&',
       },
     ],
   },
@@ -423,13 +414,13 @@ export const mutants: Mutants = [
     mistake: 'VC-DIGEST-ONLY',
     edits: [
       {
-        'find': 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
-        'replace': 'proposal.view === view && isFromPrimary(proposal, ctx)',
+        find: 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
+        replace: 'proposal.view === view && isFromPrimary(proposal, ctx)',
       },
-      { 'find': '({ seq, request }) => ({ seq, request })', 'replace': '({ seq, digest }) => ({ seq, digest })' },
+      { find: '({ seq, request }) => ({ seq, request })', replace: '({ seq, digest }) => ({ seq, digest })' },
       {
-        'find': 'ctx.digest(planNewView(viewChanges))',
-        'replace':
+        find: 'ctx.digest(planNewView(viewChanges))',
+        replace:
           'ctx.digest(planNewView(viewChanges).map(({ seq, request }) => ({ seq, digest: ctx.digest(request) })))',
       },
     ],
@@ -438,8 +429,8 @@ export const mutants: Mutants = [
     mistake: 'VC-PROPOSAL-SEQ',
     edits: [
       {
-        'find': 'ctx.digest(proposed) === ctx.digest(planNewView(viewChanges))',
-        'replace':
+        find: 'ctx.digest(proposed) === ctx.digest(planNewView(viewChanges))',
+        replace:
           'ctx.digest(proposed.map(({ request }) => request)) === ctx.digest(planNewView(viewChanges).map(({ request }) => request))',
       },
     ],
@@ -448,12 +439,12 @@ export const mutants: Mutants = [
     mistake: 'VC-STARTS-TWICE',
     edits: [
       {
-        'find': 'if (supportedView > state.view) moveTo',
-        'replace': 'const moves = supportedView > state.view;\n  if (moves) moveTo',
+        find: 'if (supportedView > state.view) moveTo',
+        replace: 'const moves = supportedView > state.view;\n  if (moves) moveTo',
       },
       {
-        'find': 'startView(state.view, forThisView, ctx);',
-        'replace':
+        find: 'startView(state.view, forThisView, ctx);',
+        replace:
           '{\n    if (moves) startView(state.view, forThisView, ctx);\n    startView(state.view, forThisView, ctx);\n  }',
       },
     ],
@@ -462,8 +453,8 @@ export const mutants: Mutants = [
     mistake: 'VC-UNCHECKED-EXTRA',
     edits: [
       {
-        'find': '!viewChanges.every((report) => report.view === view && isValidViewChange(state, report, ctx))',
-        'replace':
+        find: '!viewChanges.every((report) => report.view === view && isValidViewChange(state, report, ctx))',
+        replace:
           'countSigners(viewChanges.filter((report) => report.view === view && isValidViewChange(state, report, ctx))) < state.config.quorum',
       },
     ],
@@ -502,11 +493,11 @@ export const mutants: Mutants = [
     mistake: 'VC-OTHER-PREPARE',
     edits: [{ find: 'vote.seq === seq && vote.digest', replace: 'vote.digest' }],
   },
-  { mistake: 'VC-OTHER-PREPARE', edits: [{ 'find': ' && vote.digest === digest', 'replace': '' }] },
-  { mistake: 'VC-OTHER-PREPARE', edits: [{ 'find': 'vote.view === view && vote.seq === seq && ', 'replace': '' }] },
+  { mistake: 'VC-OTHER-PREPARE', edits: [{ find: ' && vote.digest === digest', replace: '' }] },
+  { mistake: 'VC-OTHER-PREPARE', edits: [{ find: 'vote.view === view && vote.seq === seq && ', replace: '' }] },
   {
     mistake: 'VC-OTHER-PREPARE',
-    edits: [{ 'find': 'vote.view === view && vote.seq === seq && vote.digest === digest', 'replace': 'vote' }],
+    edits: [{ find: 'vote.view === view && vote.seq === seq && vote.digest === digest', replace: 'vote' }],
   },
   {
     mistake: 'VC-NULL-IGNORED',
@@ -540,14 +531,14 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VC-PROPOSAL-FORM',
-    edits: [{ 'find': 'proposal.view === view && isValidPrePrepare(proposal, ctx)', 'replace': 'proposal' }],
+    edits: [{ find: 'proposal.view === view && isValidPrePrepare(proposal, ctx)', replace: 'proposal' }],
   },
   {
     mistake: 'VC-PROPOSAL-FORM',
     edits: [
       {
-        'find': 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
-        'replace': 'proposal.view === view && isFromPrimary(proposal, ctx)',
+        find: 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
+        replace: 'proposal.view === view && isFromPrimary(proposal, ctx)',
       },
     ],
   },
@@ -555,8 +546,8 @@ export const mutants: Mutants = [
     mistake: 'VC-PROPOSAL-FORM',
     edits: [
       {
-        'find': 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
-        'replace': 'proposal.view === view && proposal.digest === ctx.digest(proposal.request)',
+        find: 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
+        replace: 'proposal.view === view && proposal.digest === ctx.digest(proposal.request)',
       },
     ],
   },
@@ -564,8 +555,8 @@ export const mutants: Mutants = [
     mistake: 'VC-PROPOSAL-FORM',
     edits: [
       {
-        'find': 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
-        'replace': 'proposal.view === view && ctx.verify(proposal) && proposal.digest === ctx.digest(proposal.request)',
+        find: 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
+        replace: 'proposal.view === view && ctx.verify(proposal) && proposal.digest === ctx.digest(proposal.request)',
       },
     ],
   },
@@ -573,8 +564,8 @@ export const mutants: Mutants = [
     mistake: 'VC-PROPOSAL-FORM',
     edits: [
       {
-        'find': 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
-        'replace':
+        find: 'proposal.view === view && isValidPrePrepare(proposal, ctx)',
+        replace:
           'proposal.view === view && proposal.signer === message.signer && proposal.digest === ctx.digest(proposal.request)',
       },
     ],
@@ -587,8 +578,8 @@ export const mutants: Mutants = [
     mistake: 'VC-VALID-REJECTED',
     edits: [
       {
-        'find': 'countSigners(viewChanges) < state.config.quorum',
-        'replace': 'countSigners(viewChanges) !== state.config.quorum',
+        find: 'countSigners(viewChanges) < state.config.quorum',
+        replace: 'countSigners(viewChanges) !== state.config.quorum',
       },
     ],
   },
@@ -603,7 +594,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VC-FORCED',
-    edits: [{ 'find': 'moveTo(state, supportedView, ctx)', 'replace': 'moveTo(state, message.view, ctx)' }],
+    edits: [{ find: 'moveTo(state, supportedView, ctx)', replace: 'moveTo(state, message.view, ctx)' }],
   },
   {
     about: 'makes only one of several moves in a call',
@@ -624,8 +615,8 @@ export const mutants: Mutants = [
     mistake: 'VC-EARLY-TIMER',
     edits: [
       {
-        'find': 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
-        'replace': 'received.filter(({ view }) => view >= state.view).length >= 2 * state.config.f',
+        find: 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
+        replace: 'received.filter(({ view }) => view >= state.view).length >= 2 * state.config.f',
       },
     ],
   },
@@ -633,8 +624,8 @@ export const mutants: Mutants = [
     mistake: 'VC-EARLY-TIMER',
     edits: [
       {
-        'find': 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
-        'replace': 'received.filter(({ view }) => view >= state.view).length > state.config.f',
+        find: 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
+        replace: 'received.filter(({ view }) => view >= state.view).length > state.config.f',
       },
     ],
   },
@@ -642,8 +633,8 @@ export const mutants: Mutants = [
     mistake: 'VC-EARLY-TIMER',
     edits: [
       {
-        'find': 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
-        'replace': 'received.length >= state.config.quorum',
+        find: 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
+        replace: 'received.length >= state.config.quorum',
       },
     ],
   },
@@ -689,10 +680,10 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VC-RECEIVER-STATE',
-    edits: [{ 'find': 'seq > message.checkpoint.seq', 'replace': 'seq > state.checkpoint.seq' }],
+    edits: [{ find: 'seq > message.checkpoint.seq', replace: 'seq > state.checkpoint.seq' }],
   },
   {
     mistake: 'VC-RECEIVER-STATE',
-    edits: [{ 'find': '!ctx.verify(message) ||', 'replace': 'message.view <= state.view || !ctx.verify(message) ||' }],
+    edits: [{ find: '!ctx.verify(message) ||', replace: 'message.view <= state.view || !ctx.verify(message) ||' }],
   },
 ];

@@ -21,8 +21,8 @@ export const mutants: Mutants = [
     mistake: 'VR-LONGEST',
     edits: [
       {
-        'find': 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;',
-        'replace': 'if (a.lastNormalView > b.lastNormalView) return true;',
+        find: 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;',
+        replace: 'if (a.lastNormalView > b.lastNormalView) return true;',
       },
     ],
   },
@@ -30,8 +30,8 @@ export const mutants: Mutants = [
     mistake: 'VR-LONGEST',
     edits: [
       {
-        'find': 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;',
-        'replace': 'if (a.lastNormalView < b.lastNormalView) return false;',
+        find: 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;',
+        replace: 'if (a.lastNormalView < b.lastNormalView) return false;',
       },
     ],
   },
@@ -39,8 +39,8 @@ export const mutants: Mutants = [
     mistake: 'VR-LONGEST',
     edits: [
       {
-        'find': 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;',
-        'replace': 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView < b.lastNormalView;',
+        find: 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;',
+        replace: 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView < b.lastNormalView;',
       },
     ],
   },
@@ -55,14 +55,14 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VR-LAST-NORMAL',
-    edits: [{ 'find': 'state.view = view;', 'replace': 'state.view = view;\nstate.lastNormalView = view;' }],
+    edits: [{ find: 'state.view = view;', replace: 'state.view = view;\nstate.lastNormalView = view;' }],
   },
   {
     mistake: 'VR-LAST-NORMAL',
     edits: [
       {
-        'find': 'view, log, lastNormalView, commitNumber };',
-        'replace': 'view, log, lastNormalView: view, commitNumber };',
+        find: 'view, log, lastNormalView, commitNumber };',
+        replace: 'view, log, lastNormalView: view, commitNumber };',
       },
     ],
   },
@@ -70,18 +70,8 @@ export const mutants: Mutants = [
     mistake: 'VR-LAST-NORMAL',
     edits: [
       {
-        'find': 'view, log, lastNormalView, commitNumber };',
-        'replace': 'view, log, lastNormalView: view - 1, commitNumber };',
-      },
-    ],
-  },
-  {
-    mistake: 'VR-LAST-NORMAL',
-    step: 2,
-    edits: [
-      {
-        'find': 'state.lastNormalView = source.view;',
-        'replace': 'if (JSON.stringify(source.log) !== JSON.stringify(state.log)) state.lastNormalView = source.view;',
+        find: 'view, log, lastNormalView, commitNumber };',
+        replace: 'view, log, lastNormalView: view - 1, commitNumber };',
       },
     ],
   },
@@ -90,8 +80,18 @@ export const mutants: Mutants = [
     step: 2,
     edits: [
       {
-        'find': 'enterView(state, startView);',
-        'replace': 'enterView(state, startView);\n  state.lastNormalView = mostRecent.lastNormalView;',
+        find: 'state.lastNormalView = source.view;',
+        replace: 'if (JSON.stringify(source.log) !== JSON.stringify(state.log)) state.lastNormalView = source.view;',
+      },
+    ],
+  },
+  {
+    mistake: 'VR-LAST-NORMAL',
+    step: 2,
+    edits: [
+      {
+        find: 'enterView(state, startView);',
+        replace: 'enterView(state, startView);\n  state.lastNormalView = mostRecent.lastNormalView;',
       },
     ],
   },
@@ -100,8 +100,8 @@ export const mutants: Mutants = [
     step: 3,
     edits: [
       {
-        'find': 'enterView(state, message);',
-        'replace':
+        find: 'enterView(state, message);',
+        replace:
           '{ const { lastNormalView } = state; enterView(state, message); state.lastNormalView = lastNormalView; }',
       },
     ],
@@ -111,8 +111,8 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find': 'enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });',
-        'replace':
+        find: 'enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });',
+        replace:
           '{ const { lastNormalView } = state; enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 }); state.lastNormalView = lastNormalView; }',
       },
     ],
@@ -141,8 +141,8 @@ export const mutants: Mutants = [
     mistake: 'VR-TRUNCATED',
     edits: [
       {
-        'find': 'state.view = view;',
-        'replace': 'state.view = view;\nstate.log = state.log.slice(0, state.commitNumber);',
+        find: 'state.view = view;',
+        replace: 'state.view = view;\nstate.log = state.log.slice(0, state.commitNumber);',
       },
     ],
   },
@@ -161,14 +161,14 @@ export const mutants: Mutants = [
     mistake: 'VR-OLD-START-VIEW',
     edits: [
       {
-        'find': "if (state.status === 'recovering' || message.view < state.view) return;",
-        'replace': "if (state.status === 'recovering') return;",
+        find: "if (state.status === 'recovering' || message.view < state.view) return;",
+        replace: "if (state.status === 'recovering') return;",
       },
-      { 'find': "message.view > state.view || state.status === 'view-change'", 'replace': 'true' },
+      { find: "message.view > state.view || state.status === 'view-change'", replace: 'true' },
     ],
     checkpointEdits: [
-      { 'find': 'if (message.view < state.view) return;', 'replace': '' },
-      { 'find': "message.view > state.view || state.status === 'view-change'", 'replace': 'true' },
+      { find: 'if (message.view < state.view) return;', replace: '' },
+      { find: "message.view > state.view || state.status === 'view-change'", replace: 'true' },
     ],
   },
   { mistake: 'VR-OLD-VOTES', edits: [{ find: "delete state.own['collected'];", replace: '' }] },
@@ -179,20 +179,20 @@ export const mutants: Mutants = [
   {
     mistake: 'VR-OLD-VOTES',
     edits: [
-      { 'find': "delete state.own['collected'];", 'replace': '' },
+      { find: "delete state.own['collected'];", replace: '' },
       {
-        'find': 'joinViewChange(state, state.view + 1, ctx);',
-        'replace': "{ delete state.own['collected']; joinViewChange(state, state.view + 1, ctx); }",
+        find: 'joinViewChange(state, state.view + 1, ctx);',
+        replace: "{ delete state.own['collected']; joinViewChange(state, state.view + 1, ctx); }",
       },
     ],
   },
   {
     mistake: 'VR-OLD-VOTES',
     edits: [
-      { 'find': "delete state.own['collected'];", 'replace': '' },
+      { find: "delete state.own['collected'];", replace: '' },
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace:
           "if (message.view > state.view) delete state.own['collected'];\n  if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }",
       },
     ],
@@ -200,15 +200,15 @@ export const mutants: Mutants = [
   {
     mistake: 'VR-OLD-VOTES',
     step: 2,
-    edits: [{ 'find': "delete state.own['collected'];", 'replace': 'collected(state).joined.clear();' }],
+    edits: [{ find: "delete state.own['collected'];", replace: 'collected(state).joined.clear();' }],
   },
   {
     mistake: 'VR-OLD-VOTES',
     step: 2,
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
+        replace:
           "joinViewChange(state, message.view, ctx);\n  if (state.status !== 'view-change') return;\n  const { logs }",
       },
     ],
@@ -216,31 +216,31 @@ export const mutants: Mutants = [
   {
     mistake: 'VR-OLD-VOTES',
     edits: [
-      { 'find': "delete state.own['collected'];", 'replace': '' },
-      { 'find': 'joined.size === ctx.f', 'replace': 'joined.size >= ctx.f' },
+      { find: "delete state.own['collected'];", replace: '' },
+      { find: 'joined.size === ctx.f', replace: 'joined.size >= ctx.f' },
     ],
   },
   {
     mistake: 'VR-OLD-VOTES',
     edits: [
-      { 'find': "delete state.own['collected'];", 'replace': '' },
+      { find: "delete state.own['collected'];", replace: '' },
       {
-        'find': 'joinViewChange(state, state.view + 1, ctx);',
-        'replace': "{ delete state.own['collected']; joinViewChange(state, state.view + 1, ctx); }",
+        find: 'joinViewChange(state, state.view + 1, ctx);',
+        replace: "{ delete state.own['collected']; joinViewChange(state, state.view + 1, ctx); }",
       },
-      { 'find': 'joined.size === ctx.f', 'replace': 'joined.size >= ctx.f' },
+      { find: 'joined.size === ctx.f', replace: 'joined.size >= ctx.f' },
     ],
   },
   {
     mistake: 'VR-OLD-VOTES',
     edits: [
-      { 'find': "delete state.own['collected'];", 'replace': '' },
+      { find: "delete state.own['collected'];", replace: '' },
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace:
           "if (message.view > state.view) delete state.own['collected'];\n  if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }",
       },
-      { 'find': 'joined.size === ctx.f', 'replace': 'joined.size >= ctx.f' },
+      { find: 'joined.size === ctx.f', replace: 'joined.size >= ctx.f' },
     ],
   },
   {
@@ -262,8 +262,8 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find': 'responses.set(message.replica, message);',
-        'replace': 'responses.set(responses.has(message.replica) ? String(responses.size) : message.replica, message);',
+        find: 'responses.set(message.replica, message);',
+        replace: 'responses.set(responses.has(message.replica) ? String(responses.size) : message.replica, message);',
       },
     ],
   },
@@ -301,10 +301,10 @@ export const mutants: Mutants = [
     mistake: 'VR-PARTICIPATES',
     step: 6,
     edits: [
-      { 'find': "view > state.view && state.status !== 'recovering'", 'replace': 'view > state.view' },
+      { find: "view > state.view && state.status !== 'recovering'", replace: 'view > state.view' },
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace:
           "if (state.status === 'recovering') return;\n  if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }",
       },
     ],
@@ -313,10 +313,10 @@ export const mutants: Mutants = [
     mistake: 'VR-PARTICIPATES',
     step: 6,
     edits: [
-      { 'find': "view > state.view && state.status !== 'recovering'", 'replace': 'view > state.view' },
+      { find: "view > state.view && state.status !== 'recovering'", replace: 'view > state.view' },
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
+        replace:
           "if (state.status === 'recovering') return;\n  if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }",
       },
     ],
@@ -344,8 +344,8 @@ export const mutants: Mutants = [
   {
     mistake: 'VR-RESTARTED-PEER',
     edits: [
-      { 'find': 'collected(state).logs.delete(replica)', 'replace': 'void replica' },
-      { 'find': 'collected(state).responses.delete(replica)', 'replace': 'void replica' },
+      { find: 'collected(state).logs.delete(replica)', replace: 'void replica' },
+      { find: 'collected(state).responses.delete(replica)', replace: 'void replica' },
     ],
   },
   {
@@ -362,8 +362,8 @@ export const mutants: Mutants = [
     mistake: 'VR-MISSED-CHANGES',
     edits: [
       {
-        'find': "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
-        'replace': "_state.view = view;\nctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+        find: "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+        replace: "_state.view = view;\nctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
       },
     ],
   },
@@ -371,8 +371,8 @@ export const mutants: Mutants = [
     mistake: 'VR-MISSED-CHANGES',
     edits: [
       {
-        'find': "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
-        'replace':
+        find: "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+        replace:
           "_state.view = view;\n_state.status = 'view-change';\nctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
       },
     ],
@@ -381,7 +381,7 @@ export const mutants: Mutants = [
     mistake: 'VR-RESPONDS',
     edits: [{ find: "state.status !== 'normal'", replace: "state.status === 'recovering'" }],
   },
-  { mistake: 'VR-RESPONDS', edits: [{ 'find': "if (state.status !== 'normal') return;", 'replace': '' }] },
+  { mistake: 'VR-RESPONDS', edits: [{ find: "if (state.status !== 'normal') return;", replace: '' }] },
   {
     mistake: 'VR-OWN-LOG',
     edits: [{ find: '[makeDoViewChange(state), ...logs.values()]', replace: '[...logs.values()]' }],
@@ -390,18 +390,18 @@ export const mutants: Mutants = [
     mistake: 'VR-LOWER-COMMIT',
     edits: [{ find: 'Math.max(state.commitNumber, source.commitNumber)', replace: 'source.commitNumber' }],
   },
-  { mistake: 'VR-LATE-REPORT', edits: [{ 'find': 'joined.size === ctx.f', 'replace': 'joined.size > ctx.f' }] },
+  { mistake: 'VR-LATE-REPORT', edits: [{ find: 'joined.size === ctx.f', replace: 'joined.size > ctx.f' }] },
   {
     mistake: 'VR-SILENT-MOVE',
-    edits: [{ 'find': "ctx.broadcast({ type: 'StartViewChange', view });", 'replace': '' }],
+    edits: [{ find: "ctx.broadcast({ type: 'StartViewChange', view });", replace: '' }],
   },
   {
     mistake: 'VR-SILENT-MOVE',
     edits: [
-      { 'find': "ctx.broadcast({ type: 'StartViewChange', view });", 'replace': '' },
+      { find: "ctx.broadcast({ type: 'StartViewChange', view });", replace: '' },
       {
-        'find': 'joinViewChange(state, state.view + 1, ctx);',
-        'replace':
+        find: 'joinViewChange(state, state.view + 1, ctx);',
+        replace:
           "{ joinViewChange(state, state.view + 1, ctx); ctx.broadcast({ type: 'StartViewChange', view: state.view }); }",
       },
     ],
@@ -409,10 +409,10 @@ export const mutants: Mutants = [
   {
     mistake: 'VR-SILENT-MOVE',
     edits: [
-      { 'find': "ctx.broadcast({ type: 'StartViewChange', view });", 'replace': '' },
+      { find: "ctx.broadcast({ type: 'StartViewChange', view });", replace: '' },
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace:
           "if (message.view > state.view) ctx.broadcast({ type: 'StartViewChange', view: message.view });\n  if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }",
       },
     ],
@@ -422,8 +422,8 @@ export const mutants: Mutants = [
     step: 2,
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
+        replace:
           "if (message.view > state.view) { state.view = message.view; state.status = 'view-change'; delete state.own['collected']; }\n  if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }",
       },
     ],
@@ -432,8 +432,8 @@ export const mutants: Mutants = [
     mistake: 'VR-FIRST-UNCOUNTED',
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace:
           'const isHigher = message.view > state.view;\n  if (!joinViewChange(state, message.view, ctx) || isHigher) return;\n  const { joined }',
       },
     ],
@@ -442,8 +442,8 @@ export const mutants: Mutants = [
     mistake: 'VR-FINISHED-CHANGE',
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace:
           'joinViewChange(state, message.view, ctx);\n  if (message.view !== state.view) return;\n  const { joined }',
       },
     ],
@@ -452,25 +452,25 @@ export const mutants: Mutants = [
     mistake: 'VR-MOVES-AGAIN',
     edits: [
       {
-        'find': "view > state.view && state.status !== 'recovering'",
-        'replace': "view >= state.view && state.status !== 'recovering'",
+        find: "view > state.view && state.status !== 'recovering'",
+        replace: "view >= state.view && state.status !== 'recovering'",
       },
     ],
-    checkpointEdits: [{ 'find': 'if (view > state.view)', 'replace': 'if (view >= state.view)' }],
+    checkpointEdits: [{ find: 'if (view > state.view)', replace: 'if (view >= state.view)' }],
   },
   {
     mistake: 'VR-MOVES-AGAIN',
     edits: [
       {
-        'find': "view > state.view && state.status !== 'recovering'",
-        'replace':
+        find: "view > state.view && state.status !== 'recovering'",
+        replace:
           "(view > state.view && state.status !== 'recovering') || (view === state.view && state.status === 'normal')",
       },
     ],
     checkpointEdits: [
       {
-        'find': 'if (view > state.view)',
-        'replace': "if (view > state.view || (view === state.view && state.status === 'normal'))",
+        find: 'if (view > state.view)',
+        replace: "if (view > state.view || (view === state.view && state.status === 'normal'))",
       },
     ],
   },
@@ -478,19 +478,19 @@ export const mutants: Mutants = [
     mistake: 'VR-STUCK',
     edits: [
       {
-        'find': 'joinViewChange(state, state.view + 1, ctx);',
-        'replace': "if (state.status === 'normal') joinViewChange(state, state.view + 1, ctx);",
+        find: 'joinViewChange(state, state.view + 1, ctx);',
+        replace: "if (state.status === 'normal') joinViewChange(state, state.view + 1, ctx);",
       },
     ],
   },
-  { mistake: 'VR-STUCK', edits: [{ 'find': 'state.view + 1', 'replace': 'state.lastNormalView + 1' }] },
-  { mistake: 'VR-SELF-REPORT', edits: [{ 'find': ' && primary !== ctx.id', 'replace': '' }] },
+  { mistake: 'VR-STUCK', edits: [{ find: 'state.view + 1', replace: 'state.lastNormalView + 1' }] },
+  { mistake: 'VR-SELF-REPORT', edits: [{ find: ' && primary !== ctx.id', replace: '' }] },
   {
     mistake: 'VR-REPORTS-ONCE',
     edits: [
       {
-        'find': 'primary !== ctx.id) ctx.send(primary, makeDoViewChange(state));',
-        'replace':
+        find: 'primary !== ctx.id) ctx.send(primary, makeDoViewChange(state));',
+        replace:
           "primary !== ctx.id && !state.own['hasSent']) { state.own['hasSent'] = true; ctx.send(primary, makeDoViewChange(state)); }",
       },
     ],
@@ -499,8 +499,8 @@ export const mutants: Mutants = [
     mistake: 'VR-WRONG-PRIMARY',
     edits: [
       {
-        'find': 'const primary = ctx.primaryOf(state.view);',
-        'replace': 'const primary = ctx.primaryOf(state.lastNormalView);',
+        find: 'const primary = ctx.primaryOf(state.view);',
+        replace: 'const primary = ctx.primaryOf(state.lastNormalView);',
       },
     ],
   },
@@ -508,24 +508,24 @@ export const mutants: Mutants = [
     mistake: 'VR-WRONG-PRIMARY',
     edits: [
       {
-        'find': 'ctx.send(primary, makeDoViewChange(state));',
-        'replace': 'ctx.send(message.replica, makeDoViewChange(state));',
+        find: 'ctx.send(primary, makeDoViewChange(state));',
+        replace: 'ctx.send(message.replica, makeDoViewChange(state));',
       },
     ],
   },
   {
     mistake: 'VR-WRONG-PRIMARY',
     edits: [
-      { 'find': 'ctx.send(primary, makeDoViewChange(state));', 'replace': 'ctx.broadcast(makeDoViewChange(state));' },
+      { find: 'ctx.send(primary, makeDoViewChange(state));', replace: 'ctx.broadcast(makeDoViewChange(state));' },
     ],
   },
-  { mistake: 'VR-NO-STATUS', edits: [{ 'find': "state.status = 'view-change';", 'replace': '' }] },
+  { mistake: 'VR-NO-STATUS', edits: [{ find: "state.status = 'view-change';", replace: '' }] },
   {
     mistake: 'VR-NO-JOIN',
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace': "if (message.view !== state.view || state.status !== 'view-change') return;\n  const { joined }",
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace: "if (message.view !== state.view || state.status !== 'view-change') return;\n  const { joined }",
       },
     ],
   },
@@ -533,8 +533,8 @@ export const mutants: Mutants = [
     mistake: 'VR-NO-JOIN',
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace:
           "if (state.status === 'view-change' && message.view > state.view) return;\n  if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }",
       },
     ],
@@ -543,9 +543,8 @@ export const mutants: Mutants = [
     mistake: 'VR-NO-JOIN',
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
-        'replace':
-          'if (!joinViewChange(state, Math.min(message.view, state.view + 1), ctx)) return;\n  const { joined }',
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { joined }',
+        replace: 'if (!joinViewChange(state, Math.min(message.view, state.view + 1), ctx)) return;\n  const { joined }',
       },
     ],
   },
@@ -554,23 +553,23 @@ export const mutants: Mutants = [
     step: 2,
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
-        'replace': "if (message.view !== state.view || state.status !== 'view-change') return;\n  const { logs }",
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
+        replace: "if (message.view !== state.view || state.status !== 'view-change') return;\n  const { logs }",
       },
     ],
   },
-  { mistake: 'VR-MANY-LOGS', edits: [{ 'find': 'logs.size < ctx.f', 'replace': 'logs.size <= ctx.f' }] },
-  { mistake: 'VR-FEW-LOGS', edits: [{ 'find': 'if (logs.size < ctx.f) return;', 'replace': '' }] },
+  { mistake: 'VR-MANY-LOGS', edits: [{ find: 'logs.size < ctx.f', replace: 'logs.size <= ctx.f' }] },
+  { mistake: 'VR-FEW-LOGS', edits: [{ find: 'if (logs.size < ctx.f) return;', replace: '' }] },
   {
     mistake: 'VR-FEW-LOGS',
-    edits: [{ 'find': 'logs.size < ctx.f', 'replace': 'logs.size < ctx.f && collected(state).joined.size < ctx.f' }],
+    edits: [{ find: 'logs.size < ctx.f', replace: 'logs.size < ctx.f && collected(state).joined.size < ctx.f' }],
   },
   {
     mistake: 'VR-STARTS-AGAIN',
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
+        replace:
           'joinViewChange(state, message.view, ctx);\n  if (message.view !== state.view) return;\n  const { logs }',
       },
     ],
@@ -579,14 +578,14 @@ export const mutants: Mutants = [
     mistake: 'VR-STARTS-AGAIN',
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
+        replace:
           'joinViewChange(state, message.view, ctx);\n  if (message.view !== state.view) return;\n  const { logs }',
       },
-      { 'find': 'state.own = {};', 'replace': '' },
+      { find: 'state.own = {};', replace: '' },
       {
-        'find': 'const reports = [makeDoViewChange(state), ...logs.values()];',
-        'replace':
+        find: 'const reports = [makeDoViewChange(state), ...logs.values()];',
+        replace:
           'if (!logs.has(ctx.id)) logs.set(ctx.id, structuredClone(makeDoViewChange(state)));\n  const reports = [...logs.values()];',
       },
     ],
@@ -595,29 +594,29 @@ export const mutants: Mutants = [
     mistake: 'VR-FIRST-LOG-LOST',
     edits: [
       {
-        'find': 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
-        'replace':
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs }',
+        replace:
           'const isHigher = message.view > state.view;\n  if (!joinViewChange(state, message.view, ctx) || isHigher) return;\n  const { logs }',
       },
     ],
   },
-  { mistake: 'VR-TIE', edits: [{ 'find': 'return a.log.length > b.log.length;', 'replace': 'return false;' }] },
-  { mistake: 'VR-TIE', edits: [{ 'find': 'return a.log.length > b.log.length;', 'replace': 'return true;' }] },
+  { mistake: 'VR-TIE', edits: [{ find: 'return a.log.length > b.log.length;', replace: 'return false;' }] },
+  { mistake: 'VR-TIE', edits: [{ find: 'return a.log.length > b.log.length;', replace: 'return true;' }] },
   {
     mistake: 'VR-TIE',
-    edits: [{ 'find': 'return a.log.length > b.log.length;', 'replace': 'return a.log.length < b.log.length;' }],
+    edits: [{ find: 'return a.log.length > b.log.length;', replace: 'return a.log.length < b.log.length;' }],
   },
   {
     mistake: 'VR-TIE',
-    edits: [{ 'find': 'return a.log.length > b.log.length;', 'replace': 'return a.commitNumber > b.commitNumber;' }],
+    edits: [{ find: 'return a.log.length > b.log.length;', replace: 'return a.commitNumber > b.commitNumber;' }],
   },
-  { mistake: 'VR-LOG-NOT-ADOPTED', edits: [{ 'find': 'state.log = source.log;', 'replace': '' }] },
+  { mistake: 'VR-LOG-NOT-ADOPTED', edits: [{ find: 'state.log = source.log;', replace: '' }] },
   {
     mistake: 'VR-LOG-NOT-ADOPTED',
     edits: [
       {
-        'find': 'state.log = source.log;',
-        'replace': 'if (source.log.length > state.log.length) state.log = source.log;',
+        find: 'state.log = source.log;',
+        replace: 'if (source.log.length > state.log.length) state.log = source.log;',
       },
     ],
   },
@@ -626,8 +625,8 @@ export const mutants: Mutants = [
     step: 3,
     edits: [
       {
-        'find': 'enterView(state, message);',
-        'replace': '{ const { log } = state; enterView(state, message); state.log = log; }',
+        find: 'enterView(state, message);',
+        replace: '{ const { log } = state; enterView(state, message); state.log = log; }',
       },
     ],
   },
@@ -636,44 +635,44 @@ export const mutants: Mutants = [
     step: 3,
     edits: [
       {
-        'find': 'enterView(state, message);',
-        'replace':
+        find: 'enterView(state, message);',
+        replace:
           'enterView(state, { ...message, log: message.log.length < state.log.length ? state.log : message.log });',
       },
     ],
   },
   {
     mistake: 'VR-CUT-LOG',
-    edits: [{ 'find': 'state.log = source.log;', 'replace': 'state.log = source.log.slice(0, source.commitNumber);' }],
+    edits: [{ find: 'state.log = source.log;', replace: 'state.log = source.log.slice(0, source.commitNumber);' }],
   },
   {
     mistake: 'VR-CUT-LOG',
     step: 3,
     edits: [
       {
-        'find': 'enterView(state, message);',
-        'replace': 'enterView(state, { ...message, log: message.log.slice(0, message.commitNumber) });',
+        find: 'enterView(state, message);',
+        replace: 'enterView(state, { ...message, log: message.log.slice(0, message.commitNumber) });',
       },
     ],
   },
-  { mistake: 'VR-NO-START-VIEW', edits: [{ 'find': 'ctx.broadcast(startView);', 'replace': '' }] },
+  { mistake: 'VR-NO-START-VIEW', edits: [{ find: 'ctx.broadcast(startView);', replace: '' }] },
   {
     mistake: 'VR-NO-START-VIEW',
     edits: [
       {
-        'find': 'ctx.broadcast(startView);',
-        'replace': 'for (const replica of logs.keys()) ctx.send(replica, startView);',
+        find: 'ctx.broadcast(startView);',
+        replace: 'for (const replica of logs.keys()) ctx.send(replica, startView);',
       },
     ],
   },
-  { mistake: 'VR-NOT-NORMAL', edits: [{ 'find': "state.status = 'normal';", 'replace': '' }] },
+  { mistake: 'VR-NOT-NORMAL', edits: [{ find: "state.status = 'normal';", replace: '' }] },
   {
     mistake: 'VR-NOT-NORMAL',
     step: 3,
     edits: [
       {
-        'find': 'enterView(state, message);',
-        'replace': '{ const { status } = state; enterView(state, message); state.status = status; }',
+        find: 'enterView(state, message);',
+        replace: '{ const { status } = state; enterView(state, message); state.status = status; }',
       },
     ],
   },
@@ -682,8 +681,8 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find': 'enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });',
-        'replace':
+        find: 'enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });',
+        replace:
           '{ const { status } = state; enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 }); state.status = status; }',
       },
     ],
@@ -692,8 +691,8 @@ export const mutants: Mutants = [
     mistake: 'VR-COMMIT-IGNORED',
     edits: [
       {
-        'find': 'enterView(state, message);',
-        'replace': '{ const { commitNumber } = state; enterView(state, message); state.commitNumber = commitNumber; }',
+        find: 'enterView(state, message);',
+        replace: '{ const { commitNumber } = state; enterView(state, message); state.commitNumber = commitNumber; }',
       },
     ],
   },
@@ -702,20 +701,20 @@ export const mutants: Mutants = [
     step: 4,
     edits: [
       {
-        'find': 'enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });',
-        'replace':
+        find: 'enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });',
+        replace:
           '{ const { commitNumber } = state; enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 }); state.commitNumber = commitNumber; }',
       },
     ],
   },
-  { mistake: 'VR-VIEW-NOT-SET', edits: [{ 'find': 'state.view = source.view;', 'replace': '' }] },
+  { mistake: 'VR-VIEW-NOT-SET', edits: [{ find: 'state.view = source.view;', replace: '' }] },
   {
     mistake: 'VR-VIEW-NOT-SET',
     step: 4,
     edits: [
       {
-        'find': 'enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });',
-        'replace':
+        find: 'enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });',
+        replace:
           '{ const { view } = state; enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 }); state.view = view; }',
       },
     ],
@@ -723,38 +722,38 @@ export const mutants: Mutants = [
   {
     mistake: 'VR-HIGHER-ONLY',
     edits: [
-      { 'find': "message.view > state.view || state.status === 'view-change'", 'replace': 'message.view > state.view' },
+      { find: "message.view > state.view || state.status === 'view-change'", replace: 'message.view > state.view' },
     ],
   },
   {
     mistake: 'VR-NO-GET-STATE',
     edits: [
       {
-        'find': "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
-        'replace': "if (view > _state.view) ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+        find: "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+        replace: "if (view > _state.view) ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
       },
     ],
   },
-  { mistake: 'VR-OWN-NONCE', edits: [{ 'find': 'nonce: message.nonce', 'replace': 'nonce: state.nonce' }] },
+  { mistake: 'VR-OWN-NONCE', edits: [{ find: 'nonce: message.nonce', replace: 'nonce: state.nonce' }] },
   {
     mistake: 'VR-BACKUP-SILENT',
     edits: [
       {
-        'find': "state.status !== 'normal'",
-        'replace': "state.status !== 'normal' || ctx.primaryOf(state.view) !== ctx.id",
+        find: "state.status !== 'normal'",
+        replace: "state.status !== 'normal' || ctx.primaryOf(state.view) !== ctx.id",
       },
     ],
   },
   {
     mistake: 'VR-PARTIAL-RESPONSE',
-    edits: [{ 'find': '{ ...response, log, commitNumber }', 'replace': '{ ...response, log }' }],
+    edits: [{ find: '{ ...response, log, commitNumber }', replace: '{ ...response, log }' }],
   },
   {
     mistake: 'VR-PARTIAL-RESPONSE',
     edits: [
       {
-        'find': '{ ...response, log, commitNumber }',
-        'replace': '{ ...response, log: log.slice(0, commitNumber), commitNumber }',
+        find: '{ ...response, log, commitNumber }',
+        replace: '{ ...response, log: log.slice(0, commitNumber), commitNumber }',
       },
     ],
   },
@@ -762,64 +761,60 @@ export const mutants: Mutants = [
     mistake: 'VR-RECOVERY-MOVES',
     edits: [
       {
-        'find': 'else joinViewChange(',
-        'replace': "if (state.status === 'recovering') state.status = 'view-change';\n  joinViewChange(",
+        find: 'else joinViewChange(',
+        replace: "if (state.status === 'recovering') state.status = 'view-change';\n  joinViewChange(",
       },
     ],
-    checkpointEdits: [{ 'find': 'else joinViewChange(', 'replace': 'joinViewChange(' }],
+    checkpointEdits: [{ find: 'else joinViewChange(', replace: 'joinViewChange(' }],
   },
   {
     mistake: 'VR-RETRY-FORGETS',
     edits: [
       {
-        'find': "ctx.broadcast({ type: 'Recovery', nonce: state.nonce });",
-        'replace': "{ delete state.own['collected']; ctx.broadcast({ type: 'Recovery', nonce: state.nonce }); }",
+        find: "ctx.broadcast({ type: 'Recovery', nonce: state.nonce });",
+        replace: "{ delete state.own['collected']; ctx.broadcast({ type: 'Recovery', nonce: state.nonce }); }",
       },
     ],
   },
   {
     mistake: 'VR-ZERO-COMMIT',
-    edits: [
-      { 'find': 'fromPrimary?.view !== view', 'replace': 'fromPrimary?.view !== view || !fromPrimary.commitNumber' },
-    ],
+    edits: [{ find: 'fromPrimary?.view !== view', replace: 'fromPrimary?.view !== view || !fromPrimary.commitNumber' }],
   },
   {
     mistake: 'VR-LATE-PRIMARY',
-    edits: [{ 'find': 'responses.size <= ctx.f', 'replace': 'responses.size !== ctx.f + 1' }],
+    edits: [{ find: 'responses.size <= ctx.f', replace: 'responses.size !== ctx.f + 1' }],
   },
   {
     mistake: 'VR-PRIMARY-LAST',
-    edits: [
-      { 'find': 'fromPrimary?.view !== view', 'replace': 'fromPrimary?.view !== view || fromPrimary !== message' },
-    ],
+    edits: [{ find: 'fromPrimary?.view !== view', replace: 'fromPrimary?.view !== view || fromPrimary !== message' }],
   },
   {
     mistake: 'VR-FIRST-RESPONSE',
     edits: [
       {
-        'find': 'message.view < (responses.get(message.replica)?.view ?? 0)',
-        'replace': 'responses.has(message.replica)',
+        find: 'message.view < (responses.get(message.replica)?.view ?? 0)',
+        replace: 'responses.has(message.replica)',
       },
     ],
   },
   {
     mistake: 'VR-RECOVERS-AGAIN',
-    edits: [{ 'find': "state.status !== 'recovering' || message.nonce", 'replace': 'message.nonce' }],
+    edits: [{ find: "state.status !== 'recovering' || message.nonce", replace: 'message.nonce' }],
   },
   {
     mistake: 'VR-MANY-RESPONSES',
-    edits: [{ 'find': 'responses.size <= ctx.f', 'replace': 'responses.size <= ctx.f + 1' }],
+    edits: [{ find: 'responses.size <= ctx.f', replace: 'responses.size <= ctx.f + 1' }],
   },
   {
     mistake: 'VR-RESTART-REMNANT',
     edits: [
       {
-        'find': 'const view = Math.max(...[...responses.values()].map((response) => response.view));',
-        'replace': "const view = state.own['highest'] as number;",
+        find: 'const view = Math.max(...[...responses.values()].map((response) => response.view));',
+        replace: "const view = state.own['highest'] as number;",
       },
       {
-        'find': 'responses.set(message.replica, message);',
-        'replace':
+        find: 'responses.set(message.replica, message);',
+        replace:
           "responses.set(message.replica, message);\n  state.own['highest'] = Math.max(Number(state.own['highest'] ?? 0), message.view);",
       },
     ],
@@ -828,19 +823,19 @@ export const mutants: Mutants = [
     mistake: 'VR-RESTART-REMNANT',
     edits: [
       {
-        'find': 'logs.set(message.replica, message);',
-        'replace':
+        find: 'logs.set(message.replica, message);',
+        replace:
           "logs.set(message.replica, message);\n  const seen = (state.own['seen'] ??= []) as DoViewChange[];\n  seen.push(message);",
       },
-      { 'find': '...logs.values()]', 'replace': '...seen.filter(({ view }) => view === state.view)]' },
+      { find: '...logs.values()]', replace: '...seen.filter(({ view }) => view === state.view)]' },
     ],
   },
   {
     mistake: 'VR-NOTHING-COLLECTED',
     edits: [
       {
-        'find': "if (state.status === 'view-change') collected(state).logs",
-        'replace': "(state.own['collected'] as Collected).logs",
+        find: "if (state.status === 'view-change') collected(state).logs",
+        replace: "(state.own['collected'] as Collected).logs",
       },
     ],
   },
@@ -869,8 +864,8 @@ export const mutants: Mutants = [
     mistake: 'VR-EARLY-REPORT',
     edits: [
       {
-        'find': "ctx.broadcast({ type: 'StartViewChange', view });",
-        'replace':
+        find: "ctx.broadcast({ type: 'StartViewChange', view });",
+        replace:
           "ctx.broadcast({ type: 'StartViewChange', view });\n    if (ctx.primaryOf(view) !== ctx.id) ctx.send(ctx.primaryOf(view), makeDoViewChange(state));",
       },
     ],
@@ -886,37 +881,35 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VR-COMMIT-NUMBER',
-    edits: [
-      { 'find': 'Math.max(...reports.map((report) => report.commitNumber))', 'replace': 'mostRecent.commitNumber' },
-    ],
+    edits: [{ find: 'Math.max(...reports.map((report) => report.commitNumber))', replace: 'mostRecent.commitNumber' }],
   },
   {
     mistake: 'VR-COMMIT-NUMBER',
     edits: [
-      { 'find': 'Math.max(...reports.map((report) => report.commitNumber))', 'replace': 'mostRecent.commitNumber' },
-      { 'find': 'Math.max(state.commitNumber, source.commitNumber)', 'replace': 'source.commitNumber' },
+      { find: 'Math.max(...reports.map((report) => report.commitNumber))', replace: 'mostRecent.commitNumber' },
+      { find: 'Math.max(state.commitNumber, source.commitNumber)', replace: 'source.commitNumber' },
     ],
   },
   {
     mistake: 'VR-COMMIT-NUMBER',
-    edits: [{ 'find': 'Math.max(...reports.map((report) => report.commitNumber))', 'replace': 'state.commitNumber' }],
+    edits: [{ find: 'Math.max(...reports.map((report) => report.commitNumber))', replace: 'state.commitNumber' }],
   },
   {
     mistake: 'VR-COMMIT-NUMBER',
     edits: [
       {
-        'find': 'Math.max(...reports.map((report) => report.commitNumber))',
-        'replace': 'Math.max(...[...logs.values()].map((report) => report.commitNumber))',
+        find: 'Math.max(...reports.map((report) => report.commitNumber))',
+        replace: 'Math.max(...[...logs.values()].map((report) => report.commitNumber))',
       },
-      { 'find': 'Math.max(state.commitNumber, source.commitNumber)', 'replace': 'source.commitNumber' },
+      { find: 'Math.max(state.commitNumber, source.commitNumber)', replace: 'source.commitNumber' },
     ],
   },
   {
     mistake: 'VR-COMMIT-NUMBER',
     edits: [
       {
-        'find': 'Math.max(...reports.map((report) => report.commitNumber))',
-        'replace': 'Math.min(...reports.map((report) => report.commitNumber))',
+        find: 'Math.max(...reports.map((report) => report.commitNumber))',
+        replace: 'Math.min(...reports.map((report) => report.commitNumber))',
       },
     ],
   },
@@ -933,8 +926,8 @@ export const mutants: Mutants = [
     mistake: 'VR-CHANGING-ONLY',
     edits: [
       {
-        'find': "message.view > state.view || state.status === 'view-change'",
-        'replace': "message.view === state.view && state.status === 'view-change'",
+        find: "message.view > state.view || state.status === 'view-change'",
+        replace: "message.view === state.view && state.status === 'view-change'",
       },
     ],
   },
@@ -944,7 +937,7 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VR-GET-STATE-VIEW',
-    edits: [{ 'find': "type: 'GetState', view }", 'replace': "type: 'GetState', view: _state.view }" }],
+    edits: [{ find: "type: 'GetState', view }", replace: "type: 'GetState', view: _state.view }" }],
   },
   {
     mistake: 'VR-ASKS-ONCE',
@@ -967,16 +960,16 @@ export const mutants: Mutants = [
   {
     mistake: 'VR-FORGETS-ALL',
     edits: [
-      { 'find': 'logs.delete(replica)', 'replace': 'logs.clear()' },
-      { 'find': 'responses.delete(replica)', 'replace': 'responses.clear()' },
+      { find: 'logs.delete(replica)', replace: 'logs.clear()' },
+      { find: 'responses.delete(replica)', replace: 'responses.clear()' },
     ],
   },
   {
     mistake: 'VR-FORGETS-ALL',
     edits: [
       {
-        'find': "if (state.status === 'view-change') collected(state).logs.delete(replica);",
-        'replace': "delete state.own['collected'];",
+        find: "if (state.status === 'view-change') collected(state).logs.delete(replica);",
+        replace: "delete state.own['collected'];",
       },
     ],
   },
@@ -988,8 +981,8 @@ export const mutants: Mutants = [
     mistake: 'VR-OLD-PRIMARY',
     edits: [
       {
-        'find': 'const view = Math.max(...[...responses.values()].map((response) => response.view));',
-        'replace':
+        find: 'const view = Math.max(...[...responses.values()].map((response) => response.view));',
+        replace:
           'const view = Math.max(0, ...[...responses.values()].filter(({ log }) => log).map((response) => response.view));',
       },
     ],
@@ -998,8 +991,8 @@ export const mutants: Mutants = [
     mistake: 'VR-OLD-PRIMARY',
     edits: [
       {
-        'find': 'const view = Math.max(...[...responses.values()].map((response) => response.view));',
-        'replace': 'const view = [...responses.values()].find(({ log }) => log)?.view ?? 0;',
+        find: 'const view = Math.max(...[...responses.values()].map((response) => response.view));',
+        replace: 'const view = [...responses.values()].find(({ log }) => log)?.view ?? 0;',
       },
     ],
   },
@@ -1007,16 +1000,14 @@ export const mutants: Mutants = [
     mistake: 'VR-OLD-PRIMARY',
     edits: [
       {
-        'find': 'responses.get(ctx.primaryOf(view));',
-        'replace': '[...responses.values()].find((response) => response.view === view);',
+        find: 'responses.get(ctx.primaryOf(view));',
+        replace: '[...responses.values()].find((response) => response.view === view);',
       },
     ],
   },
   {
     mistake: 'VR-OLD-PRIMARY',
-    edits: [
-      { 'find': 'responses.get(ctx.primaryOf(view));', 'replace': 'responses.get(ctx.primaryOf(view)) ?? message;' },
-    ],
+    edits: [{ find: 'responses.get(ctx.primaryOf(view));', replace: 'responses.get(ctx.primaryOf(view)) ?? message;' }],
   },
   {
     about: 'answers a StartViewChange with a StartView before it has entered the view',
@@ -1058,6 +1049,6 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'VR-NO-RECOUNT',
-    edits: [{ 'find': 'logs.size < ctx.f', 'replace': 'logs.size < ctx.f || collected(state).joined.size < ctx.f' }],
+    edits: [{ find: 'logs.size < ctx.f', replace: 'logs.size < ctx.f || collected(state).joined.size < ctx.f' }],
   },
 ];

@@ -165,27 +165,26 @@ export const mutants: Mutants = [
   },
   {
     mistake: 'WR-ONE-HEARTBEAT',
-    edits: [{ 'find': "ctx.setTimer('heartbeat', HEARTBEAT_MS);\n  for (const peer", 'replace': 'for (const peer' }],
+    edits: [{ find: "ctx.setTimer('heartbeat', HEARTBEAT_MS);\n  for (const peer", replace: 'for (const peer' }],
     checkpointEdits: [
       {
-        'find':
-          "function sendHeartbeats(state: State, ctx: Context): void {\n  ctx.setTimer('heartbeat', HEARTBEAT_MS);",
-        'replace': 'function sendHeartbeats(state: State, ctx: Context): void {',
+        find: "function sendHeartbeats(state: State, ctx: Context): void {\n  ctx.setTimer('heartbeat', HEARTBEAT_MS);",
+        replace: 'function sendHeartbeats(state: State, ctx: Context): void {',
       },
       {
-        'find': "ctx.cancelTimer('election');",
-        'replace': "ctx.cancelTimer('election');\n  ctx.setTimer('heartbeat', HEARTBEAT_MS);",
+        find: "ctx.cancelTimer('election');",
+        replace: "ctx.cancelTimer('election');\n  ctx.setTimer('heartbeat', HEARTBEAT_MS);",
       },
     ],
   },
-  { mistake: 'WR-KEPT-VOTE', edits: [{ 'find': 'state.votedFor = null;', 'replace': '' }] },
+  { mistake: 'WR-KEPT-VOTE', edits: [{ find: 'state.votedFor = null;', replace: '' }] },
   {
     mistake: 'WR-CLEARED-VOTE',
-    edits: [{ 'find': 'state.leaderId = from;', 'replace': 'state.leaderId = from;\n  state.votedFor = null;' }],
+    edits: [{ find: 'state.leaderId = from;', replace: 'state.leaderId = from;\n  state.votedFor = null;' }],
     checkpointEdits: [
       {
-        'find': "'follower';\n  resetElectionTimer(ctx);",
-        'replace': "'follower';\n  state.votedFor = null;\n  resetElectionTimer(ctx);",
+        find: "'follower';\n  resetElectionTimer(ctx);",
+        replace: "'follower';\n  state.votedFor = null;\n  resetElectionTimer(ctx);",
       },
     ],
   },
@@ -193,8 +192,8 @@ export const mutants: Mutants = [
     mistake: 'WR-HEARTBEAT-COMMIT',
     edits: [
       {
-        'find': 'commitUpTo(state, Math.min(leaderCommit,',
-        'replace': 'if (entries.length > 0) commitUpTo(state, Math.min(leaderCommit,',
+        find: 'commitUpTo(state, Math.min(leaderCommit,',
+        replace: 'if (entries.length > 0) commitUpTo(state, Math.min(leaderCommit,',
       },
     ],
   },
@@ -202,48 +201,48 @@ export const mutants: Mutants = [
     mistake: 'WR-SINGLE-COMMIT',
     edits: [
       {
-        'find': 'replicateTo(state, peer, ctx);\n  advanceCommitIndex(state, ctx);',
-        'replace': 'replicateTo(state, peer, ctx);',
+        find: 'replicateTo(state, peer, ctx);\n  advanceCommitIndex(state, ctx);',
+        replace: 'replicateTo(state, peer, ctx);',
       },
     ],
   },
   {
     mistake: 'WR-DURABLE-APPLIED',
     edits: [
-      { 'find': "'log', 'snapshot']", 'replace': "'log', 'snapshot', 'lastApplied']" },
+      { find: "'log', 'snapshot']", replace: "'log', 'snapshot', 'lastApplied']" },
       {
-        'find': 'restoreSnapshot(state);\n      return',
-        'replace':
+        find: 'restoreSnapshot(state);\n      return',
+        replace:
           'state.machine = copyOf(state.snapshot.machine);\n      state.commitIndex = state.lastApplied;\n      return',
       },
     ],
-    checkpointEdits: [{ 'find': "'log']", 'replace': "'log', 'lastApplied']" }],
+    checkpointEdits: [{ find: "'log']", replace: "'log', 'lastApplied']" }],
   },
   {
     mistake: 'WR-LATE-ACK-TERM',
     edits: [
       {
-        'find': 'if (rpc.term !== state.currentTerm) return;',
-        'replace': 'if (reply.term !== state.currentTerm) return;',
+        find: 'if (rpc.term !== state.currentTerm) return;',
+        replace: 'if (reply.term !== state.currentTerm) return;',
       },
       {
-        'find': 'entries.length), ctx);\n  return { term: state.currentTerm, success: true };',
-        'replace':
+        find: 'entries.length), ctx);\n  return { term: state.currentTerm, success: true };',
+        replace:
           'entries.length), ctx);\n  const caller = ctx.request;\n  void ctx.after(1).then(() => ctx.reply({ term: state.currentTerm, success: true }, caller));\n  return undefined as never;',
       },
     ],
   },
   {
     mistake: 'WR-START-RESETS',
-    edits: [{ 'find': "case 'start':", 'replace': "case 'start':\n      state.currentTerm = 0;" }],
+    edits: [{ find: "case 'start':", replace: "case 'start':\n      state.currentTerm = 0;" }],
   },
   {
     mistake: 'WR-RETRY-ON-ARRIVAL',
     edits: [
-      { 'find': 'if (session && request.seq === session.seq) return session.reply;', 'replace': '' },
+      { find: 'if (session && request.seq === session.seq) return session.reply;', replace: '' },
       {
-        'find': 'state.waiting.set(lastIndex(state) + 1',
-        'replace':
+        find: 'state.waiting.set(lastIndex(state) + 1',
+        replace:
           'const known = state.machine.sessions.get(request.clientId);\n  if (known?.seq === request.seq) return known.reply;\n  state.waiting.set(lastIndex(state) + 1',
       },
     ],
@@ -252,18 +251,18 @@ export const mutants: Mutants = [
     mistake: 'WR-ERROR-NOT-STORED',
     edits: [
       {
-        'find': 'machine.sessions.set(request.clientId,',
-        'replace': "if (reply.type !== 'error') machine.sessions.set(request.clientId,",
+        find: 'machine.sessions.set(request.clientId,',
+        replace: "if (reply.type !== 'error') machine.sessions.set(request.clientId,",
       },
     ],
   },
   {
     mistake: 'WR-RETRY-DROPPED',
     edits: [
-      { 'find': 'interface State {', 'replace': 'interface State { appended?: Map<string, number>;' },
+      { find: 'interface State {', replace: 'interface State { appended?: Map<string, number>;' },
       {
-        'find': 'state.waiting.set(lastIndex(state) + 1',
-        'replace':
+        find: 'state.waiting.set(lastIndex(state) + 1',
+        replace:
           "const isExecuted = state.machine.sessions.get(request.clientId)?.seq === request.seq;\n  state.appended ??= new Map();\n  if (request.type !== 'read' && !isExecuted && state.appended.get(request.clientId) === request.seq) return undefined;\n  state.appended.set(request.clientId, request.seq);\n  state.waiting.set(lastIndex(state) + 1",
       },
     ],
@@ -272,8 +271,8 @@ export const mutants: Mutants = [
     mistake: 'WR-LEADER-SESSIONS',
     edits: [
       {
-        'find': 'executeOnce(state.machine, entry.request)',
-        'replace':
+        find: 'executeOnce(state.machine, entry.request)',
+        replace:
           "(state.waiting.has(next) || entry.request.type === 'read' ? executeOnce(state.machine, entry.request) : execute(state.machine.values, entry.request))",
       },
     ],
@@ -281,20 +280,20 @@ export const mutants: Mutants = [
   {
     mistake: 'WR-POSITION',
     edits: [
-      { 'find': 'let index = lastIndex(state);', 'replace': 'let index = state.log.length;' },
+      { find: 'let index = lastIndex(state);', replace: 'let index = state.log.length;' },
       snapshotsOnlyLargeValues,
     ],
   },
   {
     mistake: 'WR-SNAPSHOT-TERM',
-    edits: [{ 'find': '?? state.snapshot.lastIncludedTerm;', 'replace': '?? 0;' }, snapshotsOnlyLargeValues],
+    edits: [{ find: '?? state.snapshot.lastIncludedTerm;', replace: '?? 0;' }, snapshotsOnlyLargeValues],
   },
   {
     mistake: 'WR-NOT-RESTORED',
     edits: [
       {
-        'find': 'restoreSnapshot(state);\n      return',
-        'replace': 'state.commitIndex = state.lastApplied = state.snapshot.lastIncludedIndex;\n      return',
+        find: 'restoreSnapshot(state);\n      return',
+        replace: 'state.commitIndex = state.lastApplied = state.snapshot.lastIncludedIndex;\n      return',
       },
       snapshotsOnlyLargeValues,
     ],
@@ -302,15 +301,13 @@ export const mutants: Mutants = [
   {
     mistake: 'WR-SNAPSHOT-NOT-SENT',
     edits: [
-      { 'find': 'ctx.send(peer, rpc);', 'replace': "if (rpc.type === 'AppendEntries') ctx.send(peer, rpc);" },
+      { find: 'ctx.send(peer, rpc);', replace: "if (rpc.type === 'AppendEntries') ctx.send(peer, rpc);" },
       snapshotsOnlyLargeValues,
     ],
   },
   {
     mistake: 'WR-NO-COMPACTION',
-    edits: [
-      { 'find': 'takeSnapshot(state, ctx);', 'replace': "if (state.role === 'leader') takeSnapshot(state, ctx);" },
-    ],
+    edits: [{ find: 'takeSnapshot(state, ctx);', replace: "if (state.role === 'leader') takeSnapshot(state, ctx);" }],
   },
   {
     about: 'draws no random election timeout',
