@@ -8,7 +8,7 @@ import type { TaskResult } from '../results/model.ts';
 /**
  * What a learner's report makes of a mutant's mistake:
  * - `named`: it is called most likely.
- * - `listed`: it is a thing to check, because other bugs fail in the same way.
+ * - `listed`: its signature fits, but other bugs fail in the same way, or it is a form of the shared mistake that is named.
  * - `suggested`: only failures that the report doesn't show match its signals.
  * - `unrecorded`: the mutant fails only runs, and not as its record says. That can depend on the seeds.
  * - `missed`: none of these.
@@ -23,8 +23,9 @@ export function recognitionOf(id: string, result: TaskResult, mistakes: readonly
   if (!mistake || !shown) return 'missed';
   const fitting = matchSignatures(result, shown, mistakes).map((match) => match.mistake.id);
   const faulty = shown.failure.cause?.isAlone ? shown.failure.cause.function : undefined;
+  const isShared = (other: string): boolean => mistakes.some((one) => one.id === other && one.task === null);
   const isPossible =
-    named.every((other) => fitting.includes(other)) &&
+    named.every((other) => fitting.includes(other) || isShared(other)) &&
     (faulty === undefined || (mistake.affects?.includes(faulty) ?? true));
   if (isPossible && fitting.includes(id)) return 'listed';
   const evidence = readEvidence(result);
