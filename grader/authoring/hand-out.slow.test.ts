@@ -185,7 +185,7 @@ test('gives a learner starters, grading, hints and replays', async () => {
   const graded = await grade('task-03', '--seeds', '1');
   expect(graded.code).toBe(1);
   expect((await readLastRun(out, 'task-03-commitment')).result?.isPlannedFailure).toBe(true);
-  expect((await grade('hint', 'task-03')).out).toMatch(/hint 1 of 3, a question[^]*\?/);
+  expect((await grade('hint', 'task-03')).out).toMatch(/hint 1 of 2, the rule[^]*Raft/);
   const replayed = await grade(
     'replay',
     'task-03',

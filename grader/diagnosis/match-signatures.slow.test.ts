@@ -12,7 +12,7 @@ import { solutionFolder } from '../workbook/task-folders.ts';
 
 const TASK = 'task-01-log-replication';
 const RECORD = `${solutionFolder(TASK)}/mutant-outcomes.json`;
-const TITLE = 'prevLogIndex and prevLogTerm describe the wrong entry';
+const TITLE = "prevLogIndex is not the index just before the follower's nextIndex";
 
 function createWorkbook(): FixtureWorkbook {
   const book = emptyWorkbook();

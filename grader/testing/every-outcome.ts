@@ -129,3 +129,13 @@ function simulationFailure(): Failure {
     ],
   };
 }
+
+/** Removes the failures' rules. A named mistake then has two hints, because its screen doesn't state the rule. */
+export function withoutRules(task: TaskResult): TaskResult {
+  const tests = task.tests.map((test): TestResult => {
+    if (!test.failure) return test;
+    const { rule: _, ...failure } = test.failure;
+    return { ...test, failure };
+  });
+  return { ...task, tests };
+}

@@ -200,6 +200,7 @@ test('marks the old screen during a grading, acknowledges a key, and skips no hi
   // This save interrupts the grading, so the key waits for the next one.
   save(wrong);
   await waitForText(/boom[^]*hint 1 of 2/);
+  rmSync(join(book.root, '.grade/hints.json'));
   for (const key of 'hhhd') press(key);
   await waitForText(/Key h shows a hint|npx grade debug/);
   press('h');
@@ -462,7 +463,7 @@ test("explains the current step's failure while a later step's test is still run
   resize({ columns: 80, rows: 40 });
   await expect
     .poll(aboveStatus)
-    .toMatch(/counting the points[^]*Step 1 of 3[^]*in quorumMatch[^]*\d+ \|[^]*Most likely: exactly half/);
+    .toMatch(/counting the points[^]*Step 1 of 3[^]*in quorumMatch[^]*\d+ \|[^]*Most likely: [^]*exactly half/);
   resize({ columns: 60, rows: 10 });
   await expect.poll(() => aboveStatus().split('\n').length).toBeLessThan(10);
   expect(aboveStatus()).toContain('✗');

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
-import { everyOutcome } from '../../testing/every-outcome.ts';
+import { everyOutcome, withoutRules } from '../../testing/every-outcome.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { smallWorkbook } from '../../testing/small-workbook.ts';
 import { renderReport } from './page.ts';
@@ -72,7 +72,8 @@ async function openFailure() {
   const file = join(scratchFolder(), 'failure.html');
   const tasks = everyOutcome.tasks
     .slice(0, 1)
-    .map((task) => ({ ...task, tests: task.tests.filter(({ verdict }) => verdict !== 'grader-error') }));
+    .map((task) => ({ ...task, tests: task.tests.filter(({ verdict }) => verdict !== 'grader-error') }))
+    .map(withoutRules);
   writeFileSync(file, await renderReport('html', { tasks }, smallWorkbook, workbook));
   return openPage(file, { permissions: ['clipboard-read', 'clipboard-write'] });
 }
@@ -113,11 +114,11 @@ test.runIf(hasBrowser())('the search finds folded results, and gives no hint awa
   await page.keyboard.press('Enter');
   expect(await page.locator('#task-03 .is-found:focus').innerText()).toContain('survives Figure 8');
 
-  await page.fill('nav input', 'ask for the term');
+  await page.fill('nav input', 'copies of the current term count');
   expect(await page.locator('#found').innerText()).toContain('Found in a hint.');
-  expect(await page.locator('#found').innerText()).not.toContain('for the term');
+  expect(await page.locator('#found').innerText()).not.toContain('current term count');
   await page.locator('#found button').first().click();
-  expect(await page.locator(':focus').innerText()).toContain('Hint 1 of 1');
+  expect(await page.locator(':focus').innerText()).toContain('Hint 1 of 2');
   expect(await page.locator('.hint[open]').count()).toBe(0);
   expect(problems).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { adviceFor } from '../../diagnosis/advice.ts';
 import { hintsFor } from '../views/hint-sequence.ts';
 import type { Progress, RunResult, TaskResult } from '../../results/model.ts';
-import { everyOutcome } from '../../testing/every-outcome.ts';
+import { everyOutcome, withoutRules } from '../../testing/every-outcome.ts';
 import { structureOf } from '../../testing/markdown-structure.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
@@ -77,16 +77,7 @@ const oneFailure = {
     .slice(0, 1)
     .map((task) => ({ ...task, tests: task.tests.filter(({ verdict }) => verdict !== 'grader-error') })),
 };
-/** Without a rule on its screen, a failure has two hints. */
-const withoutRule = {
-  tasks: oneFailure.tasks.map((task) => ({
-    ...task,
-    tests: task.tests.map(({ failure, ...test }) => {
-      const { rule: _, ...rest } = failure ?? { summary: '' };
-      return failure ? { ...test, failure: rest } : test;
-    }),
-  })),
-};
+const withoutRule = { tasks: oneFailure.tasks.map(withoutRules) };
 const singleTaskPage = await renderReport('html', oneFailure, smallWorkbook, workbook);
 
 test('starts with the date, the points, and the failure that the terminal shows', async () => {

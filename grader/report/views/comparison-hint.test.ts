@@ -24,8 +24,10 @@ test.for<[Failure['wrong'], string]>([
   expect(compare({ ...(wrong && { wrong }) })).toBe(text);
 });
 
-test("a call that reads the submission's earlier data is not compared with the reference's", () => {
+test("a call that reads the submission's earlier data is compared only if its failure is planned", () => {
   expect(compare({ wrong: keptVote, place: { ...place, readsEarlierData: true } })).toBeUndefined();
+  const planned = { summary: '', cause, wrong: keptVote, place: { ...place, readsEarlierData: true as const } };
+  expect(describeComparison(planned, true)).toContain('votedFor becomes null');
 });
 
 test("an example's wrong value is compared only if it arose before the call that was checked", () => {

@@ -14,7 +14,7 @@ const RAW_VALUE = /…|\{\w+: |\]\.\w+\./;
  * Compares the call that a trial has replaced with the reference's. Returns undefined if the screen has the difference
  * already, or if it can't be said in a short sentence.
  */
-export function describeComparison(failure: Failure): string | undefined {
+export function describeComparison(failure: Failure, isPlanned = false): string | undefined {
   const { place, cause, error } = failure;
   // Among the reference's functions, the code may throw another error than the learner sees.
   if (place?.proof !== 'trial' || !cause || error) return undefined;
@@ -26,7 +26,8 @@ export function describeComparison(failure: Failure): string | undefined {
   if (cause.isWait)
     return `Your ${cause.function} waits for a write ${timeOf(cause.call?.number)}, and other events are handled meanwhile. If the write took no time, this run would pass.`;
   // The reference can't use the submission's private data, so it may do less than a correct function would.
-  if (place.readsEarlierData) return undefined;
+  // A planned failure is known to come from what the step adds.
+  if (place.readsEarlierData && !isPlanned) return undefined;
   const contrast = neededContrasts(failure)
     .map((one) => ({ ...one, did: readableText(rename(one.did)), should: readableText(rename(one.should)) }))
     .find(({ about, did, should }) => [did, should].every((text) => isPlain(text, about)));

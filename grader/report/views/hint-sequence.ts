@@ -75,7 +75,7 @@ function hintsForMistake(
   const isExplained = !isWithheld && test?.failure.rows !== undefined && citationOf(test) !== undefined;
   const explanation = [
     isWithheld && `Most likely: ${title}.`,
-    test && describeComparison(test.failure),
+    test && describeComparison(test.failure, result.isPlannedFailure),
     !isExplained && rule,
   ].filter((text) => typeof text === 'string');
   const rivals = sources.catalogue.mistakes.filter((one) => others.some((other) => other.mistake === one.id));
@@ -132,7 +132,9 @@ function walkthroughHint(step: number): Hint {
 function describeCorrectSolution(result: TaskResult, test: FailedTestResult): readonly string[] {
   if (isEndlessLoop(test.failure)) return [ENDLESS_LOOP_RULE];
   const rule = isAnswerWithheld(result) ? citationOf(test) : undefined;
-  return [describeComparison(test.failure), rule && `Rule: ${rule}`].filter((text) => text !== undefined);
+  return [describeComparison(test.failure, result.isPlannedFailure), rule && `Rule: ${rule}`].filter(
+    (text) => text !== undefined,
+  );
 }
 
 /** The screen of a planned failure names neither the mistake nor the rule. */

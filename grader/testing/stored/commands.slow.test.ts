@@ -170,7 +170,7 @@ describe.runIf(hasBrowser())('the site, built over that of release 1.4.0', () =>
     await page.getByRole('tab', { name: 'Result' }).click();
     await expect.poll(() => page.locator('.result').textContent()).toMatch(/8 of 20 points[^]*Hint/);
     await page.getByRole('button', { name: 'Hint', exact: true }).first().click();
-    await expect.poll(() => page.locator('.hints').textContent()).toContain('Hint 2 of');
+    await expect.poll(() => page.locator('.hints').textContent()).toContain('the fix');
     expect(problems).toEqual([]);
   });
 

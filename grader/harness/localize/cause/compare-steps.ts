@@ -218,7 +218,7 @@ function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences
         contrasts: shown
           .slice(0, DEVIATIONS_MAX)
           .flatMap((one) => one.contrasts ?? contrastOf(one))
-          .map((one) => ({ ...one, did: where + one.did, should: where + one.should })),
+          .map((one) => (one.about === 'state' ? { ...one, did: where + one.did, should: where + one.should } : one)),
       };
 }
 

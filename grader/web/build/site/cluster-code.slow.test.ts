@@ -94,15 +94,9 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
 
     await click(page, 'Hint');
     expect(await page.locator('.hints > div').innerText()).toContain(`event #${event},`);
-    await click(page, 'Next hint: things to check');
-    expect(await page.locator('.hints li code').count()).toBeGreaterThan(0);
-    await click(page, 'Next hint: the walkthrough');
-    const walkthrough = await page
-      .locator('#step-7-walkthrough ~ *')
-      .evaluateAll((all: { outerHTML: string }[]) => all.map((one) => one.outerHTML));
-    expect(walkthrough.join('')).toMatch(/<ol>.*<code/s);
-    expect(await page.locator('.hints .prose').innerHTML()).toBe(walkthrough.join(''));
-    expect(await page.getByRole('link', { name: 'Open the walkthrough' }).count()).toBe(0);
+    await click(page, 'Next hint: the fix');
+    expect(await page.locator('.hints > div').last().locator('code').count()).toBeGreaterThan(0);
+    await page.getByRole('link', { name: 'Open the walkthrough' }).waitFor();
     expect(await accessibilityProblems(page, { exclude: ['.lesson'] })).toEqual([]);
 
     await click(page, 'Watch this run');

@@ -121,7 +121,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await expect.poll(() => page.locator('.cm-excerpt-line .cm-path-note').allInnerTexts()).toEqual(notes);
     await openTab(page, 'Result');
     await click(page, 'Hint');
-    await page.getByRole('button', { name: 'Next hint: the fix' }).waitFor();
+    await page.getByRole('heading', { name: 'Hint 2 of 2' }).waitFor();
     expect(problems).toEqual([]);
   });
 
@@ -153,7 +153,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
 
   test('notes that a line throws, also after a reload, until the code changes', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
-    const faulty = startingWith('state.missing.field = 1;');
+    const faulty = startingWith('// @ts-expect-error\nstate.missing.field = 1;');
     const line = faulty.split('\n').findIndex((one) => one.includes('state.missing')) + 1;
     await grade(page, faulty);
     const notedLine = page.locator('.cm-excerpt-line', { hasText: /state\.missing.*throws/ });
