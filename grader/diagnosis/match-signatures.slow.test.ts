@@ -32,7 +32,7 @@ test('names a mistake by its record, and says nothing of it for another bug or i
   const book = createWorkbook();
   const wrongPrevious = ['prevLogIndex = nextIndex - 1', 'prevLogIndex = nextIndex'] as const;
   expect(await feedbackOn(book, ...wrongPrevious)).toContain(`Most likely: ${TITLE}`);
-  const other = await feedbackOn(book, 'entriesFrom(state, nextIndex)', 'entriesFrom(state, nextIndex).toReversed()');
+  const other = await feedbackOn(book, 'entriesFrom(state, nextIndex)', 'entriesFrom(state, JSON.parse(peer))');
   expect(other).toContain('✗');
   expect(other).not.toMatch(/Most likely|things to check/i);
   book.write(RECORD, '{ "L1-WRONG-PREV": [null] }');

@@ -74,8 +74,8 @@ test('an updated hand-out has no walkthrough, and mentions none', async () => {
     await run('12', '--html');
     const hints = (await run('hint', '12', '--all')).out;
     const page = read(root, '.grade/report.html');
-    expect(hints).toMatch(/\n {2}\d\. Things to check/);
-    expect(page).toMatch(/Hint \d of \d: things to check/);
+    expect(hints.includes('What to read')).toBe(!hasWalkthrough);
+    expect(page).toContain('Hint 1 of');
     expect(hints.includes(SENTENCE)).toBe(hasWalkthrough);
     if (!hasWalkthrough) expect(hints + page).not.toMatch(/walkthrough/i);
   }

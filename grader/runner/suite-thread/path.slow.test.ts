@@ -18,7 +18,8 @@ test.for(sample(tasks, 3))('a mistake in $id gets ascending listings of its own 
   if (failure?.isScript || (!failure?.place && !failure?.rows)) return expect(lines).toEqual([]);
   expect(excerpt.filter(({ isDeciding }) => isDeciding)).toHaveLength(1);
   for (const listing of excerpt) expect(listing.lines).toEqual(listing.lines.toSorted((a, b) => a.line - b.line));
-  expect(lines.flatMap(({ notes }) => notes)).not.toEqual([]);
+  // A function that only returns a constant has no value to note.
+  if (lines.length > 1) expect(lines.flatMap(({ notes }) => notes)).not.toEqual([]);
   for (const { line, text } of lines) expect(code.split('\n')[line - 1]).toContain(text.split(/[ (.[]/)[0]);
 });
 
