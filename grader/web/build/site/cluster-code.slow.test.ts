@@ -95,7 +95,7 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     await click(page, 'Hint');
     expect(await page.locator('.hints > div').innerText()).toContain(`event #${event},`);
     await click(page, 'Next hint: the fix');
-    expect(await page.locator('.hints > div').last().locator('code').count()).toBeGreaterThan(0);
+    expect(await page.locator('.hints > div').last().innerText()).toContain('lastIncludedIndex + 1');
     await page.getByRole('link', { name: 'Open the walkthrough' }).waitFor();
     expect(await accessibilityProblems(page, { exclude: ['.lesson'] })).toEqual([]);
 
