@@ -25,7 +25,7 @@ export async function reportOutdatedResults(
   const [earlier, current] = [[...new Set(graders)].join(' and '), describeGrader(currentGrader)];
   const regrading =
     earlier === current ? 'This run grades again' : `They came from ${earlier}. This run grades again with ${current}`;
-  const warning = `The tests, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. ${regrading}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
+  const warning = `The tests, the hints, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. ${regrading}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
   terminal.note(wrap(escapeText(warning), terminal.width).join('\n'));
 }
 
