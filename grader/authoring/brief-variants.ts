@@ -1,5 +1,6 @@
+import { hasFailingRows } from '../results/mutant-outcome.ts';
 import { needsOnlySignature } from './grading-modes.ts';
-import { testsToRecord } from './record-mutants.ts';
+import { withTestsToRecord } from './record-mutants.ts';
 import type { Variant } from './variant.ts';
 
 /** For a task that builds on earlier ones, how many combinations (mixes) of their solutions `--brief` tries. */
@@ -43,9 +44,7 @@ export function minimalVariants(variants: readonly Variant[]): readonly Variant[
 
 /** Runs only the tests that the mistake's signature has. */
 function withRecordedTests(variant: Variant): Variant {
-  const failsRows = variant.mistake?.outcomes?.every(({ rows }) => Object.keys(rows).length > 0) ?? false;
-  const selectedTests = testsToRecord(variant, failsRows).map(({ name }) => name);
-  return { ...variant, task: { ...variant.task, selectedTests } };
+  return { ...variant, task: withTestsToRecord(variant, variant.mistake?.outcomes?.every(hasFailingRows) ?? false) };
 }
 
 /** A mutant with a step runs only that step's tests. `firstSuite` only orders them, so a wrong one only costs time. */

@@ -4,6 +4,7 @@ import { matchSignatures } from '../diagnosis/match-signatures.ts';
 import { rankMistakes } from '../diagnosis/rank-mistakes.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
+import { hasFailingRows } from '../results/mutant-outcome.ts';
 
 /**
  * What a learner's report makes of a mutant's mistake:
@@ -30,6 +31,6 @@ export function recognitionOf(id: string, result: TaskResult, mistakes: readonly
   if (isPossible && fitting.includes(id)) return 'listed';
   const evidence = readEvidence(result);
   if (rankMistakes(mistakes, () => evidence)[0]?.mistake === id) return 'suggested';
-  const failsRuns = mistake.outcomes?.some(({ rows }) => Object.keys(rows).length === 0) && !shown.failure.rows;
+  const failsRuns = mistake.outcomes?.some((outcome) => !hasFailingRows(outcome)) && !shown.failure.rows;
   return isPossible && failsRuns ? 'unrecorded' : 'missed';
 }

@@ -4,7 +4,13 @@ import { loadMistakes } from '../diagnosis/load-mistakes.ts';
 import { failedTestsOf } from '../results/counterexample.ts';
 import { priorityOf } from '../results/lesson-steps.ts';
 import type { ManifestTest, Task, TaskResult } from '../results/model.ts';
-import { hasFixedRows, mutantOutcomeOf, type MutantOutcome, type MutantOutcomes } from '../results/mutant-outcome.ts';
+import {
+  hasFailingRows,
+  hasFixedRows,
+  mutantOutcomeOf,
+  type MutantOutcome,
+  type MutantOutcomes,
+} from '../results/mutant-outcome.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { readOutcomesFile } from '../workbook/mutant-outcomes.ts';
 import { outcomesFileOf, solutionFolder } from '../workbook/task-folders.ts';
@@ -42,7 +48,7 @@ export async function mutantsToRecord(
 export async function recordMutants(variants: readonly Variant[], grade: Grade): Promise<readonly RecordedMutant[]> {
   const outcomes = new Map<Variant, MutantOutcome | undefined>();
   const record = async (some: readonly Variant[], isQuick: boolean): Promise<void> => {
-    const tasks = some.map((variant) => withTests(variant, testsToRecord(variant, isQuick)));
+    const tasks = some.map((variant) => withTestsToRecord(variant, isQuick));
     const results = tasks.length > 0 ? await grade(tasks) : [];
     for (const [i, variant] of some.entries()) outcomes.set(variant, results[i] && firstOutcomeOf(results[i]));
   };
@@ -50,21 +56,22 @@ export async function recordMutants(variants: readonly Variant[], grade: Grade):
     variants.filter((variant) => variant.step !== undefined && testsToRecord(variant, true).length > 0),
     true,
   );
-  await record(
-    variants.filter((variant) => Object.keys(outcomes.get(variant)?.rows ?? {}).length === 0),
-    false,
-  );
+  const needsRuns = (variant: Variant): boolean => {
+    const outcome = outcomes.get(variant);
+    return !outcome || !hasFailingRows(outcome);
+  };
+  await record(variants.filter(needsRuns), false);
   return variants.map((variant) => ({ variant, outcome: outcomes.get(variant) }));
 }
 
 /** Returns how a file fails the first step in which it gets something wrong. */
-export function firstOutcomeOf(result: TaskResult): MutantOutcome | undefined {
+function firstOutcomeOf(result: TaskResult): MutantOutcome | undefined {
   const [first] = failedTestsOf(result).toSorted((a, b) => (a.step ?? Infinity) - (b.step ?? Infinity) || 0);
   return first && mutantOutcomeOf(result, first.step);
 }
 
 /** `isQuick` selects the tests whose failures a report prefers: tables and the lesson's example. */
-export function testsToRecord({ task, step, planted }: Variant, isQuick: boolean): readonly ManifestTest[] {
+function testsToRecord({ task, step, planted }: Variant, isQuick: boolean): readonly ManifestTest[] {
   const { tests, steps } = task.manifest;
   // An update replaces the record of `mutants.ts`, so it must not depend on a course's tests.
   const isShipped = planted?.file === `${solutionFolder(task.id)}/mutants.ts`;
@@ -77,8 +84,8 @@ export function testsToRecord({ task, step, planted }: Variant, isQuick: boolean
   );
 }
 
-function withTests({ task }: Variant, tests: readonly ManifestTest[]): Task {
-  return { ...task, selectedTests: tests.map(({ name }) => name) };
+export function withTestsToRecord(variant: Variant, isQuick: boolean): Task {
+  return { ...variant.task, selectedTests: testsToRecord(variant, isQuick).map(({ name }) => name) };
 }
 
 /**

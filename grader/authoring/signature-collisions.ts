@@ -1,5 +1,6 @@
 import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import { canonicalText } from '../harness/kernel/plain.ts';
+import { hasFailingRows } from '../results/mutant-outcome.ts';
 
 /** Returns the groups of a task's mistakes that have mutants which give the same wrong values in the same rows. */
 export function findCollisions<Recorded extends Pick<LoadedMistake, 'id' | 'task' | 'outcomes'>>(
@@ -7,7 +8,7 @@ export function findCollisions<Recorded extends Pick<LoadedMistake, 'id' | 'task
 ): readonly (readonly Recorded[])[] {
   const entries = mistakes.flatMap((mistake) =>
     (mistake.outcomes ?? [])
-      .filter(({ rows }) => Object.keys(rows).length > 0)
+      .filter(hasFailingRows)
       .map(({ rows }) => ({ mistake, key: canonicalText([mistake.task, rows]) })),
   );
   const groups = Map.groupBy(entries, ({ key }) => key)

@@ -2,6 +2,7 @@ import { isEqual } from '../harness/kernel/plain.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import {
+  hasFailingRows,
   hasFixedRows,
   keyOf,
   mutantOutcomeOf,
@@ -44,34 +45,35 @@ export function createComparer(result: TaskResult, shown: FailedTestResult): Com
   const own = mutantOutcomeOf({ ...result, tests: tests.filter(({ added }) => added === shown.added) }, step);
   const rows = rowsOf(mutantOutcomeOf(result, step));
   const [ownRows, ownRuns] = [rowsOf(own), runsOf(own)];
+  const ownFacts = factsOf(new Map([...ownRows, ...ownRuns]));
   const [shownRow] = wrongRowsOf(shown);
   const shownKey = shownRow && shownRow === shown.failure.rows?.[0] ? rowKey(keyOf(shown), keyOf(shownRow)) : undefined;
   const shownRun = runEntryOf(shown).split('=');
-  const isUnknown = createUnknownTest(tests);
+  const isUnjudged = createUnjudgedRowFilter(tests);
   // An early report must not name a mistake that an unfinished test then rules out.
-  const isEarly =
+  const awaitsTests =
     result.isPartial && tests.some((test) => test.verdict === 'not-run' && (rows.size === 0 || hasFixedRows(test)));
   const compareWith = (mutant: MutantOutcome): Comparison | undefined => {
-    if (isEarly || mutant.step !== step) return undefined;
-    const theirRows = new Map([...rowsOf(mutant)].filter(([key]) => rows.has(key) || !isUnknown(key)));
-    if (!theirRows.keys().every((key) => rows.has(key))) return undefined;
-    const theirRuns = runsOf(mutant);
-    const hasRows = Object.keys(mutant.rows).length > 0;
+    if (awaitsTests || mutant.step !== step) return undefined;
+    const mutantRows = new Map([...rowsOf(mutant)].filter(([key]) => rows.has(key) || !isUnjudged(key)));
+    if (!mutantRows.keys().every((key) => rows.has(key))) return undefined;
+    const mutantRuns = runsOf(mutant);
+    const hasRows = hasFailingRows(mutant);
     const same = hasRows
-      ? [...theirRows].filter(([key, [value]]) => rows.get(key)?.[0] === value)
-      : [...theirRuns].filter(([key, run]) => isAlike(run, ownRuns.get(key)));
+      ? [...mutantRows].filter(([key, [value]]) => rows.get(key)?.[0] === value)
+      : [...mutantRuns].filter(([key, run]) => isAlike(run, ownRuns.get(key)));
     const sameFailures = same.map(([key]) => key);
     const isExact = hasRows
-      ? same.length > 0 && same.length === theirRows.size
-      : same.length === theirRuns.size && isEqual(theirRuns.get(keyOf(shown)), shownRun);
+      ? same.length > 0 && same.length === mutantRows.size
+      : same.length === mutantRuns.size && isEqual(mutantRuns.get(keyOf(shown)), shownRun);
     // Which of a step's runs meets a bug depends on the design's timing.
-    const fitsRun = theirRuns.values().some((run) => isAlike(run, shownRun));
+    const fitsRun = mutantRuns.values().some((run) => isAlike(run, shownRun));
     return {
       fitsShown: shownKey === undefined ? isExact || fitsRun : sameFailures.includes(shownKey),
       hasRows,
       isExact,
       sameFailures,
-      similarity: similarityOf(new Map([...ownRows, ...ownRuns]), new Map([...theirRows, ...theirRuns])),
+      similarity: jaccardIndex(ownFacts, factsOf(new Map([...mutantRows, ...mutantRuns]))),
     };
   };
   return { failures: [...(ownRows.size > 0 ? ownRows : ownRuns).keys()], compareWith };
@@ -81,8 +83,8 @@ function isAlike([rule, fact]: readonly string[], other: readonly string[] = [])
   return rule === other[0] && fact === other[1];
 }
 
-/** Returns whether a row has no result, because it stopped at a stub, or its test was skipped or aborted. */
-function createUnknownTest(tests: readonly TestResult[]): (key: string) => boolean {
+/** Returns a predicate for the rows without a result: the row stopped at a stub, or its test was skipped or aborted. */
+function createUnjudgedRowFilter(tests: readonly TestResult[]): (key: string) => boolean {
   const judged = tests.filter(({ verdict, failure }) => verdict === 'pass' || failure?.rows).map(keyOf);
   const stubs = tests.flatMap((test) =>
     (test.failure?.rows ?? [])
@@ -113,10 +115,11 @@ function rowKey(test: string, row: string): string {
   return `${test}/${row}`;
 }
 
-/** The Jaccard index of the two sets of facts: that a row or run fails, and each of its digests. */
-function similarityOf(one: Failures, other: Failures): number {
-  const factsOf = (failures: Failures): ReadonlySet<string> =>
-    new Set([...failures].flatMap(([key, digests]) => [key, ...digests.map((digest) => `${key}=${digest}`)]));
-  const [a, b] = [factsOf(one), factsOf(other)];
+/** Returns the facts that two files can share: that a row or run fails, and each of its digests. */
+function factsOf(failures: Failures): ReadonlySet<string> {
+  return new Set([...failures].flatMap(([key, digests]) => [key, ...digests.map((digest) => `${key}=${digest}`)]));
+}
+
+function jaccardIndex(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
   return a.intersection(b).size / (a.union(b).size || 1);
 }

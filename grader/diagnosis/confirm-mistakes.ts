@@ -16,6 +16,7 @@ export function confirmMistakes(
   counterexample: FailedTestResult,
   mistakes: readonly RecordedMistake[],
 ): readonly Diagnosis[] {
+  if (suggested.length === 0) return [];
   const { compareWith } = createComparer(result, counterexample);
   const isConfirmed = ({ mistake, signs }: Diagnosis): boolean => {
     const outcomes = mistakes.find(({ id }) => id === mistake)?.outcomes;

@@ -44,7 +44,7 @@ export function nameBySignature(
   const { plannedMistakes = [], question } = result.steps?.[step - 1] ?? {};
   const isPlanned = ({ mistake }: SignatureMatch): boolean => plannedMistakes.includes(mistake.id);
   const planned = closestOfEach(fitting.filter(isPlanned)).slice(0, 1);
-  // Many wrong attempts fail as no attempt does.
+  // An untouched step fails as several mutants do, so only the step's planned mistake is named.
   if (equalsCheckpoint(result, step) && !isRewritten(result, step)) return planned.map(diagnosisOf);
   const named = explainsMost(matches, failures) ? chooseExact(fitting, failures, shown, isPlanned) : [];
   // The simple version of a trap has other wrong values in another design.

@@ -66,6 +66,7 @@ export function equalsCheckpoint(result: SteppedResult, step: number): boolean {
   return behavesAsCheckpoint(result, step) && !result.tests.some((test) => test.step === step && hasOtherValues(test));
 }
 
+/** Whether a test's wrong values differ from those recorded for the previous step's checkpoint. */
 export function hasOtherValues(test: TestResult): boolean {
   return test.beforeStep?.values !== undefined && test.beforeStep.values !== outcomeOf(test).values;
 }

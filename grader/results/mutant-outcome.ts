@@ -41,6 +41,11 @@ export function mutantOutcomeOf(result: Pick<TaskResult, 'tests' | 'steps'>, ste
   };
 }
 
+/** False if the file fails only runs. */
+export function hasFailingRows({ rows }: MutantOutcome): boolean {
+  return Object.keys(rows).length > 0;
+}
+
 /** Returns a function that renames an outcome's tests, by a table of old and new names. */
 export function createTestRenamer(names: Readonly<Record<string, string>>): (outcome: MutantOutcome) => MutantOutcome {
   const keys = new Map(Object.entries(names).map(([old, name]) => [keyOf({ name: old }), keyOf({ name })]));

@@ -13,7 +13,7 @@ import { loadMistakes, type LoadedMistake } from '../../diagnosis/load-mistakes.
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { HostCommand } from '../../isolate/sandbox.ts';
 import type { Task } from '../../results/model.ts';
-import type { MutantOutcome } from '../../results/mutant-outcome.ts';
+import { hasFailingRows, type MutantOutcome } from '../../results/mutant-outcome.ts';
 import { messageOf } from '../../support/message-of.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { designsIn, designText } from '../../workbook/designs-in.ts';
@@ -60,7 +60,7 @@ export async function addMistake(session: Session, args: MistakeArguments): Prom
   const isNew = !catalogue.includes(words);
   const isKnownForm = words.outcomes?.some((other) => isEqual(other, outcome)) ?? false;
   const faulty = task.manifest.exports.find((name) => name === shown.failure.cause?.function);
-  const affects = affectsOf(words, isNew && Object.keys(outcome.rows).length === 0, faulty);
+  const affects = affectsOf(words, isNew && !hasFailingRows(outcome), faulty);
   const mistake: LoadedMistake = isKnownForm
     ? words
     : { ...words, ...(affects && { affects }), outcomes: [...(words.outcomes ?? []), outcome] };

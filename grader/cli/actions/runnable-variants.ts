@@ -7,7 +7,7 @@ export async function runnableVariants(
   { toolkit, terminal }: Session,
   variants: readonly Variant[],
 ): Promise<readonly Variant[]> {
-  // A record covers a whole file, so half of its mutants must not be recorded alone.
+  // Recording replaces the outcomes of a whole file, so a file's mutants are skipped together.
   const files = new Set(variants.flatMap(({ isUntrusted, planted }) => (isUntrusted && planted ? planted.file : [])));
   if (files.size === 0 || !('refusal' in (await sandboxedHost(toolkit.host)))) return variants;
   for (const file of files) terminal.note(`Skipped ${file}: it has untrusted code, and there is no sandbox here.`);

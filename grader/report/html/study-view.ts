@@ -80,7 +80,7 @@ export function studyView(workbook: Workbook): StudyView {
   const titles = new Map(tasks.map(({ id, manifest }) => [id, escapeText(manifest.title)]));
   return {
     questions: questionsChapter(workbook),
-    // The others are too many to study.
+    // The study guide has only the mistakes with three hints. The whole catalogue is too long to study.
     mistakes: mistakesChapter(
       mistakes.filter(({ hints }) => hints),
       titles,
