@@ -11,7 +11,7 @@ import { countedTaskPoints, createTotalComparer } from './mark-totals.ts';
 import { collectWarnings } from './notices.ts';
 import { findSameCode, type SameCode } from './same-code.ts';
 import type { ClassSettings, Member } from '../storage/settings.ts';
-import { selectShard } from '../grading/shard.ts';
+import { selectShard } from '../../support/shard.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 
 /** The input for the class page, the tables and the feedback. */

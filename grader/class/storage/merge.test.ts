@@ -4,7 +4,7 @@ import { gradeClass } from '../grading/grade-class.ts';
 import { fingerprintEntrant } from './fingerprint.ts';
 import { mergeShards, type ShardFolder } from './merge.ts';
 import type { ClassSettings } from './settings.ts';
-import { selectShard, parseShard } from '../grading/shard.ts';
+import { selectShard } from '../../support/shard.ts';
 import { writeSubmissions, requestFor } from '../testing/fake-class.ts';
 
 const classFolder = scratchFolder();
@@ -84,16 +84,3 @@ test.each([null, two.settings.shard])(
     expect(problem).not.toContain('--seed');
   },
 );
-
-test('parses only valid shard specifications', () => {
-  expect(['1/4', '4/4', '0/4', '5/4', '1', '1/0', '-1/4', '1/99999'].map(parseShard)).toEqual([
-    { index: 1, of: 4 },
-    { index: 4, of: 4 },
-    null,
-    null,
-    null,
-    null,
-    null,
-    null,
-  ]);
-});

@@ -6,7 +6,7 @@ import { withoutInferredTotal } from '../marking/mark-totals.ts';
 import type { FingerprintsFor } from './earlier-results.ts';
 import { compareAssignments, signsOfOtherAssignment } from './other-assignment.ts';
 import type { ClassSettings } from './settings.ts';
-import { selectShard } from '../grading/shard.ts';
+import { selectShard } from '../../support/shard.ts';
 import { hasSameAuthors, isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';
 
 /** The results folder of one shard, a subset of the class that was graded separately. */

@@ -7,7 +7,7 @@ import type { FileChoice } from '../uploads/attempt.ts';
 import type { RefusedEntry } from '../uploads/download.ts';
 import { putFile } from './put-file.ts';
 import type { RosterTable } from '../roster/roster-table.ts';
-import type { Shard } from '../grading/shard.ts';
+import type { Shard } from '../../support/shard.ts';
 import { tryParseJson } from '../../support/try-parse-json.ts';
 
 const FILE = 'class.json';

@@ -9,7 +9,7 @@ import type { Entrant } from '../uploads/download.ts';
 import type { GraderVersion } from './grader-version.ts';
 import { putFile } from './put-file.ts';
 import { UNKNOWN_PRINT, type ClassSettings } from './settings.ts';
-import { selectShard } from '../grading/shard.ts';
+import { selectShard } from '../../support/shard.ts';
 import { tryParseJson } from '../../support/try-parse-json.ts';
 
 const VERSION = 2;

@@ -8,7 +8,7 @@ import {
   withEarlierFingerprints,
 } from '../../../class/grading/partial-regrade.ts';
 import type { ClassPlan } from '../../../class/grading/plan-class.ts';
-import { selectShard } from '../../../class/grading/shard.ts';
+import { selectShard } from '../../../support/shard.ts';
 import { suggestNames } from '../../../class/grading/suggest-names.ts';
 import type { ClassSettings } from '../../../class/storage/settings.ts';
 import { escapeText } from '../../../support/escape.ts';

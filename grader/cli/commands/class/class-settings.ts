@@ -15,7 +15,7 @@ import {
   type RosterTable,
 } from '../../../class/roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
-import { parseShard, type Shard } from '../../../class/grading/shard.ts';
+import { parseShard, type Shard } from '../../../support/shard.ts';
 import { allAttemptsOf } from '../../../class/uploads/attempt.ts';
 import type { Entrant } from '../../../class/uploads/download.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -223,8 +223,6 @@ export function resolveSeeds(
 
 export function resolveShard({ shard: argument }: ClassArguments, earlier: ClassSettings | null): Shard | null {
   const shard = argument === undefined ? null : parseShard(argument);
-  if (argument !== undefined && !shard)
-    throw new UsageError(`--shard needs <index>/<count>, such as --shard 2/4, not \`${argument}\`.`);
   if (!earlier || JSON.stringify(shard) === JSON.stringify(earlier.shard)) return shard;
   const storedScope = earlier.shard ? `part ${earlier.shard.index}/${earlier.shard.of}` : 'the whole class';
   throw new UsageError(`--out contains the results of ${storedScope}. Use a separate folder for each shard.`);

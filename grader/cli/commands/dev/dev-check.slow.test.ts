@@ -79,6 +79,21 @@ test('--minimal grades the designs and only one mutant per mistake', async () =>
   expect(code).toBe(0);
 });
 
+test('the shards together find every survivor once, and each grades the reference', async () => {
+  writeTemporarily(
+    OUR_MUTANTS,
+    `export const mutants = [{ about: 'first', ${SURVIVING} }, { mistake: 'L41-HALF', ${SURVIVING} }, { about: 'last', ${SURVIVING} }];`,
+  );
+  const checkShard = async (shard: string) => unwrapped((await grade('dev', 'check', 'one', '--shard', shard)).out);
+  const reports = [await checkShard('1/2'), await checkShard('2/2')];
+  expect(reports.map((report) => report.match(/\S+(?= in the reference survives)/g))).toEqual([
+    ['L41-HALF', '“last”'],
+    ['“first”'],
+  ]);
+  expect(reports.map((report) => /(\d) mutants:/.exec(report)?.[1])).toEqual(['3', '0']);
+  for (const report of reports) expect(report).toContain('full points: reference');
+});
+
 /** Adds the test `added`, which requires that the majority of one server is 1. */
 function addSingleServerTest() {
   writeTemporarily(`${task}/hidden/extra.json`, '[{ "name": "added", "points": 1, "source": "Raft" }]');

@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { checkTask, findHostDifferences, type CodeHostKind, type TaskCheck } from '../../../authoring/check.ts';
 import type { PreparedCheck, PreparedTask } from '../../../authoring/prepare-check.ts';
 import { mistakeWarnings } from '../../../authoring/mistake-warnings.ts';
+import { shardVariants } from '../../../authoring/shard-variants.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../isolate/sandbox.ts';
 import type { RunResult, Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
+import { parseShard } from '../../../support/shard.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { createCheckProgress, type CheckProgress } from './dev-check-progress.ts';
@@ -59,6 +61,11 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
           default: false,
           describe: 'Like --brief, but grade only one mutant per mistake, and no combinations',
         })
+        .option('shard', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Grade one part of the designs and mutants, such as 2/4',
+        })
         .option('mistake', {
           type: 'string',
           requiresArg: true,
@@ -100,6 +107,7 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
   readonly host: CodeHostKind | 'both';
   readonly brief: boolean;
   readonly minimal: boolean;
+  readonly shard?: string | undefined;
   readonly mistake?: unknown;
   readonly signals: boolean;
   readonly jobs?: number | undefined;
@@ -114,6 +122,7 @@ async function check(
   const { root, terminal } = session;
   if (mistake !== undefined && typeof mistake !== 'string') throw new UsageError('--mistake can be given only once.');
   const jobs = args.jobs === undefined ? undefined : requireInteger('--jobs', args.jobs, 1, JOBS_MAX);
+  const shard = args.shard === undefined ? null : parseShard(args.shard);
   const startedAt = performance.now();
   const options: SuiteOptions = { ...suiteOptions(args), withoutLines: true };
   const tasks = await resolveTasksOrEverything(session, selectors);
@@ -128,7 +137,7 @@ async function check(
   const prepared = { ...all, tasks: [] as PreparedTask[] };
   for (const { task, variants } of all.tasks) {
     const runnable = host === 'isolated' ? variants : await runnableVariants(session, variants);
-    prepared.tasks.push({ task, variants: args.brief || minimal ? select(runnable) : runnable });
+    prepared.tasks.push({ task, variants: shardVariants(shard, args.brief || minimal ? select(runnable) : runnable) });
   }
   const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
   // The report repeats these problems, but it may be minutes away.

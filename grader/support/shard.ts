@@ -1,4 +1,6 @@
-/** A subset of a class that is graded separately. `index` runs from 1 to `of`. */
+import { UsageError } from './usage-error.ts';
+
+/** A part of a class or of a check, which is graded separately. `index` runs from 1 to `of`. */
 export interface Shard {
   readonly index: number;
   readonly of: number;
@@ -6,11 +8,12 @@ export interface Shard {
 
 const SHARDS_MAX = 10_000;
 
-/** Parses text such as `2/4`; null if it is invalid. */
-export function parseShard(text: string): Shard | null {
+/** Parses the value of `--shard`, such as `2/4`. */
+export function parseShard(text: string): Shard {
   const [, index = '', of = ''] = /^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? [];
   const shard = { index: Number(index), of: Number(of) };
-  return shard.index >= 1 && shard.index <= shard.of && shard.of <= SHARDS_MAX ? shard : null;
+  if (shard.index >= 1 && shard.index <= shard.of && shard.of <= SHARDS_MAX) return shard;
+  throw new UsageError(`--shard needs <index>/<count>, such as --shard 2/4, not \`${text}\`.`);
 }
 
 /** Returns a shard's items, assigned round-robin to balance the load. */
