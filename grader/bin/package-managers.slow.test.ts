@@ -9,7 +9,7 @@ import { scratchFolder } from '../testing/scratch.ts';
 import { isFullRun } from '../testing/sample.ts';
 
 const repository = join(import.meta.dirname, '../..');
-const SUBMISSION = 'task-01-log-replication/log-replication.ts';
+const SUBMISSION = 'task-03-commitment/commitment.ts';
 const GRADE_COMMANDS = {
   yarn: ['yarn grade', 'yarn exec grade'],
   pnpm: ['pnpm grade', 'pnpm exec grade'],
@@ -17,8 +17,8 @@ const GRADE_COMMANDS = {
 };
 const MARKER = "This is the workbook's own grader.";
 
-/** Grading task 1 reads none of these thousands of files. */
-const UNNEEDED = /^grader\/(quality\/|.*\.test\.ts$|.*\/golden\/)|^tasks\/(task-(?!01)|electives\/|figures\/)/;
+/** Grading task 3 reads none of these thousands of files. */
+const UNNEEDED = /^grader\/(quality\/|.*\.test\.ts$|.*\/golden\/)|^tasks\/(task-(?!03)|electives\/|figures\/)/;
 
 const sources = { 'clone': scratchFolder(), 'hand-out': scratchFolder() };
 let run: RunCommand;
@@ -52,7 +52,7 @@ async function outputOf(command: string, cwd: string): Promise<string> {
 beforeAll(async () => {
   const installing = installPackageManagers();
   copyRepository(sources.clone);
-  const handOut = ['grader/bin/grade.js', 'handout', sources['hand-out'], '--tasks', '1'];
+  const handOut = ['grader/bin/grade.js', 'handout', sources['hand-out'], '--tasks', '3'];
   execFileSync(process.execPath, handOut, { cwd: repository });
   for (const folder of Object.values(sources)) {
     cpSync(join(repository, 'solutions', SUBMISSION), join(folder, 'tasks', SUBMISSION));
@@ -87,7 +87,7 @@ test.concurrent.each([...ONE_CASE_PER_MANAGER, ...(isFullRun ? FURTHER_CASES : [
     expect(existsSync(join(book, 'node_modules/.bin/grade'))).toBe(true);
     markGrader(book);
     for (const command of GRADE_COMMANDS[manager]) {
-      const output = await outputOf(`${command} task-01 --seeds 1`, book);
+      const output = await outputOf(`${command} task-03 --seeds 1`, book);
       expect(output).toContain(MARKER);
       expect(output).toMatch(/20 ?(\/|of) ?20/);
     }

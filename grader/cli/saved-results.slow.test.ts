@@ -2,6 +2,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { copyTask } from '../testing/copy-task.ts';
+import { sample } from '../testing/sample.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
@@ -53,9 +54,9 @@ test('hints and reports survive the damage of any optional part', async () => {
   const shown = result.tests.find(({ name }) => name === result['counterexample']) ?? {};
   const required = ['task', 'title', 'file', 'points', 'maxPoints', 'tests', 'name', 'suite', 'source', 'verdict'];
   for (const whole of [result, shown, shown['failure'] as Record<string, unknown>]) {
-    for (const [part, value] of Object.entries(whole)) {
+    for (const [i, [part, value]] of Object.entries(whole).entries()) {
       if ([...required, 'failure', 'summary'].includes(part)) continue;
-      for (const garbage of [null, [null], {}]) {
+      for (const garbage of sample([null, [null], {}], i)) {
         whole[part] = garbage;
         book.write(SAVED, JSON.stringify({ ...JSON.parse(saved), result }));
         const where = `${part}: ${JSON.stringify(garbage)}`;

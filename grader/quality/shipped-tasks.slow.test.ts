@@ -56,7 +56,7 @@ test.for(ids)(
       'dev',
       'check',
       task,
-      ...(isFullRun ? [] : ['--minimal']),
+      ...(isFullRun ? [] : ['--minimal', '--shard', '1/5']),
       '--jobs',
       String(JOBS),
       '--json',

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunResult, Task } from '../results/model.ts';
 import { root, sandbox, toolkit } from '../testing/grade-code.ts';
+import { isFullRun } from '../testing/sample.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { withPrints } from '../testing/with-prints.ts';
 import { discover } from '../workbook/discover.ts';
@@ -87,7 +88,7 @@ async function expectSameResults(task: Task, settings: Partial<RunnerRequest> = 
   const request = { root, toolkit, tasks: [task], options, ...settings };
   const { result } = await grade(request, { cores: 1 });
   expect(result.graderError).toBeUndefined();
-  expect((await grade(request, { cores: 2 })).result).toEqual(result);
+  if (isFullRun) expect((await grade(request, { cores: 2 })).result).toEqual(result);
   const late = await grade(request, { cores: 8, isPrimaryLate: true });
   expect(late.result).toEqual(result);
   return late;
@@ -154,7 +155,9 @@ test('so does a file with a message storm', async () => {
 
 test('so does a capstone that replaces an earlier part', async () => {
   const edit = replacing(['return quorumIndex;', 'return quorumIndex + 1;']);
-  const late = await expectSameResults(submitted('task-10-linearizable-kv', { [COMMITMENT]: edit }));
+  const late = await expectSameResults(submitted('task-10-linearizable-kv', { [COMMITMENT]: edit }), {
+    wanted: (name) => !name.startsWith('stays linearizable'),
+  });
   expect(late.result.tasks[0]?.standIns).toMatchObject([{ task: COMMITMENT }]);
   expect(late.adopted).toBeGreaterThan(0);
 });

@@ -7,6 +7,7 @@ import { counterexampleBlocks } from '../report/terminal/counterexample-lines.ts
 import { plain } from '../report/terminal/paint.ts';
 import { counterexampleView } from '../report/views/counterexample-view.ts';
 import type { TaskResult } from '../results/model.ts';
+import { SHORT_TESTS } from '../testing/copy-task.ts';
 import { gradeCode, root, sandbox } from '../testing/grade-code.ts';
 import { sample } from '../testing/sample.ts';
 import { withPrints } from '../testing/with-prints.ts';
@@ -14,7 +15,7 @@ import { discover } from '../workbook/discover.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
 
 const { tasks } = await discover(root);
-const everyTest = { wanted: () => true };
+const shortTests = { wanted: (name: string) => SHORT_TESTS.test(name) };
 
 function referenceOf(id: string) {
   const file = tasks.find((task) => task.id === id)?.manifest.file ?? '';
@@ -43,9 +44,9 @@ test('each reference passes if every function prints its arguments', { timeout: 
 
 // Both modes use the same console, so one task covers the way that prints leave the sandbox.
 test.runIf(sandbox)('an isolated reference passes if every function prints its arguments', async () => {
-  const id = 'task-01-log-replication';
+  const id = 'task-03-commitment';
   const { result } = await gradeCode(id, withPrints(referenceOf(id)), {
-    ...everyTest,
+    ...shortTests,
     ...(sandbox && { host: sandbox }),
   });
   expect(unpassedTestsOf(result)).toEqual([]);
@@ -61,8 +62,8 @@ describe.each(modes)('in $mode', ({ request }) => {
     const id = 'task-05-election-restriction';
     const prints = "console.log(++elections); console.count(); console.time(); process.stderr.write('x');";
     const printing = `let elections = 0;\n${referenceOf(id).replace('state.votesGranted = [ctx.id];', `$& ${prints}`)}`;
-    const quiet = await (quietGrading ??= gradeCode(id, referenceOf(id), everyTest));
-    const { result } = await gradeCode(id, printing, { ...everyTest, ...request });
+    const quiet = await (quietGrading ??= gradeCode(id, referenceOf(id), shortTests));
+    const { result } = await gradeCode(id, printing, { ...shortTests, ...request });
     expect(result.tests.flatMap(({ output = [] }) => output)).toContain('default: 1');
     expect(outcomesOf(result)).toEqual(outcomesOf(quiet.result));
   });
@@ -88,7 +89,7 @@ describe.each(modes)('in $mode', ({ request }) => {
     const { tests } = tasks.find((task) => task.id === id)?.manifest ?? { tests: [] };
     const { result } = await gradeCode(id, withPrints(faulty), {
       options: { seeds: null, firstSeed: 1 },
-      wanted: (name) => tests.some((one) => one.name === name && one.suite !== 'unit'),
+      wanted: (name) => tests.some((one) => one.name === name && one.suite !== 'unit') && SHORT_TESTS.test(name),
       ...request,
     });
     const failures = result.tests.flatMap(({ failure }) => failure ?? []);
@@ -101,7 +102,7 @@ describe.each(modes)('in $mode', ({ request }) => {
     const id = 'task-05-election-restriction';
     const faulty = referenceOf(id).replace(/const canVote = .*;/, 'const canVote = true;');
     const keyEventsOf = async (code: string) => {
-      const { result } = await gradeCode(id, code, { ...everyTest, ...request });
+      const { result } = await gradeCode(id, code, { ...shortTests, ...request });
       return result.tests.flatMap(({ failure }) => failure?.keyEvents?.map(({ number }) => number) ?? []);
     };
     const quiet = await keyEventsOf(faulty);

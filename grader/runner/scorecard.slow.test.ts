@@ -3,19 +3,21 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scorecardView } from '../report/views/scorecard-view.ts';
 import { gradeCode, root, sandbox } from '../testing/grade-code.ts';
+import { isFullRun } from '../testing/sample.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
 
 const reference = readFileSync(referenceIn(root, 'whole-raft') ?? '', 'utf8');
 const allTests = { wanted: () => true };
 
-test('the reference of whole-raft has every figure, and the same ones in the sandbox', async () => {
+test('the reference of whole-raft has every figure, and in a full run the same ones in the sandbox', async () => {
   const { scorecard = [] } = (await gradeCode('whole-raft', reference, allTests)).result;
   expect(scorecard).toHaveLength(5);
   for (const { value, reference: expected } of scorecard) {
     expect(value).toBeGreaterThan(0);
     expect(value).toBe(expected);
   }
-  if (!sandbox) return;
+  // This grading takes a minute, and the next test also compares figures from the sandbox.
+  if (!sandbox || !isFullRun) return;
   const isolated = await gradeCode('whole-raft', reference, { ...allTests, host: sandbox });
   expect(isolated.result.scorecard).toEqual(scorecard);
 });

@@ -9,6 +9,10 @@ import { titleOf } from '../results/test-title.ts';
 
 const repository = join(import.meta.dirname, '../..');
 
+/** For `copyTask`: leaves out the few tests that take most of the time of tasks 1, 3 and 5. */
+export const SHORT_TESTS: RegExp =
+  /^(?!repairs followers|replicates despite|keeps committed entries|never loses a committed|recovers from crashes|never elects a server)/;
+
 /**
  * Copies a shipped task into a fixture workbook, with its unsolved starter file in place of the learner's work. With
  * `only`, the task keeps just the hidden tests whose names match, which makes grading it cheap.

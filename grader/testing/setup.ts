@@ -2,6 +2,8 @@
 import { afterAll, afterEach, vi } from 'vitest';
 import { snapshotStepOf } from '../quality/update/snapshot-tests.ts';
 import { runCleanups } from './cleanup.ts';
+import { setCores } from './cores.ts';
+import { isFullRun } from './sample.ts';
 import { adviseUpdate } from './update-advice.ts';
 
 // Errors in explanations are thrown instead of hidden, also in child processes.
@@ -13,6 +15,8 @@ delete process.env['NODE_EXTRA_CA_CERTS'];
 delete process.env['DISPLAY'];
 delete process.env['WAYLAND_DISPLAY'];
 delete process.env['WSL_DISTRO_NAME'];
+// Other test files keep the cores busy, so a process that runs ahead would only add the cost of its start.
+if (!isFullRun) setCores(1);
 
 // Vitest restores the real `process.exit` after each file, which removes the wrapper that `installGuard` adds only once
 // per process. Without it, a test of code that exits would leave the worker unable to report.

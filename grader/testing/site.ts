@@ -4,18 +4,22 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BrowserContext, BrowserContextOptions } from 'playwright-core';
 import { inject, onTestFinished } from 'vitest';
+import type { Task } from '../results/model.ts';
 import { serveSite, type SiteServer } from '../web/build/site/serve-site.ts';
 import { writeSite } from '../web/build/site/write-site.ts';
 import { discover } from '../workbook/discover.ts';
 import { collectProblems, sharedBrowser, type OpenedPage } from './browser.ts';
 import { onFileFinished } from './cleanup.ts';
+import { copyTask, SHORT_TESTS } from './copy-task.ts';
+import { isFullRun } from './sample.ts';
 import { scratchFolder } from './scratch.ts';
+import { emptyWorkbook } from './workbook.ts';
 import { digestOf } from '../harness/trace/trace.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 
 export interface TestSiteOptions {
-  /** Full ids, such as `task-01-log-replication`. By default, the site has all tasks. */
+  /** Full ids. Task 1 then has only its `SHORT_TESTS`, worth 17 points. By default, the site has all tasks in full. */
   readonly tasks?: readonly string[];
   readonly hasSolutions?: boolean;
 }
@@ -28,7 +32,7 @@ export async function buildTestSite({ tasks: ids, hasSolutions = true }: TestSit
   const built = join(inject('runFolder'), `site-${digestOf(JSON.stringify([hasSolutions, ids]))}`);
   if (!existsSync(built)) {
     const draft = mkdtempSync(`${built}.`);
-    const tasks = (await discover(repository)).tasks.filter(({ id }) => ids?.includes(id) ?? true);
+    const tasks = ids ? await tasksWithIds(ids) : (await discover(repository)).tasks;
     await writeSite({ root: repository, workbook: repository, tasks, hasSolutions, allowsReveal: hasSolutions }, draft);
     // If two workers have built the same site, the first one's stays.
     await rename(draft, built).catch((error: unknown) => {
@@ -38,6 +42,15 @@ export async function buildTestSite({ tasks: ids, hasSolutions = true }: TestSit
   const folder = scratchFolder('site-');
   cpSync(built, folder, { recursive: true });
   return folder;
+}
+
+async function tasksWithIds(ids: readonly string[]): Promise<readonly Task[]> {
+  const book = emptyWorkbook();
+  copyTask(book, 'task-01-log-replication', SHORT_TESTS);
+  const [shipped, short] = await Promise.all([discover(repository), discover(book.root)]);
+  return shipped.tasks
+    .filter(({ id }) => ids.includes(id))
+    .map((task) => short.tasks.find(({ id }) => id === task.id) ?? task);
 }
 
 /** Serves a site on loopback, under a sub-path, until the test file finishes. */
@@ -56,6 +69,8 @@ export async function newProfile({ serviceWorkers, ...options }: BrowserContextO
   onTestFinished(() => profile.close());
   // Playwright's own way to block them prints a warning.
   if (serviceWorkers !== 'allow') await profile.addInitScript('delete Navigator.prototype.serviceWorker');
+  // As in `setup.ts`, no second worker runs ahead.
+  if (!isFullRun) await profile.addInitScript("Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 })");
   return profile;
 }
 

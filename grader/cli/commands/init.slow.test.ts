@@ -12,11 +12,11 @@ const [{ files }] = JSON.parse(
 ) as [{ files: { path: string }[] }];
 const packed = files.map(({ path }) => path);
 
-// The package with only its first task, and its dependencies in a parent folder, as after a local install.
+// The package with only tasks 1 and 3, and its dependencies in a parent folder, as after a local install.
 const parent = scratchFolder('my project ');
 const project = join(parent, 'project');
 const installed = join(project, 'node_modules/the-consensus');
-for (const path of packed.filter((one) => !/^tasks\/task-(?!01)/.test(one)))
+for (const path of packed.filter((one) => !/^tasks\/task-(?!0[13])/.test(one)))
   cpSync(join(repository, path), join(installed, path));
 const linkPackages = (folder: string): void =>
   symlinkSync(join(repository, 'node_modules'), join(folder, 'node_modules'), 'junction');
@@ -47,7 +47,7 @@ test('outside a workbook, the package says how to create one', () => {
 });
 
 test('the package checks its references, and says that `grade dev` needs a clone', () => {
-  expect(grade(project, '1', '--reference', '--seeds', '1', '--markdown')).toEqual(outcome(0, '20 of 20 points'));
+  expect(grade(project, '3', '--reference', '--seeds', '1', '--markdown')).toEqual(outcome(0, '20 of 20 points'));
   expect(existsSync(join(project, '.grade/report.md'))).toBe(true);
   expect(existsSync(join(installed, '.grade'))).toBe(false);
   expect(grade(project, 'dev', 'check')).toEqual(outcome(2, 'needs a clone'));
@@ -55,9 +55,9 @@ test('the package checks its references, and says that `grade dev` needs a clone
 
 test('the package hands out its own tasks and grades a class on them, also from inside a hand-out', () => {
   expect(grade(project, 'handout', 'edition', '--public-only')).toEqual(outcome(0, 'ready to be handed out'));
-  const file = 'task-01-log-replication/log-replication.ts';
+  const file = 'task-03-commitment/commitment.ts';
   cpSync(join(installed, 'solutions', file), join(project, 'class/ada/tasks', file));
-  const args = ['class', '../class', '--out', '../results', '--tasks', '1', '--seeds', '1', '--unsafe'];
+  const args = ['class', '../class', '--out', '../results', '--tasks', '3', '--seeds', '1', '--unsafe'];
   expect(grade(join(project, 'edition'), ...args)).toEqual(outcome(0, 'tests of the installed package'));
   expect(readScores(join(project, 'results'))).toMatchObject([{ points: '20' }]);
 });

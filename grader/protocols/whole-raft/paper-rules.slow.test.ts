@@ -5,7 +5,7 @@ import { applyMutant } from '../../authoring/mutant.ts';
 import type { UnnamedMutant } from '../../workbook/mutant-types.ts';
 import { gradeVariants } from '../../quality/measurements/grade-variants.ts';
 import { root } from '../../testing/grade-code.ts';
-import { sample } from '../../testing/sample.ts';
+import { sample, WIDE_STRIDE } from '../../testing/sample.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 
 /** `grade dev check` uses seed 1. */
@@ -41,13 +41,13 @@ async function grade(edited: readonly UnnamedMutant[]) {
 }
 
 test('a correct design passes with 1, 10 and 100 entries per message', { timeout: TIMEOUT_MS }, async () => {
-  const { passing, failing } = await grade(sample(designs, 1));
+  const { passing, failing } = await grade(sample(designs, 1, WIDE_STRIDE));
   expect(failing).toEqual([]);
   expect(passing).not.toEqual([]);
 });
 
 test('each broken rule of Figures 2 and 13 fails a scripted test', { timeout: TIMEOUT_MS }, async () => {
-  const { passing, failing } = await grade(sample(mutants));
+  const { passing, failing } = await grade(sample(mutants, 0, WIDE_STRIDE));
   expect(passing).toEqual([]);
   expect(failing).not.toEqual([]);
 });

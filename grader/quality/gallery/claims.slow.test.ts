@@ -7,7 +7,7 @@ import { screenLines } from '../../report/terminal/screen-lines.ts';
 import { taskView } from '../../report/views/view.ts';
 import { isFaultyPlace } from '../../results/place.ts';
 import { gradeCode, root } from '../../testing/grade-code.ts';
-import { sampleSize } from '../../testing/sample.ts';
+import { sample, sampleSize } from '../../testing/sample.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { oneLineEditsOf } from './one-line-edits.ts';
 import { linesReachableFrom } from './reachable-lines.ts';
@@ -33,7 +33,7 @@ const designs = [
   ['whole-raft', 'ticks'],
 ] as const;
 
-test.for(designs)('what is said about edits of %s (%s) is true', { timeout }, async ([id, design]) => {
+test.for(sample(designs, 0, 2))('what is said about edits of %s (%s) is true', { timeout }, async ([id, design]) => {
   const source = readFileSync(join(root, solutionFolder(id), 'accepted', `${design}.ts`), 'utf8');
   const edits = shuffled(oneLineEditsOf(source), randomFor(SEED, design)).slice(0, EDITS_PER_DESIGN);
   let failing = 0;

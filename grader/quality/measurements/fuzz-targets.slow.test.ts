@@ -6,7 +6,7 @@ import { realBundle } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
 import { withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
-import { sampleSize } from '../../testing/sample.ts';
+import { sampleSize, WIDE_STRIDE } from '../../testing/sample.ts';
 
 /** whole-raft's cases have up to five runs each, and take about a minute in all on an idle machine. */
 const caseCountOf = (id: string) => (id === 'whole-raft' ? 150 : 300);
@@ -27,7 +27,7 @@ test.for(tasks)(
       task: withFuzzTest({ ...task, submission: referenceIn(root, task.id) ?? '' }),
       workers: 1,
       firstSeed: FIRST_SEED,
-      seeds: sampleSize(caseCountOf(task.id)),
+      seeds: sampleSize(caseCountOf(task.id), WIDE_STRIDE),
       savedSeeds: [],
     });
     const { verdict, failure, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};

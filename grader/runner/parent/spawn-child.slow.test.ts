@@ -4,12 +4,13 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gradeIn } from '../../cli/testing/grade-in.ts';
+import { setCores } from '../../testing/cores.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { defaultLimits } from '../limits.ts';
 import { spawnChild, withSpareChild } from './spawn-child.ts';
 
-const hasSecondCore = availableParallelism() > 1;
+setCores(Math.max(2, availableParallelism()));
 
 /** Runs `action` once a spare process is up, and returns that process's id. */
 async function withRunningSpare(action: (file: string, pid: number) => Promise<void>) {
@@ -28,7 +29,7 @@ async function withRunningSpare(action: (file: string, pid: number) => Promise<v
   });
 }
 
-test.runIf(hasSecondCore)('the spare process is used once, and only with its own memory limit', async () => {
+test('the spare process is used once, and only with its own memory limit', async () => {
   await withRunningSpare(async (file, pid) => {
     const children = [64, defaultLimits.heapMbMax, defaultLimits.heapMbMax].map((mb) => spawnChild(file, mb));
     expect(children.map((child) => child.pid === pid)).toEqual([false, true, false]);
@@ -37,7 +38,7 @@ test.runIf(hasSecondCore)('the spare process is used once, and only with its own
   });
 });
 
-test.runIf(hasSecondCore)('an unused spare process is stopped', async () => {
+test('an unused spare process is stopped', async () => {
   const pid = await withRunningSpare(() => Promise.resolve());
   await expect.poll(() => existsSync(`/proc/${pid}`)).toBe(false);
 });

@@ -8,7 +8,7 @@ import { readAllMutants } from '../../../authoring/mutant-files.ts';
 import { zipOf } from '../../../class/testing/zip.ts';
 import { loadMistakes } from '../../../diagnosis/load-mistakes.ts';
 import { sandboxForTests } from '../../../isolate/testing/sandbox-for-tests.ts';
-import { copyTask } from '../../../testing/copy-task.ts';
+import { copyTask, SHORT_TESTS } from '../../../testing/copy-task.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { ARCHIVE_PATH, unpackArchive } from '../../../workbook/archive.ts';
@@ -251,7 +251,7 @@ export const nextCommitIndex = (): number => notWritten('nextCommitIndex');
 `;
 
     test('records an unfinished file in its step', async () => {
-      copyTask(book, 'task-03-commitment');
+      copyTask(book, 'task-03-commitment', SHORT_TESTS);
       const { out } = await add(
         unfinished('return view.voters.length + 700;'),
         '3',
@@ -271,7 +271,7 @@ export const nextCommitIndex = (): number => notWritten('nextCommitIndex');
     ])(
       'says that the report %s',
       async (message, source) => {
-        copyTask(book, 'task-03-commitment');
+        copyTask(book, 'task-03-commitment', SHORT_TESTS);
         expect((await add(source, '3', 'some words')).out).toContain(message);
       },
       900_000,

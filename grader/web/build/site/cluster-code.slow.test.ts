@@ -44,7 +44,7 @@ async function expectWholeCaption(page: Page): Promise<void> {
 describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
   let site: SiteServer;
   beforeAll(async () => {
-    site = await serveTestSite(await buildTestSite({ tasks: [COMMITMENT, TASK, SNAPSHOTS] }));
+    site = await serveTestSite(await buildTestSite());
   }, 120_000);
 
   test("shows a failing run's lines at the events in which they ran", async () => {

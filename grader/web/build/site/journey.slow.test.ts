@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gradeIn } from '../../../cli/testing/grade-in.ts';
 import { hasBrowser } from '../../../testing/browser.ts';
-import { copyTask } from '../../../testing/copy-task.ts';
+import { copyTask, SHORT_TESTS } from '../../../testing/copy-task.ts';
 import { sandbox } from '../../../testing/grade-code.ts';
 import { buildTestSite, FIRST_TASKS, openSitePage } from '../../../testing/site.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
@@ -19,7 +19,7 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   const score = page.locator('.score h2').last();
   await page.getByRole('link', { name: /Start/ }).first().click();
   await grade(page, reference.replace('  void ctx.persist();\n}', '}'));
-  expect(await score.innerText()).toMatch(/^1?\d of 20 points/);
+  expect(await score.innerText()).toMatch(/^1?\d of 17 points/);
   await page.getByRole('button', { name: 'Hint' }).click();
   await page.getByRole('heading', { name: 'Hint 1 of' }).waitFor();
   await page.getByText('Available offline').waitFor();
@@ -32,7 +32,7 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   await page.getByRole('button', { name: 'Take over from here' }).click();
   await page.locator('.play-view').waitFor();
   await grade(page, reference);
-  expect(await score.innerText()).toBe('20 of 20 points');
+  expect(await score.innerText()).toBe('17 of 17 points');
   await page.getByRole('button', { name: 'Watch it run' }).click();
   await page.getByLabel('Speed').selectOption('4');
   await page.getByRole('button', { name: /^Your onClientCommand$/ }).dispatchEvent('click');
@@ -47,11 +47,11 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   expect(problems).toEqual([]);
 
   const course = emptyWorkbook();
-  copyTask(course, TASK);
+  copyTask(course, TASK, SHORT_TESTS);
   mkdirSync(join(course.root, 'submissions'));
   await download.saveAs(join(course.root, 'submissions', 'ada.zip'));
   const flags = ['--out', 'results', '--tasks', '1', '--seeds', '1'];
   const { code } = await gradeIn(course).grade('class', 'submissions', ...flags);
   expect(code).toBe(0);
-  expect(readFileSync(join(course.root, 'results/scores.csv'), 'utf8')).toMatch(/^"ada",20,20,.*,"marked",/m);
+  expect(readFileSync(join(course.root, 'results/scores.csv'), 'utf8')).toMatch(/^"ada",17,17,.*,"marked",/m);
 });

@@ -16,7 +16,7 @@ const widthOf = async (page: Page, selector: string) => Math.round((await boxOf(
 describe.runIf(hasBrowser())('the layout of the site', () => {
   let site: SiteServer;
   beforeAll(async () => {
-    site = await serveTestSite(await buildTestSite({ tasks: [TASK, TENDERMINT] }));
+    site = await serveTestSite(await buildTestSite());
   });
 
   test('a cluster says that it is paused while a server is inspected, and one click resumes it', async () => {

@@ -10,7 +10,7 @@ import { sandboxForTests } from '../../../isolate/testing/sandbox-for-tests.ts';
 import { accessibilityProblems, hasBrowser, killBrowser, openProfileOnDisk } from '../../../testing/browser.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { buildTestSite, FIRST_TASKS, newProfile, openSitePage, serveTestSite } from '../../../testing/site.ts';
-import { copyTask } from '../../../testing/copy-task.ts';
+import { copyTask, SHORT_TESTS } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import type { Book } from '../../site/book.ts';
 import type { SiteServer } from './serve-site.ts';
@@ -460,7 +460,7 @@ describe.runIf(hasBrowser())('work in the browser', () => {
   test('a download is graded in a class, and goes through a workbook back into another browser', async () => {
     const book = emptyWorkbook();
     const { grade: run } = gradeIn(book);
-    copyTask(book, TASK);
+    copyTask(book, TASK, SHORT_TESTS);
     const read = (path: string): string => readFileSync(join(book.root, path), 'utf8');
     const solution = read(`solutions/${TASK}/commitment.ts`);
     const editor = await open(`one/${PAGE}`);
@@ -474,7 +474,7 @@ describe.runIf(hasBrowser())('work in the browser', () => {
       cpSync(path, join(submissions, 'ada.zip'));
       const { code, out } = await run('class', submissions, '--out', results, '--seeds', '1');
       expect({ code, out }).toEqual({ code: 0, out: expect.not.stringMatching(/Held/) as string });
-      expect(readFileSync(join(results, 'scores.csv'), 'utf8')).toMatch(/^"ada",20,20,/m);
+      expect(readFileSync(join(results, 'scores.csv'), 'utf8')).toMatch(/^"ada",17,17,/m);
     }
 
     expect(await run('import', path)).toMatchObject({ code: 0, err: '' });

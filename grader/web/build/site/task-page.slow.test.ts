@@ -83,7 +83,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await text(page, '#requirement')).toMatch(/^Step 5: .*\s+Your code must/);
     expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
     expect(await stepLabel(page, 5)).toMatch(/\(failing\)$/);
-    expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
+    expect(await text(page, '.announcer')).toMatch(/^\d+ of 12 tests passed/);
     const listedCount = await page.locator('.excerpt [data-line]').count();
     expect(await page.locator('.cm-excerpt-line').count()).toBe(listedCount);
     expect(await page.locator('.result .is-marked, .cm-suspect-line').count()).toBe(0);
@@ -106,7 +106,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await page.getByRole('tab', { name: 'Printed' }).click();
     expect(await text(page, '#panel-printed')).toMatch(/appended \d/);
     await page.keyboard.press('ArrowRight');
-    expect(await page.locator('.tests > li:visible').count()).toBe(14);
+    expect(await page.locator('.tests > li:visible').count()).toBe(12);
     await expectAccessible(page);
     expect(await page.locator('.result').textContent()).not.toMatch(/npx|--details/);
     await click(page, 'Watch this run');
@@ -145,7 +145,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await click(page, 'Hint');
     await click(page, /^Next hint/);
     const shown = await text(page, '.result');
-    expect(shown).toMatch(/\d+ of 20 points[^]*graded by an earlier version[^]*Hint 2 of 2/);
+    expect(shown).toMatch(/\d+ of 17 points[^]*graded by an earlier version[^]*Hint 2 of 2/);
     expect(await page.locator('.result').textContent()).not.toMatch(/\blines? \d|\.ts:\d/);
     expect(await page.locator('.result [data-line], .cm-suspect-line, .cm-excerpt-line').count()).toBe(0);
     expect(problems).toEqual([]);
@@ -224,14 +224,14 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await grade(page, starter.replace("return notWritten('becomeLeader');", firstStep.replace(' of ', ' in ')));
     expect(await page.locator('.type-error code').allInnerTexts()).toEqual(['for…in', 'of', 'in']);
     await grade(page, starter.replace("return notWritten('becomeLeader');", firstStep));
-    expect(await text(page, '.result')).toMatch(/^2 of 20 points[^]*Step 1 passes[^]*Next, write makeAppendEntries/);
+    expect(await text(page, '.result')).toMatch(/^2 of 17 points[^]*Step 1 passes[^]*Next, write makeAppendEntries/);
     expect(await stepLabel(page, 1)).toMatch(/^Step 1: .+ \(passed\)$/);
     expect(await page.locator('.counterexample').count()).toBe(0);
     await page.getByRole('link', { name: 'Read step 2' }).click();
     expect((await page.getByRole('heading', { name: 'Step 2:' }).boundingBox())?.y).toBeLessThan(viewport.height / 2);
 
     await grade(page, reference);
-    expect(await text(page, '.score h2')).toBe('20 of 20 points');
+    expect(await text(page, '.score h2')).toBe('17 of 17 points');
     expect(await page.locator('.solved a').allInnerTexts()).toEqual([
       'Next: Log matching',
       'Compare solutions',
