@@ -18,7 +18,7 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
   let site: SiteServer;
   let learner: SiteLearner;
   beforeAll(async () => {
-    const folder = await buildTestSite();
+    const folder = await buildTestSite({ tasks: [task, 'task-19-fault-threshold', 'task-20-tendermint'] });
     site = await serveTestSite(folder);
     learner = await addLearner(folder, site);
   });
