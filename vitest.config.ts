@@ -50,8 +50,7 @@ export default defineConfig(({ mode }) => ({
     projects: mode === 'slow' ? slow : [fast, tasks],
     ...(mode === 'slow' && { reporters: ['default', new SlowestFilesReporter()] }),
     sequence: { sequencer: LongestFirstSequencer },
-    // Slow tests often wait, for a timeout or for another process.
-    maxWorkers: mode === 'slow' && !isFullRun ? '150%' : '100%',
+    maxWorkers: '100%',
     // Concurrent tests start their own processes, so two are enough to keep the cores busy.
     maxConcurrency: 2,
     // No test measures time: these limits only end a test that hangs.

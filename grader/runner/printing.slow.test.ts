@@ -9,7 +9,7 @@ import { counterexampleView } from '../report/views/counterexample-view.ts';
 import type { TaskResult } from '../results/model.ts';
 import { SHORT_TESTS } from '../testing/copy-task.ts';
 import { gradeCode, root, sandbox } from '../testing/grade-code.ts';
-import { sample } from '../testing/sample.ts';
+import { sample, WIDE_STRIDE } from '../testing/sample.ts';
 import { withPrints } from '../testing/with-prints.ts';
 import { discover } from '../workbook/discover.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
@@ -30,7 +30,7 @@ let quietGrading: ReturnType<typeof gradeCode> | undefined;
 const unpassedTestsOf = ({ tests }: TaskResult) => tests.filter(({ verdict }) => verdict !== 'pass');
 
 test('each reference passes if every function prints its arguments', { timeout: 900_000 }, async () => {
-  const variants = sample(tasks).map(({ id }) => ({
+  const variants = sample(tasks, 3, WIDE_STRIDE).map(({ id }) => ({
     name: id,
     task: id,
     code: withPrints(referenceOf(id)),
@@ -46,7 +46,7 @@ test('each reference passes if every function prints its arguments', { timeout: 
 test.runIf(sandbox)('an isolated reference passes if every function prints its arguments', async () => {
   const id = 'task-03-commitment';
   const { result } = await gradeCode(id, withPrints(referenceOf(id)), {
-    ...shortTests,
+    wanted: () => true,
     ...(sandbox && { host: sandbox }),
   });
   expect(unpassedTestsOf(result)).toEqual([]);

@@ -33,7 +33,7 @@ const designs = [
   ['whole-raft', 'ticks'],
 ] as const;
 
-test.for(sample(designs, 0, 2))('what is said about edits of %s (%s) is true', { timeout }, async ([id, design]) => {
+test.for(sample(designs, 1))('what is said about edits of %s (%s) is true', { timeout }, async ([id, design]) => {
   const source = readFileSync(join(root, solutionFolder(id), 'accepted', `${design}.ts`), 'utf8');
   const edits = shuffled(oneLineEditsOf(source), randomFor(SEED, design)).slice(0, EDITS_PER_DESIGN);
   let failing = 0;

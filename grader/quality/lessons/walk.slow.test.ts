@@ -7,7 +7,7 @@ import { readLastRun } from '../../progress/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { trapQuestionOf } from '../../results/planned-failure.ts';
 import { copyTask } from '../../testing/copy-task.ts';
-import { sample } from '../../testing/sample.ts';
+import { sample, WIDE_STRIDE } from '../../testing/sample.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { COLUMNS } from '../gallery/render.ts';
@@ -22,7 +22,7 @@ const { grade } = gradeIn(book);
 for (const { id } of releasedTasks) copyTask(book, id);
 const read = (path: string): string => readFileSync(join(book.root, path), 'utf8');
 
-test.for(sample(releasedTasks).map((task) => [task.id, task] as const))(
+test.for(sample(releasedTasks, 2, WIDE_STRIDE).map((task) => [task.id, task] as const))(
   '%s: a learner who follows the lesson gets a result, hints and a report at every step',
   { timeout: 900_000 },
   async ([id, task]) => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { loadMutant } from '../../authoring/load-mutant.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { initialSchedule, openManualRun, playRandomSteps } from '../../harness/protocol/manual-run.ts';
-import { sample, sampleSize } from '../../testing/sample.ts';
+import { sample, sampleSize, WIDE_STRIDE } from '../../testing/sample.ts';
 import { discover } from '../../workbook/discover.ts';
 import { gradeDesigns } from '../measurements/designs.ts';
 import { applyChange } from './apply-change.ts';
@@ -13,7 +13,12 @@ import { playChange } from './play-change.ts';
 const root = join(import.meta.dirname, '../../..');
 const { tasks } = await discover(root);
 const cases = catalogues.flatMap((catalogue) => catalogue.changes.map((plan) => [plan.name, plan, catalogue] as const));
-const casesThatBreak = (what: string) => sample(cases.filter(([, { breaks }]) => breaks === what));
+const casesThatBreak = (what: string) =>
+  sample(
+    cases.filter(([, { breaks }]) => breaks === what),
+    0,
+    WIDE_STRIDE,
+  );
 const [SEEDS, STEPS_PER_SEED, STALLED_TIMEOUTS] = [sampleSize(200), 200, 300];
 
 describe('the keys of the code changes', () => {

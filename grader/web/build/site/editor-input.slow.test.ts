@@ -5,7 +5,7 @@ import { hasBrowser } from '../../../testing/browser.ts';
 import { buildEditorPage } from '../../../testing/editor-page.ts';
 import { hasFirefox } from '../../../testing/firefox.ts';
 import { openChromiumInput, openFirefoxInput, type InputPage, type Point } from '../../../testing/input-page.ts';
-import { sample } from '../../../testing/sample.ts';
+import { sample, WIDE_STRIDE } from '../../../testing/sample.ts';
 import { serveTestSite } from '../../../testing/site.ts';
 import { LANGUAGE_WORKER } from '../../site/language/asset-names.ts';
 
@@ -180,7 +180,7 @@ for (const [browser, isAvailable, open, inputs] of [
       expect(result).toContain(`${LINES[0]}[«\n${LINES[1]}»]\n${LINES[2]}`);
     });
 
-    for (const input of sample(inputs)) {
+    for (const input of sample(inputs, 0, WIDE_STRIDE)) {
       const { line, gesture, keys } = input;
       test(`decorations have no effect on line ${line}, ${gesture.name}, ${keys.join(' ')}`, async () => {
         const plain = await resultOf(page, input, []);
