@@ -1,26 +1,29 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The test files that take a minute or more, the longest first. */
+/** The test files that take well over a minute, with samples or without. */
 const LONG_TESTS: readonly string[] = [
   'grader/quality/shipped-tasks.slow.test.ts',
-  'grader/quality/gallery/claims.slow.test.ts',
   'grader/quality/gallery/gallery.slow.test.ts',
-  'grader/web/build/site/task-page.slow.test.ts',
   'grader/web/build/site/same-results.slow.test.ts',
+  'grader/web/build/site/task-page.slow.test.ts',
   'grader/web/build/site/storage.slow.test.ts',
+  'grader/cli/commands/site.slow.test.ts',
+  'grader/testing/stored/commands.slow.test.ts',
+  'grader/runner/cores.slow.test.ts',
+  'grader/web/build/site/cluster-code.slow.test.ts',
+  'grader/cli/commands/dev/dev-mistake.slow.test.ts',
+  'grader/web/build/site/pages.slow.test.ts',
+  'grader/bin/package-managers.slow.test.ts',
+  'grader/authoring/hand-out.slow.test.ts',
+  'grader/cli/commands/class/recipes.slow.test.ts',
   'grader/protocols/whole-raft/paper-rules.slow.test.ts',
   'grader/runner/printing.slow.test.ts',
+  'grader/quality/gallery/claims.slow.test.ts',
   'grader/quality/lessons/walk.slow.test.ts',
   'grader/quality/quiz/answer-keys.slow.test.ts',
-  'grader/quality/quiz/code-changes.slow.test.ts',
-  'grader/bin/package-managers.slow.test.ts',
   'grader/web/build/site/editor-input.slow.test.ts',
   'grader/quality/measurements/fuzz-targets.slow.test.ts',
-  'grader/web/build/site/journey.slow.test.ts',
   'grader/runner/scorecard.slow.test.ts',
-  'grader/runner/cores.slow.test.ts',
-  'grader/authoring/tutorial.slow.test.ts',
-  'grader/authoring/course-1.4.0.slow.test.ts',
 ];
 
 /** Without earlier timings, Vitest starts the smallest files last. A long one among them leaves the other cores idle. */
