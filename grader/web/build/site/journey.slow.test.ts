@@ -19,7 +19,7 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   const score = page.locator('.score h2').last();
   await page.getByRole('link', { name: /Start/ }).first().click();
   await grade(page, reference.replace('  void ctx.persist();\n}', '}'));
-  expect(await score.innerText()).toMatch(/^1?\d of 17 points/);
+  expect(await score.innerText()).toMatch(/^(?:\d|1[0-6]) of 17 points/);
   await page.getByRole('button', { name: 'Hint' }).click();
   await page.getByRole('heading', { name: 'Hint 1 of' }).waitFor();
   await page.getByText('Available offline').waitFor();
