@@ -8,8 +8,9 @@ export interface Shard {
 
 const SHARDS_MAX = 10_000;
 
-/** Parses the value of `--shard`, such as `2/4`. */
-export function parseShard(text: string): Shard {
+/** Parses the value of `--shard`, such as `2/4`. Returns null if the option is absent. */
+export function parseShard(text: string | undefined): Shard | null {
+  if (text === undefined) return null;
   const [, index = '', of = ''] = /^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? [];
   const shard = { index: Number(index), of: Number(of) };
   if (shard.index >= 1 && shard.index <= shard.of && shard.of <= SHARDS_MAX) return shard;

@@ -9,7 +9,7 @@ import { titleOf } from '../results/test-title.ts';
 
 const repository = join(import.meta.dirname, '../..');
 
-/** For `copyTask`: leaves out the few tests that take most of the time of tasks 1, 3 and 5. */
+/** Matches the title of every hidden test except six slow ones of tasks 1, 3 and 5. */
 export const SHORT_TESTS: RegExp =
   /^(?!repairs followers|replicates despite|keeps committed entries|never loses a committed|recovers from crashes|never elects a server)/;
 

@@ -1,6 +1,6 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The test files that take well over a minute, with samples or without. */
+/** The test files that take well over a minute, in the default run or the full one. They start in this order. */
 const LONG_TESTS: readonly string[] = [
   'grader/quality/shipped-tasks.slow.test.ts',
   'grader/quality/gallery/gallery.slow.test.ts',

@@ -3,7 +3,7 @@ export const isFullRun: boolean = process.env['FULL_SAMPLES'] === '1';
 
 /** A sample has one case in this many. */
 const STRIDE = 5;
-/** For lists whose fifth would still take minutes. A prime doesn't fall into step with a pattern in the list. */
+/** The stride for very slow lists. It is prime, so that a sample doesn't pick the same variant of every case. */
 export const WIDE_STRIDE = 19;
 
 /** Returns how many of `full` seeds or generated cases to try. */

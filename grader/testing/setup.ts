@@ -15,7 +15,7 @@ delete process.env['NODE_EXTRA_CA_CERTS'];
 delete process.env['DISPLAY'];
 delete process.env['WAYLAND_DISPLAY'];
 delete process.env['WSL_DISTRO_NAME'];
-// Other test files keep the cores busy, so a process that runs ahead would only add the cost of its start.
+// Other test files keep the cores busy, so the grader's speculative processes would only add start-up time.
 if (!isFullRun) setCores(1);
 
 // Vitest restores the real `process.exit` after each file, which removes the wrapper that `installGuard` adds only once

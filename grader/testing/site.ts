@@ -32,7 +32,7 @@ export async function buildTestSite({ tasks: ids, hasSolutions = true }: TestSit
   const built = join(inject('runFolder'), `site-${digestOf(JSON.stringify([hasSolutions, ids]))}`);
   if (!existsSync(built)) {
     const draft = mkdtempSync(`${built}.`);
-    const tasks = ids ? await tasksWithIds(ids) : (await discover(repository)).tasks;
+    const tasks = ids ? await selectWithShortFirstTask(ids) : (await discover(repository)).tasks;
     await writeSite({ root: repository, workbook: repository, tasks, hasSolutions, allowsReveal: hasSolutions }, draft);
     // If two workers have built the same site, the first one's stays.
     await rename(draft, built).catch((error: unknown) => {
@@ -44,7 +44,8 @@ export async function buildTestSite({ tasks: ids, hasSolutions = true }: TestSit
   return folder;
 }
 
-async function tasksWithIds(ids: readonly string[]): Promise<readonly Task[]> {
+/** Returns the shipped tasks with these ids, with only the short tests of task 1. */
+async function selectWithShortFirstTask(ids: readonly string[]): Promise<readonly Task[]> {
   const book = emptyWorkbook();
   copyTask(book, 'task-01-log-replication', SHORT_TESTS);
   const [shipped, short] = await Promise.all([discover(repository), discover(book.root)]);
@@ -69,7 +70,7 @@ export async function newProfile({ serviceWorkers, ...options }: BrowserContextO
   onTestFinished(() => profile.close());
   // Playwright's own way to block them prints a warning.
   if (serviceWorkers !== 'allow') await profile.addInitScript('delete Navigator.prototype.serviceWorker');
-  // As in `setup.ts`, no second worker runs ahead.
+  // With one core, the page starts no speculative worker. `setup.ts` gives the reason.
   if (!isFullRun) await profile.addInitScript("Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 })");
   return profile;
 }

@@ -10,6 +10,7 @@ import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { defaultLimits } from '../limits.ts';
 import { spawnChild, withSpareChild } from './spawn-child.ts';
 
+// A spare process needs a second core.
 setCores(Math.max(2, availableParallelism()));
 
 /** Runs `action` once a spare process is up, and returns that process's id. */

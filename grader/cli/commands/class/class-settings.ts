@@ -222,7 +222,7 @@ export function resolveSeeds(
 }
 
 export function resolveShard({ shard: argument }: ClassArguments, earlier: ClassSettings | null): Shard | null {
-  const shard = argument === undefined ? null : parseShard(argument);
+  const shard = parseShard(argument);
   if (!earlier || JSON.stringify(shard) === JSON.stringify(earlier.shard)) return shard;
   const storedScope = earlier.shard ? `part ${earlier.shard.index}/${earlier.shard.of}` : 'the whole class';
   throw new UsageError(`--out contains the results of ${storedScope}. Use a separate folder for each shard.`);

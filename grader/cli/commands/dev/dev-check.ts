@@ -122,7 +122,7 @@ async function check(
   const { root, terminal } = session;
   if (mistake !== undefined && typeof mistake !== 'string') throw new UsageError('--mistake can be given only once.');
   const jobs = args.jobs === undefined ? undefined : requireInteger('--jobs', args.jobs, 1, JOBS_MAX);
-  const shard = args.shard === undefined ? null : parseShard(args.shard);
+  const shard = parseShard(args.shard);
   const startedAt = performance.now();
   const options: SuiteOptions = { ...suiteOptions(args), withoutLines: true };
   const tasks = await resolveTasksOrEverything(session, selectors);
