@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import glob from 'fast-glob';
 import { defineConfig } from 'oxlint';
+import { folderOverrides } from './.oxlint.folders.mjs';
 
 /** What typescript-eslint calls its strict rules with types. */
 const strict = [
@@ -67,70 +68,8 @@ const strict = [
   'use-unknown-in-catch-callback-variable',
 ];
 
-/** Modules of the harness, and the modules that each may import from besides itself. `suite` wires them all together, and none knows a protocol. */
-const harnessModules = {
-  kernel: [],
-  node: ['kernel'],
-  signing: ['kernel', 'node'],
-  adversary: ['kernel', 'node', 'signing'],
-  network: ['kernel'],
-  disk: ['kernel'],
-  'fault-injection': ['kernel'],
-  trace: ['kernel', 'node'],
-  checkers: ['kernel', 'trace', 'node', 'signing'],
-  cluster: ['kernel', 'node', 'adversary', 'network', 'disk', 'fault-injection', 'trace'],
-  protocol: ['kernel', 'node', 'signing', 'adversary', 'cluster', 'trace'],
-  transcript: ['kernel', 'node', 'protocol', 'trace'],
-  diagram: ['kernel', 'node', 'protocol', 'trace', 'transcript'],
-  explore: ['kernel', 'node', 'adversary', 'cluster', 'trace'],
-  localize: ['kernel', 'node', 'cluster', 'protocol', 'trace', 'transcript', 'diagram'],
-};
-
-/** The folders of `harness/localize`, lowest first. The files beside them hold shared types, or combine the folders. */
-const localizeFolders = ['events', 'cause', 'recorder', 'chain', 'slips', 'place'];
-
-/** The folders of `grader`, lowest layer first. A folder may import only from the layers before its own. */
-const layers = [
-  ['harness'],
-  ['protocols'],
-  ['api', 'support'],
-  ['isolate'],
-  ['results'],
-  ['workbook'],
-  ['diagnosis', 'progress', 'runner'],
-  ['study'],
-  ['report'],
-  ['report/terminal'],
-  ['report/html'],
-  ['report/formats'],
-  ['play'],
-  ['authoring'],
-  ['class', 'maelstrom', 'vitest', 'web'],
-  ['web/build'],
-  ['cli'],
-  ['quality', 'testing'],
-];
-
-/** Imports are relative, so each depth of subfolder needs its own pattern. */
-function layerRules(layer, index) {
-  return layer.flatMap((folder) => {
-    const forbidden = layers
-      .slice(index)
-      .flat()
-      .filter((other) => other !== folder);
-    return [0, 1, 2, 3].map((depth) => {
-      const subfolder = `${folder}/${'*/'.repeat(depth)}`;
-      const paths = forbidden.map((other) => posix.relative(subfolder, other).replaceAll('.', '\\.'));
-      return {
-        files: [`grader/${subfolder}*.{ts,tsx}`],
-        rules: noImport(`^(${paths.join('|')})/`, `${folder} may import only from lower layers.`),
-      };
-    });
-  });
-}
-
 /** These files may import from any layer. */
-const testFiles = ['grader/**/*.test.ts', 'grader/quality/**', 'grader/**/testing/**'];
+const testFiles = ['grader/**/*.test.ts', 'grader/tools/**', 'grader/**/testing/**'];
 
 /** The files that learners edit. Any other file under `tasks/` may be a helper of a suite. */
 const learnerFiles = glob.sync('tasks/**/task.json', { cwd: import.meta.dirname }).flatMap((path) => {
@@ -138,27 +77,6 @@ const learnerFiles = glob.sync('tasks/**/task.json', { cwd: import.meta.dirname 
   const [, file] = /"file"\s*:\s*"([^"]+)"/.exec(readFileSync(new URL(path, import.meta.url), 'utf8')) ?? [];
   return file === undefined ? [] : [posix.join(posix.dirname(path), file)];
 });
-
-/** Restricts a harness module's imports to itself and the allowed modules. */
-function moduleRules([module, allowed]) {
-  const others = [...Object.keys(harnessModules), 'suite'].filter((name) => name !== module && !allowed.includes(name));
-  const message = `${module} may import only ${allowed.length > 0 ? allowed.join(', ') : 'nothing of ours'}.`;
-  // Another module, a file beside the modules, or what lies outside of the harness.
-  const outside = (up) => `^${up}((${others.join('|')})/|[^/]+$|\\.\\./)`;
-  const folder = `grader/harness/${module}`;
-  const subfolders = module === 'localize' ? localizeFolders.slice(0, -1) : [];
-  return [
-    { files: [`${folder}/*.ts`], rules: noImport(outside('\\.\\./'), message) },
-    { files: [`${folder}/*/*.ts`], rules: noImport(outside('\\.\\./\\.\\./'), message) },
-    ...subfolders.map((name, i) => ({
-      files: [`${folder}/${name}/*.ts`],
-      rules: noImport(
-        `${outside('\\.\\./\\.\\./')}|^\\.\\./(${localizeFolders.slice(i + 1).join('|')})/`,
-        `${message} Of its own folders, ${name} may import only from lower ones.`,
-      ),
-    })),
-  ];
-}
 
 function noImport(regex, message) {
   return { 'no-restricted-imports': ['error', { patterns: [{ regex, message }] }] };
@@ -187,10 +105,9 @@ export default defineConfig({
     'typescript/return-await': ['error', 'error-handling-correctness-only'],
   },
   overrides: [
-    ...layers.flatMap(layerRules),
-    ...Object.entries(harnessModules).flatMap(moduleRules),
+    ...folderOverrides(),
     {
-      files: ['grader/{harness,protocols}/**/*.ts'],
+      files: ['grader/{harness,explain,protocols}/**/*.ts'],
       rules: {
         // No wall clock and no unseeded randomness below the command line.
         'no-restricted-properties': [

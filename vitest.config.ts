@@ -1,12 +1,12 @@
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
-import { SIMULATION_FLAGS } from './grader/support/v8-flags.ts';
+import { SIMULATION_FLAGS } from './grader/base/system/v8-flags.ts';
 import { LongestFirstSequencer } from './grader/testing/longest-first.ts';
 import { isFullRun } from './grader/testing/sample.ts';
 import { SlowestFilesReporter } from './grader/testing/slowest-files.ts';
-import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
+import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/apps/vitest/plugin.ts';
 
 const SLOW_TESTS = 'grader/**/*.slow.test.ts';
-const SHIPPED_TASKS = 'grader/quality/shipped-tasks.slow.test.ts';
+const SHIPPED_TASKS = 'grader/tools/shipped-tasks.slow.test.ts';
 
 /** A tier of the grader's own tests. It starts when the tiers with a lower `groupOrder` have finished. */
 function tier(

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Node, Project, type InterfaceDeclaration, type Symbol as Member } from 'ts-morph';
 import { expect, test } from 'vitest';
-import { withoutFolds } from '../study/folds.ts';
-import { discover } from '../workbook/discover.ts';
-import { solutionFolder, taskFolder } from '../workbook/task-folders.ts';
+import { withoutFolds } from '../learning/study/folds.ts';
+import { discover } from '../grading/workbook/discover.ts';
+import { solutionFolder, taskFolder } from '../grading/workbook/task-folders.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');

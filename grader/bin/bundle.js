@@ -6,7 +6,7 @@ import { basename, join, relative, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { packedSources } from './packed-sources.js';
-import { NODE_TARGET } from '../support/node-version.js';
+import { NODE_TARGET } from '../base/node-version.js';
 
 /** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
 const BUNDLED = new Set([
@@ -98,15 +98,15 @@ async function build(grader, cache, folder) {
     const rest = bundle({
       ...common,
       entryPoints: {
-        cli: join(grader, 'cli/cli.ts'),
-        child: join(grader, 'runner/child/child-main.ts'),
-        'suites-thread': join(grader, 'runner/suite-thread/thread-main.ts'),
-        binding: join(grader, 'runner/suite-thread/binding-entry.ts'),
-        debug: join(grader, 'runner/child/debug-main.ts'),
-        compiler: join(grader, 'runner/compile/compile-child.ts'),
-        node: join(grader, 'maelstrom/node-main.ts'),
-        diagnosis: join(grader, 'diagnosis/thread.ts'),
-        vitest: join(grader, 'vitest/binding.ts'),
+        cli: join(grader, 'apps/cli/cli.ts'),
+        child: join(grader, 'grading/runner/child/child-main.ts'),
+        'suites-thread': join(grader, 'grading/runner/suite-thread/thread-main.ts'),
+        binding: join(grader, 'grading/runner/suite-thread/binding-entry.ts'),
+        debug: join(grader, 'grading/runner/child/debug-main.ts'),
+        compiler: join(grader, 'grading/runner/compile/compile-child.ts'),
+        node: join(grader, 'apps/processes/node-main.ts'),
+        diagnosis: join(grader, 'grading/diagnosis/thread.ts'),
+        vitest: join(grader, 'apps/vitest/binding.ts'),
         harness: join(grader, 'api/harness.ts'),
         suite: join(grader, 'api/suite-runtime.ts'),
       },
@@ -133,7 +133,7 @@ async function build(grader, cache, folder) {
  * names of the built-ins that it replaces.
  */
 async function bundleHost(bundle, common, grader, draft) {
-  const entry = join(grader, 'isolate/lock-down.ts');
+  const entry = join(grader, 'grading/isolate/lock-down.ts');
   const { outputFiles } = await bundle({
     ...common,
     entryPoints: [entry],
@@ -146,7 +146,7 @@ async function bundleHost(bundle, common, grader, draft) {
   await bundle({
     ...common,
     banner,
-    entryPoints: { host: join(grader, 'isolate/host.ts') },
+    entryPoints: { host: join(grader, 'grading/isolate/host.ts') },
     outdir: draft,
     outExtension: { '.js': '.mjs' },
   });

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Nothing else is imported before the version check, so that an old Node.js gets that far.
-import { NODE_VERSION } from '../support/node-version.js';
+import { NODE_VERSION } from '../base/node-version.js';
 
 if (Number.parseInt(process.versions.node, 10) >= NODE_VERSION) {
   const { start } = await import('./start.js');

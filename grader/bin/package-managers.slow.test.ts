@@ -18,7 +18,7 @@ const GRADE_COMMANDS = {
 const MARKER = "This is the workbook's own grader.";
 
 /** Grading task 3 reads none of these thousands of files. */
-const UNNEEDED = /^grader\/(quality\/|.*\.test\.ts$|.*\/golden\/)|^tasks\/(task-(?!03)|electives\/|figures\/)/;
+const UNNEEDED = /^grader\/(tools\/|.*\.test\.ts$|.*\/golden\/)|^tasks\/(task-(?!03)|electives\/|figures\/)/;
 
 const sources = { 'clone': scratchFolder(), 'hand-out': scratchFolder() };
 let run: RunCommand;
@@ -37,7 +37,7 @@ function copyRepository(folder: string): void {
 
 /** Replaces the file, so that a hard link to it keeps the old text. */
 function markGrader(book: string): void {
-  const file = join(book, 'grader/cli/cli.ts');
+  const file = join(book, 'grader/apps/cli/cli.ts');
   const text = readFileSync(file, 'utf8');
   rmSync(file);
   writeFileSync(file, `${text}console.error(${JSON.stringify(MARKER)});\n`);

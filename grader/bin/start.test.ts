@@ -14,7 +14,7 @@ function stubWorkbook(name: string): string {
 
 /** Copies the launcher into `folder`, as a package manager would, and runs that copy. */
 function runCopy(folder: string, cwd: string): SpawnSyncReturns<string> {
-  for (const path of ['bin', 'support/node-version.js', 'package.json'])
+  for (const path of ['bin', 'base/node-version.js', 'package.json'])
     cpSync(join(import.meta.dirname, '..', path), join(folder, path), { recursive: true });
   return spawnSync(process.execPath, [join(folder, 'bin/grade.js')], { cwd, encoding: 'utf8' });
 }

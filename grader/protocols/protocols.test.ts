@@ -4,7 +4,7 @@ import { pbftTraceBuilder } from '../testing/harness/pbft-trace-builder.ts';
 import { multiPaxosTraceBuilder } from '../testing/harness/multi-paxos-trace-builder.ts';
 import { TraceBuilder } from '../testing/harness/trace-builder.ts';
 import { checkersNamed, nodeFactoryOf, presentationOfTrace, useProtocols } from '../harness/protocol/registry.ts';
-import { releasedTasks } from '../quality/lessons/released-tasks.ts';
+import { releasedTasks } from '../tools/lessons/released-tasks.ts';
 import { protocols, shippedProtocols } from './index.ts';
 import { multiPaxos } from './multi-paxos/index.ts';
 import { paxos } from './paxos/index.ts';

@@ -4,8 +4,8 @@ import * as viewstamped from '../../solutions/electives/viewstamped/viewstamped.
 import * as tendermint from '../../solutions/task-20-tendermint/tendermint.ts';
 import type { Scenario } from '../harness/cluster/scenario.ts';
 import { runScenario } from '../harness/cluster/simulation.ts';
-import { explainStall } from '../harness/localize/explain-stall.ts';
-import { storyOf } from '../harness/localize/events/key-events.ts';
+import { explainStall } from '../explain/explain-stall.ts';
+import { storyOf } from '../explain/story/key-events.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import { connect, crash, restart, wait } from '../harness/suite/script.ts';
 import { wrong } from '../harness/trace/wrong-fact.ts';

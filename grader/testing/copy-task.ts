@@ -1,11 +1,11 @@
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeStarter } from '../authoring/make-starter.ts';
-import type { Task } from '../results/model.ts';
-import { globWorkbook } from '../workbook/archive.ts';
+import { makeStarter } from '../teaching/authoring/make-starter.ts';
+import type { Task } from '../grading/results/model.ts';
+import { globWorkbook } from '../grading/workbook/archive.ts';
 import type { FixtureWorkbook } from './workbook.ts';
-import { taskFolder } from '../workbook/task-folders.ts';
-import { titleOf } from '../results/test-title.ts';
+import { taskFolder } from '../grading/workbook/task-folders.ts';
+import { titleOf } from '../grading/results/test-title.ts';
 
 const repository = join(import.meta.dirname, '../..');
 

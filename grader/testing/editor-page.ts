@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { bundleForSite } from '../web/build/site/bundle-for-site.ts';
-import { languageAssets } from '../web/build/site/language-assets.ts';
-import { tasksOf } from '../web/site/book.ts';
-import { discover } from '../workbook/discover.ts';
+import { bundleForSite } from '../apps/web/build/site/bundle-for-site.ts';
+import { languageAssets } from '../apps/web/build/site/language-assets.ts';
+import { tasksOf } from '../apps/web/site/book.ts';
+import { discover } from '../grading/workbook/discover.ts';
 import { scratchFolder } from './scratch.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -22,8 +22,8 @@ export async function buildEditorPage(taskId: string): Promise<string> {
     import './templates/report/report.css';
     import { setDiagnostics } from '@codemirror/lint';
     import { EditorView } from '@codemirror/view';
-    import { createEditor } from './grader/web/site/editor/editor.ts';
-    import * as language from './grader/web/site/language/client.ts';
+    import { createEditor } from './grader/apps/web/site/editor/editor.ts';
+    import * as language from './grader/apps/web/site/language/client.ts';
     const calls = [];
     const editor = createEditor({
       parent: document.querySelector('#editor'),

@@ -1,5 +1,5 @@
 import type { Failure } from '../harness/suite/outcome.ts';
-import type { RunResult, TaskResult, TestResult, Verdict } from '../results/model.ts';
+import type { RunResult, TaskResult, TestResult, Verdict } from '../grading/results/model.ts';
 
 /** A handwritten result with every verdict and kind of failure, for testing reports. */
 export const everyOutcome: RunResult = {

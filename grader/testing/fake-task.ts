@@ -1,4 +1,4 @@
-import type { Task, TaskManifest } from '../results/model.ts';
+import type { Task, TaskManifest } from '../grading/results/model.ts';
 
 /** A task with no files on disk, for code that reads only the manifest. */
 export function fakeTask(id: string, manifest: Partial<TaskManifest> = {}): Task {

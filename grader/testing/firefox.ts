@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { killTree, processTreeOptions } from '../support/platform.ts';
+import { killTree, processTreeOptions } from '../base/system/platform.ts';
 import { onFileFinished } from './cleanup.ts';
 import { findFirefox } from './find-browser.ts';
 import { connectMarionette, type SendCommand } from './marionette.ts';

@@ -3,16 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import { diagnose, type DiagnoseOptions } from '../diagnosis/diagnose.ts';
-import type { PathLine } from '../harness/localize/recorder/call-path.ts';
+import { diagnose, type DiagnoseOptions } from '../grading/diagnosis/diagnose.ts';
+import type { PathLine } from '../explain/recorder/call-path.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
-import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
-import { counterexampleOf } from '../results/counterexample.ts';
-import type { TaskResult } from '../results/model.ts';
-import { run } from '../runner/run-once.ts';
-import type { RunnerRequest } from '../runner/node-runner.ts';
-import { toolkitIn } from '../runner/toolkit.ts';
-import { discover } from '../workbook/discover.ts';
+import { sandboxForTests } from '../grading/isolate/testing/sandbox-for-tests.ts';
+import { counterexampleOf } from '../grading/results/counterexample.ts';
+import type { TaskResult } from '../grading/results/model.ts';
+import { run } from '../grading/runner/run-once.ts';
+import type { RunnerRequest } from '../grading/runner/node-runner.ts';
+import { toolkitIn } from '../grading/runner/toolkit.ts';
+import { discover } from '../grading/workbook/discover.ts';
 
 export const root = join(import.meta.dirname, '../..');
 const { findBundle } = (await import(pathToFileURL(join(root, 'grader/bin/bundle.js')).href)) as {

@@ -1,5 +1,5 @@
 import type { MarkdownIt, Token } from 'markdown-it';
-import { createParser } from '../support/markdown.ts';
+import { createParser } from '../base/markdown/markdown.ts';
 
 /** GitHub finds mentions, references and addresses in the rendered text, outside code. */
 const LINKED_BY_GITHUB = /@\w|#\d|:\/\/|www\./g;

@@ -1,5 +1,5 @@
-import { outcomeOf } from '../results/checkpoint-outcome.ts';
-import type { TaskResult } from '../results/model.ts';
+import { outcomeOf } from '../grading/results/checkpoint-outcome.ts';
+import type { TaskResult } from '../grading/results/model.ts';
 
 /** Gives the tests of a step the outcomes that they have in a checkpoint's result. */
 export function withRecorded(result: TaskResult, step: number, checkpoint: TaskResult): TaskResult {

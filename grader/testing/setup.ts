@@ -1,6 +1,6 @@
 // Vitest runs this before each test file.
 import { afterAll, afterEach, vi } from 'vitest';
-import { snapshotStepOf } from '../quality/update/snapshot-tests.ts';
+import { snapshotStepOf } from '../tools/update/snapshot-tests.ts';
 import { runCleanups } from './cleanup.ts';
 import { setCores } from './cores.ts';
 import { isFullRun } from './sample.ts';

@@ -2,9 +2,9 @@ import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
-import type { TaskResult } from '../results/model.ts';
-import { bundleForSite } from '../web/build/site/bundle-for-site.ts';
-import type { SiteServer } from '../web/build/site/serve-site.ts';
+import type { TaskResult } from '../grading/results/model.ts';
+import { bundleForSite } from '../apps/web/build/site/bundle-for-site.ts';
+import type { SiteServer } from '../apps/web/build/site/serve-site.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -38,7 +38,7 @@ export async function addLearner(folder: string, { url }: SiteServer): Promise<S
   const path = `assets/${version}/test-learner.js`;
   const files = await bundleForSite(
     { root: repository, workbook: repository },
-    { stdin: { contents: SCRIPT, resolveDir: join(repository, 'grader/web/site') } },
+    { stdin: { contents: SCRIPT, resolveDir: join(repository, 'grader/apps/web/site') } },
   );
   await writeFile(join(folder, path), Object.values(files).join(''));
   // The call is text, because vitest would rewrite an `import()` in a function.

@@ -1,7 +1,7 @@
-import { parseComparison } from '../study/comparison.ts';
-import { parseGlossary } from '../study/glossary.ts';
-import { lessonOf } from '../study/lesson.ts';
-import type { Workbook } from '../study/workbook.ts';
+import { parseComparison } from '../learning/study/comparison.ts';
+import { parseGlossary } from '../learning/study/glossary.ts';
+import { lessonOf } from '../learning/study/lesson.ts';
+import type { Workbook } from '../learning/study/workbook.ts';
 import { fakeTask } from './fake-task.ts';
 
 const first = fakeTask('task-01-log-replication', { title: 'Log replication', subtrack: 'Log Replication' });

@@ -1,5 +1,5 @@
 import type { Failure } from '../harness/suite/outcome.ts';
-import type { TaskResult, TaskStep, TestResult } from '../results/model.ts';
+import type { TaskResult, TaskStep, TestResult } from '../grading/results/model.ts';
 
 const STEPS: readonly TaskStep[] = [
   { title: 'Write', functions: ['first'] },

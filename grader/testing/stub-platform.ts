@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import { platform, type Platform } from '../support/platform.ts';
+import { platform, type Platform } from '../base/system/platform.ts';
 
 /** Makes this process behave as on another system until the test ends. */
 export function stubPlatform(features: Partial<Platform>): void {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { processTreeOptions, signalGroup } from '../support/platform.ts';
+import { processTreeOptions, signalGroup } from '../base/system/platform.ts';
 import { onFileFinished } from './cleanup.ts';
 import { findWebKit } from './find-browser.ts';
 import { scratchFolder } from './scratch.ts';

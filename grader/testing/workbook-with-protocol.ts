@@ -1,7 +1,7 @@
 import { appendFileSync, cpSync, realpathSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { toolkitIn } from '../runner/toolkit.ts';
+import { toolkitIn } from '../grading/runner/toolkit.ts';
 import { emptyWorkbook, type FixtureWorkbook } from './workbook.ts';
 
 /**

@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL, fileURLToPath } from 'node:url';
-import type { ManifestTest } from '../results/model.ts';
-import { toolkitIn, type Toolkit } from '../runner/toolkit.ts';
+import type { ManifestTest } from '../grading/results/model.ts';
+import { toolkitIn, type Toolkit } from '../grading/runner/toolkit.ts';
 import { scratchFolder } from './scratch.ts';
-import { taskFolder } from '../workbook/task-folders.ts';
+import { taskFolder } from '../grading/workbook/task-folders.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 

@@ -4,9 +4,9 @@ import type { IdleEnding, Outage, Scenario, ScriptStep, Situation, Workload } fr
 import type { DiskOptions } from '../../harness/disk/disk.ts';
 import type { Allowance, Goal, ForgedMessage, Possibility, SetupStep, Stale } from '../../harness/explore/model.ts';
 import type { FaultKind } from '../../harness/fault-injection/fault-schedule.ts';
-import { nearest } from '../../harness/kernel/nearest.ts';
+import { nearest } from '../../base/text/nearest.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
-import { suggestion, unknownFields } from '../../harness/kernel/unknown-fields.ts';
+import { suggestion, unknownFields } from '../../base/text/unknown-fields.ts';
 import type { NetworkOptions } from '../../harness/network/network.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
 import { knownCheckers } from '../../protocols/index.ts';

@@ -1,4 +1,4 @@
-import { unknownFields } from '../../harness/kernel/unknown-fields.ts';
+import { unknownFields } from '../../base/text/unknown-fields.ts';
 import type { defineTable } from '../../harness/suite/table.ts';
 import { callFields, rowFields } from './verb-schemas.ts';
 

@@ -1,4 +1,4 @@
-import type { Mutable } from '../kernel/mutable.ts';
+import type { Mutable } from '../../base/mutable.ts';
 import type { EntrySpan } from './diagram-adapter.ts';
 
 export type Entry = Omit<EntrySpan, 'first' | 'last'> & { readonly index: number };

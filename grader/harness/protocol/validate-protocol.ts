@@ -1,4 +1,4 @@
-import { unknownFields } from '../kernel/unknown-fields.ts';
+import { unknownFields } from '../../base/text/unknown-fields.ts';
 import type { ProtocolPresentation } from './presentation.ts';
 import type { Protocol } from './protocol.ts';
 

@@ -1,7 +1,7 @@
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import type { Contract } from './contract/shapes.ts';
-import type { CaseLog } from '../localize/case-log.ts';
+import type { CaseLog } from '../../explain/case-log.ts';
 import type { RunId } from './lookahead.ts';
 import type { EndLine, PassedRun, TestLine } from './outcome.ts';
 

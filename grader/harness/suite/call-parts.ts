@@ -9,7 +9,7 @@ import {
 } from '../protocol/value-text.ts';
 import { digest } from '../signing/digest.ts';
 import { simulatedSigner } from '../signing/simulated.ts';
-import { describeMessage } from '../transcript/describe.ts';
+import { describeMessage } from '../../explain/transcript/describe.ts';
 import { digestedIn, signedMessagesIn } from './digest-names.ts';
 import type { Call } from './fixture.ts';
 import { describeArguments, describeField } from './row.ts';

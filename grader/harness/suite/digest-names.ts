@@ -1,4 +1,4 @@
-import { ValueNames, type StoredNames } from '../diagram/value-names.ts';
+import { ValueNames, type StoredNames } from '../../explain/diagram/value-names.ts';
 import { isRecord } from '../kernel/plain.ts';
 import { findInPresentations } from '../protocol/registry.ts';
 import { isHash, isSigned, withShortHashes, type SignedMessage } from '../protocol/value-text.ts';

@@ -1,4 +1,4 @@
-import type { StoredNames } from '../diagram/value-names.ts';
+import type { StoredNames } from '../../explain/diagram/value-names.ts';
 import { isEqual, isRecord } from '../kernel/plain.ts';
 import { valueText } from '../protocol/value-text.ts';
 import { partsOf } from './call-parts.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { diagramOf } from '../../report/diagram/diagram-of.ts';
+import { diagramOf } from '../../learning/report/diagram/diagram-of.ts';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import { decode } from '../kernel/codec.ts';

@@ -4,17 +4,17 @@ import type { Breakpoint } from '../cluster/calls.ts';
 import type { SourceLocation, ThrownError } from '../cluster/code-error.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Json } from '../kernel/codec.ts';
-import type { LineFindings } from '../localize/findings.ts';
+import type { LineFindings } from '../../explain/findings.ts';
 import type { RunSetup } from '../protocol/stage.ts';
-import type { CondensedEvent } from '../transcript/condense-trace.ts';
-import type { TranscriptEntry } from '../transcript/transcript.ts';
+import type { CondensedEvent } from '../../explain/transcript/condense-trace.ts';
+import type { TranscriptEntry } from '../../explain/transcript/transcript.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { Facts, Mismatch } from './problem.ts';
-import type { Stall } from '../localize/explain-stall.ts';
+import type { Stall } from '../../explain/explain-stall.ts';
 import type { EntryPlace } from '../trace/checker.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 
-export type { Cause, Deviation, LineFindings, Place, ReportedAction } from '../localize/findings.ts';
+export type { Cause, Deviation, LineFindings, Place, ReportedAction } from '../../explain/findings.ts';
 
 /**
  * The messages that a hidden test sends to the runner: one JSON line per event, written synchronously so that a hang or

@@ -3,8 +3,8 @@ import { hasFailed, type Run } from '../cluster/simulation.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import { playManualRun } from '../protocol/manual-run.ts';
 import type { RunSetup } from '../protocol/stage.ts';
-import { reachOf } from '../transcript/reach.ts';
-import { repeatRun } from '../localize/cause/repeat-run.ts';
+import { reachOf } from '../../explain/transcript/reach.ts';
+import { repeatRun } from '../../explain/cause/repeat-run.ts';
 import { failWithRun } from './failed-run.ts';
 import type { Session } from './session.ts';
 

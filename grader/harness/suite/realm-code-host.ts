@@ -30,7 +30,7 @@ import {
 import { isComparableWithReference, nodeFactoryOf, taskOf } from '../protocol/registry.ts';
 import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
 import { stepObserver } from '../cluster/step-observer.ts';
-import { connectRecorder } from '../localize/recorder/path-recorder.ts';
+import { connectRecorder } from '../../explain/recorder/path-recorder.ts';
 
 /**
  * Returns the tasks whose reference solutions are needed to build a node around `part` (one task's module). The part's

@@ -3,8 +3,8 @@ import type { Call } from './fixture.ts';
 import type { CodeHost } from '../cluster/code-host.ts';
 import { TestFailure } from './test-failure.ts';
 import { describeCall, withExplicitArguments, type CallOutcome, type Row } from './row.ts';
-import type { StepRecord } from '../localize/cause/step-record.ts';
-import type { Reproducer } from '../localize/cause/trials.ts';
+import type { StepRecord } from '../../explain/cause/step-record.ts';
+import type { Reproducer } from '../../explain/cause/trials.ts';
 import type { Focus } from './example.ts';
 import { isRecord } from '../kernel/plain.ts';
 

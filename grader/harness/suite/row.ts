@@ -4,7 +4,7 @@ import type { Message } from '../node/node.ts';
 import { describeSide, differencesOf } from '../protocol/value-differences.ts';
 import { isSigned, notationOf, valueText } from '../protocol/value-text.ts';
 import { simulatedSigner } from '../signing/simulated.ts';
-import { describeMessage, adapterOf } from '../transcript/describe.ts';
+import { describeMessage, adapterOf } from '../../explain/transcript/describe.ts';
 import type { EmittedEffect, StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { ArgumentSpec } from '../cluster/code-host.ts';

@@ -1,6 +1,6 @@
 import type { Run } from '../cluster/simulation.ts';
-import { endSentence } from '../kernel/end-sentence.ts';
-import { explainStall } from '../localize/explain-stall.ts';
+import { endSentence } from '../../base/text/end-sentence.ts';
+import { explainStall } from '../../explain/explain-stall.ts';
 import type { RunEnding } from './outcome.ts';
 
 /** Describes the violation or error that ended a run, or returns undefined if there was neither. */

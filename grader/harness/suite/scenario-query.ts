@@ -1,4 +1,4 @@
-import { shortestQuery } from '../kernel/shortest-query.ts';
+import { shortestQuery } from '../../base/text/shortest-query.ts';
 import type { Failure } from './outcome.ts';
 import type { TestRecord } from './session/test-record.ts';
 

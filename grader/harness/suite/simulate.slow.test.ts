@@ -14,7 +14,7 @@ import type { RequestVote } from '../../protocols/raft/messages.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { SuiteBinding } from './binding.ts';
-import { diagramOf } from '../../report/diagram/diagram-of.ts';
+import { diagramOf } from '../../learning/report/diagram/diagram-of.ts';
 import { raftRules } from '../../protocols/raft/rules.ts';
 import type { Simulated } from './simulate.ts';
 

@@ -17,7 +17,7 @@ import { describeRow, Placeholder, tagsOf, type CallOutcome, type Row, type RowO
 import type { Session } from './session.ts';
 import { failWithFault, HostTerminated, RowCheckError, TestFailure } from './test-failure.ts';
 import { repeatRow } from './repeat-row.ts';
-import type { Reproducer } from '../localize/cause/trials.ts';
+import type { Reproducer } from '../../explain/cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import { splitProblem, type Mismatch, type Problem } from './problem.ts';

@@ -12,7 +12,7 @@ import type { Message } from '../../harness/node/node.ts';
 import { runAttack, goals } from './lone-attack.ts';
 import { faultsRules } from './rules.ts';
 import { victimFactory } from './factory.ts';
-import { diagramOf } from '../../report/diagram/diagram-of.ts';
+import { diagramOf } from '../../learning/report/diagram/diagram-of.ts';
 import type { Parts } from '../../harness/protocol/node-factory.ts';
 
 /** Grades a submission whose `attack` returns the given value. */

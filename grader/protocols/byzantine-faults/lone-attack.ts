@@ -1,6 +1,6 @@
-import { drawPicture } from '../../harness/diagram/picture.ts';
-import { ValueNames } from '../../harness/diagram/value-names.ts';
-import { attempt } from '../../harness/localize/attempt.ts';
+import { drawPicture } from '../../explain/diagram/picture.ts';
+import { ValueNames } from '../../explain/diagram/value-names.ts';
+import { attempt } from '../../explain/attempt.ts';
 import { electionSafety } from '../raft/checkers/election-safety.ts';
 import { leaderCompleteness } from '../raft/checkers/leader-completeness.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
@@ -12,8 +12,8 @@ import { runScenario, type Run, type SimulationOptions } from '../../harness/clu
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { Goal, LoneAttack } from './attack.ts';
 import type { Checker, Rule } from '../../harness/trace/checker.ts';
-import { summarizeRun } from '../../harness/transcript/narrate.ts';
-import { reachOf } from '../../harness/transcript/reach.ts';
+import { summarizeRun } from '../../explain/transcript/narrate.ts';
+import { reachOf } from '../../explain/transcript/reach.ts';
 import { describeShortfall } from './attack-shortfall.ts';
 import { scriptLines, type ScriptRun } from './script-lines.ts';
 import { validateAttack } from './lone-attack-shape.ts';

@@ -1,11 +1,11 @@
-import { formatList } from '../../harness/kernel/format-list.ts';
+import { formatList } from '../../base/text/format-list.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import type { ExampleLine } from '../../harness/suite/outcome.ts';
 import type { EmittedEffect, Link, TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { describeAdversaries, listLinks } from '../../harness/transcript/describe-event.ts';
-import { describeMessage, describeReply, describeRequest } from '../../harness/transcript/describe.ts';
+import { describeAdversaries, listLinks } from '../../explain/transcript/describe-event.ts';
+import { describeMessage, describeReply, describeRequest } from '../../explain/transcript/describe.ts';
 import { lastIndexOf } from '../raft/accessors.ts';
 import type { RaftTypes } from '../raft/trace-types.ts';
 import type { Goal, LoneAttackStep } from './attack.ts';

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { hasFailed, runScenario, type Run } from '../../harness/cluster/simulation.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
-import { summarizeRun } from '../../harness/transcript/narrate.ts';
-import { reachOf } from '../../harness/transcript/reach.ts';
+import { summarizeRun } from '../../explain/transcript/narrate.ts';
+import { reachOf } from '../../explain/transcript/reach.ts';
 import { CountedSeeds } from '../../harness/suite/counted-seeds.ts';
 import { runAttack, goals } from './lone-attack.ts';
 import { failWithRun } from '../../harness/suite/failed-run.ts';

@@ -9,8 +9,8 @@ import {
   votedState,
 } from '../../testing/harness/multi-paxos-trace-builder.ts';
 import type { Command } from '../raft/state.ts';
-import { narrate } from '../../harness/transcript/narrate.ts';
-import { reachOf } from '../../harness/transcript/reach.ts';
+import { narrate } from '../../explain/transcript/narrate.ts';
+import { reachOf } from '../../explain/transcript/reach.ts';
 import '../index.ts';
 
 const [ballot1, ballot2] = [ballotOf(1), ballotOf(2, 'S2')];

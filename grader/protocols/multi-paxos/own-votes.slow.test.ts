@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { applyMutant } from '../../authoring/mutant.ts';
-import { gradeVariants } from '../../quality/measurements/grade-variants.ts';
+import { applyMutant } from '../../teaching/authoring/mutant.ts';
+import { gradeVariants } from '../../tools/measurements/grade-variants.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const task = 'task-14-multi-paxos';

@@ -11,9 +11,9 @@ import {
 } from '../../testing/harness/paxos-trace-builder.ts';
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
-import { narrate, summarizeRun } from '../../harness/transcript/narrate.ts';
-import { reachOf } from '../../harness/transcript/reach.ts';
-import { transcriptOf } from '../../harness/transcript/transcript.ts';
+import { narrate, summarizeRun } from '../../explain/transcript/narrate.ts';
+import { reachOf } from '../../explain/transcript/reach.ts';
+import { transcriptOf } from '../../explain/transcript/transcript.ts';
 import '../index.ts';
 
 const [ballot1, ballot2] = [ballot(1), ballot(2, 'C2')];

@@ -1,4 +1,4 @@
-import { formatList } from '../../harness/kernel/format-list.ts';
+import { formatList } from '../../base/text/format-list.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import { Broken } from '../../harness/trace/checker.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';

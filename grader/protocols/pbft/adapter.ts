@@ -7,7 +7,7 @@ import { action, fieldChange, type StateChange } from '../../harness/protocol/st
 import { inlineValue, isSignedWithOnly, valueText } from '../../harness/protocol/value-text.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { ProtocolTypes, StepEvent, ApplyEffect } from '../../harness/trace/typed-events.ts';
-import { describeRequest } from '../../harness/transcript/describe.ts';
+import { describeRequest } from '../../explain/transcript/describe.ts';
 import { digestText, type Ballot } from './accessors.ts';
 import { primaryOf } from './assemble.ts';
 import { isEvidence, isPbftOrEvidenceMessage } from './evidence.ts';

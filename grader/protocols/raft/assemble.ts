@@ -1,5 +1,5 @@
 import { memoizeMachineDigest } from './digest.ts';
-import type { Mutable } from '../../harness/kernel/mutable.ts';
+import type { Mutable } from '../../base/mutable.ts';
 import { andThen } from '../../harness/node/eventually.ts';
 import { isKvRequest, type KvRequest } from '../../harness/node/kv.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Condition } from '../../harness/cluster/condition.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
-import { explainStall } from '../../harness/localize/explain-stall.ts';
-import { wrongFactOf } from '../../harness/localize/wrong-fact-of.ts';
+import { explainStall } from '../../explain/explain-stall.ts';
+import { wrongFactOf } from '../../explain/wrong-fact-of.ts';
 import { nodeFactoryOf } from '../../harness/protocol/registry.ts';
 import { persistsBeforeReply } from '../../harness/suite/persists-before-reply.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { buildMixes } from '../../authoring/mixes.ts';
+import { buildMixes } from '../../teaching/authoring/mixes.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { checkersNamed, nodeFactoryOf, taskOf } from '../../harness/protocol/registry.ts';
-import { discover } from '../../workbook/discover.ts';
+import { discover } from '../../grading/workbook/discover.ts';
 import '../index.ts';
 
 // A quick check that alternative designs of different tasks work together. `grade dev check` runs task 10's full suites

@@ -9,7 +9,7 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
-import { attempt } from '../../harness/localize/attempt.ts';
+import { attempt } from '../../explain/attempt.ts';
 import { lastIndexOf, termOf } from './accessors.ts';
 import type { RaftTypes } from './trace-types.ts';
 import { findStuckFact } from './stuck-fact.ts';

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { importDataFile } from '../../authoring/import-data-file.ts';
-import { applyMutant } from '../../authoring/mutant.ts';
-import type { UnnamedMutant } from '../../workbook/mutant-types.ts';
-import { gradeVariants } from '../../quality/measurements/grade-variants.ts';
+import { importDataFile } from '../../teaching/authoring/import-data-file.ts';
+import { applyMutant } from '../../teaching/authoring/mutant.ts';
+import type { UnnamedMutant } from '../../grading/workbook/mutant-types.ts';
+import { gradeVariants } from '../../tools/measurements/grade-variants.ts';
 import { root } from '../../testing/grade-code.ts';
 import { sample, WIDE_STRIDE } from '../../testing/sample.ts';
-import { designsIn } from '../../workbook/designs-in.ts';
+import { designsIn } from '../../grading/workbook/designs-in.ts';
 
 /** `grade dev check` uses seed 1. */
 const FIRST_SEED = 2001;

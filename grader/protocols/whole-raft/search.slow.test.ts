@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readAllMutants } from '../../authoring/mutant-files.ts';
-import { applyMutant } from '../../authoring/mutant.ts';
-import { suiteOptionsForReplay } from '../../cli/options.ts';
+import { readAllMutants } from '../../teaching/authoring/mutant-files.ts';
+import { applyMutant } from '../../teaching/authoring/mutant.ts';
+import { suiteOptionsForReplay } from '../../apps/cli/options.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
-import { readRealBugs } from '../../quality/measurements/real-bugs.ts';
+import { readRealBugs } from '../../tools/measurements/real-bugs.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
-import { designsIn } from '../../workbook/designs-in.ts';
+import { designsIn } from '../../grading/workbook/designs-in.ts';
 
 const WITH_ELECTIONS = 'has one leader per term under partitions and lost messages';
 const WITH_PARTITIONS = 'applies the same entries everywhere under partitions and lost messages';

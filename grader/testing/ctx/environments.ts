@@ -8,8 +8,8 @@ import { NodeFixture, type Call, type FixtureOutcome } from '../../harness/suite
 import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
 import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import { isWrappedEntry, isWrappedMessage } from '../../protocols/whole-raft/trace-types.ts';
-import { discover } from '../../workbook/discover.ts';
-import { solutionFolder } from '../../workbook/task-folders.ts';
+import { discover } from '../../grading/workbook/discover.ts';
+import { solutionFolder } from '../../grading/workbook/task-folders.ts';
 import { SELF, SENDER, SERVERS, type Subject } from './subjects.ts';
 
 const root = join(import.meta.dirname, '../../..');

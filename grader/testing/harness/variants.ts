@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { discover } from '../../workbook/discover.ts';
+import { discover } from '../../grading/workbook/discover.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
-import type { RunResult, Task } from '../../results/model.ts';
-import { run } from '../../runner/run-once.ts';
-import { toolkitIn } from '../../runner/toolkit.ts';
+import type { RunResult, Task } from '../../grading/results/model.ts';
+import { run } from '../../grading/runner/run-once.ts';
+import { toolkitIn } from '../../grading/runner/toolkit.ts';
 
 /** Code to be graded in place of a task's file. */
 export interface Variant {

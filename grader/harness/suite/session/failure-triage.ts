@@ -1,6 +1,6 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
 import { isEqual } from '../../kernel/plain.ts';
-import { mayBeSimplest, simplestFailure } from '../../localize/counterexamples.ts';
+import { mayBeSimplest, simplestFailure } from '../../../explain/counterexamples.ts';
 import type { Failure } from '../outcome.ts';
 import { withCaveat } from './failed-outcome.ts';
 import type { SessionState } from './session-state.ts';

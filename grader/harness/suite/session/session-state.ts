@@ -1,5 +1,5 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
-import type { Reproducer } from '../../localize/cause/trials.ts';
+import type { Reproducer } from '../../../explain/cause/trials.ts';
 import { isComparableWithReference } from '../../protocol/registry.ts';
 import type { SuiteBinding } from '../binding.ts';
 import type { Lookahead, Simulated } from '../lookahead.ts';

@@ -1,7 +1,7 @@
 import type { Run } from '../../cluster/simulation.ts';
 import { encode } from '../../kernel/codec.ts';
-import { condenseTrace } from '../../transcript/condense-trace.ts';
-import { transcriptOf } from '../../transcript/transcript.ts';
+import { condenseTrace } from '../../../explain/transcript/condense-trace.ts';
+import { transcriptOf } from '../../../explain/transcript/transcript.ts';
 import type { Failure, Measurement, RunTranscript, TestVerdict } from '../outcome.ts';
 import { endingOf } from '../run-ending.ts';
 import { scenarioQueryFor } from '../scenario-query.ts';

@@ -1,7 +1,7 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { takeOutput } from '../../cluster/console/output.ts';
 import { takeGuardViolation } from '../../cluster/guard.ts';
-import type { Reproducer } from '../../localize/cause/trials.ts';
+import type { Reproducer } from '../../../explain/cause/trials.ts';
 import { learnerFilesOf, type SharedTests } from '../binding.ts';
 import { installHangReporter } from '../hang-report.ts';
 import { Lookahead, type Simulated } from '../lookahead.ts';

@@ -1,5 +1,5 @@
 import type { Message } from '../../../harness/node/node.ts';
-import { describeMessage, describeReply } from '../../../harness/transcript/describe.ts';
+import { describeMessage, describeReply } from '../../../explain/transcript/describe.ts';
 import { sumBy } from '../helpers/counting.ts';
 import type { EventRange } from '../helpers/locate-phases.ts';
 import type { LabEvent, Sent } from '../lab.ts';

@@ -1,4 +1,4 @@
-import { lookUp, withEntry, type LayeredRecord } from '../../../harness/kernel/layered-record.ts';
+import { lookUp, withEntry, type LayeredRecord } from '../../../harness/trace/layered-record.ts';
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import { ballotText } from '../ballots.ts';
 import type { Plain } from '../../../harness/node/plain.ts';

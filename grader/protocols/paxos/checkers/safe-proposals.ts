@@ -1,4 +1,4 @@
-import { lookUp, withEntry, type LayeredRecord } from '../../../harness/kernel/layered-record.ts';
+import { lookUp, withEntry, type LayeredRecord } from '../../../harness/trace/layered-record.ts';
 import { canonicalText, isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import type { Accept, Prepare } from '../messages.ts';

@@ -1,8 +1,8 @@
 import type { Run } from '../../../harness/cluster/simulation.ts';
-import type { Evidence } from '../../../harness/localize/events/evidence.ts';
-import { storyOfEvidence } from '../../../harness/localize/events/key-events.ts';
-import { Timeline } from '../../../harness/localize/events/timeline.ts';
-import type { Story } from '../../../harness/localize/findings.ts';
+import type { Evidence } from '../../../explain/story/evidence.ts';
+import { storyOfEvidence } from '../../../explain/story/key-events.ts';
+import { Timeline } from '../../../explain/story/timeline.ts';
+import type { Story } from '../../../explain/findings.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Failure } from '../../../harness/suite/outcome.ts';
 import { presenceOf } from '../../../harness/trace/subject.ts';

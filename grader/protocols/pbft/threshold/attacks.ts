@@ -1,10 +1,10 @@
 import { runScenario, type Run } from '../../../harness/cluster/simulation.ts';
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
-import { summarizeRun } from '../../../harness/transcript/narrate.ts';
-import { reachOf } from '../../../harness/transcript/reach.ts';
+import { summarizeRun } from '../../../explain/transcript/narrate.ts';
+import { reachOf } from '../../../explain/transcript/reach.ts';
 import { digestOf } from '../../../harness/trace/trace.ts';
 import type { Rule } from '../../../harness/trace/checker.ts';
-import { attempt } from '../../../harness/localize/attempt.ts';
+import { attempt } from '../../../explain/attempt.ts';
 import { tellFailedAttack } from './attack-story.ts';
 import { attackOutcomeOf, readAttack, scenarioOf, checkAttackOutcome, checkNoAttack } from './claim.ts';
 import type { CodeHost, Instance } from '../../../harness/cluster/code-host.ts';

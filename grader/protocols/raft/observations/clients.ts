@@ -13,7 +13,7 @@ import { ClusterObserver } from '../../cluster-observer.ts';
 import { lastIndexOf, entryOf, type RaftStateCopy } from '../accessors.ts';
 import { Confirmations } from './confirmations.ts';
 import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
-import type { Mutable } from '../../../harness/kernel/mutable.ts';
+import type { Mutable } from '../../../base/mutable.ts';
 import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
 import type { RaftTypes } from '../trace-types.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { applyMutant } from '../../../authoring/mutant.ts';
-import type { Edit } from '../../../workbook/mutant-types.ts';
+import { applyMutant } from '../../../teaching/authoring/mutant.ts';
+import type { Edit } from '../../../grading/workbook/mutant-types.ts';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
 
 const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');

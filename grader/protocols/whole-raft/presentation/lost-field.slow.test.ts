@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
-import { discover } from '../../../workbook/discover.ts';
+import { discover } from '../../../grading/workbook/discover.ts';
 
 const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
 const tests = (await discover(root)).tasks.find(({ id }) => id === 'whole-raft')?.manifest.tests ?? [];

@@ -1,7 +1,7 @@
 /** Traces a violation to a field that a server relied on, and then lost in a crash. */
-import { Timeline } from '../../../harness/localize/events/timeline.ts';
-import { supportFor } from '../../../harness/localize/events/support.ts';
-import { historyOf, readSubject } from '../../../harness/localize/events/value-history.ts';
+import { Timeline } from '../../../explain/story/timeline.ts';
+import { supportFor } from '../../../explain/story/support.ts';
+import { historyOf, readSubject } from '../../../explain/story/value-history.ts';
 import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import type { StateCopy, TraceEvent } from '../../../harness/trace/events.ts';
 import type { TypedEvent } from '../../../harness/trace/typed-events.ts';

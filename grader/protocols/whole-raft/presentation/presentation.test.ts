@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { coverageOfSend, describeMessage, describeReply } from '../../../harness/transcript/describe.ts';
-import { labelOf, voteOf } from '../../../harness/diagram/labels.ts';
-import { fieldsOf } from '../../../harness/diagram/node-state.ts';
+import { coverageOfSend, describeMessage, describeReply } from '../../../explain/transcript/describe.ts';
+import { labelOf, voteOf } from '../../../explain/diagram/labels.ts';
+import { fieldsOf } from '../../../explain/diagram/node-state.ts';
 import '../../index.ts';
 
 test.each(['AppendEntries', 'RequestVote', 'prevote', 'proposal', 'prepare', 'commit', 'reply', 'read', 'GetState'])(

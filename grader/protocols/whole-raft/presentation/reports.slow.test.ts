@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadMistakes } from '../../../diagnosis/load-mistakes.ts';
-import { diagramOf } from '../../../report/diagram/diagram-of.ts';
+import { loadMistakes } from '../../../grading/diagnosis/load-mistakes.ts';
+import { diagramOf } from '../../../learning/report/diagram/diagram-of.ts';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
 
 const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');

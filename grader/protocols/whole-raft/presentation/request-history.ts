@@ -1,6 +1,6 @@
 /** Explains a client's wrong result by what happened to the request that last changed its key. */
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
-import { historyOf } from '../../../harness/localize/events/value-history.ts';
+import { historyOf } from '../../../explain/story/value-history.ts';
 import { isResultCode, type KvError } from '../../../harness/node/kv.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { copiesOf, membersNamed } from '../../../harness/trace/subject.ts';

@@ -1,6 +1,6 @@
 /** Explains a wrong entry or result by the snapshot from which the server has its data. */
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
-import { Timeline } from '../../../harness/localize/events/timeline.ts';
+import { Timeline } from '../../../explain/story/timeline.ts';
 import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import type { NotedEvent } from '../../../harness/protocol/presentation.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';

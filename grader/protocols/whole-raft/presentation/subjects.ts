@@ -1,6 +1,6 @@
 /** Names the values that a failure is about, from what the servers reported and whatever their states look like. */
 import { isEqual } from '../../../harness/kernel/plain.ts';
-import { historyOf } from '../../../harness/localize/events/value-history.ts';
+import { historyOf } from '../../../explain/story/value-history.ts';
 import { isFaultEvent, type StateCopy, type TraceEvent } from '../../../harness/trace/events.ts';
 import { copiesOf, membersNamed, membersOf, type Subject } from '../../../harness/trace/subject.ts';
 import type { TypedEvent } from '../../../harness/trace/typed-events.ts';

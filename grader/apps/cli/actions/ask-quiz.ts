@@ -1,0 +1,90 @@
+import type { QuizOutcome } from '../../../learning/progress/weak-spots.ts';
+import type { ReportOptions } from '../../../learning/report/terminal/paint.ts';
+import { feedbackLines, quizParagraph, quizQuestionLines } from '../../../learning/report/terminal/quiz-lines.ts';
+import { hunkLines } from '../../../learning/report/terminal/hunk-lines.ts';
+import { spoilerWarning } from '../../../learning/report/views/quiz-texts.ts';
+import { checkAnswer, describeForm } from '../../../learning/study/quiz/answer.ts';
+import { parseAnswer } from '../../../learning/study/quiz/parse-answer.ts';
+import type { Answer, QuizQuestion } from '../../../learning/study/quiz/question.ts';
+import type { Quiz } from '../../../learning/study/quiz/quiz.ts';
+import type { CodeChange } from '../../../grading/workbook/code-change.ts';
+import { shortId } from '../../../grading/workbook/task-id.ts';
+import { isQuit, type Prompt } from '../terminal/prompt.ts';
+
+export interface QuizContext {
+  /** The changes whose code the learner may ask for. */
+  readonly changes: readonly CodeChange[];
+  readonly isSolved: (taskId: string) => boolean;
+  /** Returns undefined for a lesson that this edition leaves out. */
+  readonly lessonFolderOf: (id: string) => string | undefined;
+  readonly ask: Prompt['ask'];
+  readonly print: (lines: readonly string[]) => void;
+  /** Awaited before the next question is asked. */
+  readonly save: (outcome: QuizOutcome) => Promise<void>;
+  readonly options: ReportOptions;
+}
+
+export interface QuizEnding {
+  /** Whether each answered question was answered correctly. */
+  readonly results: readonly boolean[];
+  readonly isInterrupted: boolean;
+}
+
+const SKIP = /^(?:skip|idk|no idea|(?:i )?don['’]?t know)$/;
+
+type Stop = 'quit' | 'interrupted';
+
+/** Asks the questions until none is left or the learner quits. A skipped question is explained, but not counted. */
+export async function askQuiz(quiz: Quiz, context: QuizContext): Promise<QuizEnding> {
+  const { lessonFolderOf, print, save, options } = context;
+  const results: boolean[] = [];
+  for (const question of quiz.questions()) {
+    // Without a pause, the next question would push the explanation off the screen.
+    const pause = question.number > 1 && (await readLine(context, 'Enter for the next question, q to quit'));
+    if (typeof pause === 'string') return { results, isInterrupted: pause === 'interrupted' };
+    print(quizQuestionLines(question, quiz.count, options));
+    const answer = await readAnswer(context, question);
+    if (typeof answer === 'string') return { results, isInterrupted: answer === 'interrupted' };
+    const feedback = checkAnswer(question, answer);
+    const { isCorrect, outcome } = feedback;
+    print([...feedbackLines(feedback, lessonFolderOf(outcome.lesson), options), '']);
+    if (answer === null) continue;
+    results.push(isCorrect);
+    await save(outcome);
+  }
+  return { results, isInterrupted: false };
+}
+
+/** Asks until the input can be read. Returns null if the learner skips the question. */
+async function readAnswer(context: QuizContext, { form, change: name }: QuizQuestion): Promise<Answer | null | Stop> {
+  const { changes, print, options } = context;
+  const change = changes.find((one) => one.name === name && one.diff);
+  for (;;) {
+    const line = await readLine(context, `Your answer (or ${change ? 'code, ' : ''}skip, q)`);
+    if (typeof line === 'string') return line;
+    const answer = parseAnswer(form, line.text);
+    if (answer || SKIP.test(line.text)) return answer;
+    if (change && line.text === 'code') {
+      const stop = await showCode(context, change);
+      if (stop) return stop;
+    } else print(quizParagraph(`That can't be read as an answer, so it doesn't count. ${describeForm(form)}`, options));
+  }
+}
+
+async function showCode(context: QuizContext, { task, diff = [] }: CodeChange): Promise<Stop | undefined> {
+  const { isSolved, print, options } = context;
+  if (!isSolved(task)) {
+    print(quizParagraph(spoilerWarning(shortId(task)), options));
+    const line = await readLine(context, 'Show it anyway? y/N');
+    if (typeof line === 'string') return line;
+    if (!/^y(es)?$/.test(line.text)) return undefined;
+  }
+  print([...diff.flatMap((hunk) => ['', ...hunkLines(hunk, options.paint)]), '']);
+  return undefined;
+}
+
+async function readLine({ ask }: QuizContext, label: string): Promise<{ readonly text: string } | Stop> {
+  const reply = await ask(`  ${label}> `);
+  if (reply.kind === 'interrupted') return 'interrupted';
+  return reply.kind === 'ended' || isQuit(reply.text) ? 'quit' : { text: reply.text.trim().toLowerCase() };
+}

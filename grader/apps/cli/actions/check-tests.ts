@@ -1,0 +1,82 @@
+import type { SuiteOptions } from '../../../harness/suite/binding.ts';
+import type { HostCommand } from '../../../grading/isolate/sandbox.ts';
+import { isConclusive } from '../../../grading/results/is-conclusive.ts';
+import type { RunResult, Task } from '../../../grading/results/model.ts';
+import {
+  failedTestsOf,
+  findReferenceFaults,
+  withoutFaultyVerdicts,
+  type ReferenceFault,
+} from '../../../grading/results/reference-faults.ts';
+import { referenceIn } from '../../../grading/workbook/reference-in.ts';
+import { shortId } from '../../../grading/workbook/task-id.ts';
+import type { Session } from '../session.ts';
+import { runWithStatus } from './run-with-status.ts';
+
+/**
+ * Grades the references as if a student had handed them in, so a seed that they fail is replaced as it is for everybody.
+ * Skips a task without a reference.
+ */
+export async function gradeReferences(
+  session: Session,
+  tasks: readonly Task[],
+  options: SuiteOptions,
+  host: HostCommand | undefined,
+): Promise<RunResult> {
+  const references = tasks.flatMap(({ id, folder, manifest, selectedTests }): readonly Task[] => {
+    const submission = referenceIn(session.root, id);
+    return submission === null ? [] : [{ id, folder, manifest, submission, ...(selectedTests && { selectedTests }) }];
+  });
+  if (references.length === 0) return { firstSeed: options.firstSeed, seeds: options.seeds, tasks: [] };
+  return runWithStatus(
+    session,
+    references,
+    { ...options, withoutShrinking: true, withoutLines: true, withoutCauses: true },
+    host && { host },
+  );
+}
+
+/**
+ * Repeats a submission's failed tests on the reference. If that fails one too, returns a result with a grader error,
+ * which no format reports as a grade.
+ */
+export async function confirmFailures(
+  session: Session,
+  result: RunResult,
+  { tasks, options, host }: { tasks: readonly Task[]; options: SuiteOptions; host: HostCommand | undefined },
+): Promise<RunResult> {
+  if (result.interrupted || result.graderError !== undefined) return result;
+  const failed = tasks.flatMap((task) => {
+    const graded = result.tasks.find((one) => one.task === task.id);
+    return graded && isConclusive(graded) && failedTestsOf(graded).length > 0
+      ? { ...task, selectedTests: failedTestsOf(graded) }
+      : [];
+  });
+  const checked = await gradeReferences(session, failed, options, host);
+  if (checked.interrupted) return { ...result, interrupted: true };
+  const faults = findReferenceFaults(checked);
+  if (faults.length === 0) return result;
+  const command = referenceCommand(faults, result, host !== undefined);
+  return {
+    ...result,
+    tasks: result.tasks.map((task) => withoutFaultyVerdicts(task, faults)),
+    // Students read this, so it doesn't quote what the reference returns.
+    graderError: `${faults.map(describeFault).join(' ')} Tell your instructor, who can see why with: ${command}`,
+  };
+}
+
+export function describeFault({ task, test, title, isGraderError }: ReferenceFault): string {
+  const reference = `The reference solution of ${shortId(task)}`;
+  if (test === null) return `${reference} can't be graded.`;
+  return `${reference} ${isGraderError ? 'gets no verdict from' : 'fails'} the test "${title ?? test}".`;
+}
+
+/** The command that shows the faults in full. */
+export function referenceCommand(
+  faults: readonly ReferenceFault[],
+  { firstSeed, seeds }: Pick<RunResult, 'firstSeed' | 'seeds'>,
+  isIsolated: boolean,
+): string {
+  const ids = [...new Set(faults.map(({ task }) => shortId(task)))].join(' ');
+  return `npx grade ${ids} --reference${isIsolated ? ' --isolated' : ''} --seed ${firstSeed}${seeds === null ? '' : ` --seeds ${seeds}`}`;
+}

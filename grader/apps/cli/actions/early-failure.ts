@@ -1,0 +1,70 @@
+import type { DiagnosisWorker } from '../../../grading/diagnosis/diagnosis-worker.ts';
+import { failureToDiagnose } from '../../../grading/diagnosis/needs-diagnosis.ts';
+import { readProgress } from '../../../learning/progress/progress.ts';
+import { isPlannedUndecided } from '../../../learning/progress/step-arrival.ts';
+import type { ByTask } from '../../../learning/progress/task-records.ts';
+import { screenBlocks } from '../../../learning/report/terminal/screen-lines.ts';
+import { watchPointers } from '../../../learning/report/views/pointers.ts';
+import { taskView } from '../../../learning/report/views/view.ts';
+import type { RunResult, TaskResult } from '../../../grading/results/model.ts';
+import type { Session } from '../session.ts';
+import type { Block } from '../../../learning/report/terminal/blocks.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+import { withPlaceInLesson } from './place-in-lesson.ts';
+
+/**
+ * Explains a grading's counterexample before its later tests and its type check have finished. The final report may add
+ * a type error or the likely mistake. Rarely, it marks other lines or explains another failure.
+ */
+export interface EarlyFailure {
+  /** Shows the first result that it is given. */
+  readonly offer: (run: RunResult) => void;
+  /** Resolves when nothing remains to be shown. Call it before the final diagnosis. */
+  readonly finish: (run: RunResult) => Promise<void>;
+}
+
+export interface EarlyFailureOptions {
+  readonly worker: DiagnosisWorker | undefined;
+  /** The hashes of the graded files, if they are the learner's own. */
+  readonly hashes: ByTask<string> | undefined;
+  /** `report` formats the failure for the terminal's current width. */
+  readonly show: (report: () => readonly Block[]) => void;
+}
+
+export function createEarlyFailure(session: Session, options: EarlyFailureOptions): EarlyFailure {
+  let showing: Promise<void> | undefined;
+  const offer: EarlyFailure['offer'] = (run) => {
+    // The final diagnosis reports any error.
+    showing ??= explain(session, run, options).catch(() => undefined);
+  };
+  return {
+    offer,
+    finish: async (run) => {
+      // Nothing has been offered if the last step fails, but the compiler may still be loading.
+      if (!run.interrupted && options.worker?.isWarm() === false) offer(run);
+      await showing;
+    },
+  };
+}
+
+async function explain(session: Session, run: RunResult, { worker, hashes, show }: EarlyFailureOptions): Promise<void> {
+  const { root, terminal } = session;
+  const failed = run.tasks.find(failureToDiagnose);
+  if (!failed) return;
+  const alone = { ...run, tasks: [failed] };
+  const reply = worker?.isWarm() ? await worker.diagnose(alone) : null;
+  const diagnosed =
+    reply && 'diagnosed' in reply ? reply.diagnosed : { ...run, tasks: [await diagnoseWithoutCompiler(root, failed)] };
+  const [result = failed] = (hashes ? await withPlaceInLesson(session, diagnosed, hashes) : diagnosed).tasks;
+  if (hashes && isPlannedUndecided(result, (await readProgress(root))[result.task])) return;
+  show(() => screenBlocks(taskView(result, root, watchPointers), reportOptions(root, terminal), true));
+}
+
+async function diagnoseWithoutCompiler(root: string, result: TaskResult): Promise<TaskResult> {
+  // Imported lazily, so that passing runs don't load them.
+  const [{ diagnoseTask }, mistakes] = await Promise.all([
+    import('../../../grading/diagnosis/diagnose-task.ts'),
+    import('../../../grading/diagnosis/load-mistakes.ts').then(({ loadMistakes }) => loadMistakes(root, [result.task])),
+  ]);
+  return diagnoseTask(result, { mistakes });
+}

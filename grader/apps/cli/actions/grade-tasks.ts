@@ -1,0 +1,109 @@
+import { resolve } from 'node:path';
+import type { SuiteOptions } from '../../../harness/suite/binding.ts';
+import { readSubmissions } from '../../../learning/progress/changed-files.ts';
+import { selectTaskIfNoneInProgress } from '../../../learning/progress/progress.ts';
+import { exitCodeOf, exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import { runLines } from '../../../learning/report/terminal/run-lines.ts';
+import { screenLines } from '../../../learning/report/terminal/screen-lines.ts';
+import { taskViewLines } from '../../../learning/report/terminal/task-lines.ts';
+import type { Task } from '../../../grading/results/model.ts';
+import { UsageError } from '../../../base/usage-error.ts';
+import { withCache, type Grade } from '../cache/with-cache.ts';
+import { confirmFailures } from './check-tests.ts';
+import { keepGradedFiles } from './keep-graded-files.ts';
+import { offerLostWork } from './lost-work.ts';
+import { reportFooter } from './report-footer.ts';
+import { resolveTasksToGrade } from './resolve-tasks.ts';
+import { resolveDocuments, type DocumentArguments } from './documents.ts';
+import { saveResult } from './save-result.ts';
+import { resolveIsolation } from './isolation.ts';
+import { suiteOptions, type RunArguments } from '../options.ts';
+import { runAndDiagnose } from './run-and-diagnose.ts';
+import type { Session } from '../session.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+import { warnOfUnlistedSuites } from './warn-of-unlisted-suites.ts';
+import { withReference } from './with-reference.ts';
+import { exitCodeForDocuments, withGradePlaceholders, writeDocuments } from './write-documents.ts';
+import { withPlaceInLesson } from './place-in-lesson.ts';
+
+export interface GradeArguments extends RunArguments, DocumentArguments {
+  readonly tasks: readonly string[];
+  readonly cache?: boolean | undefined;
+  readonly details?: boolean | undefined;
+  readonly reference?: boolean | undefined;
+  readonly submission?: unknown;
+  readonly publicFeedback?: boolean | undefined;
+}
+
+/** `grade <task...>`: grades the learner's own files or, without saving, the references or a submission. */
+export async function gradeTasks(session: Session, args: GradeArguments): Promise<ExitCode> {
+  const { root, toolkit, terminal } = session;
+  const requested = suiteOptions(args);
+  const documents = resolveDocuments(session, args);
+  const options: SuiteOptions =
+    args.details || documents.length > 0 ? requested : { ...requested, explainsOneStep: true };
+  if (args.publicFeedback && !documents.some(({ format }) => format.name === 'gradescope'))
+    throw new UsageError('--public-feedback needs --format gradescope. No other format can hide tests.');
+  const isOwnWork = !args.reference && args.submission === undefined;
+  return withGradePlaceholders(session, documents, async () => {
+    const tasks = await resolveFiles(session, args);
+    await warnOfUnlistedSuites(
+      session,
+      tasks.map(({ id }) => id),
+    );
+    // The command that starts a separate process for the learner's code; undefined without `--isolated`.
+    const host = await resolveIsolation(session, args);
+    if (tasks[0] && tasks.length === 1 && isOwnWork)
+      await selectTaskIfNoneInProgress(root, (await session.loadTasks()).tasks, tasks[0]);
+    if (args.fresh)
+      terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
+    const { contents, hashes } = isOwnWork ? await readSubmissions(tasks) : {};
+    const startedAt = performance.now();
+    const grade: Grade = (selected, listener) =>
+      runAndDiagnose(session, { tasks: selected, options, ...listener, ...(host && { host }) }, hashes);
+    // A learner can edit the cache, so a course's grade never comes from it.
+    const isForCourse = host !== undefined || documents.some(({ format }) => format.kind === 'grade');
+    const usesCache = args.cache !== false && !args.fresh && !isForCourse && !args.reference;
+    const unconfirmed = await (usesCache ? withCache({ root, toolkit, tasks, options }, grade) : grade(tasks));
+    const needsConfirmation = isForCourse && !args.reference;
+    const run = needsConfirmation ? await confirmFailures(session, unconfirmed, { tasks, options, host }) : unconfirmed;
+    const result = hashes ? await withPlaceInLesson(session, run, hashes) : run;
+    const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
+    // A report written to stdout (`file` is null) must be the only output there.
+    if (documents.every(({ file }) => file !== null)) {
+      terminal.print([
+        ...runLines(
+          args.details ? run : result,
+          reportOptions(root, terminal),
+          args.details ? taskViewLines : screenLines,
+        ),
+        ...(isOwnWork ? await reportFooter(session, result) : []),
+      ]);
+    }
+    // Isolated code may be somebody else's.
+    if (contents && !host) {
+      await keepGradedFiles(session, tasks, contents, result.tasks);
+      await offerLostWork(session);
+    }
+    const isDiskFull = hashes !== undefined && !(await saveResult(session, result, hashes));
+    const graded = { result, seconds, isStandalone: !isOwnWork, showsAllTests: args.publicFeedback === false };
+    const areWritten = await writeDocuments(session, documents, graded);
+    const code = isDiskFull ? exitCodes.graderError : exitCodeOf(result);
+    // A failing reference is not a grade to record, so it fails the command in every format.
+    return args.reference && code === exitCodes.failed ? code : exitCodeForDocuments(documents, areWritten, code);
+  });
+}
+
+/** Returns the named tasks, each with the file to grade. */
+async function resolveFiles(session: Session, args: GradeArguments): Promise<readonly Task[]> {
+  const { submission, reference, isolated } = args;
+  const tasks = await resolveTasksToGrade(session, args.tasks);
+  if (submission === undefined) return reference ? tasks.map((task) => withReference(session.root, task)) : tasks;
+  if (typeof submission !== 'string' || submission === '')
+    throw new UsageError('Give --submission once, with a folder.');
+  if (reference) throw new UsageError('--submission and --reference both choose the files. Use only one of them.');
+  if (!isolated) throw new UsageError("--submission grades somebody else's code. Add --isolated.");
+  // Imported on demand, because it loads the compiler.
+  const { withSubmittedFiles } = await import('./find-submitted-files.ts');
+  return withSubmittedFiles(session.root, (await session.loadTasks()).tasks, tasks, resolve(session.cwd, submission));
+}

@@ -1,0 +1,69 @@
+import { manualRunNodes } from '../../../harness/protocol/manual-run.ts';
+import { nodeFactoryOf, playableTasks } from '../../../protocols/index.ts';
+import type { RunSetup } from '../../../harness/protocol/stage.ts';
+import { serversMinOf, supportsByzantine, withByzantineServer } from '../../../learning/play/cluster-options.ts';
+import type { Task } from '../../../grading/results/model.ts';
+import { NODES_MAX } from '../../../learning/progress/played-run.ts';
+import { shortId, taskWord } from '../../../grading/workbook/task-id.ts';
+import { formatList } from '../../../base/text/format-list.ts';
+import { UsageError } from '../../../base/usage-error.ts';
+import { requireInteger } from '../options.ts';
+import type { Session } from '../session.ts';
+
+/** Whether the task supports `grade play`. That requires its module (`part`) to run within a single server. */
+export function isPlayable({ manifest }: Pick<Task, 'manifest'>): boolean {
+  return Boolean(manualRunNodes(manifest.part));
+}
+
+export async function explainUnplayable(session: Session, { id }: Pick<Task, 'id'>): Promise<string> {
+  const others = await formatAvailableTasks(session, playableTasks());
+  return `${shortId(id)} can't be played, because its code does not run inside a single server. Playable tasks: ${others}.`;
+}
+
+export async function requirePlayable(session: Session, task: Pick<Task, 'id' | 'manifest'>): Promise<void> {
+  if (!isPlayable(task)) throw new UsageError(await explainUnplayable(session, task));
+}
+
+/** Lists those of the tasks that this edition has. */
+async function formatAvailableTasks(session: Session, ids: readonly string[]): Promise<string> {
+  const available = (await session.loadTasks()).tasks.filter(({ id }) => ids.includes(id));
+  if (available.length === 0) return 'none in this workbook';
+  return formatList(available.map(({ id }) => taskWord(id)));
+}
+
+interface StageArguments {
+  readonly servers: number | undefined;
+  readonly byzantine: string | undefined;
+}
+
+/** Returns the cluster setup (stage) for `--servers` and `--byzantine`, or undefined for the protocol's default. */
+export async function resolveStage(
+  session: Session,
+  task: Pick<Task, 'id' | 'manifest'>,
+  { servers: count, byzantine }: StageArguments,
+): Promise<RunSetup | undefined> {
+  const { part } = task.manifest;
+  const size: RunSetup | undefined =
+    count === undefined ? undefined : { servers: requireInteger('--servers', count, serversMinOf(part), NODES_MAX) };
+  return byzantine === undefined ? size : { ...size, ...(await byzantineStage(session, task, byzantine, size)) };
+}
+
+/**
+ * Makes one server Byzantine: the player can send forged messages from it in addition to its normal ones. Throws a
+ * UsageError if the protocol does not support that.
+ */
+async function byzantineStage(
+  session: Session,
+  { id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>,
+  byzantineServer: string,
+  size: RunSetup | undefined,
+): Promise<RunSetup> {
+  if (!supportsByzantine(nodeFactoryOf(part)))
+    throw new UsageError(
+      `${shortId(id)} has no Byzantine servers, only crashes. Tasks that support --byzantine: ${await formatAvailableTasks(session, playableTasks(supportsByzantine))}.`,
+    );
+  const { servers = [] } = manualRunNodes(part, size) ?? {};
+  if (!servers.includes(byzantineServer))
+    throw new UsageError(`There is no server “${byzantineServer}”. Choose from ${servers.join(', ')}.`);
+  return withByzantineServer(byzantineServer);
+}

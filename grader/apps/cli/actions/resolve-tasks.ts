@@ -1,0 +1,148 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { IncompleteWorkbookError } from '../../../grading/workbook/missing-folders.ts';
+import { hasFuzzTargets, withFuzzTest } from '../../../grading/workbook/fuzz-targets.ts';
+import { hasArchive } from '../../../grading/workbook/archive.ts';
+import { referencesIn } from '../../../grading/workbook/reference-in.ts';
+import { taskFolder } from '../../../grading/workbook/task-folders.ts';
+import { selectTasks } from '../../../grading/workbook/select.ts';
+import { readLastRun, readLastRunOf } from '../../../learning/progress/last-run.ts';
+import type { Task } from '../../../grading/results/model.ts';
+import { UsageError } from '../../../base/usage-error.ts';
+import { shortId } from '../../../grading/workbook/task-id.ts';
+import { describeMissingRun } from './describe-missing-run.ts';
+import { isGradingAlias } from '../aliases.ts';
+import type { Session } from '../session.ts';
+import { suchAs } from './edition-examples.ts';
+
+/** Resolves command-line arguments to tasks. A task that fails to load is an error only if it is selected. */
+export async function resolveTasks(session: Session, selectors: readonly string[]): Promise<readonly Task[]> {
+  const { root, cwd, loadTasks } = session;
+  const { tasks, broken, withdrawn = [] } = await loadTasks();
+  const ids = [...tasks, ...broken].map(({ id }) => id).sort();
+  const { ids: chosen, unknown } = selectTasks(selectors, ids, { root, cwd });
+  if (unknown.length > 0) {
+    requireTaskFolders(session, unknown);
+    const absent = describeAbsentTasks(session, unknown, withdrawn);
+    // This module and `look-up.ts` are imported lazily, so that gradings don't load the search.
+    const { describeUnknownTasks } = await import('./describe-unknown-task.ts');
+    const message =
+      absent.length > 0 ? absent.join('\n') : describeUnknownTasks(session, { selectors, unknown }, tasks);
+    if (!selectors.some((word) => /^mistakes?$/i.test(word))) throw new UsageError(message);
+    const { withClosestAnswers } = await import('./look-up.ts');
+    throw new UsageError(await withClosestAnswers(session, 'common mistakes', message));
+  }
+  if (chosen.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
+  const unusable = broken.filter(({ id }) => chosen.includes(id));
+  if (unusable.length > 0) throw new Error(unusable.map(({ message }) => message).join('\n'));
+  return tasks.filter(({ id }) => chosen.includes(id));
+}
+
+/** Throws if an argument names a task of which the full workbook has only the solutions. */
+function requireTaskFolders({ root, cwd }: Session, unmatched: readonly string[]): void {
+  if (hasArchive(root)) return;
+  const { ids } = selectTasks(unmatched, [...referencesIn(root).keys()], { root, cwd });
+  const missing = ids.map(taskFolder).filter((folder) => !existsSync(join(root, folder)));
+  if (missing.length > 0) throw new IncompleteWorkbookError(missing);
+}
+
+/** Explains the arguments that name a task which this hand-out leaves out. Its archive has every task's reference. */
+function describeAbsentTasks(
+  { root, cwd }: Session,
+  unmatched: readonly string[],
+  withdrawn: readonly Task[],
+): readonly string[] {
+  if (!hasArchive(root)) return [];
+  const absent = [...new Set([...withdrawn.map(({ id }) => id), ...referencesIn(root).keys()])];
+  return selectTasks(unmatched, absent, { root, cwd }).ids.map((id) => {
+    const reason = withdrawn.some((task) => task.id === id)
+      ? `was withdrawn from this edition, so it can't be graded. Your files in ${taskFolder(id)} are unchanged.`
+      : 'is not in this edition.';
+    return `${shortId(id)} ${reason} Run \`npx grade\` to list the tasks.`;
+  });
+}
+
+/** Like `resolveTasks`, but skips leading aliases such as `test`. If no task follows, selects the task graded last. */
+export async function resolveTasksToGrade(session: Session, words: readonly string[]): Promise<readonly Task[]> {
+  const discovery = await session.loadTasks();
+  const start = words.findIndex((word) => !isGradingAlias(word, discovery));
+  return start === -1
+    ? [await resolveTask(session, undefined, 'npx grade task-01')]
+    : resolveTasks(session, words.slice(start));
+}
+
+/** Resolves the option `--tasks`, such as `3,4,membership`. Without it, selects every task and every elective. */
+export async function resolveTaskList(session: Session, list: unknown): Promise<readonly Task[]> {
+  if (list === undefined) return resolveTasksOrEverything(session);
+  const selectors = typeof list === 'string' ? list.split(',').map((word) => word.trim()) : [''];
+  if (selectors.includes(''))
+    throw new UsageError('Give --tasks once, with the tasks separated by commas, such as --tasks 3,4,membership.');
+  return resolveTasks(session, selectors);
+}
+
+/** Like `resolveTasks`, but no arguments select every task and every elective. */
+export async function resolveTasksOrEverything(
+  session: Session,
+  selectors: readonly string[] = [],
+): Promise<readonly Task[]> {
+  const { tasks, broken } = await session.loadTasks();
+  return resolveTasks(session, selectors.length > 0 ? selectors : [...tasks, ...broken].map(({ id }) => id));
+}
+
+/**
+ * Resolves an argument to exactly one task, by default the one graded last. `example` is a valid command to show in the
+ * error message.
+ */
+export async function resolveTask(session: Session, selector: string | undefined, example: string): Promise<Task> {
+  const [task, ...more] =
+    selector === undefined ? await findLastGraded(session) : await resolveTasks(session, [selector]);
+  if (task && more.length === 0) return task;
+  const reason = task ? '' : 'No task has been graded yet. ';
+  throw new UsageError(`${reason}Name one task${await suchAs(session, example)}.`);
+}
+
+/** Like `resolveTask`, for a command that examines the failure of a grading or, with `--fuzz`, of a generated case. */
+export async function resolveFailedTask(
+  session: Session,
+  args: { readonly task?: string | undefined; readonly fuzz?: boolean | undefined; readonly seed?: number | undefined },
+  example: string,
+): Promise<Task> {
+  const task = await resolveTask(session, args.task, example);
+  if (!args.fuzz) return task;
+  const [fuzzed, id] = [withFuzzing(session, task), shortId(task.id)];
+  const last = await readLastRunOf(session.root, fuzzed);
+  if (args.seed !== undefined || last.result) return fuzzed;
+  throw new UsageError(
+    last.reason === 'not-graded'
+      ? `${id} has no failure from fuzzing. To search for one: npx grade fuzz ${id}`
+      : describeMissingRun(session, task.id, last, `npx grade fuzz ${id}`),
+  );
+}
+
+/** Adds the fuzz test to a task, or throws if the task has no targets. */
+export function withFuzzing({ root }: Session, task: Task): Task {
+  if (hasFuzzTargets(root, task.id)) return withFuzzTest(task);
+  const id = shortId(task.id);
+  throw new UsageError(`This workbook has no fuzz targets for ${id}. To try more schedules: npx grade ${id} --fresh`);
+}
+
+/**
+ * Results saved within this interval count as one grading. The first of its tasks without full points is the default
+ * task.
+ */
+const SAME_GRADING_MS = 1000;
+
+async function findLastGraded(session: Session): Promise<readonly Task[]> {
+  const { root, loadTasks } = session;
+  const { tasks } = await loadTasks();
+  const runs = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
+  const stored = runs.flatMap(({ task, last }) => (last.result ? [{ task, ...last }] : []));
+  const unusable = runs.find(({ last }) => !last.result && last.reason !== 'not-graded');
+  if (stored.length === 0 && unusable && !unusable.last.result)
+    throw new UsageError(describeMissingRun(session, unusable.task.id, unusable.last));
+  const latest = Math.max(...stored.map(({ savedAtMs }) => savedAtMs));
+  const lastBatch = stored.filter(({ savedAtMs }) => latest - savedAtMs < SAME_GRADING_MS);
+  return [lastBatch.find(({ result }) => result.points < result.maxPoints) ?? lastBatch[0]].flatMap((run) =>
+    run ? [run.task] : [],
+  );
+}

@@ -1,0 +1,80 @@
+import { readFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
+import { manualRunNodeIds } from '../../../harness/protocol/manual-run.ts';
+import type { Task } from '../../../grading/results/model.ts';
+import { readRunSetup, readPlayedRun } from '../../../learning/progress/played-run.ts';
+import type { Puzzle } from '../../../grading/workbook/puzzle.ts';
+import type { RunToReplay } from '../../../learning/play/with-replay-task.ts';
+import { shortId } from '../../../grading/workbook/task-id.ts';
+import { decodeText } from '../../../base/text/decode-text.ts';
+import { UsageError } from '../../../base/usage-error.ts';
+import { requirePlayable } from './playable.ts';
+import { requirePuzzle } from '../commands/puzzle.ts';
+import type { Session } from '../session.ts';
+
+interface SavedRun extends RunToReplay {
+  /** Set if the run used a puzzle's deliberately buggy code instead of the learner's. */
+  readonly puzzle?: Puzzle;
+}
+
+interface SavedRunArguments {
+  /** The path of a file saved from the `grade play` page, or that page's URL fragment. */
+  readonly schedule: string;
+  readonly seed?: number | undefined;
+  readonly test?: string | undefined;
+}
+
+/**
+ * Reads and validates the run that `--schedule` names: the steps that a user chose on the `grade play` page, and the
+ * cluster setup (`stage`).
+ */
+export async function readSavedRun(
+  session: Session,
+  task: Task,
+  { schedule: pathOrFragment, seed, test }: SavedRunArguments,
+): Promise<SavedRun> {
+  await requirePlayable(session, task);
+  if (seed !== undefined || test !== undefined)
+    throw new UsageError(
+      "--schedule can't be combined with --seed or --test. The saved run already determines every step.",
+    );
+  const [text, label] = await readRunText(session, pathOrFragment, task);
+  const { puzzle: name, stage } = readRunSetup(text);
+  const puzzle = name === undefined ? undefined : await requirePuzzle(session, name, task);
+  const schedule = readPlayedRun(text, label, {
+    task: task.id,
+    nodes: manualRunNodeIds(task.manifest.part, stage),
+    ...(puzzle && { puzzle }),
+    stage,
+  });
+  if (typeof schedule === 'string') throw new UsageError(schedule);
+  return { schedule, source: label, ...(stage && { stage }), ...(puzzle && { puzzle }) };
+}
+
+/** Reads a run from a file or URL fragment. Returns its JSON text and a label for messages. */
+async function readRunText(
+  session: Session,
+  pathOrFragment: string,
+  task: Task,
+): Promise<readonly [text: string, called: string]> {
+  try {
+    return [decodeText(await readFile(resolve(session.cwd, pathOrFragment))), pathOrFragment];
+  } catch (error) {
+    const text = decodeFragment(pathOrFragment);
+    if (text !== null) return [text, 'This run'];
+    throw new UsageError(
+      `${pathOrFragment} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)}). Pass a file saved from the play page: npx grade replay ${shortId(task.id)} --schedule run.json`,
+    );
+  }
+}
+
+/** Decodes the play page's URL fragment. Returns null if the input is not one. */
+function decodeFragment(pathOrFragment: string): string | null {
+  try {
+    const text = inflateRawSync(Buffer.from(pathOrFragment, 'base64url')).toString();
+    return text.startsWith('{') ? text : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,173 @@
+import { existsSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { FormatInput } from '../../../learning/report/formats/formats.ts';
+import { escapeWorkflowCommands } from '../../../learning/report/formats/github.ts';
+import { removeFile, replaceFile } from '../../../base/system/replace-file.ts';
+import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import { gradesReferences } from '../../../grading/results/grades-references.ts';
+import { withoutOutdatedLines } from '../../../grading/results/other-version.ts';
+import { escapeText } from '../../../base/text/escape.ts';
+import { messageOf } from '../../../base/text/message-of.ts';
+import { UsageError } from '../../../base/usage-error.ts';
+import { publicSuitesOf } from '../../../grading/workbook/manifest.ts';
+import { classroomSubmission } from './classroom-submission.ts';
+import type { OutputDocument } from './documents.ts';
+import type { Session } from '../session.ts';
+import { writePlayPages } from './play-pages.ts';
+import { shownPath } from '../terminal/shown-path.ts';
+import { withoutPlaceInLesson } from './place-in-lesson.ts';
+
+interface Grading extends Pick<FormatInput, 'result' | 'seconds' | 'discovery' | 'isStandalone'> {
+  /** Gradescope shows the tests that aren't public even before grades are published. */
+  readonly showsAllTests?: boolean;
+}
+
+/**
+ * Writes the requested reports and prints their paths, continuing after a failure. Returns whether all were written.
+ */
+export async function writeDocuments(
+  session: Session,
+  documents: readonly OutputDocument[],
+  graded: Grading,
+): Promise<boolean> {
+  const { terminal } = session;
+  const usesStdout = documents.some(({ file }) => file === null);
+  let areWritten = true;
+  for (const document of documents) {
+    const problem = await writeDocument(session, document, createRenderer(session, document, graded));
+    const line =
+      problem ??
+      (document.file === null || !existsSync(document.file)
+        ? null
+        : `Report: ${escapeText(shownPath(session, document.file))}`);
+    if (problem !== null) areWritten = false;
+    if (line !== null && (usesStdout || problem !== null)) terminal.note(line);
+    else if (line !== null) terminal.print([line]);
+  }
+  return areWritten;
+}
+
+/** Writes the pages that an HTML report of the learner's own work links to. Returns the options for its renderer. */
+async function prepareDestination(
+  session: Session,
+  { format, file }: OutputDocument,
+  { result, isStandalone }: Grading,
+): Promise<Partial<FormatInput>> {
+  if (file === null) return { isStandalone: true };
+  if (format.name !== 'html' || gradesReferences(result)) return { file };
+  const discovery = await session.loadTasks();
+  if (isStandalone) return { file, discovery };
+  const { writeLessonPages } = await import('./lesson-pages.ts');
+  const [playPages, lessonPages] = await Promise.all([
+    writePlayPages(session, result),
+    writeLessonPages(session, discovery.tasks, file),
+  ]);
+  return { file, discovery, playPages, lessonPages };
+}
+
+/** Returns the public suites by task id, or null if the result has nothing else to hide. */
+async function findVisibleSuites(
+  session: Session,
+  { result, showsAllTests }: Grading,
+): Promise<ReadonlyMap<string, readonly string[]> | null> {
+  if (showsAllTests || result.tasks.length === 0 || gradesReferences(result)) return null;
+  const { tasks } = await session.loadTasks();
+  const suites = new Map(tasks.map(({ id, manifest }) => [id, publicSuitesOf(manifest)]));
+  const isPublic = result.tasks.every(({ task, tests }) =>
+    tests.every(({ suite }) => suites.get(task)?.includes(suite)),
+  );
+  return isPublic ? null : suites;
+}
+
+function createRenderer(session: Session, document: OutputDocument, graded: Grading): () => Promise<string | null> {
+  const { format } = document;
+  return async () => {
+    const date = new Date();
+    const submission = classroomSubmission(process.env, date);
+    const destination = await prepareDestination(session, document, graded);
+    const visibleSuites = format.name === 'gradescope' ? await findVisibleSuites(session, graded) : null;
+    const isForLearner = format.name === 'html' || format.name === 'markdown';
+    const result = isForLearner
+      ? { ...graded.result, tasks: graded.result.tasks.map(withoutOutdatedLines) }
+      : withoutPlaceInLesson(graded.result);
+    return format.write({
+      ...graded,
+      result,
+      root: session.root,
+      date,
+      ...destination,
+      ...(visibleSuites && { visibleSuites }),
+      ...(submission && { submission }),
+    });
+  };
+}
+
+/**
+ * Writes the rendered text to the document's destination. If the text is null, removes any existing file. Returns an
+ * error message, or null on success.
+ */
+export async function writeDocument(
+  { cwd, terminal }: Session,
+  { format, file, option }: OutputDocument,
+  render: () => Promise<string | null>,
+): Promise<string | null> {
+  try {
+    const text = await render();
+    if (file === null) {
+      // Escape the output, so that GitHub Actions can't read it as commands.
+      if (text !== null)
+        terminal.printRaw(format.escapeCharacter ? escapeWorkflowCommands(text, format.escapeCharacter) : text);
+      return null;
+    }
+    await mkdir(dirname(file), { recursive: true });
+    await (text === null ? removeFile(file) : replaceFile(file, text));
+    return null;
+  } catch (error) {
+    const reason = escapeText(messageOf(error));
+    if (file === null) return `Could not write the report as ${format.name} (${reason}).`;
+    return `Could not write the report to ${escapeText(shownPath({ cwd }, file))} (${reason}). Choose another path with ${option} <file>.`;
+  }
+}
+
+/**
+ * Runs `grade` after writing a "no grade" placeholder to each file that a course platform reads. For a platform that
+ * treats any file as a grade, removes the file instead. An aborted grading is thus never mistaken for a failing
+ * submission.
+ */
+export async function withGradePlaceholders(
+  session: Session,
+  documents: readonly OutputDocument[],
+  grade: () => Promise<ExitCode>,
+): Promise<ExitCode> {
+  const gradeFiles = documents.filter(({ format, file }) => format.kind === 'grade' && file !== null);
+  const writePlaceholders = async (graderError: string): Promise<void> => {
+    for (const document of gradeFiles) {
+      const problem = await writeDocument(
+        session,
+        document,
+        createRenderer(session, document, { result: { tasks: [], graderError } }),
+      );
+      if (problem !== null) throw new UsageError(problem);
+    }
+  };
+  await writePlaceholders('The grader stopped before it finished.');
+  try {
+    return await grade();
+  } catch (error) {
+    await writePlaceholders(messageOf(error));
+    throw error;
+  }
+}
+
+/** Adjusts the exit code for course platforms, where 0 means that a grade was produced, even a failing one. */
+export function exitCodeForDocuments(
+  documents: readonly OutputDocument[],
+  areWritten: boolean,
+  code: ExitCode,
+): ExitCode {
+  if (!areWritten && code === exitCodes.passed) return exitCodes.graderError;
+  if (documents.every(({ format }) => format.kind !== 'grade')) return code;
+  if (!areWritten) return exitCodes.graderError;
+  return code === exitCodes.failed || code === exitCodes.notLoaded ? exitCodes.passed : code;
+}

@@ -1,0 +1,102 @@
+import type { ClassRequest, OpenClass } from '../../../../teaching/class/grading/grade-class.ts';
+import { findUncheckedTasks } from '../../../../teaching/class/storage/earlier-results.ts';
+import { readStored } from '../../../../teaching/class/storage/stored.ts';
+import type { HostCommand } from '../../../../grading/isolate/sandbox.ts';
+import { failureLines } from '../../../../learning/report/terminal/failure-lines.ts';
+import { wrap } from '../../../../learning/report/terminal/wrap.ts';
+import { failureView } from '../../../../learning/report/views/failure-view.ts';
+import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
+import type { RunResult } from '../../../../grading/results/model.ts';
+import { findReferenceFaults, type ReferenceFault } from '../../../../grading/results/reference-faults.ts';
+import { titleNamed } from '../../../../grading/results/test-title.ts';
+import { escapeText } from '../../../../base/text/escape.ts';
+import { plural } from '../../../../base/text/plural.ts';
+import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { describeFault, gradeReferences, referenceCommand } from '../../actions/check-tests.ts';
+import type { Session } from '../../session.ts';
+import { shownPath } from '../../terminal/shown-path.ts';
+import { printNotices } from './class-output.ts';
+
+/** Further faults are only named. */
+const DETAILED_MAX = 3;
+
+interface CheckContext {
+  readonly host: HostCommand;
+  /** The folder that the settings come from. */
+  readonly source: string;
+  /** The run sets a mark, for which a stored report may be given up. */
+  readonly setsMark: boolean;
+}
+
+/** Either the run has to stop, or it continues without the tests that have `faults`. */
+type CheckOutcome = { readonly exitCode: ExitCode } | { readonly faults: readonly ReferenceFault[] };
+
+/** Grades the references of the tasks whose tests are about to run for the first time, and reports any faults. */
+export async function checkClassTests(
+  session: Session,
+  request: ClassRequest,
+  { ungraded }: OpenClass,
+  { host, source, setsMark }: CheckContext,
+): Promise<CheckOutcome> {
+  const { out, suiteFingerprints, options } = request;
+  const unchecked = await findUncheckedTasks(
+    [out, source],
+    ungraded.flatMap(({ tasks }) => tasks),
+    suiteFingerprints,
+  );
+  const tasks = request.tasks.filter(({ id }) => unchecked.has(id));
+  const checked = await gradeReferences(session, tasks, options, host);
+  if (checked.interrupted) {
+    session.terminal.note('Interrupted while the tests were being checked. Nothing was changed.');
+    return { exitCode: exitCodes.interrupted };
+  }
+  const skipped = tasks.filter(({ id }) => !checked.tasks.some(({ task }) => task === id));
+  printNotices(session, [
+    ...skipped.map(({ id }) => `Check: ${shortId(id)} has no reference solution, so its tests were not checked.`),
+    ...describeDiscardedRuns(checked),
+  ]);
+  const faults = findReferenceFaults(checked);
+  if (faults.length === 0) return { faults };
+
+  printFaults(session, faults);
+  let [mustStop, hasReports] = [false, false];
+  for (const { id, tasks: needed } of ungraded) {
+    const own = faults.filter(({ task }) => needed.includes(task));
+    if (own.length === 0) continue;
+    const hasReport = Boolean((await readStored(out, id))?.tasks.length);
+    hasReports ||= hasReport;
+    // A manual mark needs no tests. Tests that give no verdict can't cause a wrong mark, but would remove a stored one.
+    if (request.hasManualMark?.(id)) mustStop ||= hasReport && !setsMark;
+    else mustStop ||= hasReport || own.some(({ isGraderError }) => !isGraderError);
+  }
+  const advice = [
+    ...(mustStop ? ['No mark was written or changed.'] : []),
+    ...(mustStop && hasReports
+      ? [
+          `The marks in ${shownPath(session, out)} are from an earlier run. If it had the same fault, don't upload them.`,
+        ]
+      : []),
+    'Correct the test or the reference, and run the same command again. After a timeout, first try a quiet machine. For the details, run:',
+  ];
+  session.terminal.note(wrap(escapeText(advice.join(' ')), session.terminal.width).join('\n'));
+  session.terminal.note(`  ${referenceCommand(faults, options, true)}`);
+  return mustStop ? { exitCode: exitCodes.graderError } : { faults };
+}
+
+function printFaults({ root, terminal }: Session, faults: readonly ReferenceFault[]): void {
+  for (const [i, fault] of faults.entries()) {
+    const view = { ...failureView(fault.failure, root), history: null, schedule: [], output: [] };
+    const details = i < DETAILED_MAX ? failureLines(view, terminal.width - 2) : [];
+    terminal.note([escapeText(describeFault(fault)), ...details.map((line) => `  ${line}`)].join('\n'));
+  }
+}
+
+function describeDiscardedRuns({ tasks }: RunResult): readonly string[] {
+  return tasks.flatMap(({ task, tests }) =>
+    tests.flatMap(({ name, verdict, suiteFaults = [] }) =>
+      verdict === 'pass' && suiteFaults.length > 0
+        ? `Check: The reference solution of ${shortId(task)} fails ${plural(suiteFaults.length, 'run')} of the test "${titleNamed(name, tests)}". Such runs cost nobody points. To find the cause, run npx grade dev check ${shortId(task)}.`
+        : [],
+    ),
+  );
+}

@@ -1,0 +1,286 @@
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import {
+  checkTask,
+  findHostDifferences,
+  type CodeHostKind,
+  type TaskCheck,
+} from '../../../../teaching/authoring/check.ts';
+import type { PreparedCheck, PreparedTask } from '../../../../teaching/authoring/prepare-check.ts';
+import { mistakeWarnings } from '../../../../teaching/authoring/mistake-warnings.ts';
+import { shardVariants } from '../../../../teaching/authoring/shard-variants.ts';
+import type { SuiteOptions } from '../../../../harness/suite/binding.ts';
+import type { HostCommand } from '../../../../grading/isolate/sandbox.ts';
+import type { RunResult, Task } from '../../../../grading/results/model.ts';
+import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
+import { parseShard } from '../../../../base/shard.ts';
+import { UsageError } from '../../../../base/usage-error.ts';
+import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
+import { createCheckProgress, type CheckProgress } from './dev-check-progress.ts';
+import { checkJson, checkLines, problemLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
+import { resolveIsolation } from '../../actions/isolation.ts';
+import {
+  devTasksArgument,
+  JOBS_MAX,
+  requireInteger,
+  runOptions,
+  suiteOptions,
+  type RunArguments,
+} from '../../options.ts';
+import { runnableVariants } from '../../actions/runnable-variants.ts';
+import { runWithStatus } from '../../actions/run-with-status.ts';
+import type { AddCommand, Session } from '../../session.ts';
+import { reportOptions } from '../../terminal/terminal.ts';
+import { modeOf, optionsByMode } from '../../../../teaching/authoring/grading-modes.ts';
+import type { GradedVariant, Variant } from '../../../../teaching/authoring/variant.ts';
+
+const { isolated: _isolated, ...checkOptions } = runOptions;
+
+/**
+ * `grade dev check`: tests the suites by grading variants of each task's code, namely the starter, the correct
+ * solutions (designs) and the mutants.
+ */
+export const addDevCheck: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'check [tasks..]',
+    'Check the suites: correct designs must pass, and mutants must fail with the right diagnosis',
+    (command) =>
+      command
+        .positional('tasks', { ...devTasksArgument, describe: 'Tasks to check' })
+        .options(checkOptions)
+        .option('host', {
+          alias: 'holder',
+          choices: ['realm', 'isolated', 'both'] as const,
+          default: 'realm' as const,
+          describe: 'Where to run the code: in the test process (realm), as with --isolated, or both',
+        })
+        .option('brief', {
+          type: 'boolean',
+          default: false,
+          describe:
+            'Diagnose one mutant per mistake, stop the others at their first failure, and try fewer combinations',
+        })
+        .option('minimal', {
+          type: 'boolean',
+          default: false,
+          describe: 'Like --brief, but grade only one mutant per mistake, and no combinations',
+        })
+        .option('shard', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Grade one part of the designs and mutants, such as 2/4',
+        })
+        .option('mistake', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Check only this mistake: its file and its mutants',
+        })
+        .option('signals', {
+          type: 'boolean',
+          default: false,
+          describe: 'List the diagnoses of each mutant and the signals that support them',
+        })
+        .option('jobs', {
+          type: 'number',
+          requiresArg: true,
+          describe: 'Number of processes (default: up to one per core)',
+        })
+        .example([
+          ['$0 dev check', 'All tasks'],
+          ['$0 dev check --mistake L3-HALF', 'One mistake'],
+          ['$0 dev check task-03 --fresh --seeds 200', 'One task, with many new seeds'],
+          ['$0 dev check --host both', 'Check that isolation does not change the results'],
+        ]),
+    async (args) => {
+      const folder = mkdtempSync(join(realpathSync(tmpdir()), 'check-'));
+      try {
+        finish(await check(session, args.tasks.map(String), args, folder));
+      } finally {
+        rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+      }
+    },
+  );
+
+/** Most mutants fail their first tests, so a smaller batch would spend most of its time warming up the JIT. */
+const KILL_ONLY_BATCH_SIZE = 64;
+
+type CheckFindings = Omit<CheckReport, 'wallMs'>;
+
+interface CheckArguments extends Omit<RunArguments, 'isolated'> {
+  /** The value of `--host`: where the graded code runs. */
+  readonly host: CodeHostKind | 'both';
+  readonly brief: boolean;
+  readonly minimal: boolean;
+  readonly shard?: string | undefined;
+  readonly mistake?: unknown;
+  readonly signals: boolean;
+  readonly jobs?: number | undefined;
+}
+
+async function check(
+  session: Session,
+  selectors: readonly string[],
+  { host, minimal, mistake, signals, ...args }: CheckArguments,
+  folder: string,
+): Promise<ExitCode> {
+  const { root, terminal } = session;
+  if (mistake !== undefined && typeof mistake !== 'string') throw new UsageError('--mistake can be given only once.');
+  const jobs = args.jobs === undefined ? undefined : requireInteger('--jobs', args.jobs, 1, JOBS_MAX);
+  const shard = parseShard(args.shard);
+  const startedAt = performance.now();
+  const options: SuiteOptions = { ...suiteOptions(args), withoutLines: true };
+  const tasks = await resolveTasksOrEverything(session, selectors);
+  if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed}.`);
+  // Imported on demand because it loads the compiler and parsers.
+  const { prepareCheck, prepareMistakeCheck } = await import('../../../../teaching/authoring/prepare-check.ts');
+  const all = await (mistake === undefined
+    ? prepareCheck(root, tasks, folder, options.firstSeed)
+    : prepareMistakeCheck(root, tasks, folder, mistake));
+  const { briefVariants, minimalVariants } = await import('../../../../teaching/authoring/brief-variants.ts');
+  const select = minimal ? minimalVariants : briefVariants;
+  const prepared = { ...all, tasks: [] as PreparedTask[] };
+  for (const { task, variants } of all.tasks) {
+    const runnable = host === 'isolated' ? variants : await runnableVariants(session, variants);
+    prepared.tasks.push({ task, variants: shardVariants(shard, args.brief || minimal ? select(runnable) : runnable) });
+  }
+  const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
+  // The report repeats these problems, but it may be minutes away.
+  if (variantCount > 0 && !args.json)
+    for (const problem of prepared.problems)
+      terminal.note(problemLines(problem, reportOptions(root, terminal)).join('\n'));
+  const hosts = new Map<CodeHostKind, HostCommand | undefined>();
+  if (host !== 'isolated') hosts.set('realm', undefined);
+  if (host !== 'realm') hosts.set('isolated', await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }));
+  const progress =
+    args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
+  const { diagnosed = [], ...findings } = await checkVariants(
+    { session, prepared, options, progress, jobs, checksContent: mistake === undefined },
+    hosts,
+  );
+  const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
+  const code = exitCodeOf(report);
+  if (args.json) terminal.printRaw(checkJson(report, code));
+  else terminal.print(checkLines(report, reportOptions(root, terminal), mistake !== undefined));
+  return code;
+}
+
+interface CheckContext {
+  readonly session: Session;
+  readonly prepared: PreparedCheck;
+  readonly options: SuiteOptions;
+  readonly progress: CheckProgress | undefined;
+  readonly jobs: number | undefined;
+  /** False with `--mistake`, which checks nothing else. */
+  readonly checksContent: boolean;
+}
+
+/** Checks all variants on each host (in-process or isolated), and reports results that differ between hosts. */
+async function checkVariants(
+  context: CheckContext,
+  hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
+): Promise<CheckFindings> {
+  const { session, prepared, checksContent } = context;
+  const variants = prepared.tasks.flatMap((task) => task.variants);
+  const tasks: TaskCheck[] = [];
+  const problems = [...prepared.problems];
+  let first: readonly GradedVariant[] | undefined;
+  for (const [kind, isolation] of hosts) {
+    const { graded, ...outcome } = await gradeVariants(context, variants, isolation);
+    if (!graded) return { tasks, problems, variants: variants.length, ...outcome };
+    tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, kind, graded)));
+    if (first) problems.push(...findHostDifferences(first, graded));
+    first = graded;
+  }
+  const { contentWarnings } = await import('../../../../teaching/authoring/content-warnings.ts');
+  const checkedTasks = prepared.tasks.map(({ task }) => task);
+  return {
+    tasks,
+    problems,
+    warnings: [
+      ...(checksContent ? await contentWarnings(session.root, checkedTasks, first ?? []) : []),
+      ...mistakeWarnings(prepared.mistakes, first ?? []),
+    ],
+    variants: variants.length * hosts.size,
+    interrupted: false,
+    diagnosed: listDiagnoses(first ?? []),
+  };
+}
+
+function listDiagnoses(graded: readonly GradedVariant[]): readonly DiagnosedMutant[] {
+  return graded.flatMap(({ variant: { task, design, planted, isKillOnly }, result: { diagnoses = [] } }) =>
+    planted && !isKillOnly
+      ? [{ task: task.id, design, mistake: planted.mistake, second: planted.second, diagnoses }]
+      : [],
+  );
+}
+
+/** `graded` is absent after an interruption or a grader error. */
+type GradingOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly graded?: readonly GradedVariant[] };
+
+/** Grades the variants of all tasks together, so that they share processes and compiled code. */
+async function gradeVariants(
+  context: CheckContext,
+  variants: readonly Variant[],
+  host: HostCommand | undefined,
+): Promise<GradingOutcome> {
+  const { session, prepared } = context;
+  const graded: GradedVariant[] = [];
+  // Options apply to a whole run, so each mode gets a run of its own.
+  for (const [mode, options] of Object.entries(optionsByMode(context.options))) {
+    const group = variants.filter((variant) => modeOf(variant) === mode);
+    if (group.length === 0) continue;
+    const run = await runVariants(context, group, options, host);
+    if (run.interrupted) return { interrupted: true };
+    if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
+    const { diagnoseVariants, pairVariants } = await import('../../../../teaching/authoring/diagnose-variants.ts');
+    graded.push(
+      ...(mode === 'killOnly'
+        ? pairVariants(group, run.tasks)
+        : await diagnoseVariants(session.root, group, run, prepared.mistakes)),
+    );
+  }
+  return { interrupted: false, graded };
+}
+
+function runVariants(
+  { session, progress, jobs }: CheckContext,
+  variants: readonly Variant[],
+  options: SuiteOptions,
+  host: HostCommand | undefined,
+): Promise<RunResult> {
+  // The suites check their own definitions while they run on these files.
+  const validateWith = variants.filter(({ kind }) => kind === 'reference').map(({ task }) => task.submission);
+  const checkSituationsWith = variants
+    .filter(({ kind }) => kind === 'reference' || kind === 'accepted')
+    .map(({ task }) => task.submission);
+  // A variant that is graded in full takes longer than the start of a process.
+  const children = jobs ?? (options.untilFailure ? undefined : availableParallelism());
+  return runWithStatus(
+    session,
+    variants.map(({ task }) => task),
+    { ...options, validateWith, checkSituationsWith },
+    {
+      ...(host && { host }),
+      ...(progress && { onTest: progress(variants, options) }),
+      ...(children !== undefined && { children: Math.min(children, variants.length) }),
+      ...(options.untilFailure && { batchSizeMax: KILL_ONLY_BATCH_SIZE }),
+    },
+  );
+}
+
+function checkOf({ id, manifest }: Task, host: CodeHostKind, graded: readonly GradedVariant[]): TaskCheck {
+  return checkTask({
+    task: id,
+    title: manifest.title,
+    host,
+    reaches: manifest.reaches ?? [],
+    graded: graded.filter(({ variant }) => variant.task.id === id),
+  });
+}
+
+function exitCodeOf({ tasks, problems, interrupted, graderError }: CheckReport): ExitCode {
+  if (interrupted) return exitCodes.interrupted;
+  if (graderError !== undefined) return exitCodes.graderError;
+  return [...tasks.flatMap((task) => task.problems), ...problems].length > 0 ? exitCodes.failed : exitCodes.passed;
+}

@@ -1,0 +1,138 @@
+import { mkdtempDisposable, realpath, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { taskFolder } from '../../../grading/workbook/task-folders.ts';
+import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import { escapeText } from '../../../base/text/escape.ts';
+import { progressBar } from '../../../learning/report/terminal/progress-bar.ts';
+import {
+  fileAfterImport,
+  importSolution,
+  importBackups,
+  removeReplacedResults,
+  type ImportOutcome,
+} from '../../../learning/progress/import-workbook.ts';
+import type { CurrentFile } from '../../../learning/progress/merge-progress.ts';
+import { readProgress } from '../../../learning/progress/progress.ts';
+import { UsageError } from '../../../base/usage-error.ts';
+import type { Discovery } from '../../../grading/results/model.ts';
+import { offerLostWork } from '../actions/lost-work.ts';
+import { workFileOf } from '../actions/work-file.ts';
+import { printMessage } from '../terminal/print-message.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { shownPath } from '../terminal/shown-path.ts';
+import { importRecords } from '../../../learning/study/import-records.ts';
+
+export const addImport: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'import <folder>',
+    'Import your files and points from an older copy of the workbook or from the site',
+    (command) =>
+      command
+        .positional('folder', {
+          type: 'string',
+          demandOption: true,
+          describe: 'Folder of the older copy, or a download of the site, zipped or unpacked (not modified)',
+        })
+        .option('yes', {
+          type: 'boolean',
+          default: false,
+          describe: 'Overwrite files that you have edited here, after backing them up to .grade/backup',
+        })
+        .epilogue(
+          "Your best scores, latest reviews and both practice histories are kept. A task's current points are " +
+            "those of the file that you end up with. A download's versions become backups. An import is limited " +
+            'to 1 MiB per file, and to 20,000 files or 64 MiB in all.',
+        )
+        .example([
+          ['$0 import ../the-consensus-old', 'Import your work into a newly unpacked version'],
+          ['$0 import ../the-consensus-old --yes', 'Also replace files that you have edited here'],
+          ['$0 import ~/Downloads/the-consensus.zip', 'Continue the work that you began in a browser'],
+        ]),
+    async (args) => finish(await importFrom(session, args.folder, args.yes)),
+  );
+
+async function importFrom(session: Session, folder: string, overwrite: boolean): Promise<ExitCode> {
+  const { root, cwd } = session;
+  const oldRoot = resolve(cwd, folder);
+  if ((await realpath(oldRoot).catch(() => oldRoot)) === (await realpath(root)))
+    throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
+  const isFile = (await stat(oldRoot).catch(() => null))?.isFile() ?? false;
+  const { tasks } = await session.loadTasks();
+  await using copy = await mkdtempDisposable(join(tmpdir(), 'grade-import-'));
+  // Imported on demand because it loads the zip library.
+  const { openImport } = await import('../actions/open-import.ts');
+  const source = await openImport({ path: oldRoot, isFile, tasks, scratch: copy.path }).catch((error: unknown) => {
+    throw error instanceof UsageError
+      ? new UsageError(`${folder} was not imported. ${escapeText(error.message)}`)
+      : error;
+  });
+  if (!source)
+    throw new UsageError(
+      isFile
+        ? `${folder} is a file. Unpack it first, and pass the extracted folder.`
+        : `${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`,
+    );
+  for (const id of source.unknownTasks)
+    printMessage(session, `${taskFolder(id)} was skipped: this workbook has no ${id}.`);
+  for (const path of source.damaged) printMessage(session, `${path} was skipped: it is damaged.`);
+  return await importWorkbook(session, source.root, source.discovery, overwrite);
+}
+
+async function importWorkbook(
+  session: Session,
+  oldRoot: string,
+  previous: Discovery,
+  overwrite: boolean,
+): Promise<ExitCode> {
+  const { root } = session;
+  const current = await session.loadTasks();
+  let code: ExitCode = exitCodes.passed;
+  const files: Record<string, CurrentFile> = {};
+  const oldTasks = [...previous.tasks, ...(previous.withdrawn ?? [])];
+  for (const [done, oldTask] of oldTasks.entries()) {
+    session.terminal.status(`${progressBar(done, oldTasks.length)}  ${escapeText(oldTask.id)}`);
+    const task = current.tasks.find(({ id }) => id === oldTask.id);
+    const from = oldTask.submission;
+    if (!task) {
+      printMessage(session, `${from.replaceAll('\\', '/')} was skipped: this workbook has no ${oldTask.id}.`);
+      continue;
+    }
+    const isOldStarter = workFileOf(oldRoot, oldTask).isStarter;
+    const outcome = await importSolution({ file: workFileOf(root, task), from, isOldStarter, force: overwrite });
+    files[task.id] = await fileAfterImport(task, outcome);
+    if (outcome.kind === 'problem' || outcome.kind === 'kept') code = exitCodes.failed;
+    const message = describeOutcome(session, task.submission, outcome);
+    if (message !== null) printMessage(session, message);
+    for (const copy of oldTask.copies ?? [])
+      printMessage(session, `${copy} was skipped: only the file in the folder ${oldTask.id} is imported.`);
+  }
+  for (const { id } of previous.broken)
+    printMessage(session, `The old task.json of ${id} can't be read. Copy your file for that task manually.`);
+  const progressBefore = await readProgress(root);
+  for (const warning of await importRecords(root, oldRoot, files)) printMessage(session, warning);
+  await removeReplacedResults(root, progressBefore, files);
+  for (const task of current.tasks) await importBackups(workFileOf(root, task), oldRoot);
+  printMessage(
+    session,
+    Object.values(files).every(({ origin }) => origin !== 'imported')
+      ? 'Your points were imported, but no files.'
+      : 'Your points were imported too. Grade again, because there may be new tests: npx grade all',
+  );
+  await offerLostWork(session);
+  return code;
+}
+
+function describeOutcome(session: Session, file: string, outcome: ImportOutcome): string | null {
+  const name = shownPath(session, file);
+  switch (outcome.kind) {
+    case 'nothing-new':
+      return null;
+    case 'taken':
+      return `${name} was imported.${outcome.backup === null ? '' : ` The previous file is saved as ${shownPath(session, outcome.backup)}.`}`;
+    case 'kept':
+      return `${name} was skipped, because you have edited it here. Use --yes to overwrite it; a copy is saved in .grade/backup.`;
+    case 'problem':
+      return `${name} could not be imported: ${outcome.why}`;
+  }
+}

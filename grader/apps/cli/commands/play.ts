@@ -1,0 +1,135 @@
+import { join } from 'node:path';
+import { toSaveFailure } from '../../../learning/progress/task-store.ts';
+import type { LoadProblem, Task } from '../../../grading/results/model.ts';
+import type { PlayOptions } from '../../../learning/play/play-setup.ts';
+import { parOf } from '../../../grading/workbook/puzzle.ts';
+import { withPuzzle } from '../../../learning/play/with-puzzle.ts';
+import { writeFileWithParents } from '../../../base/system/replace-file.ts';
+import { escapeText } from '../../../base/text/escape.ts';
+import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import { resolveFailedTask, resolveTask } from '../actions/resolve-tasks.ts';
+import { reproduceFailedRun } from '../actions/failed-run.ts';
+import { reportLoadError } from '../actions/report-load-error.ts';
+import { openPage } from '../actions/open-page.ts';
+import { fuzzOption, taskArgument } from '../options.ts';
+import { pickUnsolvedPuzzle, listPuzzles, puzzleForLearner, requirePuzzle } from './puzzle.ts';
+import { requirePlayable, resolveStage } from '../actions/playable.ts';
+import { printMessage } from '../terminal/print-message.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { shownPath } from '../terminal/shown-path.ts';
+
+const EXAMPLE = 'npx grade play task-05';
+
+export const addPlay: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'play [task]',
+    'Watch your cluster run in the browser, and break it by hand',
+    (command) =>
+      command
+        .positional('task', taskArgument)
+        .option('failure', {
+          type: 'boolean',
+          conflicts: 'puzzle',
+          describe: 'Open the last failing run, just before the failure',
+        })
+        .option('fuzz', { ...fuzzOption, conflicts: ['puzzle', 'servers', 'byzantine'] })
+        .option('servers', {
+          type: 'number',
+          requiresArg: true,
+          conflicts: ['failure', 'puzzle'],
+          describe: 'Number of servers (default: depends on the protocol)',
+        })
+        .option('byzantine', {
+          alias: 'liar',
+          type: 'string',
+          requiresArg: true,
+          conflicts: ['failure', 'puzzle'],
+          describe: 'Make this server Byzantine; you choose which peers get conflicting messages',
+        })
+        .option('puzzle', {
+          type: 'string',
+          describe: 'Make a buggy cluster violate a rule; takes a puzzle name (default: the next unsolved puzzle)',
+        })
+        .option('list', {
+          type: 'boolean',
+          default: false,
+          describe: 'List the puzzles, easiest first, and mark the solved ones',
+        })
+        .epilogue(
+          'The page reports a stall after 600 simulated ms without progress, or 1,200 after a fault. Code with ' +
+            'longer timeouts may still recover. Firing a timer moves the clock to its due time.',
+        )
+        .example([
+          ['$0 play task-05', 'Watch your servers run, and crash one'],
+          ['$0 play task-05 --failure', 'Open the last failing run'],
+          ['$0 play task-20 --byzantine S1', 'Run four validators, one of them Byzantine'],
+          ['$0 play --puzzle', 'Play the next unsolved puzzle; it needs no code'],
+          ['$0 play task-05 --puzzle', 'Play a puzzle about elections'],
+        ]),
+    async (args) => {
+      const resolvePlayable = async (): Promise<Task> => {
+        const task = await resolveFailedTask(session, args, EXAMPLE);
+        await requirePlayable(session, task);
+        return task;
+      };
+      // Puzzles don't default to the last task: without a name, those of all tasks count.
+      const named = args.task === undefined ? undefined : await resolvePlayable();
+      if (args.list) {
+        await listPuzzles(session, named);
+        return finish(exitCodes.passed);
+      }
+      if (args.puzzle !== undefined) return finish(await playPuzzle(session, args.puzzle, named));
+      const task = named ?? (await resolvePlayable());
+      if (args.failure === true || args.fuzz === true) return finish(await playFailure(session, task));
+      // The cluster setup from `--servers` and `--byzantine`.
+      const stage = await resolveStage(session, task, args);
+      return finish(await play(session, task, { ...(stage && { stage }) }));
+    },
+  );
+
+/** Opens the play page on the last failing run, just before the failure. */
+export async function playFailure(session: Session, task: Task): Promise<ExitCode> {
+  const start = await reproduceFailedRun(session, task);
+  return typeof start === 'number' ? start : play(session, task, start);
+}
+
+async function playPuzzle(session: Session, name: string, task: Task | undefined): Promise<ExitCode> {
+  const puzzle = name === '' ? await pickUnsolvedPuzzle(session, task) : await requirePuzzle(session, name, task);
+  if (typeof puzzle === 'string') {
+    printMessage(session, puzzle);
+    return exitCodes.passed;
+  }
+  const puzzleTask = task ?? (await resolveTask(session, puzzle.task, EXAMPLE));
+  const options = { puzzle: await puzzleForLearner(session, puzzleTask, puzzle) };
+  return withPuzzle(puzzleTask, puzzle, (mutatedTask) => play(session, mutatedTask, options));
+}
+
+async function play(session: Session, task: Task, start: PlayOptions = {}): Promise<ExitCode> {
+  const { root, terminal, toolkit } = session;
+  // Imported on demand because it loads the compiler.
+  const { renderPlay } = await import('../../web/build/play/play-page.ts');
+  const page: string | LoadProblem = await renderPlay(root, task, toolkit, start);
+  if (typeof page !== 'string') return reportLoadError(session, page);
+  const file = join(root, '.grade', 'play.html');
+  const relativePath = escapeText(shownPath(session, file));
+  try {
+    await writeFileWithParents(file, page);
+  } catch (error) {
+    terminal.note(escapeText(toSaveFailure('The play page was not saved', relativePath, error).sentence));
+    return exitCodes.graderError;
+  }
+  const isOpen = await openPage(file, process.env);
+  const { puzzle, failed } = start;
+  // A puzzle's par is the number of steps in its stored solution.
+  const subject = puzzle
+    ? `The puzzle \`${puzzle.name}\`, par ${parOf(puzzle)},`
+    : failed
+      ? 'Your failing run'
+      : 'Your cluster';
+  terminal.print([
+    isOpen
+      ? `${subject} is open in your browser: ${relativePath}`
+      : `${subject} is ready, but no browser could be opened. Open this file in a browser: ${relativePath}`,
+  ]);
+  return exitCodes.passed;
+}

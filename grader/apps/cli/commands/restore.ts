@@ -1,0 +1,133 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { listBackups } from '../../../learning/progress/backup.ts';
+import type { BackupReason } from '../../../learning/progress/backup-name.ts';
+import { readContents } from '../../../learning/progress/file-contents.ts';
+import { isWork, keepWork, listKeptWork, type KeptWork } from '../../../learning/progress/kept-work.ts';
+import { replaceWork } from '../../../learning/progress/replace-work.ts';
+import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import type { Task } from '../../../grading/results/model.ts';
+import { plural } from '../../../base/text/plural.ts';
+import { UsageError } from '../../../base/usage-error.ts';
+import { escapeText } from '../../../base/text/escape.ts';
+import { hasArchive } from '../../../grading/workbook/archive.ts';
+import { IncompleteWorkbookError } from '../../../grading/workbook/missing-folders.ts';
+import { referencesIn } from '../../../grading/workbook/reference-in.ts';
+import { taskFolder } from '../../../grading/workbook/task-folders.ts';
+import { shortId } from '../../../grading/workbook/task-id.ts';
+import { suchAs } from '../actions/edition-examples.ts';
+import { findTasksWithLostWork } from '../actions/lost-work.ts';
+import { resolveTasks } from '../actions/resolve-tasks.ts';
+import { workFileOf } from '../actions/work-file.ts';
+import { tasksArgument } from '../options.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { printMessage } from '../terminal/print-message.ts';
+import { shownPath } from '../terminal/shown-path.ts';
+
+export const addRestore: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'restore [tasks..]',
+    'Get back your code after it was overwritten, deleted or reset',
+    (command) =>
+      command
+        .positional('tasks', { ...tasksArgument, defaultDescription: 'those whose code was lost' })
+        .option('list', { type: 'boolean', describe: "List a task's backups, newest first" })
+        .option('backup', {
+          type: 'number',
+          requiresArg: true,
+          describe: 'Restore the backup with this number, after backing up your file',
+        })
+        .conflicts('list', 'backup')
+        .example([
+          ['$0 restore', 'Get back every file that an update or git has replaced with its starter'],
+          ['$0 restore task-03', 'Undo a reset'],
+          ['$0 restore task-03 --backup 7', 'Go back to an earlier version'],
+        ]),
+    async ({ tasks: words, list, backup }) => {
+      const named = words.length === 0 ? null : await resolveTasks(session, words.map(String));
+      if (!named) await requireBackedUpFolders(session.root);
+      const [task, ...more] = named ?? [];
+      if (task && more.length === 0) return finish(await restoreTask(session, task, list === true, backup));
+      if (list || backup !== undefined)
+        throw new UsageError(`Name one task${await suchAs(session, 'npx grade restore task-03 --list')}.`);
+      finish(await restoreTasks(session, named ?? (await findTasksWithLostWork(session))));
+    },
+  );
+
+/** Throws if a task of the full workbook has backups, but no folder to restore them to. */
+async function requireBackedUpFolders(root: string): Promise<void> {
+  if (hasArchive(root)) return;
+  const missing: string[] = [];
+  for (const id of referencesIn(root).keys())
+    if (!existsSync(join(root, taskFolder(id))) && (await listBackups(root, id)).length > 0)
+      missing.push(taskFolder(id));
+  if (missing.length > 0) throw new IncompleteWorkbookError(missing);
+}
+
+/** Restores the latest work of those tasks whose file has none. */
+async function restoreTasks(session: Session, tasks: readonly Task[]): Promise<ExitCode> {
+  const codes: ExitCode[] = [];
+  for (const task of tasks) {
+    const file = workFileOf(session.root, task);
+    const [latest] = await listKeptWork(file);
+    if (latest && !(await isWork(file, await readContents(task.submission))))
+      codes.push(await restore(session, task, latest));
+  }
+  if (codes.length === 0) {
+    const example = await suchAs(session, 'npx grade restore task-03');
+    printMessage(session, `No lost code was found. For an earlier version, name one task${example}.`);
+  }
+  return codes.find((code) => code !== exitCodes.passed) ?? exitCodes.passed;
+}
+
+/** Replaces a file that has work only with a backup that the learner has chosen. */
+async function restoreTask(session: Session, task: Task, wantsList: boolean, number?: number): Promise<ExitCode> {
+  const file = workFileOf(session.root, task);
+  const [backups, current] = await Promise.all([listKeptWork(file), readContents(task.submission)]);
+  const id = shortId(task.id);
+  if (backups.length === 0) {
+    printMessage(session, `${id} has no backup. One is made whenever you grade or reset your code.`);
+    return wantsList ? exitCodes.passed : exitCodes.failed;
+  }
+  if (wantsList || (number === undefined && (await isWork(file, current)))) {
+    if (!wantsList)
+      printMessage(session, `${shownPath(session, task.submission)} has your code, so it was not changed.`);
+    session.terminal.print([
+      ...backups
+        .filter((backup, i) => i === backups.findIndex(({ bytes }) => bytes.equals(backup.bytes)))
+        .map((backup) => backupLine(session, backup, current)),
+      `To restore one: npx grade restore ${id} --backup <number>`,
+    ]);
+    return wantsList ? exitCodes.passed : exitCodes.failed;
+  }
+  const chosen = backups.find((backup) => number === undefined || backup.number === number);
+  if (!chosen) throw new UsageError(`${id} has no such backup. To list them: npx grade restore ${id} --list`);
+  return restore(session, task, chosen);
+}
+
+function backupLine(session: Session, { number, reason, path, bytes }: KeptWork, current: Buffer): string {
+  const label = bytes.equals(current) ? 'current' : describeReason(reason);
+  return `${String(number).padStart(4)}  ${label.padEnd(11)}  ${escapeText(shownPath(session, path))}`;
+}
+
+function describeReason(reason: BackupReason): string {
+  if (reason.kind !== 'recent') return reason.kind;
+  return reason.points === null ? 'ungraded' : plural(reason.points, 'point');
+}
+
+async function restore(session: Session, task: Task, { bytes, number }: KeptWork): Promise<ExitCode> {
+  const file = workFileOf(session.root, task);
+  const name = shownPath(session, task.submission);
+  const outcome = await replaceWork(file, bytes);
+  if ('problem' in outcome) {
+    printMessage(session, `${name} was not restored. ${outcome.problem}`);
+    return exitCodes.failed;
+  }
+  // Makes it the latest work, in case the file is overwritten before its next grading. It has a backup either way.
+  await keepWork(file, bytes).catch(() => undefined);
+  const previous =
+    outcome.backup === null ? '' : ` The previous file is saved as ${shownPath(session, outcome.backup)}.`;
+  printMessage(session, `${name} was restored from backup ${number}.${previous}`);
+  session.terminal.print([`To update your points: npx grade ${shortId(task.id)}`]);
+  return exitCodes.passed;
+}

@@ -1,0 +1,60 @@
+import type { Argv } from 'yargs';
+import type { CommandAdapter } from '../../../teaching/handout/adapt-commands.ts';
+import { wrap, wrapAfter } from '../../../learning/report/terminal/wrap.ts';
+import { loadCommandAdapter } from '../actions/edition-examples.ts';
+import type { Session } from '../session.ts';
+
+type Example = readonly [command: string, description?: string | undefined];
+
+/** The arguments that another program passes to the grader, as in `./maelstrom test … -- node task-10`. */
+const FORWARDED_ARGUMENTS = /(?<= -- )(\w+) task-\d+$/gm;
+
+/** The end of a command's help: its examples and its epilogue. */
+export interface HelpFooter {
+  readonly lines: (width: number) => readonly string[];
+}
+
+/**
+ * Intercepts the examples and epilogues that commands register from now on. yargs would wrap the commands in them, and
+ * can't adapt them to the tasks of an edition.
+ */
+export async function collectHelpFooter(session: Session, parser: Argv): Promise<HelpFooter> {
+  // Help must work in a damaged workbook too.
+  const adapt = await loadCommandAdapter(session).catch((): CommandAdapter => (command) => command);
+  const examples: Example[] = [];
+  const epilogues: string[] = [];
+  parser.example = (given: string | readonly Example[], text?: string): Argv => {
+    examples.push(...(typeof given === 'string' ? [[given, text] as const] : given));
+    return parser;
+  };
+  parser.epilogue = (text: string): Argv => {
+    epilogues.push(text);
+    return parser;
+  };
+  return {
+    lines: (width) => [
+      ...exampleLines(examples, adapt, width),
+      ...epilogues.flatMap((text) => ['', ...epilogueLines(text, adapt, width)]),
+    ],
+  };
+}
+
+function exampleLines(examples: readonly Example[], adapt: CommandAdapter, width: number): readonly string[] {
+  const lines = examples.flatMap(([command, description = '']) => {
+    const adapted = adapt(command);
+    return adapted === null
+      ? []
+      : [`  ${adapted.replace('$0', 'npx grade')}`, ...wrapAfter('      ', description, width)];
+  });
+  return lines.length === 0 ? [] : ['', 'Examples:', ...lines];
+}
+
+/** An indented line is meant to be copied, so it is not wrapped. */
+function epilogueLines(text: string, adapt: CommandAdapter, width: number): readonly string[] {
+  const adaptArguments = (args: string, name: string): string =>
+    adapt(`$0 ${args}`)?.replace('$0 ', '') ?? `${name} <task>`;
+  return text
+    .replace(FORWARDED_ARGUMENTS, adaptArguments)
+    .split('\n')
+    .flatMap((line) => (line.startsWith(' ') ? [line] : wrap(line, width)));
+}

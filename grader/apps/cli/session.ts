@@ -1,0 +1,34 @@
+import type { Argv } from 'yargs';
+import type { DiagnosisWorker } from '../../grading/diagnosis/diagnosis-worker.ts';
+import type { ExitCode } from '../../grading/results/exit-code.ts';
+import type { Discovery } from '../../grading/results/model.ts';
+import type { Toolkit } from '../../grading/runner/toolkit.ts';
+import { discover } from '../../grading/workbook/discover.ts';
+import type { Terminal } from './terminal/terminal.ts';
+
+/** Where a command runs and prints. */
+export interface Environment {
+  /** The workbook's folder. */
+  readonly root: string;
+  readonly cwd: string;
+  /** Paths of the grader's compiled entry points. */
+  readonly toolkit: Toolkit;
+  readonly terminal: Terminal;
+  /** Lets consecutive commands in one process share a thread. By default, each grading starts its own. */
+  readonly diagnosisWorker?: DiagnosisWorker;
+}
+
+/** The context that every command receives. */
+export interface Session extends Environment {
+  /** Returns the workbook's tasks. They are read on first use and then cached, except in watch mode. */
+  readonly loadTasks: () => Promise<Discovery>;
+}
+
+/** Creates the session for one command. Tasks load lazily, so `--help` works even if they are unreadable. */
+export function createSession(environment: Environment): Session {
+  let discovery: Promise<Discovery> | undefined;
+  return { ...environment, loadTasks: () => (discovery ??= discover(environment.root)) };
+}
+
+/** Registers a command with yargs. The command's handler passes its exit code to `finish`. */
+export type AddCommand = (yargs: Argv, session: Session, finish: (code: ExitCode) => void) => Argv;

@@ -1,0 +1,108 @@
+import { discover } from '../../../grading/workbook/discover.ts';
+import type { Task } from '../../../grading/results/model.ts';
+import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import { shortId } from '../../../grading/workbook/task-id.ts';
+import { UsageError } from '../../../base/usage-error.ts';
+import { shutdownSignals } from '../terminal/interruptible.ts';
+import type { Environment, Session } from '../session.ts';
+import { openWatchSession, type WatchSession } from './watch-session.ts';
+import { createInbox } from './inbox.ts';
+import { keyActions, type WatchOutcome } from './keys.ts';
+import { message } from './watch-screen.ts';
+import { isAnyEvent, type WatchEvent, type WatchContext, type WatchOptions } from './watch-context.ts';
+
+/** Runs watch mode, starting with `first` and switching tasks on request, until the user quits. */
+export async function watchTasks(environment: Environment, first: Task, watchOptions: WatchOptions): Promise<ExitCode> {
+  // Tasks can be added or edited while watch mode runs, so it does not cache them.
+  const session: Session = { ...environment, loadTasks: () => discover(environment.root) };
+  const inbox = createInbox<WatchEvent>();
+  let isStopping = false;
+  const onSignal = (): void => {
+    // A second signal exits immediately. Child processes exit together with this one.
+    if (isStopping) process.exit(exitCodes.interrupted);
+    isStopping = true;
+    inbox.put({ kind: 'signal' });
+  };
+  for (const signal of shutdownSignals) process.on(signal, onSignal);
+  const keys = session.terminal.listen(
+    (key) => inbox.put({ kind: 'key', key }),
+    () => inbox.put({ kind: 'resized' }),
+  );
+  const context: WatchContext = { session, watchOptions, inbox, hasKeys: keys !== null };
+  try {
+    let task = first;
+    let outcome = await watchTask(context, task, 'first');
+    while (typeof outcome !== 'number') {
+      const kind = outcome.id === task.id ? 'dependency-changed' : 'first';
+      task = outcome;
+      outcome = await watchTask(context, task, kind);
+    }
+    return outcome;
+  } finally {
+    keys?.close();
+    for (const signal of shutdownSignals) process.off(signal, onSignal);
+  }
+}
+
+/** Watches one task, and returns the next task to watch or an exit code. `kind` is the first grading's trigger. */
+async function watchTask(
+  context: WatchContext,
+  task: Task,
+  kind: 'first' | 'dependency-changed',
+): Promise<Task | ExitCode> {
+  const { terminal } = context.session;
+  terminal.status(`${shortId(task.id)}  starting`);
+  const watchSession = await openWatchSession(context, task);
+  try {
+    await watchSession.grade(kind);
+    for (;;) {
+      const outcome = await handleEvent(context, watchSession, await context.inbox.take(isAnyEvent));
+      if (outcome !== null) return outcome;
+    }
+  } finally {
+    await watchSession.close();
+  }
+}
+
+async function handleEvent(
+  context: WatchContext,
+  watchSession: WatchSession,
+  event: WatchEvent,
+): Promise<WatchOutcome> {
+  if (event.kind === 'signal') return exitCodes.interrupted;
+  if (event.kind === 'saved') {
+    await watchSession.grade('saved');
+    return null;
+  }
+  if (event.kind === 'resized') {
+    await watchSession.screen.onResize();
+    return null;
+  }
+  if (event.kind === 'other-saved') {
+    const [saved, watched] = [shortId(event.task), shortId(watchSession.task.id)];
+    const advice = context.hasKeys ? 'Key g goes to another task.' : `To watch it: npx grade watch ${saved}`;
+    await watchSession.screen.respond(message([`You saved ${saved}, but only ${watched} is graded here. ${advice}`]));
+    return null;
+  }
+  if (event.kind === 'dependency-changed') return reloadTask(context, watchSession);
+  try {
+    return (await keyActions[event.key]?.(context, watchSession)) ?? null;
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    await watchSession.screen.respond(message([error.message]));
+    return null;
+  }
+}
+
+/**
+ * Reloads the task after a dependency changed. Returning it starts a new watch session, which recompiles the suites.
+ */
+async function reloadTask(
+  { session: { loadTasks, terminal } }: WatchContext,
+  { task: { id } }: WatchSession,
+): Promise<WatchOutcome> {
+  const { tasks, broken } = await loadTasks();
+  const found = tasks.find((task) => task.id === id);
+  if (!found) terminal.note(broken.find((one) => one.id === id)?.message ?? `${id} no longer exists.`);
+  return found ?? null;
+}

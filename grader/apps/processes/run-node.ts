@@ -1,0 +1,79 @@
+import { join } from 'node:path';
+import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
+import { hostInRealm, type CompiledNodeCode } from './host-in-realm.ts';
+import { exitCodes, type ExitCode } from '../../grading/results/exit-code.ts';
+import { formatLoadFault } from './format-fault.ts';
+import { LINE_CHARACTERS_MAX, readLines } from '../../grading/isolate/read-lines.ts';
+import { openNodeDisk } from './node-disk.ts';
+import { NodeSession } from './node-session.ts';
+import { realTime, slowTime, type SlowClock } from './real-time.ts';
+import { takeOverStdio, type Stdio } from './take-over-stdio.ts';
+
+export interface NodeSettings {
+  /** The folder for the disk file, which is named after the server. */
+  readonly dir: string;
+  /** Whether to keep existing disk contents. Maelstrom expects each test to start with empty stores. */
+  readonly keepsDisk: boolean;
+  readonly seed: number;
+  readonly clock?: SlowClock | undefined;
+}
+
+/**
+ * Runs a task's node on standard input and output until the input ends. The compiled files may be deleted once
+ * `onLoaded` is called.
+ */
+export async function runTaskNode(
+  code: CompiledNodeCode,
+  settings: NodeSettings,
+  onLoaded: () => void = () => undefined,
+): Promise<ExitCode> {
+  const outputClosed = new AbortController();
+  const stdio = takeOverStdio(() => outputClosed.abort());
+  process.setSourceMapsEnabled(true);
+  // The host runs the code in this process. It can load several numbered module instances; only instance 0 is used.
+  const host = hostInRealm(code);
+  const fault = await host.load(0);
+  onLoaded();
+  if (fault) {
+    stdio.log(formatLoadFault(fault));
+    return exitCodes.notLoaded;
+  }
+  return serve({ open: (init) => host.openNode(0, init), stdio, settings, outputClosed: outputClosed.signal });
+}
+
+export interface ServeOptions {
+  /** Creates the node that runs the task's code. */
+  readonly open: OpenNode;
+  readonly stdio: Stdio;
+  readonly settings: NodeSettings;
+  readonly outputClosed?: AbortSignal;
+}
+
+/** Runs a node session on standard input until it ends, and returns the exit code. */
+export async function serve({ open, stdio, settings, outputClosed }: ServeOptions): Promise<ExitCode> {
+  const { dir, keepsDisk, seed, clock } = settings;
+  const session = new NodeSession({
+    open,
+    openDisk: (node) => openNodeDisk(dir, node, keepsDisk),
+    seed,
+    time: clock ? slowTime(clock) : realTime,
+    send: (line) => stdio.writeLine(line),
+    log: stdio.log,
+  });
+  readLines(process.stdin, {
+    onLine: (line) => session.receive(line),
+    onFlood: () => stdio.log(`Ignored a line of more than ${LINE_CHARACTERS_MAX} characters.`),
+    onEnd: () => session.close(),
+  });
+  outputClosed?.addEventListener('abort', () => session.close());
+  const end = await session.ended;
+  process.stdin.destroy();
+  if (end.kind === 'closed') return exitCodes.passed;
+  stdio.log(end.message);
+  return end.kind === 'fault' ? exitCodes.failed : exitCodes.usage;
+}
+
+/** The default folder for node disks. */
+export function nodeFolder(root: string): string {
+  return join(root, '.grade', 'node');
+}

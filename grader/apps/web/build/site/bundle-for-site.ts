@@ -1,0 +1,46 @@
+import { join, relative } from 'node:path';
+import { build, type BuildOptions, type Plugin } from 'esbuild';
+import { browserAliases } from '../browser-aliases.ts';
+import { BROWSER_TARGET } from '../../../../base/browser-target.ts';
+import { JSX_OPTIONS } from '../../../../base/jsx-options.ts';
+import { archivePlugin } from '../../../../grading/workbook/archive.ts';
+import type { Task } from '../../../../grading/results/model.ts';
+import { rewordedTestsOf } from '../../../../grading/workbook/reworded-tests.ts';
+import { handlebarsPlugin } from './handlebars-plugin.ts';
+import type { SiteSource } from './site-source.ts';
+
+/** Bundles minified ES modules for the browser. Returns their text by file name. */
+export async function bundleForSite(
+  { root, workbook, tasks = [] }: Pick<SiteSource, 'root' | 'workbook'> & Partial<SiteSource>,
+  { plugins = [], ...options }: BuildOptions,
+): Promise<Readonly<Record<string, string>>> {
+  const outdir = join(root, 'assets');
+  const { outputFiles } = await build({
+    absWorkingDir: root,
+    outdir,
+    bundle: true,
+    format: 'esm',
+    target: BROWSER_TARGET,
+    minify: true,
+    charset: 'utf8',
+    logLevel: 'silent',
+    ...JSX_OPTIONS,
+    ...options,
+    write: false,
+    plugins: [...plugins, handlebarsPlugin, browserAliases(root), archivePlugin(workbook), publishedNamesPlugin(tasks)],
+  });
+  return Object.fromEntries(outputFiles.map(({ path, text }) => [relative(outdir, path), text]));
+}
+
+/** Keeps the names of withheld tests out of the table that migrates stored results. */
+function publishedNamesPlugin(tasks: readonly Task[]): Plugin {
+  return {
+    name: 'published-names',
+    setup(bundler) {
+      bundler.onLoad({ filter: /reworded-tests\.json$/ }, () => ({
+        contents: JSON.stringify(rewordedTestsOf(tasks)),
+        loader: 'json',
+      }));
+    },
+  };
+}

@@ -1,0 +1,23 @@
+import type { Task } from '../../../../grading/results/model.ts';
+
+/** What a site is built from. */
+export interface SiteSource {
+  /** The folder that has the grader's sources and templates. */
+  readonly root: string;
+  /** The folder that has the lessons, suites and solutions. In a hand-out, some of them are in its archive. */
+  readonly workbook: string;
+  /** The tasks of `workbook`, with only the tests that the site includes. */
+  readonly tasks: readonly Task[];
+  readonly hasSolutions: boolean;
+  /** Whether a learner may open the solutions of an unsolved task. */
+  readonly allowsReveal?: boolean;
+  readonly omitsWalkthroughs?: boolean;
+  readonly omitsFuzzTargets?: boolean;
+  /** The names of tests that the site must not contain. */
+  readonly withheldNames?: ReadonlySet<string>;
+  /** Adapts a task's lesson to the tests that the site includes. */
+  readonly editLesson?: (taskId: string, text: string) => string;
+}
+
+/** The contents of generated files, by relative path. */
+export type SiteFiles = Readonly<Record<string, string | Uint8Array>>;

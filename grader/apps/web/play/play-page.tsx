@@ -1,0 +1,103 @@
+import { render, type ComponentChildren, type JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { PlaySetup } from '../../../learning/play/play-setup.ts';
+import { useChanges } from '../cluster/hooks.ts';
+import { EngineThread } from './engine-thread.ts';
+import { downloadRun, savedRunOf } from './open-run.ts';
+import { PlayAddress } from './play-address.ts';
+import type { PlayHost } from './play-host.ts';
+import { PlaySession } from './play-session.ts';
+import { PlayView } from './play-view.tsx';
+import { PuzzlePanel } from './puzzle-panel.tsx';
+
+const HASH_PREFIX_LENGTH = 12;
+const STORE_INTERVAL_MS = 10_000;
+
+/** Fills `container` with a cluster or a puzzle that has the whole page: its keys, and its address. */
+export function showPlayPage(container: Element, setup: PlaySetup, engineScript: string, host: PlayHost): void {
+  const findsCauses = setup.puzzle ? host.explainsPuzzles : setup.runsLearnerCode;
+  const session = new PlaySession(new EngineThread(engineScript), findsCauses);
+  container.classList.add('play-page');
+  container.replaceChildren();
+  render(<PlayPage setup={setup} session={session} address={new PlayAddress(setup, session)} host={host} />, container);
+}
+
+interface PlayPageProps {
+  readonly setup: PlaySetup;
+  readonly session: PlaySession;
+  readonly address: PlayAddress;
+  readonly host: PlayHost;
+}
+
+function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element {
+  const { playback } = session;
+  useChanges(playback);
+  const position = (): string => `${playback.index.version} ${playback.cursor.row}`;
+  const [notice, setNotice] = useState<{ readonly position: string; readonly content: ComponentChildren }>();
+  const [hintCount, setHintCount] = useState(0);
+  const notify = (content: ComponentChildren): void => setNotice({ position: position(), content });
+  const save = (): void => {
+    playback.pause();
+    downloadRun(savedRunOf(setup, address.startingPoint, session.schedule));
+    notify(
+      <p>
+        Saved as run.json, with the trace hash <code>{session.status?.hash.slice(0, HASH_PREFIX_LENGTH)}</code>.{' '}
+        {host.afterSaving}
+      </p>,
+    );
+  };
+
+  useEffect(() => {
+    const load = async (): Promise<void> => {
+      const message = await address.load(host.adviceForDamagedRun);
+      if (message !== undefined) notify(<p>{message}</p>);
+    };
+    session.onAction = () => void address.store();
+    addEventListener('hashchange', () =>
+      document.getElementById(location.hash.slice(1)) ? address.restore() : void load(),
+    );
+    addEventListener('keydown', (event) => {
+      if (!(event.ctrlKey || event.metaKey) || event.key !== 's') return;
+      event.preventDefault();
+      save();
+    });
+    // Encoding a long run takes too long for every frame.
+    playback.subscribe(() => {
+      if (!playback.isMoving || !playback.hasNext || session.problem) void address.store();
+    });
+    // Without random faults, a run goes the same way again after the last action.
+    setInterval(() => void (session.workload.hasFaults && address.store()), STORE_INTERVAL_MS);
+    void load();
+  }, []);
+
+  const { puzzle } = setup;
+  const hint = (): void => setHintCount((count) => count + 1);
+  return (
+    <>
+      {puzzle && (
+        <PuzzlePanel
+          puzzle={puzzle}
+          session={session}
+          host={host}
+          encodedRun={address.encodedRun}
+          hintCount={hintCount}
+          onHint={hint}
+        />
+      )}
+      <PlayView
+        session={session}
+        setup={setup}
+        failed={address.startingPoint.failed}
+        linkToElective={host.linkToElective}
+        ownsPageKeys
+        keys={puzzle ? { '?': hint } : {}}
+        notice={notice?.position === position() ? notice.content : undefined}
+        onStartOver={() => void address.startOver()}
+      >
+        <button type="button" class="cluster-link" aria-keyshortcuts="Control+S" onClick={save}>
+          Save run
+        </button>
+      </PlayView>
+    </>
+  );
+}

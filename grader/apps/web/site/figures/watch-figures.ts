@@ -1,0 +1,34 @@
+import type { NamedDiagram } from '../../../../explain/diagram/diagram.ts';
+import { html } from '../../viewer/elements.ts';
+import { fetchJson } from '../assets.ts';
+
+export const LOAD_FAILED = 'This run could not be shown. Check your connection, then reload the page.';
+
+/** Makes the figures' “Watch it run” buttons work. The view and the run load on the first click. */
+export function watchFigures(): void {
+  document.addEventListener('click', ({ target }) => {
+    const button = target instanceof Element ? target.closest<HTMLElement>('button[data-figure-run]') : null;
+    if (button && button.ariaDisabled !== 'true') void watch(button);
+  });
+}
+
+async function watch(button: HTMLElement): Promise<void> {
+  button.parentElement?.querySelector('[role=alert]')?.remove();
+  // A disabled button would lose the focus.
+  button.ariaDisabled = 'true';
+  try {
+    const [{ showRunDialog }, diagrams] = await Promise.all([
+      import('./run-dialog.tsx'),
+      fetchJson<readonly NamedDiagram[]>(button.dataset['figureRun'] ?? ''),
+    ]);
+    await showRunDialog(diagrams, {
+      owner: 'figure',
+      description: button.parentElement?.querySelector('img')?.alt ?? '',
+    });
+  } catch (error) {
+    console.error(error);
+    button.after(html('span', { role: 'alert' }, LOAD_FAILED));
+  }
+  button.ariaDisabled = null;
+  button.focus({ preventScroll: true });
+}

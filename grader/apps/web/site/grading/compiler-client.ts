@@ -1,0 +1,61 @@
+import type { Task } from '../../../../grading/results/model.ts';
+import type { CompiledForm, CompiledScript } from '../../../../grading/runner/compile/compile-script.ts';
+import type { CompiledSource } from '../../../../grading/runner/compile/compile-source.ts';
+import { tooDeepResult } from '../../../../grading/runner/compile/too-deep.ts';
+import { missingFeatureError } from '../../features/missing-feature.ts';
+import { assetUrl, fetchPackedJson } from '../assets.ts';
+import { WORKBOOK_ROOT, type Sources } from '../book.ts';
+import { ReplaceableWorker } from '../replaceable-worker.ts';
+import { COMPILER_WORKER, HARNESS_FILE, SHARED_MODULES, type SharedModules } from './asset-names.ts';
+import type { CompilerApi } from './compiler-worker.ts';
+
+const compiler = new ReplaceableWorker<CompilerApi>({
+  name: 'compiler',
+  create: () => new Worker(assetUrl(COMPILER_WORKER), { type: 'module' }),
+  load: (api) => api.start(),
+});
+let sharedModules: Promise<SharedModules> | undefined;
+
+/** A failed download is repeated on the next call. */
+export function loadSharedModules(): Promise<SharedModules> {
+  return (sharedModules ??= fetchPackedJson<SharedModules>(SHARED_MODULES).catch((error: unknown) => {
+    sharedModules = undefined;
+    throw error;
+  }));
+}
+
+/** Starts the compiler unless it is running. Rejects if it can't be downloaded. */
+export function startCompiler(): Promise<void> {
+  return compiler.ask(undefined, () => Promise.resolve());
+}
+
+/** Lets the compiler give up on other texts, so that one that hangs it can't hold up these. */
+export function abandonOtherSources(sources: Sources): void {
+  compiler.setCurrentSources(Object.values(sources));
+}
+
+/** Compiles a learner's file, however long that takes. A compiler that crashes is replaced. */
+export async function compileInWorker(task: Task, source: string, form: CompiledForm): Promise<CompiledSource> {
+  const [{ harnessNames }] = await Promise.all([loadSharedModules(), startCompiler()]);
+  const harness = { file: HARNESS_FILE, names: harnessNames };
+  const target = { root: WORKBOOK_ROOT, task, form, harness, isForBrowser: true } as const;
+  try {
+    return await compiler.ask(source, (api) => api.compileSource(target, source));
+  } catch (error) {
+    compiler.restart();
+    if (!isStackOverflow(error)) throw error;
+    return tooDeepResult(WORKBOOK_ROOT, task);
+  }
+}
+
+/** Rejects with a `MissingFeatureError` if this browser can't parse a compiled file. */
+export async function requireSupportedSyntax({ manifest }: Task, output: string, form: CompiledForm): Promise<void> {
+  const code = form === 'script' ? (JSON.parse(output) as CompiledScript).code : output;
+  const syntax = await compiler.ask(undefined, (api) => api.findUnsupportedSyntax(code));
+  if (syntax !== undefined) throw missingFeatureError({ name: `the syntax of ${syntax}`, file: manifest.file });
+}
+
+/** Firefox throws an `InternalError`. */
+function isStackOverflow(error: unknown): boolean {
+  return error instanceof Error && ['RangeError', 'InternalError'].includes(error.name);
+}

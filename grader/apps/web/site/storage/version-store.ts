@@ -1,0 +1,113 @@
+import { digestOf } from '../../../../harness/trace/trace.ts';
+import type { Database } from './database.ts';
+import { isQuotaError, type LocalStore } from './local-store.ts';
+import { expiredVersions, mergeVersions } from './version-rules.ts';
+import { isVersion, parseChecked, type Version } from './work.ts';
+import type { WorkspaceChange } from './workspace-types.ts';
+
+const KEY_START = 'queued version ';
+/**
+ * The site's first release queued versions under `version `. That key is never written, because an open tab of that
+ * release would report a newer reason as damage.
+ */
+const READABLE_KEY_STARTS = ['version ', KEY_START];
+
+export interface VersionStore {
+  /** Stores the version synchronously in the local store, and then moves it to the database, which has more room. */
+  readonly keep: (version: Version) => Promise<void>;
+  /** Resolves when the versions kept so far are in the database, or could not be moved there. */
+  readonly settled: () => Promise<unknown>;
+  /** The versions of one task or of all, newest first. */
+  readonly list: (taskId?: string) => Promise<readonly Version[]>;
+  /** Moves the versions that a closed page left in the local store. */
+  readonly moveLeftovers: () => Promise<void>;
+}
+
+export function openVersionStore(
+  local: LocalStore,
+  database: () => Promise<Database>,
+  emit: (change: WorkspaceChange) => void,
+): VersionStore {
+  const moves = new Set<Promise<void>>();
+  const localKeys = (taskId?: string): readonly string[] =>
+    READABLE_KEY_STARTS.flatMap((start) => local.keys(taskId === undefined ? start : `${start}${taskId} `));
+  const readLocal = (key: string): Version | null => local.read(key, (text) => parseChecked(text, isVersion));
+
+  const move = async (key: string): Promise<void> => {
+    const version = readLocal(key);
+    if (!version) return;
+    try {
+      await putMakingRoom(await database(), version);
+      if (JSON.stringify(readLocal(key)) === JSON.stringify(version)) local.remove(key);
+    } catch (error) {
+      if (isQuotaError(error)) emit({ kind: 'low-space' });
+    }
+  };
+
+  const readDatabase = async (taskId?: string): Promise<readonly Version[]> =>
+    (await (await database()).getAll('versions', taskId === undefined ? null : rangeOf(taskId))).filter(isVersion);
+
+  local.watch((key) => {
+    const start = READABLE_KEY_STARTS.find((one) => key.startsWith(one));
+    if (start !== undefined) emit({ kind: 'versions', taskId: key.slice(start.length).split(' ')[0] ?? '' });
+  });
+
+  return {
+    keep: (version) => {
+      // Periodic versions share a key, so that they can't fill the local store while the database is unavailable.
+      const key = `${KEY_START}${version.task} ${version.reason === 'periodic' ? 'periodic' : digestOf(version.text)}`;
+      const queued = readLocal(key);
+      local.write(key, JSON.stringify(mergeVersions(queued?.text === version.text ? queued : null, version)));
+      emit({ kind: 'versions', taskId: version.task });
+      const moved: Promise<void> = move(key).finally(() => moves.delete(moved));
+      moves.add(moved);
+      return moved;
+    },
+    settled: () => Promise.all(moves),
+    list: async (taskId) => {
+      // Versions move from the local store to the database, so reading in that order misses none.
+      const queued = localKeys(taskId).flatMap((key) => readLocal(key) ?? []);
+      const byText = new Map<string, Version>();
+      for (const version of [...(await readDatabase(taskId).catch(() => [])), ...queued]) {
+        const key = `${version.task} ${version.text}`;
+        byText.set(key, mergeVersions(byText.get(key), version));
+      }
+      return [...byText.values()].sort((a, b) => Date.parse(b.savedAt) - Date.parse(a.savedAt));
+    },
+    moveLeftovers: async () => {
+      for (const key of localKeys()) await move(key);
+    },
+  };
+}
+
+/** Drops the last results if the version doesn't fit otherwise. */
+async function putMakingRoom(database: Database, version: Version): Promise<void> {
+  try {
+    await put(database, version);
+  } catch (error) {
+    if (!isQuotaError(error)) throw error;
+    await database.clear('gradings');
+    await put(database, version);
+  }
+}
+
+/** Also deletes the task's expired versions. */
+async function put(database: Database, version: Version): Promise<void> {
+  const { store, done } = database.transaction('versions', 'readwrite', { durability: 'strict' });
+  const write = async (): Promise<void> => {
+    const old = await store.get(keyOf(version));
+    await store.put(mergeVersions(isVersion(old) ? old : null, version), keyOf(version));
+    if (version.reason !== 'periodic') return;
+    const all = (await store.getAll(rangeOf(version.task))).filter(isVersion);
+    for (const expired of expiredVersions(all, Date.now())) await store.delete(keyOf(expired));
+  };
+  await Promise.all([write(), done]);
+}
+
+function keyOf({ task, text }: Version): [string, string] {
+  return [task, digestOf(text)];
+}
+
+function rangeOf(taskId: string): IDBKeyRange {
+  return IDBKeyRange.bound([taskId], [taskId, []]);
+}

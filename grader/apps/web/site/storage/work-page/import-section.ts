@@ -1,0 +1,125 @@
+import { formatList } from '../../../../../base/text/format-list.ts';
+import { plural } from '../../../../../base/text/plural.ts';
+import { html } from '../../../viewer/elements.ts';
+import { loadBook, taskPageUrl } from '../../assets.ts';
+import type { Book } from '../../book.ts';
+import { readImport, type Import } from '../transfer/read-import.ts';
+import { findReplacements } from '../transfer/replacements.ts';
+import { RECORD_NAMES, type RecordName } from '../../../../../learning/study/records.ts';
+import type { TaskFile } from '../work.ts';
+import type { Workspace } from '../workspace-types.ts';
+import { confirmReplacements } from './import-confirmation.ts';
+import { messageOf } from '../../../../../base/text/message-of.ts';
+
+const RECORD_LABELS: Readonly<Record<RecordName, string>> = {
+  progress: 'points',
+  hints: 'hint levels',
+  interview: 'the interview schedule',
+  puzzles: 'puzzle scores',
+  practice: 'the practice history',
+};
+
+export function createImportSection(workspace: Workspace): HTMLElement {
+  const input = html('input', { type: 'file', accept: '.zip,.ts', multiple: '', hidden: '' });
+  const button = html('button', { type: 'button', class: 'storage-button' }, 'Choose files to import');
+  const outcome = html('div', { class: 'import-outcome', role: 'status' });
+  const refusal = html('div', { class: 'import-outcome is-refusal', role: 'alert' });
+
+  let isImporting = false;
+  const importFiles = async (files: readonly File[]): Promise<void> => {
+    const [first] = files;
+    // A file can be dropped while the dialog is open.
+    if (!first || isImporting) return;
+    isImporting = true;
+    refusal.replaceChildren();
+    outcome.replaceChildren('Importing…');
+    try {
+      const [book] = await Promise.all([loadBook(), workspace.recovered]);
+      const found = await readImport(files, book.tasks, workspace.sources());
+      if (!(await mayReplace(found, book, workspace)))
+        return outcome.replaceChildren('The import was cancelled, and nothing was changed.');
+      await workspace.importWork(found.work);
+      outcome.replaceChildren(...describeImport(found, book));
+    } catch (error) {
+      const name = files.length === 1 ? `${first.name} was` : 'The files were';
+      outcome.replaceChildren();
+      refusal.append(
+        html('p', {}, html('strong', {}, `${name} not imported, and nothing was changed.`)),
+        html('p', {}, messageOf(error)),
+      );
+    } finally {
+      isImporting = false;
+    }
+  };
+
+  button.addEventListener('click', () => input.click());
+  input.addEventListener('change', () => {
+    void importFiles([...(input.files ?? [])]);
+    // Choosing the same file again must count as a change.
+    input.value = '';
+  });
+  addEventListener('dragover', (event) => event.preventDefault());
+  addEventListener('drop', (event) => {
+    event.preventDefault();
+    void importFiles([...(event.dataTransfer?.files ?? [])]);
+  });
+
+  return html('section', { 'aria-labelledby': 'import' }, [
+    html('h2', { id: 'import' }, 'Import'),
+    html(
+      'p',
+      {},
+      'Choose or drop a download, a zip of a workbook, or task files. You are asked before they replace any of your code. Imported code runs only when you grade or play it.',
+    ),
+    button,
+    input,
+    outcome,
+    refusal,
+  ]);
+}
+
+/** Asks again if another tab has changed the code while the learner was deciding. */
+async function mayReplace({ work }: Import, { tasks }: Book, workspace: Workspace): Promise<boolean> {
+  let confirmed = '';
+  for (;;) {
+    const replacements = findReplacements(work.files, tasks, workspace.sources());
+    if (replacements.length === 0 || JSON.stringify(replacements) === confirmed) return true;
+    if (!(await confirmReplacements(replacements))) return false;
+    confirmed = JSON.stringify(replacements);
+  }
+}
+
+function describeImport({ work: { files, versions, records }, skipped }: Import, { tasks }: Book): readonly Node[] {
+  const parts = [
+    ...(files.length > 0 ? [plural(files.length, 'file')] : []),
+    ...(versions.length > 0 ? [plural(versions.length, 'version')] : []),
+    ...RECORD_NAMES.filter((name) => Object.keys(records[name]).length > 0).map((name) => RECORD_LABELS[name]),
+  ];
+  const imported = files.map(({ task, file }) =>
+    tasks.some(({ id }) => id === task)
+      ? html('li', {}, html('a', { href: taskPageUrl(task).href }, file))
+      : html('li', {}, `${file} is kept for your download, but this site has no ${task}.`),
+  );
+  const reasons = [...new Set(skipped.map(({ reason }) => reason))].map((reason) => {
+    const paths = skipped.filter((one) => one.reason === reason).map(({ path }) => html('li', {}, path));
+    return html('details', { open: paths.length <= 3 ? '' : undefined }, [
+      html('summary', {}, `Skipped ${plural(paths.length, 'file')}: ${reason}.`),
+      html('ul', {}, paths),
+    ]);
+  });
+  return [
+    html('p', {}, html('strong', {}, parts.length > 0 ? `Imported ${formatList(parts)}.` : 'Nothing was imported.')),
+    ...(imported.length > 0 ? [html('ul', {}, imported)] : []),
+    ...files.flatMap(describeUnreadableText),
+    ...reasons,
+  ];
+}
+
+/** Decoding replaces each byte that isn't UTF-8 with U+FFFD. */
+function describeUnreadableText({ file, text }: TaskFile): readonly Node[] {
+  const line = text.split('\n').findIndex((one) => one.includes('\uFFFD')) + 1;
+  if (line === 0) return [];
+  const problem = `${file} has characters that can't be read as UTF-8, first in line ${line}.`;
+  const remedy = ' They appear as \uFFFD. Retype them, or save your file as UTF-8 and import it again.';
+  return [html('p', {}, [html('strong', {}, problem), remedy])];
+}

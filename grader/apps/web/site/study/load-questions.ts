@@ -1,0 +1,25 @@
+import type { Question } from '../../../../learning/study/questions.ts';
+import { html } from '../../viewer/elements.ts';
+import { fetchJson } from '../assets.ts';
+import { QUESTIONS_ASSET, type RenderedQuestion } from './study-data.ts';
+
+/** Its `question` and `answer` are plain text, for searching. */
+export type SiteQuestion = Question & Pick<RenderedQuestion, 'questionHtml' | 'answerHtml'>;
+
+let loaded: Promise<readonly SiteQuestion[]> | undefined;
+
+export function loadQuestions(): Promise<readonly SiteQuestion[]> {
+  return (loaded ??= fetchQuestions());
+}
+
+async function fetchQuestions(): Promise<readonly SiteQuestion[]> {
+  const rendered = await fetchJson<readonly RenderedQuestion[]>(QUESTIONS_ASSET);
+  const textOf = (markup: string): string => withMarkup(html('template'), markup).content.textContent;
+  return rendered.map((one) => ({ ...one, question: textOf(one.questionHtml), answer: textOf(one.answerHtml) }));
+}
+
+/** Only for the workbook's own HTML, which is rendered when the site is built. */
+export function withMarkup<E extends Element>(element: E, markup: string): E {
+  element.innerHTML = markup;
+  return element;
+}

@@ -1,9 +1,0 @@
-import { escapeText } from '../../support/escape.ts';
-import { wrap } from '../../report/terminal/wrap.ts';
-import type { Session } from '../session.ts';
-
-/** Clears the status line and prints a message, escaped and wrapped. */
-export function printMessage({ terminal }: Session, message: string): void {
-  terminal.status(null);
-  terminal.print(wrap(escapeText(message), terminal.width));
-}

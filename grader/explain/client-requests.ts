@@ -1,0 +1,41 @@
+import { isEqual } from '../harness/kernel/plain.ts';
+import type { Mutable } from '../base/mutable.ts';
+import { isKvRequest } from '../harness/node/kv.ts';
+import { isClient, type NodeId } from '../harness/node/node.ts';
+import type { ClientRequest } from '../harness/protocol/stall.ts';
+import type { TraceEvent } from '../harness/trace/events.ts';
+import { isNumberedEvent } from './transcript/transcript.ts';
+
+/**
+ * Lists the requests that servers have handled since their last crash. If a client is `waiting`, these are only the
+ * attempts of its last operation. Other messages from clients, such as a proposer's, may need no reply.
+ */
+export function clientRequestsIn(events: readonly TraceEvent[], waiting: NodeId): readonly ClientRequest[] {
+  let requests: Mutable<ClientRequest>[] = [];
+  let operation: unknown;
+  let attempts: unknown[] = [];
+  let number = 0;
+  for (const event of events) {
+    if (isNumberedEvent(event)) number++;
+    if (event.kind === 'crash') requests = requests.filter(({ server }) => server !== event.node);
+    if (event.kind === 'step') {
+      const { node, at, before, event: trigger } = event;
+      const handling = { number, at, server: node, state: before };
+      if (trigger.kind === 'message' && isClient(trigger.from) && isKvRequest(trigger.message))
+        requests.push({ client: trigger.from, content: trigger.message, ...handling });
+      else if (trigger.kind === 'client' && !isClient(node)) requests.push({ content: trigger.message, ...handling });
+      else if (trigger.kind === 'client' && node === waiting && !isEqual(trigger.message, operation))
+        [operation, attempts] = [trigger.message, []];
+    } else if (event.kind === 'leave') {
+      const { node, departure: effect } = event;
+      if (effect.kind === 'send' && node === waiting) attempts.push(effect.message);
+      if (effect.kind === 'answer' || (effect.kind === 'reply' && isClient(effect.to)))
+        for (const request of requests)
+          if (!request.answer && request.server === node && isEqual(request.content, effect.request))
+            request.answer = effect;
+    }
+  }
+  return isClient(waiting)
+    ? requests.filter(({ client, content }) => client === waiting && attempts.some((one) => isEqual(one, content)))
+    : requests;
+}

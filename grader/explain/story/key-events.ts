@@ -1,0 +1,172 @@
+import type { Run } from '../../harness/cluster/simulation.ts';
+import type { NodeId } from '../../harness/node/node.ts';
+import type { TraceEvent } from '../../harness/trace/events.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { traceTail } from '../transcript/trace-tail.ts';
+import { isNumberedEvent } from '../transcript/transcript.ts';
+import { attempt } from '../attempt.ts';
+import { explainStall } from '../explain-stall.ts';
+import type { Story } from '../findings.ts';
+import { missingTransitions } from './continuity.ts';
+import { describeLoneEffect, unfinishedStepOf, describeUnfinishedStep } from './describe-evidence.ts';
+import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type Evidence, isInvocation } from './evidence.ts';
+import { forgeryIn } from './forgeries.ts';
+import { tellStory } from './narrator.ts';
+import { Selection } from './selection.ts';
+import { stallEvidence } from './stall-evidence.ts';
+import { storedNaN } from './stored-nan.ts';
+import { Timeline } from './timeline.ts';
+import { violationEvidence } from './violation-evidence.ts';
+
+/*
+ * Events are chosen by the history of the wrong value. The checker is rerun on ever fewer events, which leaves the
+ * witnesses that the last event contradicts. A violation's subjects, such as an entry or a key, are read from each
+ * recorded state, which shows the steps that stored and lost them. For a stall, `explain/explain-stall.ts` and
+ * the protocol's `explainStall` choose the node that must act next, and the report shows the last change of each of its
+ * fields. Only the selected events are described.
+ */
+
+/** Enough for two votes, two wins and a crash, or for a value's storing, use, loss and replacement. */
+const KEY_EVENTS_MAX = 6;
+/** With less evidence than this, the latest changes at the nodes involved are added. */
+const KEY_EVENTS_MIN = 4;
+/** Background events are added while the text is shorter than this, which is about ten lines of a report. */
+const BACKGROUND_LENGTH_MAX = 620;
+/** A run that exceeds a limit repeats itself, so only its end is read. */
+const STORM_EVENTS_MAX = 600;
+
+/**
+ * Selects and describes the few events that explain a failing run.
+ * They include the `faultyEvents`, by number, of which the first is marked.
+ */
+export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
+  const { trace, broken, error, ceiling } = run;
+  const events = trace.events.slice(0, broken?.step);
+  const timeline = new Timeline(traceTail(events, ceiling ? STORM_EVENTS_MAX : Infinity));
+  const stall = explainStall(run);
+  // The last event of a stalled run is arbitrary, and that of a throw is not in the trace.
+  const last = broken?.isInvariant === false || error?.event ? undefined : timeline.events.at(-1);
+  const required = [
+    ...(last ? [endingOf(last)] : []),
+    ...evidenceOf(faultyEvents.map((number) => timeline.numbered(number))),
+  ];
+  const { essential = [], background = [] } =
+    attempt(() =>
+      broken?.isInvariant ? violationEvidence(timeline, broken) : stall && stallEvidence(timeline, stall),
+    ) ?? {};
+  const involved = stall
+    ? []
+    : [error?.node ?? [], ...required.map(({ event }) => nodeOf(event) ?? []), broken?.violation.nodes ?? []].flat();
+
+  const selection = new Selection(timeline, required);
+  for (const evidence of essential) selection.add(evidence, selection.size < KEY_EVENTS_MAX);
+  const unfinished = error && unfinishedStepOf(timeline, error);
+  const steps = selection.inOrder().filter((event) => event.kind === 'step');
+  const suspects = steps.filter((event) => essential.some((one) => one.isSuspect && one.event === event));
+  const suspect = suspects.find((event) => event === timeline.numbered(stall?.unanswered ?? 0)) ?? suspects[0];
+  const faulty = timeline.numbered(faultyEvents[0] ?? 0);
+  const write = stall && suspects.find((step) => isWriteCountedAs(timeline, step, faulty));
+  const marked = write ?? faulty ?? unfinished ?? suspect ?? (last && timeline.ownerOf(last));
+  const sender = error?.event && 'from' in error.event ? [error.event.from] : [];
+  for (const evidence of attempt(() => storedNaN(timeline, stall ? [stall.node] : [...involved, ...sender])) ?? [])
+    selection.add(evidence, true);
+  const needsSender = !essential.some(({ replacesSender }) => replacesSender);
+  for (const evidence of attempt(() => marked && sendingStepOf(timeline, marked)) ?? [])
+    selection.add(evidence, needsSender);
+  // Prints must not affect the selection.
+  const hasRoom = (): boolean =>
+    selection.size + missingTransitions(timeline, selection.inOrder()).length < KEY_EVENTS_MAX &&
+    selection.lengthWithoutPrints < BACKGROUND_LENGTH_MAX;
+  for (const evidence of background) selection.add(evidence, hasRoom());
+  for (const evidence of attempt(() => contextOf(timeline, involved, selection)) ?? [])
+    selection.add(evidence, selection.size < KEY_EVENTS_MIN && hasRoom());
+  if (selection.size === 0)
+    for (const evidence of evidenceOf([timeline.events.findLast(isNumberedEvent)])) selection.add(evidence, true);
+
+  const told = [...selection.inOrder(), ...(unfinished ? [unfinished] : [])];
+  for (const event of missingTransitions(timeline, told)) selection.add({ event }, true);
+  for (const evidence of attempt(() => selection.inOrder().flatMap(forgeryIn)) ?? []) selection.add(evidence, false);
+  // A delayed effect that ends the run is repeated if other events are listed after its step.
+  const ending = unfinished ?? (last && selection.latest !== timeline.ownerOf(last) ? last : undefined);
+  const condensed = attempt(() =>
+    unfinished ? describeUnfinishedStep(timeline, unfinished) : ending && describeLoneEffect(ending),
+  );
+  const endings = ending && condensed ? [{ event: ending, evidence: [], isRequired: true, condensed }] : [];
+  const lastChange = steps.findLast(({ node, changed }) => node === stall?.node && changed.length > 0);
+  const selected = [...selection.describe(), ...endings];
+  const decidingEvent = selected.find(({ event }) => event === marked)?.condensed.number;
+  return {
+    ...tellStory(timeline, selected, marked ?? lastChange),
+    ...(decidingEvent !== undefined && { decidingEvent }),
+  };
+}
+
+/** A completed write has no number, so a fault in it is reported as its node's preceding event. */
+function isWriteCountedAs(timeline: Timeline, step: StepEvent, numbered: TraceEvent | undefined): boolean {
+  if (step.event.kind !== 'durable' || !numbered) return false;
+  return numbered === timeline.stepsBefore(step).findLast((one) => one.node === step.node && isNumberedEvent(one));
+}
+
+/** Returns the step that sent an event's message. A client that only passes its request on adds nothing. */
+function sendingStepOf(timeline: Timeline, event: TraceEvent): readonly Evidence[] {
+  const origin = timeline.originOf(event);
+  return origin && !isInvocation(origin) ? [{ event: origin }] : [];
+}
+
+/** Returns the nodes' last crash and last changes, or else the last events that they handled. */
+function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Selection): readonly Evidence[] {
+  const changesByNode = [...new Set(nodes)].map((node) => lastChangesOf(timeline, node));
+  const unselected = changesByNode.map((changes) => changes.filter((step) => !selection.has(step)));
+  const steps = [
+    ...unselected.flatMap((changes) => changes.slice(0, 1)),
+    ...unselected.flatMap((changes) => changes.slice(1)),
+  ];
+  const hasChanges = changesByNode.some((changes) => changes.length > 0);
+  return [
+    ...evidenceOf([lastCrashOf(timeline, nodes)]),
+    ...steps.map((event): Evidence => ({ event, omitsEffects: true })),
+    ...evidenceOf(hasChanges ? [] : nodes.flatMap((node) => lastOfEachKind(timeline, node))),
+  ];
+}
+
+/** A run stops at a violating message, so the step's further messages are missing. */
+function endingOf(event: TraceEvent): Evidence {
+  const isSend = event.kind === 'leave' && event.departure.kind === 'send';
+  return isSend ? { event, isCutOff: true } : { event };
+}
+
+function nodeOf(event: TraceEvent): NodeId | undefined {
+  return 'node' in event ? event.node : undefined;
+}
+
+/** Tells exactly these events, and marks none. */
+export function storyOfEvidence(timeline: Timeline, evidence: readonly Evidence[]): Story {
+  const selection = new Selection(timeline, []);
+  for (const one of evidence) selection.add(one, true);
+  return tellStory(timeline, selection.describe(), undefined);
+}
+
+/** Tells how a node reached the last event, at which two runs of the same code differ. */
+export function storyOfDivergence(events: readonly TraceEvent[]): Story {
+  const timeline = new Timeline(events);
+  const last = timeline.ownerOf(events.at(-1) as TraceEvent);
+  const selection = new Selection(timeline, [{ event: last, note: 'the two runs differ here' }]);
+  for (const evidence of attempt(() => contextOf(timeline, [nodeOf(last) ?? ''], selection)) ?? [])
+    selection.add(evidence, selection.size < KEY_EVENTS_MIN);
+  for (const event of missingTransitions(timeline, selection.inOrder())) selection.add({ event }, true);
+  return tellStory(timeline, selection.describe(), last);
+}
+
+/** Tells the event at this position in one line, with the fields that it changed. */
+export function tellEvent(events: readonly TraceEvent[], position: number): string | undefined {
+  if (position === 0 || position >= events.length) return undefined;
+  const timeline = new Timeline(events.slice(0, position + 1));
+  const last = events[position] as TraceEvent;
+  const event = timeline.ownerOf(last);
+  const selection = new Selection(timeline, [
+    { event, names: event.kind === 'step' ? event.changed : [] },
+    { event: last },
+  ]);
+  const { sentence, details = [] } = tellStory(timeline, selection.describe(), undefined).keyEvents?.[0] ?? {};
+  return sentence && `${event.at} ms: ${sentence}${details.length > 0 ? ` (${details.join('; ')})` : ''}`;
+}

@@ -1,0 +1,26 @@
+import type { NodeId } from '../../harness/node/node.ts';
+import { membersOf, presenceOf } from '../../harness/trace/subject.ts';
+import type { Evidence } from './evidence.ts';
+import type { Timeline } from './timeline.ts';
+import { historyOf } from './value-history.ts';
+
+/** If some of the nodes have NaN in their final state, returns the step in which the first of them stored it. */
+export function storedNaN(timeline: Timeline, nodes: readonly NodeId[]): readonly Evidence[] {
+  const data = timeline.dataBefore();
+  const affected = nodes.filter((node) => pathOfNaN(data.get(node)?.memory));
+  if (affected.length === 0) return [];
+  const history = historyOf(presenceOf(NaN), timeline.events);
+  const lastStores = affected.map((id) => history.findLast(({ node }) => node === id));
+  const event = history.find((change) => lastStores.includes(change))?.event;
+  if (event?.kind !== 'step') return [];
+  return [{ event, note: `${event.node} stores NaN in ${pathOfNaN(event.after)?.join('.')}`, showsMessage: true }];
+}
+
+function pathOfNaN(value: unknown): readonly unknown[] | undefined {
+  if (Number.isNaN(value)) return [];
+  for (const [i, [key = i, member]] of membersOf(value).entries()) {
+    const path = pathOfNaN(member);
+    if (path) return [key, ...path];
+  }
+  return undefined;
+}

@@ -1,0 +1,89 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import type { Message } from '../../harness/node/node.ts';
+import { fittedText, comparableValue } from '../../harness/protocol/value-text.ts';
+import type { EmittedEffect, StateCopy } from '../../harness/trace/events.ts';
+import { collectFromPresentations, presentationOf, findInPresentations } from '../../harness/protocol/registry.ts';
+import type { ProtocolAdapter, ReplyText } from '../../harness/protocol/adapter.ts';
+import { describeOutcome as describeKvOutcome } from './narrate-kv.ts';
+
+const DECISION_LENGTH_MAX = 80;
+
+/** Returns the adapter of the protocol that recognizes this state. */
+export function adapterOf(state: StateCopy): ProtocolAdapter {
+  return presentationOf(state).adapter;
+}
+
+export function describeDisk(state: StateCopy): string {
+  // The disk is empty for nodes without persistent fields and for Byzantine nodes that run no code.
+  return Object.keys(state).length === 0 ? 'nothing' : adapterOf(state).disk(state);
+}
+
+/** Formats a message with the first registered protocol that recognizes it, or generically if none does. */
+export function describeMessage(message: Message): string {
+  return describeMessageFrom(message, undefined);
+}
+
+/** Like `describeMessage`, but omits the signer if that is the sender. */
+export function describeMessageFrom(message: Message, sender: string | undefined): string {
+  const { type, ...rest } = message as Message & Record<string, unknown>;
+  return (
+    findInPresentations(({ adapter }) => adapter.message(message, sender)) ??
+    `${type}(${comparableValue(rest).replace(/^\{(.*)\}$/, '$1')})`
+  );
+}
+
+export function describeReply(request: Message, reply: unknown): string {
+  const described = replyTextOf(request, reply);
+  return typeof described === 'string' ? described : `${described.text} for ${described.request}`;
+}
+
+/** Describes a reply for a reader who has just seen the message `shown`. */
+export function describeReplyAfter(shown: Message | undefined, request: Message, reply: unknown): string {
+  const described = shown && replyTextOf(request, reply);
+  const isRepeated = shown && typeof described === 'object' && described.request === describeMessage(shown);
+  return isRepeated ? described.text : describeReply(request, reply);
+}
+
+function replyTextOf(request: Message, reply: unknown): ReplyText {
+  return findInPresentations(({ adapter }) => adapter.reply?.(request, reply)) ?? `reply ${comparableValue(reply)}`;
+}
+
+export function describeRequest(message: unknown): string {
+  return findInPresentations(({ adapter }) => adapter.request?.(message)) ?? comparableValue(message);
+}
+
+/** Formats a reply to a client, or a command's result. */
+export function describeClientReply(reply: unknown): string {
+  return findInPresentations(({ adapter }) => (adapter.answer ?? adapter.outcome)?.(reply)) ?? comparableValue(reply);
+}
+
+/** Formats the outcome of a client node's operation. Returns undefined for any other value. */
+export function describeOutcome(answer: unknown): string | undefined {
+  return findInPresentations(({ adapter }) => adapter.outcome?.(answer)) ?? describeKvOutcome(answer);
+}
+
+/** Describes the application of an entry, as a phrase that follows the node's name. */
+export function describeApplied(effect: Extract<EmittedEffect, { kind: 'apply' }>): string {
+  return (
+    findInPresentations(({ adapter }) => adapter.applied?.(effect)) ??
+    `applies entry ${effect.index}: ${describeClientReply(effect.result)}`
+  );
+}
+
+/** Describes a decision, as a phrase that follows the node's name. A protocol may wrap the value in a record. */
+export function describeDecision({ value }: Extract<EmittedEffect, { kind: 'decide' }>): string {
+  return (
+    describeDecisionByProtocol(value) ??
+    `decides ${fittedText(isRecord(value) && 'value' in value ? value['value'] : value, DECISION_LENGTH_MAX)}`
+  );
+}
+
+/** Returns undefined unless a protocol has words of its own for this decision. */
+export function describeDecisionByProtocol(value: unknown): string | undefined {
+  return findInPresentations(({ adapter }) => adapter.decided?.(value));
+}
+
+/** Returns the names of the coverage counters that sending this message increments. */
+export function coverageOfSend(message: Message): string[] {
+  return collectFromPresentations(({ adapter }) => adapter.sent?.(message), message);
+}

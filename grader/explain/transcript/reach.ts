@@ -1,0 +1,52 @@
+import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
+import { describeOutcome, adapterOf, coverageOfSend } from './describe.ts';
+
+/**
+ * Counts the notable situations that a run reached, such as crashes and partitions. These coverage counters reveal test
+ * suites that never trigger the behaviour that they are meant to test.
+ */
+export function reachOf(events: readonly TraceEvent[]): Record<string, number> {
+  const counts: Record<string, number> = {};
+  for (const event of events) {
+    for (const name of countersFor(event)) counts[name] = (counts[name] ?? 0) + 1;
+  }
+  return counts;
+}
+
+function countersFor(event: TraceEvent): string[] {
+  switch (event.kind) {
+    case 'begin':
+      return Object.values(event.adversaries ?? {}).map((behaviour) => `faulty: ${behaviour.do}`);
+    case 'step':
+      return adapterOf(event.before).reached(event);
+    case 'crash':
+      return event.unsent > 0 ? ['crashes', 'crashes between effects'] : ['crashes'];
+    case 'restart':
+      return ['restarts'];
+    case 'pause':
+      return ['pauses'];
+    case 'links':
+      return event.cut.length > 0 ? ['partitions'] : [];
+    case 'leave':
+      // A node emitted an effect.
+      return countersForEffect(event.departure);
+    case 'network':
+      return event.what === 'lost' ? ['messages lost'] : event.what === 'doubled' ? ['messages doubled'] : [];
+    default:
+      return [];
+  }
+}
+
+/** Counter names for the outcomes of client nodes' operations. */
+const outcomeCounters = { ok: 'operations ok', fail: 'operations failed', info: 'operations indefinite' } as const;
+
+function countersForEffect(effect: EmittedEffect): string[] {
+  if (effect.kind === 'send') return coverageOfSend(effect.message);
+  if (effect.kind === 'apply') return ['entries applied'];
+  if (effect.kind === 'decide') return ['values learned'];
+  if (effect.kind !== 'answer') return [];
+  const { ok, type } = (effect.reply ?? {}) as { readonly ok?: unknown; readonly type?: unknown };
+  if (typeof type === 'string' && type in outcomeCounters)
+    return [outcomeCounters[type as keyof typeof outcomeCounters]];
+  return [ok === true || describeOutcome(effect.reply) !== undefined ? 'requests carried out' : 'requests refused'];
+}

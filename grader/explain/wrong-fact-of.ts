@@ -1,0 +1,31 @@
+import type { Run } from '../harness/cluster/simulation.ts';
+import { presentationOfTrace } from '../harness/protocol/registry.ts';
+import { actionOf } from '../harness/trace/action-of.ts';
+import { wrong, type WrongFact } from '../harness/trace/wrong-fact.ts';
+import { attempt } from './attempt.ts';
+import type { Stall } from './explain-stall.ts';
+import { findRelayedResult } from './relayed-result.ts';
+
+/**
+ * Returns what is wrong in a failed run. If the checker or protocol doesn't say, it is the effect that broke the rule,
+ * or the field that a script expected.
+ */
+export function wrongFactOf({ trace, broken, error }: Run, stall: Stall | undefined): WrongFact | undefined {
+  if (error) return { kind: 'throw', node: error.node };
+  if (!broken) return undefined;
+  const { violation, field, isInvariant, step } = broken;
+  const at = (node: string | undefined, fact: WrongFact): WrongFact => ({ ...(node && { node }), ...fact });
+  const events = trace.events.slice(0, step);
+  const lost = isInvariant ? attempt(() => presentationOfTrace(events).findLostField?.(events)) : undefined;
+  if (lost) return lost;
+  const isWrongResult = violation.wrong?.kind === 'action' && violation.wrong.field === 'result';
+  const relayed = isWrongResult ? findRelayedResult(events) : undefined;
+  if (relayed) return relayed;
+  if (violation.wrong) return at(violation.nodes[0], violation.wrong);
+  if (stall?.wrong) return at(stall.node, stall.wrong);
+  if (field !== undefined) return at(violation.nodes[0], wrong.state(...field.split('.')));
+  const last = trace.events[step - 1];
+  return isInvariant && last?.kind === 'leave'
+    ? { kind: 'action', action: actionOf(last.departure), node: last.node }
+    : undefined;
+}

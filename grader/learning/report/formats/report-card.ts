@@ -1,0 +1,196 @@
+import { gradesReferences } from '../../../grading/results/grades-references.ts';
+import { namedMistakes } from '../views/slip-hints.ts';
+import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { counterexampleOf } from '../../../grading/results/counterexample.ts';
+import type { Results, TaskResult, TestResult } from '../../../grading/results/model.ts';
+import { isFaultyPlace, lineToOpen, placeOf } from '../../../grading/results/place.ts';
+import { escapeText } from '../../../base/text/escape.ts';
+import { failureLines } from '../terminal/failure-lines.ts';
+import { failureView } from '../views/failure-view.ts';
+import { plain } from '../terminal/paint.ts';
+import { pathIn } from '../../../base/system/path-in.ts';
+import { taskViewLines } from '../terminal/task-lines.ts';
+import type { Points } from '../../../grading/results/total-points.ts';
+import { taskView, titleOfTask } from '../views/view.ts';
+import { shortId } from '../../../grading/workbook/task-id.ts';
+import { titleOf } from '../../../grading/results/test-title.ts';
+
+/**
+ * A format-neutral summary of a grading, for export to other systems. Each test earns all of its points or none. Plain
+ * JSON whose strings have passed through `escapeText`.
+ */
+export interface ReportCard extends Points {
+  /** Set after a grader error or an interruption, and never through the learner's fault. */
+  readonly noGradeReason: string | null;
+  /** Multi-line text shown above the tests: points, the likely mistake and next steps. */
+  readonly summary: string;
+  /** Whether any test could be run. */
+  readonly isLoaded: boolean;
+  readonly gradesReferences: boolean;
+  readonly tasks: readonly CardTask[];
+  /** The tests of all tasks. */
+  readonly tests: readonly CardTest[];
+}
+
+export interface CardTask {
+  /** Such as `task-03-commitment`. */
+  readonly fullId: string;
+  /** Such as `task-03`. */
+  readonly id: string;
+  readonly title: string;
+  readonly file: string;
+  /** The reason that no test could run, or null. */
+  readonly problem: { readonly message: string; readonly line: number | null } | null;
+  /** The most likely mistake, or null. `signs` describes the evidence for it. */
+  readonly mistake: { readonly title: string; readonly signs: string; readonly line: number | null } | null;
+  readonly tests: readonly CardTest[];
+}
+
+export interface CardTest extends Points {
+  readonly task: string;
+  readonly suite: string;
+  readonly name: string;
+  readonly title: string;
+  /** The test's name, prefixed with the task id if several tasks or a reference were graded. */
+  readonly label: string;
+  /** The paper and section that the test is based on. */
+  readonly source: string;
+  /** `unjudged` means that the test has no result through no fault of the learner. */
+  readonly outcome: 'passed' | 'failed' | 'unjudged';
+  /** Whether the test failed only because a function is still a starter stub. */
+  readonly isUnwritten: boolean;
+  /**
+   * The failure in one sentence. `reason` adds details, and `message` also lists the failing run's events. All are
+   * empty for a passing test.
+   */
+  readonly headline: string;
+  readonly reason: string;
+  readonly message: string;
+  /** The defect code (such as `NOT-WRITTEN`), rule id or summary. Used with the location to merge equal failures. */
+  readonly finding: string;
+  /** The submission's console output. */
+  readonly output: string;
+  readonly file: string;
+  readonly line: number | null;
+}
+
+const WIDTH = 100;
+
+export function reportCard(result: Results, root: string): ReportCard {
+  const tasks = result.tasks.map((task) => cardTask(task, root, result.tasks.length > 1));
+  const tests = tasks.flatMap((task) => task.tests);
+  const noGradeReason = reasonToWithhold(result, tests);
+  return {
+    points: tests.reduce((sum, { points }) => sum + points, 0),
+    maxPoints: tests.reduce((sum, { maxPoints }) => sum + maxPoints, 0),
+    noGradeReason,
+    summary:
+      noGradeReason === null
+        ? summaryOf(result, root)
+        : `${noGradeReason}\nThere is no grade yet. Submit again later, or contact your instructor.`,
+    isLoaded: tasks.some(({ problem }) => problem === null),
+    gradesReferences: gradesReferences(result),
+    tasks,
+    tests,
+  };
+}
+
+function reasonToWithhold({ graderError, interrupted }: Results, tests: readonly CardTest[]): string | null {
+  const unjudged = tests.find(({ outcome }) => outcome === 'unjudged');
+  if (interrupted) return 'Grading was interrupted.';
+  if (graderError === undefined && !unjudged) return null;
+  return `Internal grader error, not a problem in your code. ${escapeText(graderError ?? unjudged?.headline ?? '')}`.trimEnd();
+}
+
+/** Returns the terminal report without the individual tests. */
+function summaryOf({ tasks }: Results, root: string): string {
+  const lines = tasks.map((task) =>
+    taskViewLines({ ...taskView(task, root), results: [] }, { root, width: WIDTH, paint: plain }).join('\n'),
+  );
+  return lines.join('\n\n');
+}
+
+function claimAboutCause(task: TaskResult): string {
+  const place = placeOf(task);
+  if (!place || isFaultyPlace(place)) return 'bug is in';
+  return counterexampleOf(task)?.failure.path?.excerpt[0]?.isAside ? 'failure involves' : 'failure shows in';
+}
+
+function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardTask {
+  const { problem, cause } = task;
+  const [mistake] = namedMistakes(task);
+  const line = lineToOpen(task) ?? cause?.line ?? null;
+  const id = shortId(task.task);
+  return {
+    fullId: task.task,
+    id,
+    title: titleOfTask(task),
+    file: escapeText(task.file),
+    problem: problem ? { message: escapeText(problem.message), line: problem.line ?? null } : null,
+    mistake: mistake
+      ? {
+          title: escapeText(mistake.title),
+          signs: escapeText(mistake.signs.map(({ says }) => says).join('; ')),
+          line,
+        }
+      : cause
+        ? {
+            title: escapeText(`the ${claimAboutCause(task)} ${cause.function}`),
+            signs: escapeText(cause.did ?? ''),
+            line,
+          }
+        : null,
+    tests: task.tests.map((test) => cardTest(test, task, root, hasOtherTasks)),
+  };
+}
+
+function cardTest(test: TestResult, task: TaskResult, root: string, hasOtherTasks: boolean): CardTest {
+  const outcome = outcomeOf(test, task);
+  const name = escapeText(test.name);
+  const id = shortId(task.task);
+  return {
+    task: id,
+    suite: test.suite,
+    name,
+    title: escapeText(titleOf(test)),
+    label: task.reference ? `${id} (reference): ${name}` : hasOtherTasks ? `${id}: ${name}` : name,
+    source: escapeText(test.source),
+    points: outcome === 'passed' ? test.points : 0,
+    maxPoints: test.points,
+    outcome,
+    isUnwritten: isNotWritten(test),
+    finding: escapeText(test.failure?.finding ?? test.failure?.rule?.id ?? test.failure?.summary ?? ''),
+    ...(outcome === 'passed'
+      ? { ...emptyTexts, output: (test.output ?? []).map(escapeText).join('\n') }
+      : describeFailure(test, task, root)),
+    file: escapeText(pathIn(root, test.failure?.location?.file ?? task.file)),
+    line: test.failure?.location?.line ?? null,
+  };
+}
+
+/** A test that didn't run counts as failed only if the submission prevented it from running. */
+function outcomeOf({ verdict, failure }: TestResult, { problem }: TaskResult): CardTest['outcome'] {
+  if (verdict === 'pass') return 'passed';
+  if (verdict === 'grader-error' || (verdict === 'not-run' && !failure && !problem)) return 'unjudged';
+  return 'failed';
+}
+
+type FailureTexts = Pick<CardTest, 'headline' | 'reason' | 'message' | 'output'>;
+
+const emptyTexts: FailureTexts = { headline: '', reason: '', message: '', output: '' };
+
+function describeFailure({ failure }: TestResult, { file, problem }: TaskResult, root: string): FailureTexts {
+  if (problem) {
+    const text = escapeText(`Not run: ${file} can't be loaded.`);
+    return { headline: text, reason: text, message: text, output: '' };
+  }
+  if (!failure) return { ...emptyTexts, headline: 'Not run.', reason: 'Not run.', message: 'Not run.' };
+  const view = failureView(failure, root);
+  const withoutOutput = { ...view, output: [] };
+  return {
+    headline: view.summary,
+    reason: failureLines({ ...withoutOutput, history: null, schedule: [] }, WIDTH).join('\n'),
+    message: failureLines(withoutOutput, WIDTH).join('\n'),
+    output: view.output.join('\n'),
+  };
+}

@@ -1,0 +1,55 @@
+import { diagramOfTranscript } from '../diagram/diagram-of.ts';
+import type { RunResult, TaskResult } from '../../../grading/results/model.ts';
+import { shortId } from '../../../grading/workbook/task-id.ts';
+import { escapeText } from '../../../base/text/escape.ts';
+import { renderTemplate } from './page.ts';
+import { diagramDataElement, loadViewer } from './pictures.ts';
+import { plural } from '../../../base/text/plural.ts';
+import type { ReplayedRun } from '../views/replayed-runs.ts';
+import { countRunEvents, isRunOfFailure, replayedRuns } from '../views/replayed-runs.ts';
+import { transcriptAsLines } from '../views/transcript-columns.ts';
+import { titleOf } from '../../../grading/results/test-title.ts';
+
+/**
+ * Renders a page with a diagram of each replayed run, next to the reference solution's run with the same seed if there
+ * is one.
+ */
+export async function renderReplay(result: RunResult, reference: RunResult | null, root: string): Promise<string> {
+  const [task] = result.tasks;
+  const runs = task ? replayedRuns(task, reference?.tasks[0]) : [];
+  return renderTemplate(
+    {
+      template: 'replay.html.hbs',
+      partials: { style: 'report/report.css' },
+      helpers: {},
+      view: { title: headingOf(result, task), viewer: await loadViewer(root), runs: runs.map(runView) },
+    },
+    root,
+  );
+}
+
+function headingOf({ firstSeed }: RunResult, task: TaskResult | undefined): string {
+  return task ? `${shortId(task.task)} ${escapeText(task.title)}, seed ${firstSeed}` : `Seed ${firstSeed}`;
+}
+
+/** Builds the template data for one run. `told` is the run's transcript, and `during` names its scenario. */
+function runView({ test, told, reference }: ReplayedRun): object {
+  const sides = [{ name: 'Your code', run: told }, ...(reference ? [{ name: 'The reference', run: reference }] : [])];
+  const fault = isRunOfFailure(told, test.failure) ? test.failure : undefined;
+  const diagrams = sides.flatMap(({ name, run }) => {
+    const diagram = diagramOfTranscript(run, run === told ? fault : undefined);
+    return diagram ? [{ name, diagram }] : [];
+  });
+  return {
+    test: escapeText(titleOf(test)),
+    outcome: escapeText(told.ending?.summary ?? test.failure?.summary ?? 'Nothing went wrong.'),
+    during: escapeText(
+      `${told.during}${told.seed === undefined ? '' : `, seed ${told.seed}`}, ${plural(countRunEvents(told), 'event')}`,
+    ),
+    picture: diagrams.length > 0 ? diagramDataElement(diagrams) : '',
+    told: sides.map(({ name, run }) => ({
+      name: reference ? `${name}, every event` : 'Every event',
+      lines: transcriptAsLines(run).map(escapeText),
+    })),
+  };
+}

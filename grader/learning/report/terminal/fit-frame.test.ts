@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { excerpt } from '../../../grading/runner/compile/code-frame.ts';
+import { fitFrame } from './fit-frame.ts';
+
+const LONG = 'export function becomeLeader(state: State, ctx: Context, more: More): void { return @; more(); more(); }';
+const fitted = (caret: number, width: number) => fitFrame(excerpt(`${LONG}\n${LONG}`, 2, caret).split('\n'), width);
+
+test('leaves a frame that fits unchanged, and marks each cut', () => {
+  expect(fitted(7, 200)).toEqual([`1 | ${LONG}`, `2 | ${LONG}`, '  |        ^']);
+  expect(fitted(7, 24)).toEqual(['1 | export function bec…', '2 | export function bec…', '  |        ^']);
+});
+
+test('keeps the caret under its character at every width', () => {
+  for (let width = 20; width < 120; width += 1) {
+    const rows = fitted(LONG.indexOf('@'), width);
+    const [, code, caret] = rows;
+    expect(code?.[caret?.indexOf('^') ?? 0], `width ${width}`).toBe('@');
+    expect(Math.max(...rows.map((row) => row.length))).toBeLessThanOrEqual(width);
+  }
+});

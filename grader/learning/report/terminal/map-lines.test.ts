@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { fakeTask } from '../../../testing/fake-task.ts';
+import { steppedResult } from '../../../testing/stepped-result.ts';
+import { standingOfResult } from '../views/standing.ts';
+import { taskMap } from './map-lines.ts';
+import { plain } from './paint.ts';
+
+test('shows the step and the likely mistake or the question of each started task', () => {
+  const tasks = ['task-01-a', 'task-02-b', 'task-03-c'].map((id) => fakeTask(id));
+  const standings = new Map([
+    ['task-01-a', standingOfResult(steppedResult('+ - . -', 'SWAPPED'))],
+    ['task-02-b', standingOfResult({ ...steppedResult('+ + + -', 'TRAP'), isPlannedFailure: true })],
+  ]);
+  const progress = { 'task-01-a': { best: 1, last: 1 }, 'task-02-b': { best: 3, last: 3 } };
+  const lines = taskMap(
+    { tasks, broken: [] },
+    progress,
+    { root: '/book', width: 80, paint: plain },
+    [],
+    standings,
+  ).lines;
+  expect(lines.slice(3, 10)).toEqual([
+    '  ✗ task-01  A fixture    1 of 20',
+    '      Step 2 of 4: Extend',
+    '      Most likely: SWAPPED',
+    '  ! task-02  A fixture    3 of 20',
+    '      Step 4 of 4: Break',
+    '      A planned failure: Why?',
+    '  · task-03  A fixture    0 of 20',
+  ]);
+  expect(lines.at(-1)).toBe('For a hint: npx grade hint task-01');
+});

@@ -1,0 +1,184 @@
+import { fitFrame } from './fit-frame.ts';
+import type { TaskResult } from '../../../grading/results/model.ts';
+import { causeLines } from './cause-lines.ts';
+import { linesOf } from './blocks.ts';
+import { codeBlocks } from './counterexample-lines.ts';
+import { failureLines } from './failure-lines.ts';
+import { isRun, scheduleLines } from '../views/failure-view.ts';
+import { paintMark, type Paint, type ReportOptions } from './paint.ts';
+import type { NextView } from '../views/next-view.ts';
+import { plural } from '../../../base/text/plural.ts';
+import { taskView, type DiagnosisView, type ProblemView, type TaskView, type TestView } from '../views/view.ts';
+import { pathLines } from './path-lines.ts';
+import { printedLines } from './printed-lines.ts';
+import { scorecardLines } from './scorecard-lines.ts';
+import { stepListLines } from './step-lines.ts';
+import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
+
+const MARK_WIDTH = 4;
+const COLUMN_GAP = 2;
+const NAME_WIDTH_MIN = 24;
+const SOURCE_WIDTH_MIN = 30;
+const DETAIL_INDENT = '      ';
+/**
+ * Maximum number of lines per task for the events of failing runs. Runs that don't fit get a replay command instead.
+ */
+const SCHEDULE_LINES_MAX = 50;
+
+const UNNOTICED_TYPE_ERROR = 'This costs no points, but it may be a bug that the tests miss.';
+
+/** Formats the detailed report of one task. */
+export function taskLines(result: TaskResult, options: ReportOptions): readonly string[] {
+  return taskViewLines(taskView(result, options.root), options);
+}
+
+export function taskViewLines(task: TaskView, options: ReportOptions): readonly string[] {
+  // `standIns` are notices about how the task was graded.
+  const { problem, notRun, standIns, typeErrors, steps, results, cause, diagnoses, next } = task;
+  return [
+    titleLine(task, options),
+    ...(problem ? problemLines(problem, options) : []),
+    ...(notRun ? ['  · not run'] : []),
+    ...standIns.flatMap((text) => wrapAfter('  · ', text, options.width)),
+    ...typeErrors.flatMap((text) => typeErrorLines(text, options)),
+    ...(task.isComplete && typeErrors.length > 0 ? wrapAfter('    ', UNNOTICED_TYPE_ERROR, options.width) : []),
+    ...resultLines(results, options),
+    ...withheldLines(task, options),
+    ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
+    ...wholePathLines(task, options),
+    ...diagnosisLines(diagnoses, options),
+    ...printedLines(task, options),
+    ...(steps ? stepListLines(steps, options) : []),
+    ...(task.scorecard ? scorecardLines(task.scorecard, options) : []),
+    ...(next ? nextLines(next, options) : []),
+  ];
+}
+
+/** Formats the whole paths of the counterexample's calls that the short report quotes, or that printed. */
+function wholePathLines({ counterexample }: TaskView, options: ReportOptions): readonly string[] {
+  if (!counterexample) return [];
+  if (counterexample.paths.length === 0) return linesOf(codeBlocks({ ...counterexample, location: null }, options));
+  const { paths, excerpt, file, setting } = counterexample;
+  const isQuoted = (number: number | null): boolean =>
+    number !== null && excerpt.some((path) => path.number === number);
+  const shown = paths.filter(({ isDeciding, number, prints }) => isDeciding || isQuoted(number) || prints.length > 0);
+  if (shown.length === 0) return [];
+  return ['', ...wrapAfter('  ', setting, options.width), ...shown.flatMap((path) => pathLines(path, file, options))];
+}
+
+export function typeErrorLines(text: string, { width, paint }: ReportOptions): readonly string[] {
+  return wrap(text, width - MARK_WIDTH).map((line, i) => `  ${i === 0 ? paint.warn('!') : ' '} ${paint.strong(line)}`);
+}
+
+export function titleLine(
+  { id, title, tests, points, isComplete, isCached, isPartial }: TaskView,
+  { width, paint }: ReportOptions,
+): string {
+  const left = `${id} ${title}${isCached ? ' (cached)' : ''}`;
+  const totals = isPartial ? 'counting the points…' : `${tests}, ${points}`;
+  const right = !isPartial && widthOf(left + totals) + COLUMN_GAP > width ? points : totals;
+  const gap = ' '.repeat(Math.max(2, Math.min(width, 100) - widthOf(left) - widthOf(right)));
+  return paint.strong(left) + gap + (isComplete ? paint.good(right) : right);
+}
+
+function withheldLines({ withheldNotice }: TaskView, { width, paint }: ReportOptions): readonly string[] {
+  return withheldNotice === '' ? [] : wrapAfter('  ', withheldNotice, width).map(paint.strong);
+}
+
+function problemLines({ message, frame, conclusion }: ProblemView, { width, paint }: ReportOptions): readonly string[] {
+  return [
+    ...wrapAfter(`  ${paint.bad('✗')} `, message, width, '    '),
+    ...fitFrame(frame, Math.max(width - DETAIL_INDENT.length, 20)).map((line) => DETAIL_INDENT + line),
+    '',
+    ...wrapAfter('  ', conclusion, width).map(paint.strong),
+  ];
+}
+
+function resultLines(results: readonly TestView[], options: ReportOptions): readonly string[] {
+  const columns = columnsFor(results, options.width);
+  const omittedRuns = findOmittedRuns(results);
+  return results.flatMap((test) => [
+    ...testLines(test, columns, options.paint),
+    ...detailLines(test, options.width - DETAIL_INDENT.length, omittedRuns.has(test) ? test.replay : undefined).map(
+      (line) => `${DETAIL_INDENT}${line}`,
+    ),
+  ]);
+}
+
+/**
+ * Returns the tests whose schedules don't fit. The shortest run is always shown, since it often exposes the same
+ * mistake.
+ */
+function findOmittedRuns(results: readonly TestView[]): ReadonlySet<TestView> {
+  const runs = results
+    .flatMap((test) =>
+      test.failure && isRun(test.failure) ? [{ test, lines: scheduleLines(test.failure).length }] : [],
+    )
+    .sort((a, b) => a.lines - b.lines);
+  let totalLines = 0;
+  return new Set(
+    runs.filter(({ lines }, i) => (totalLines += lines) > SCHEDULE_LINES_MAX && i > 0).map(({ test }) => test),
+  );
+}
+
+interface Columns {
+  readonly names: number;
+  readonly sources: number;
+}
+
+/** Computes the widths of the name and citation columns. Names have priority when space is short. */
+function columnsFor(results: readonly TestView[], width: number): Columns {
+  const names = Math.max(...results.map((test) => widthOf(labelOf(test))));
+  const sources = Math.max(...results.map(({ source }) => widthOf(source)));
+  const availableWidth = width - MARK_WIDTH - COLUMN_GAP;
+  const nameWidth = Math.min(names, Math.max(NAME_WIDTH_MIN, availableWidth - Math.min(sources, SOURCE_WIDTH_MIN)));
+  return { names: nameWidth, sources: Math.max(availableWidth - nameWidth, SOURCE_WIDTH_MIN) };
+}
+
+function testLines(test: TestView, { names, sources }: Columns, paint: Paint): readonly string[] {
+  const painted = paintMark(test, paint);
+  const left = wrap(labelOf(test), names);
+  const right = wrap(test.source, sources);
+  return Array.from({ length: Math.max(left.length, right.length) }, (_, i) => {
+    const mark = i === 0 ? `  ${painted} ` : ' '.repeat(MARK_WIDTH);
+    const source = right[i];
+    return (
+      mark + (source === undefined ? (left[i] ?? '') : padTo(left[i] ?? '', names + COLUMN_GAP) + paint.dim(source))
+    );
+  });
+}
+
+/** Returns the test's title with its note, such as `(timeout)`. */
+function labelOf({ name, note }: TestView): string {
+  return note === '' ? name : `${name} (${note})`;
+}
+
+function detailLines({ failure, sameAs }: TestView, width: number, replayCommand?: string): readonly string[] {
+  if (failure) return failureLines(failure, width, replayCommand);
+  return sameAs ? wrap(`The same as in “${sameAs.name}” above.`, width) : [];
+}
+
+/** Formats each likely mistake with the evidence for it (`signs`). */
+function diagnosisLines(diagnoses: readonly DiagnosisView[], { width, paint }: ReportOptions): readonly string[] {
+  const lines = diagnoses.flatMap(({ lead, title, signs }) => [
+    ...wrap(`${lead}: ${title}`, width - 2).map((line) => `  ${paint.strong(line)}`),
+    ...wrapAfter('    ', `${plural(signs.length, 'sign')}: ${signs.join('; ')}`, width),
+  ]);
+  return lines.length > 0 ? ['', ...lines] : [];
+}
+
+export function nextLines({ sentence, commands }: NextView, { width, paint }: ReportOptions): readonly string[] {
+  const room = width - 4 - COLUMN_GAP - Math.max(0, ...commands.map(({ does }) => widthOf(does)));
+  const widths = commands.map(({ command }) => widthOf(command));
+  const fitting = widths.filter((one) => one <= room);
+  const column = Math.max(0, ...(fitting.length > 0 ? fitting : widths)) + COLUMN_GAP;
+  // A command that leaves no room for the descriptions gets a line of its own.
+  const rows = commands.flatMap(({ command, does }) =>
+    widthOf(command) + COLUMN_GAP <= column ? [padTo(command, column) + does] : [command, padTo('', column) + does],
+  );
+  return [
+    '',
+    ...(sentence === '' ? [] : wrap(sentence, width - 2).map((line) => `  ${paint.strong(line)}`)),
+    ...rows.flatMap((row) => wrapAfter('    ', row, width)),
+  ];
+}

@@ -1,0 +1,22 @@
+import { isSolved } from '../../../grading/results/is-conclusive.ts';
+import type { TaskResult } from '../../../grading/results/model.ts';
+import { formatList } from '../../../base/text/format-list.ts';
+import { plural } from '../../../base/text/plural.ts';
+
+export function withheldPointsText(points: number): string {
+  return `Your course's tests are worth ${plural(points, 'more point')}.`;
+}
+
+export function publicTestsPassText(withheldPoints: number): string {
+  return `All public tests pass. ${withheldPointsText(withheldPoints)}`;
+}
+
+/** Says what remains untested, in place of "Solved". Empty if a test does not pass or nothing is withheld. */
+export function withheldNotice(result: TaskResult): string {
+  const { withheldPoints, steps = [], tests } = result;
+  if (withheldPoints === undefined || !isSolved(result)) return '';
+  const untested = steps.flatMap((_, i) => (tests.some(({ step }) => step === i + 1) ? [] : [String(i + 1)]));
+  const text = publicTestsPassText(withheldPoints);
+  if (untested.length === 0) return text;
+  return `${text} Only they check ${untested.length === 1 ? 'step' : 'steps'} ${formatList(untested)}.`;
+}

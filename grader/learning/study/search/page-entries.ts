@@ -1,0 +1,93 @@
+import { memberAnchor } from '../../../base/markdown/anchors.ts';
+import { RULES_FOLD, WALKTHROUGH } from '../folds.ts';
+import { entryNames, parseGlossary } from '../glossary.ts';
+import { everydayQuestionsOf } from './everyday-questions.ts';
+import { outlineOf, type OutlineSection } from './outline.ts';
+import type { BookEntry } from './search-entry.ts';
+
+const GLOSSARY = 'tasks/glossary.md';
+/** Paragraphs that every lesson or glossary entry repeats. */
+const BOILERPLATE = /^(?:In a terminal|Estimated time|Also|Rules|Tasks):/;
+const OVERVIEW_PAGE = /^tasks\/(?:README|glossary|production\/|comparisons\/)/;
+const OVERVIEW_HEADING = /^(?:Task \d+:|The problem$|The idea$)/;
+const DETAIL_HEADING = /^(?:Step \d|Day \d|(?:Steps|Details|Go further|Sources|Measure it|Use your store)$)/;
+
+/** Returns what the search can find on a page. `markdown` must already lack what the edition withholds. */
+export function pageEntries(file: string, markdown: string): readonly BookEntry[] {
+  const sections = outlineOf(markdown);
+  const terms = file === GLOSSARY ? parseGlossary(markdown) : [];
+  return sections
+    .flatMap((section): readonly BookEntry[] => {
+      const { heading, anchor, line } = section;
+      const place = anchor === '' ? '' : (sections[0]?.heading ?? '');
+      const kind = anchor === '' && file.startsWith('tasks/comparisons/') ? 'comparison' : 'section';
+      const base: BookEntry = { kind, file, anchor, line, title: heading, place };
+      const term = terms.find((one) => one.term === heading);
+      if (term) return [{ ...proseEntry(section, base), kind: 'term', names: [...entryNames(term), ...term.ruleIds] }];
+      if (kind === 'comparison') return [comparisonEntry(section, base), ...foldEntries(section, base)];
+      return [proseEntry(section, base), ...foldEntries(section, base), ...memberEntries(section, base)];
+    })
+    .filter(({ text, answer }) => text || answer);
+}
+
+function proseEntry({ heading, anchor, blocks, folds }: OutlineSection, base: BookEntry): BookEntry {
+  const prose = blocks.filter(({ cells: [first = ''] }) => !BOILERPLATE.test(first));
+  const explanations = folds.filter(({ summary }) => summary !== WALKTHROUGH && !standsAlone(summary));
+  return {
+    ...base,
+    text: joinTexts(prose.filter(({ cells }) => !rowAnchor(anchor, cells)).map(({ cells }) => cells.join(' · '))),
+    answer: joinTexts(explanations.flatMap(({ summary, texts }) => [summary, ...texts])),
+    askedAs: everydayQuestionsOf(anchor),
+    level: levelOf(base.file, heading),
+  };
+}
+
+/** A table's column headings say what it compares, so they count more than its cells. */
+function comparisonEntry(section: OutlineSection, base: BookEntry): BookEntry {
+  const columns = section.blocks.find(({ cells }) => cells.length > 1)?.cells ?? [];
+  return { ...proseEntry(section, base), askedAs: `What is the difference between ${columns.join(', ')}?` };
+}
+
+function levelOf(file: string, heading: string): BookEntry['level'] {
+  if (DETAIL_HEADING.test(heading)) return 'detail';
+  if (file.startsWith('tasks/electives/')) return undefined;
+  return OVERVIEW_PAGE.test(file) || OVERVIEW_HEADING.test(heading) ? 'overview' : undefined;
+}
+
+/** A lesson's rules and its questions are results of their own. Other folds lead to their section. */
+function standsAlone(summary: string): boolean {
+  return summary === RULES_FOLD || summary.endsWith('?');
+}
+
+function foldEntries({ folds }: OutlineSection, base: BookEntry): readonly BookEntry[] {
+  return folds
+    .filter(({ summary }) => standsAlone(summary))
+    .map(({ line, summary, texts }) => ({
+      ...base,
+      line,
+      answer: joinTexts(texts),
+      ...(summary === RULES_FOLD
+        ? { title: `${summary} of ${base.place}`, place: base.title, level: 'overview' }
+        : { title: summary, level: 'detail' }),
+    }));
+}
+
+/** A member such as `ctx.log.append` is also named `log.append` and `append`. */
+function memberEntries(section: OutlineSection, base: BookEntry): readonly BookEntry[] {
+  return section.blocks.flatMap(({ line, cells }) => {
+    const anchor = rowAnchor(section.anchor, cells);
+    if (anchor === undefined) return [];
+    const [title = '', ...meaning] = cells;
+    const path = title.replace(/\(.*/, '').split('.');
+    const names = path.map((_, i) => path.slice(i).join('.'));
+    return { ...base, anchor, line, title, place: base.title, names, text: joinTexts(meaning), level: 'detail' };
+  });
+}
+
+function rowAnchor(sectionAnchor: string, [first = '', ...others]: readonly string[]): string | undefined {
+  return others.length > 0 ? memberAnchor(sectionAnchor, first) : undefined;
+}
+
+function joinTexts(texts: readonly string[]): string {
+  return texts.join(' ').replaceAll(/\s+/g, ' ').trim();
+}

@@ -1,0 +1,238 @@
+import { readFile } from 'node:fs/promises';
+import { join, posix } from 'node:path';
+import { isInstalledPackage } from '../../bin/locate.js';
+import { PACKED_SOURCES } from '../../bin/packed-sources.js';
+import { findFiles, type FilePatterns } from '../../base/system/find-files.ts';
+import { publicSuitesOf } from '../../grading/workbook/manifest.ts';
+import type { Task } from '../../grading/results/model.ts';
+import { maxPointsOf } from '../../grading/results/total-points.ts';
+import {
+  createPageAdapter,
+  createStatementAdapter,
+  withoutDeadLinks,
+  withoutWalkthroughs,
+  withTaskList,
+  type HandoutPoints,
+} from './learners-pages.ts';
+import { adaptCommands, type CommandAdapter } from './adapt-commands.ts';
+import {
+  adaptExample,
+  canRun,
+  featuresOfArchive,
+  readEditionContents,
+  type EditionContents,
+} from './edition-commands.ts';
+import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
+import { pruneLockFile } from './lock-for-learners.ts';
+import { manifestForLearners } from './manifest-for-learners.ts';
+import { packSource } from './pack-source.ts';
+import type { Edition } from './edition.ts';
+import { buildArchive } from './build-archive.ts';
+import { createCitationFilter, withheldNamesOf } from './withheld-names.ts';
+import { discover } from '../../grading/workbook/discover.ts';
+import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../../grading/workbook/task-folders.ts';
+import { referencesIn } from '../../grading/workbook/reference-in.ts';
+import { REWORDED_TESTS_PATH, rewordedTestsOf } from '../../grading/workbook/reworded-tests.ts';
+import { countedTasks, shortId } from '../../grading/workbook/task-id.ts';
+
+const MAINTAINER_FILES = [
+  'grader/{tools,testing}/**',
+  'grader/apps/vitest/plugin.ts',
+  'templates/{new-task,hand-out}/**',
+];
+
+/** The sources of `grade site`. */
+const SITE_FILES = [
+  'grader/apps/web/build/site/**',
+  'grader/apps/web/site/**',
+  'grader/apps/web/shims/node-path.ts',
+  'templates/site/**',
+];
+
+/** The sources of `grade class`, apart from those that read one upload for `grade import` and `--submission`. */
+const CLASS_FILES = [
+  'grader/apps/cli/commands/class/**',
+  'grader/teaching/class/{deadlines,grading,output,roster,storage}/**',
+  'grader/teaching/class/{compare-texts,file-name-key}.ts',
+  'grader/teaching/class/marking/!(holds|total-change).ts',
+  'grader/teaching/class/uploads/{download,system-records}.ts',
+  'templates/class.{css,html.hbs}',
+];
+
+const OMITTED_FILES = [...MAINTAINER_FILES, ...SITE_FILES, ...CLASS_FILES];
+
+/** The omitted modules that the command line imports, and their exports. A hand-out has a stub for each. */
+const OMITTED_COMMANDS = {
+  'grader/apps/cli/commands/class/class.ts': 'addClass',
+  'grader/apps/cli/commands/site.ts': 'addSite',
+};
+
+/**
+ * Files copied to the hand-out, the learners' edition of the workbook. Anything not listed, such as an instructor's
+ * notes, is left out.
+ */
+const LEARNER_FILES: FilePatterns = {
+  required: ['tsconfig.json', 'grader/package.json', 'grader/*/**/*.{css,js,ts,tsx}', 'templates/**/*.{hbs,css,js}'],
+  optional: [
+    'LICENSE',
+    '.editorconfig',
+    '.gitignore',
+    '.gitattributes',
+    '.pnpmfile.cjs',
+    '.yarnrc.yml',
+    '.vscode/{launch,settings}.json',
+    'tasks/tsconfig.json',
+    'tasks/README.md',
+    FIGURE_FILES,
+    'tasks/ctx.md',
+    'tasks/glossary.md',
+    'tasks/interview-route.md',
+    'tasks/production/{README,interview}.md',
+    'tasks/comparisons/*.md',
+    `${TASK_FOLDERS}/{README.md,contract.ts,interview.md}`,
+  ],
+  ignore: [...OMITTED_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
+};
+
+const LEARNER_MANUALS = [
+  'README.md',
+  'grader/docs/GUIDE.md',
+  'grader/docs/COMMANDS.md',
+  'grader/docs/PLATFORMS.md',
+  'grader/docs/UPDATING.md',
+  'grader/docs/CHANGELOG.md',
+];
+
+/** The text of the repository's .gitignore, which npm leaves out of a package. */
+const IGNORE_FILE = `node_modules/
+.grade/
+
+# A class's download and roster are personal data.
+/submissions/
+/class.csv
+
+# Written by pnpm, Yarn and Bun
+/pnpm-lock.yaml
+/pnpm-workspace.yaml
+/yarn.lock
+/.yarn/
+/bun.lock
+`;
+
+export interface HandoutOptions {
+  /** Include only the public test suites. */
+  readonly publicOnly: boolean;
+  /** Include solutions, which a learner can read after solving the task. */
+  readonly solutions: boolean;
+  /** Include the lessons' walkthroughs. The default is true. */
+  readonly walkthroughs?: boolean;
+}
+
+/** Builds a hand-out in memory. Solutions and hidden tests are packed into an archive to prevent spoilers. */
+export async function buildHandout(
+  root: string,
+  tasks: readonly Task[],
+  { publicOnly, solutions, walkthroughs = true }: HandoutOptions,
+): Promise<Edition & HandoutPoints> {
+  const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
+  // A shared mistake may name a test of a task that is left out.
+  const withheldNames = withheldNamesOf((await discover(root)).tasks, publishedTasks);
+  const archive = await buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly, withheldNames });
+  const edition = await readEditionContents(root, publishedTasks, featuresOfArchive(archive));
+  return {
+    workbook: '.',
+    archive: { ...archive, ...(!walkthroughs && { omitsWalkthroughs: true }) },
+    files: await collectPlainFiles(root, tasks, edition, walkthroughs, withheldNames),
+    ...workbookPoints(tasks, publishedTasks),
+  };
+}
+
+function workbookPoints(tasks: readonly Task[], publishedTasks: readonly Task[]): HandoutPoints {
+  return { points: maxPointsOf(countedTasks(publishedTasks)), allPoints: maxPointsOf(countedTasks(tasks)) };
+}
+
+export function withPublicTests(task: Task): Task {
+  const tests = task.manifest.tests.filter(({ suite }) => publicSuitesOf(task.manifest).includes(suite));
+  // A step's example would reveal the name of a withheld test, and its question is about that test's run.
+  const steps = task.manifest.steps?.map((step) => {
+    const { example, question: _question, ...withoutExample } = step;
+    return tests.some(({ name }) => name === example) ? step : withoutExample;
+  });
+  const published = { ...task, manifest: { ...task.manifest, ...(steps && { steps }), tests } };
+  return withPointsWithheld(published, maxPointsOf([task]) - maxPointsOf([published]));
+}
+
+export function withPointsWithheld(task: Task, withheldPoints: number): Task {
+  return withheldPoints > 0 ? { ...task, manifest: { ...task.manifest, withheldPoints } } : task;
+}
+
+function formatJson(value: unknown): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}
+
+/** Returns the contents of the handout's plain files (those outside the archive), by path. */
+async function collectPlainFiles(
+  root: string,
+  tasks: readonly Task[],
+  edition: EditionContents,
+  walkthroughs: boolean,
+  withheldNames: ReadonlySet<string>,
+): Promise<ReadonlyMap<string, string | Buffer>> {
+  const publishedTasks = edition.tasks;
+  // A package has no development files, lock file or .gitignore.
+  const isPackage = isInstalledPackage(root);
+  // Throws if an excluded folder was renamed, since it would otherwise be shipped to learners.
+  if (!isPackage) await findFiles(root, { required: OMITTED_FILES });
+  const isPublished = (path: string): boolean => !isInTaskFolder(path) || tasks.some(({ id }) => id === taskIdOf(path));
+  const paths = (await findFiles(root, LEARNER_FILES)).filter(isPublished);
+  const files = new Map<string, string | Buffer>(
+    await Promise.all(paths.map(async (path) => [path, await readFile(join(root, path))] as const)),
+  );
+  const edit = async (path: string, change: (text: string) => string): Promise<unknown> =>
+    files.set(path, change(await readFile(join(root, path), 'utf8')));
+  const stub = await readFile(join(root, 'templates/hand-out/omitted-command.ts.hbs'), 'utf8');
+  for (const [path, name] of Object.entries(OMITTED_COMMANDS)) {
+    const session = posix.relative(posix.dirname(path), 'grader/apps/cli/session.ts');
+    files.set(path, stub.replace('{{session}}', session).replace('{{name}}', name));
+  }
+  const sources = [...files].flatMap(([path, contents]) => (path.startsWith('grader/') ? [contents.toString()] : []));
+  const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'), sources);
+  for (const path of PACKED_SOURCES) files.set(path, await packSource(await readFile(join(root, path), 'utf8')));
+  files.set('package.json', formatJson(manifest));
+  if (isPackage) files.set('.gitignore', IGNORE_FILE);
+  else await edit('package-lock.json', (text) => pruneLockFile(manifest, text));
+  // Unpacking an update removes no file, so the compiler must read only those of the grader's sources that tasks import.
+  await edit('tsconfig.json', (text) => text.replace(/"include": \[.*?\]/, '"include": ["tasks"]'));
+  const hasAllTasks = [...referencesIn(root).keys()].every((id) => tasks.some((task) => task.id === id));
+  const adaptPage = await createPageAdapter(root, {
+    ...workbookPoints(tasks, publishedTasks),
+    walkthroughs,
+    tasks: tasks.map(({ id }) => shortId(id)),
+    hasAllTasks,
+  });
+  for (const page of LEARNER_MANUALS)
+    await edit(page, (text) => adaptPage(hasAllTasks ? text : withTaskList(text, tasks)));
+  files.set(REWORDED_TESTS_PATH, formatJson(rewordedTestsOf(publishedTasks)));
+  for (const [i, { id, manifest }] of publishedTasks.entries()) {
+    files.set(`${taskFolder(id)}/task.json`, formatJson(manifest));
+    await edit(
+      `${taskFolder(id)}/README.md`,
+      createStatementAdapter({
+        points: maxPointsOf(publishedTasks.slice(i, i + 1)),
+        allPoints: maxPointsOf(tasks.slice(i, i + 1)),
+      }),
+    );
+  }
+  const withoutCitations = createCitationFilter(withheldNames);
+  for (const [path, contents] of files) {
+    if (!path.endsWith('.md')) continue;
+    const text = walkthroughs ? contents.toString() : withoutWalkthroughs(contents.toString());
+    // In a manual, any task serves as an example. A lesson means the task that it names.
+    const adapt: CommandAdapter = path.startsWith('tasks/')
+      ? (command) => (canRun(command, edition) ? command : null)
+      : (command) => adaptExample(command, edition);
+    files.set(path, withoutDeadLinks(withoutCitations(adaptCommands(text, adapt)), path, isPublished));
+  }
+  const pageTexts = [...files].flatMap(([path, contents]) => (path.endsWith('.md') ? [contents.toString()] : []));
+  return new Map([...files].filter(([path]) => !isUnusedFigureFile(path, pageTexts)));
+}

@@ -1,4 +1,0 @@
-/** The parts of the language worker that need TypeScript. They are one download. */
-export { createEditorService } from './editor-service.ts';
-export { typeCheck } from './type-check.ts';
-export { inspectSource } from '../../../workbook/inspect-source.ts';
