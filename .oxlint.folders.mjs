@@ -34,7 +34,7 @@ const FOLDERS = {
     explore: ['kernel', 'node', 'adversary', 'cluster', 'trace'],
     suite: 'all',
   },
-  'grader/explain': inLayers('transcript', 'diagram', 'story', 'cause', 'recorder', 'chain', 'slips', 'place'),
+  'grader/explain': inLayers('transcript', 'diagram', 'story example', 'cause', 'recorder', 'chain', 'slips', 'place'),
   'grader/grading': inLayers('isolate', 'results', 'workbook', 'diagnosis runner'),
   'grader/learning': inLayers('progress', 'study', 'report', 'play'),
   'grader/learning/report': inLayers('terminal', 'html', 'formats'),
@@ -61,8 +61,6 @@ function inLayers(...layers) {
   const names = layers.map((layer) => layer.split(' '));
   return Object.fromEntries(names.flatMap((layer, i) => layer.map((name) => [name, names.slice(0, i).flat()])));
 }
-
-FOLDERS.grader.harness.push('explain');
 
 function isIn(path, folder) {
   return path === folder || path.startsWith(`${folder}/`);

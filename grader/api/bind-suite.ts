@@ -1,3 +1,5 @@
+import type { LoggedBinding } from '../explain/case-log.ts';
+import { FailureExplainer } from '../explain/failure-explainer.ts';
 import { defineLoneAttack } from '../protocols/byzantine-faults/lone-attack.ts';
 import { defineAttacks } from '../protocols/pbft/threshold/attacks.ts';
 import { defineCompare } from '../protocols/comparison/compare.ts';
@@ -11,7 +13,6 @@ import { defineSimulate, defineSimulateAll, defineTraces } from '../harness/suit
 import { createTrialHost, createReferenceHost, RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import { defineTable } from '../harness/suite/table.ts';
 import { requireOwnPart } from '../protocols/index.ts';
-import type { SuiteBinding } from '../harness/suite/binding.ts';
 import { withKnownFields } from './validation/with-known-fields.ts';
 import { withValidation } from './validation/with-validation.ts';
 
@@ -19,14 +20,19 @@ import { withValidation } from './validation/with-validation.ts';
  * Creates the functions that a task's hidden test suite imports from `#harness/suite` (its "verbs": `table`,
  * `simulate`, ...), bound to one submission.
  */
-export function bindSuite(binding: SuiteBinding) {
+export function bindSuite(binding: LoggedBinding) {
   requireOwnPart(binding.task, binding.part);
-  const session = new Session(binding, {
+  const hosts = {
     submissionHost: binding.submissionHost ?? new RealmCodeHost(binding),
     reference: binding.reference ?? createReferenceHost(binding),
     // If the caller supplies a host, the submission is isolated and must never be loaded into this process.
     onTrial: binding.onTrial ?? (binding.submissionHost ? undefined : createTrialHost(binding)),
-  });
+  };
+  const session = new Session(
+    binding,
+    hosts,
+    (state, reporter) => new FailureExplainer(state, reporter, binding.cases),
+  );
   const verbs = {
     /** Registers a test by the name or title under which the task lists it. */
     test: session.test,

@@ -1,12 +1,7 @@
 import { InvariantError } from '../harness/kernel/invariant.ts';
+import { isStrict } from '../harness/suite/session/explainer.ts';
 
-/** The grader's own tests set `GRADE_STRICT` to see the errors that would otherwise only shorten a report. */
-export function isStrict(): boolean {
-  const { process } = globalThis as { process?: { env?: Readonly<Record<string, string | undefined>> } };
-  return process?.env?.['GRADE_STRICT'] === '1';
-}
-
-/** Returns undefined if `explain` throws. A malformed message or state must not change the verdict. */
+/** Returns undefined if `explain` throws, so that a malformed message or state costs only one part of a report. */
 export function attempt<T>(explain: () => T): T | undefined {
   try {
     return explain();

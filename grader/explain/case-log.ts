@@ -1,3 +1,4 @@
+import type { SuiteBinding } from '../harness/suite/binding.ts';
 import type { Reproducer } from './cause/trials.ts';
 import type { Candidate, Priority } from './counterexamples.ts';
 
@@ -8,8 +9,11 @@ export interface CaseLog {
   readonly isPartial?: boolean;
   /** Returns the priority of a test's failure. */
   readonly priorityOf: (test: string) => Priority;
-  /** Whether a test only supplies points, because an earlier step is open. */
-  readonly needsOnlyVerdict?: (test: string) => boolean;
+}
+
+/** A binding whose failures are compared with each other, and later rerun to find the faulty lines, if it has `cases`. */
+export interface LoggedBinding extends SuiteBinding {
+  readonly cases?: CaseLog;
 }
 
 export interface FailedTest extends Candidate {

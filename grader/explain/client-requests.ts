@@ -4,7 +4,7 @@ import { isKvRequest } from '../harness/node/kv.ts';
 import { isClient, type NodeId } from '../harness/node/node.ts';
 import type { ClientRequest } from '../harness/protocol/stall.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
-import { isNumberedEvent } from './transcript/transcript.ts';
+import { isNumberedEvent } from '../harness/trace/numbered-events.ts';
 
 /**
  * Lists the requests that servers have handled since their last crash. If a client is `waiting`, these are only the

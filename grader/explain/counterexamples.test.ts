@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../testing/fake-failure.ts';
 import { mayBeSimplest, simplestFailure, type Candidate } from './counterexamples.ts';
 
 const cause = { function: 'onVote' };
-const row = (step: number) => ({ step, failure: { rows: [{}] } });
-const run = (step: number, events: number, more = {}) => ({ step, failure: { events, cause, ...more } });
+const row = (step: number) => ({ step, failure: fakeFailure({ rows: [{ name: '' }] }) });
+const run = (step: number, events: number, more = {}) => ({ step, failure: fakeFailure({ events, cause, ...more }) });
 
 test.each<[string, Candidate, Candidate]>([
   ['a run of an earlier step to a row of a later one', run(2, 500), row(3)],
@@ -11,10 +12,10 @@ test.each<[string, Candidate, Candidate]>([
   ["the step's example to a row", { ...run(2, 500), isExample: true }, row(2)],
   ['a row of an earlier step to an example', row(1), { ...run(2, 5), isExample: true }],
   ['a shorter run', run(2, 5), run(2, 6)],
-  ['a run whose faulty function is known', run(2, 50), { step: 2, failure: { events: 5 } }],
+  ['a run whose faulty function is known', run(2, 50), { step: 2, failure: fakeFailure({ events: 5 }) }],
   ["a simulated run to the model checker's", run(2, 50), run(2, 5, { states: 9 })],
   ['a failure of this task to one of an earlier task', run(3, 50), run(1, 5, { culprits: ['earlier'] })],
-  ['a test with a step to one without', run(9, 50), { failure: { rows: [{}] } }],
+  ['a test with a step to one without', run(9, 50), { failure: fakeFailure({ rows: [{ name: '' }] }) }],
 ])('prefers %s', (_, simpler, other) => {
   expect(simplestFailure('this', [other, simpler])).toBe(simpler);
   expect(simplestFailure('this', [simpler, other])).toBe(simpler);
@@ -46,7 +47,7 @@ test("a step's example is worth explaining unless an earlier step fails", () => 
 test('a generated row yields only to a written row of its step that is no longer', () => {
   const rowOf = (step: number, lines: number, ...tags: string[]) => ({
     step,
-    failure: { rows: [{ tags }], example: Array<string>(lines).fill('') },
+    failure: fakeFailure({ rows: [{ name: '', tags }], example: Array.from({ length: lines }, () => ({ text: '' })) }),
   });
   const [generated, short] = [rowOf(1, 9, 'generated'), rowOf(1, 5)];
   const others = [rowOf(1, 10), rowOf(2, 1), rowOf(1, 2, 'generated')];

@@ -1,10 +1,10 @@
 import { isWholeNodeTask } from '../harness/protocol/registry.ts';
-import type { FailureFacts } from './findings.ts';
+import type { Failure } from './failure.ts';
 import { compareKeys } from './compare-keys.ts';
 
 /*
  * Apart from the counterexample, only the first failing run is shrunk. The others get no key events, and a long one
- * keeps a shorter trace (`harness/suite/failed-run.ts`), because describing a stall costs more than running it.
+ * keeps a shorter trace (`describe-run.ts`), because describing a stall costs more than running it.
  */
 
 /** The facts from the lesson that decide which failure is reported first. */
@@ -17,7 +17,7 @@ export interface Priority {
 
 /** A failed test. */
 export interface Candidate extends Priority {
-  readonly failure: FailureFacts;
+  readonly failure: Failure;
 }
 
 /**
@@ -31,13 +31,17 @@ export function simplestFailure<Test extends Candidate>(task: string, tests: rea
     Number(failure.culprits?.includes(task) === false),
     step,
     // Data outside the state also spoils the step's other tests.
-    Number(failure.finding !== 'G-HIDDEN-STATE'),
+    Number(failure.kind !== 'divergence'),
     Number(!isExample),
-    Number(!failure.rows),
+    Number(failure.kind !== 'row'),
     Number(!failure.cause),
-    Number('states' in failure),
+    Number(failure.states !== undefined),
     // A whole node stalls in every test of a step that is not written yet, and the first test is the plainest.
-    failure.rows ? 0 : 'stalledState' in failure && isWholeNodeTask(task) ? Infinity : (failure.events ?? Infinity),
+    failure.kind === 'row'
+      ? 0
+      : failure.stalledState && isWholeNodeTask(task)
+        ? Infinity
+        : (failure.events ?? Infinity),
   ];
   const [best, ...others] = tests.toSorted((a, b) => compareKeys(keyOf(a), keyOf(b)));
   if (!best || !isGeneratedRow(best)) return best;
@@ -68,7 +72,7 @@ export function mayBeSimplest(
   if (best.step !== step) return (step ?? Infinity) < (best.step ?? Infinity);
   if (isExample || best.isExample) return !best.isExample;
   if (isStall && isWholeNodeTask(task)) return false;
-  const { rows, cause, events = Infinity } = best.failure;
-  if (rows || (cause && events <= SIMPLE_RUN_EVENTS)) return false;
+  const { kind, cause, events = Infinity } = best.failure;
+  if (kind === 'row' || (cause && events <= SIMPLE_RUN_EVENTS)) return false;
   return earlier.filter((test) => test.step === step).length < COMPETING_RUNS_MAX;
 }

@@ -13,13 +13,12 @@ import {
   type StuckNode,
   type TimedDelivery,
 } from '../harness/protocol/stall.ts';
-import type { StepEvent } from '../harness/trace/typed-events.ts';
+import type { StepEvent, Emission } from '../harness/trace/typed-events.ts';
 import { clip } from '../harness/protocol/value-text.ts';
 import type { Link, StateCopy, TraceEvent } from '../harness/trace/events.ts';
-import type { Emission } from '../harness/trace/typed-events.ts';
 import { wrong, type WrongFact } from '../harness/trace/wrong-fact.ts';
 import { describeMessage, describeReply, describeRequest } from './transcript/describe.ts';
-import { isNumberedEvent } from './transcript/transcript.ts';
+import { isNumberedEvent } from '../harness/trace/numbered-events.ts';
 import { attempt } from './attempt.ts';
 import { clientRequestsIn } from './client-requests.ts';
 import { describePrivateFields } from './private-fields.ts';
@@ -46,7 +45,11 @@ export interface Stall extends Pick<StuckNode, 'reliesOnWrite' | 'wrong'> {
 }
 
 /** Explains a run that missed an expectation or a deadline. Returns undefined for any other run, and never throws. */
-export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): Stall | undefined {
+export function explainStall(run: Pick<Run, 'trace' | 'broken'>): Stall | undefined {
+  return attempt(() => findStall(run));
+}
+
+function findStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): Stall | undefined {
   if (!broken || broken.isInvariant) return undefined;
   const events = trace.events.slice(0, broken.step);
   const { nodes, cut, faulty } = readEnd(events);
@@ -57,7 +60,7 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
   const isCutOff = (id: NodeId): boolean =>
     id !== waiting.id && cut.some((link) => link.includes(id) && link.includes(waiting.id));
   const endMs = events.at(-1)?.at ?? 0;
-  const requests = attempt(() => clientRequestsIn(events, waiting.id)) ?? [];
+  const requests = clientRequestsIn(events, waiting.id);
   const run: StalledRun = {
     waiting,
     field: broken.field?.split('.')[0],
@@ -66,13 +69,12 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
     requests: requests.filter(({ answer, at }) => answer || at <= endMs - ANSWER_MS),
   };
   const stuck =
+    // A protocol relies on the contract's types, which the generic description doesn't need.
     attempt(() => presentationOfTrace(events).explainStall?.(run)) ??
-    attempt(
-      () => describeSilentServer(run, cut) ?? { ...describeInactivity(waiting, endMs), wrong: findOwedResult(run) },
-    );
-  const node = stuck && nodes.get(stuck.node);
+      describeSilentServer(run, cut) ?? { ...describeInactivity(waiting, endMs), wrong: findOwedResult(run) };
+  const node = nodes.get(stuck.node);
   if (!node) return undefined;
-  const values = stuck.values ?? attempt(() => describePrivateFields(node.id, node.changes));
+  const values = stuck.values ?? describePrivateFields(node.id, node.changes);
   const unreachable = servers
     .filter(({ id, isDown }) => isDown || cut.some(([from, to]) => from === node.id && to === id))
     .map(({ id }) => id);

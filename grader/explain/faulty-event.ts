@@ -4,14 +4,13 @@ import { type NodeId, isClient } from '../harness/node/node.ts';
 import type { StepEvent } from '../harness/trace/typed-events.ts';
 import { eventKeyOf } from '../harness/trace/event-key.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
-import { isNumberedEvent } from './transcript/transcript.ts';
+import { isNumberedEvent } from '../harness/trace/numbered-events.ts';
 import type { Cause } from './findings.ts';
 
 /*
  * The faulty event is decided once, here, and the result stores its number as `failure.faultyEvent`. The terminal
  * report, `grade replay` and the diagrams only read that number. A replay of the same run takes it from the last
- * grading (`grading/results/stored-faulty-events.ts`). For a failure without the field, diagrams match the cause's text
- * (`learning/report/diagram/match-cause-event.ts`).
+ * grading (`grading/results/stored-faulty-events.ts`).
  */
 
 /** Returns the number of the event at which the code threw, or else differs from the reference, if either is known. */

@@ -2,7 +2,8 @@ import { chainFactsOf } from './chain/chain-facts.ts';
 import { ExecutionGraph, type Step } from './chain/execution-graph.ts';
 import { findLeads } from './chain/find-leads.ts';
 import { passesOn } from './chain/link.ts';
-import type { FailureFacts, FailurePath, Place } from './findings.ts';
+import type { Failure } from './failure.ts';
+import type { FailurePath, Place } from './findings.ts';
 import type { CallPath } from './recorder/call-path.ts';
 import type { RecordedCase } from './recorder/recorded-case.ts';
 import { localNameOf, type SourceOutline, type Statement } from './recorder/statements.ts';
@@ -31,7 +32,7 @@ export interface FoundPath {
 /** Returns what the submission did in a failure, or undefined if none of it can be tied to the failure. */
 export async function findPath(
   first: RecordedCase,
-  failure: FailureFacts,
+  failure: Failure,
   { statements, source }: SourceOutline,
   exports: readonly string[],
   stoppingLine: number | undefined,

@@ -1,30 +1,14 @@
-import type { SourceLocation, ThrownError } from '../harness/cluster/code-error.ts';
+import type { SourceLocation } from '../harness/cluster/code-error.ts';
 import type { CallAction } from '../harness/cluster/trial-data.ts';
 import type { RunPicture } from './diagram/picture.ts';
 import type { StoredNames } from './diagram/value-names.ts';
 import type { Json } from '../harness/kernel/codec.ts';
-import type { WrongFact } from '../harness/trace/wrong-fact.ts';
 import type { CondensedEvent } from './transcript/condense-trace.ts';
 import type { CallPath, ChainFacts, PathLine } from './recorder/call-path.ts';
 import type { Slip } from './slips/slip.ts';
 
-/** The fields of a test's `Failure` that fault localization reads. */
-export interface FailureFacts extends LineFindings {
-  readonly wrong?: WrongFact;
-  readonly finding?: string;
-  readonly error?: ThrownError;
-  readonly rows?: readonly {
-    readonly tags?: readonly string[];
-    readonly mismatch?: { readonly kind: string; readonly field?: string };
-  }[];
-  readonly example?: readonly unknown[];
-  readonly events?: number;
-  readonly states?: number;
-  readonly culprits?: readonly string[];
-}
-
-/** The fields of a failure that a rerun of the instrumented submission adds or refines. */
-export interface LineFindings {
+/** What the search for the faulty code has found. Any kind of failure may have these fields. */
+export interface CodeFindings {
   /** The faulty function, if one was identified. */
   readonly cause?: Cause;
   /** Where the code goes wrong, if that is proven. Reports point nowhere else. */
@@ -35,22 +19,31 @@ export interface LineFindings {
   readonly path?: FailurePath;
   /** Identifies the code of the lesson step's functions and their helpers, apart from prints. */
   readonly stepDigest?: string;
-  /** The number of the key event that the story is about, such as a request that got no answer. It need not be faulty. */
-  readonly decidingEvent?: number;
   /** The number of the event during which the code goes wrong. Every report marks this event. */
   readonly faultyEvent?: number;
-  /** The few events that explain a cluster run's failure. */
+  /** The lines in the submission's functions that ran in the failure. A function's last line counts if it reached its end. */
+  readonly linesRun?: readonly number[];
+  /** The first line on which `ctx.reply` had no request to answer. */
+  readonly lostReplyLine?: number;
+  /** A function that the contract declares synchronous, and whose promise was misused or left waiting in this test. */
+  readonly asyncFunction?: string;
+}
+
+/** The few events that explain a failed run. */
+export interface Story {
   readonly keyEvents?: readonly KeyEvent[];
+  /** The number of the key event that the story is about, such as a request that got no answer. It need not be faulty. */
+  readonly decidingEvent?: number;
   /** What a reader must know before the key events: the faulty nodes, and the values that letters stand for. */
   readonly premises?: readonly string[];
   /** The nodes at the end of the run. */
   readonly picture?: RunPicture;
   /** The names that sentences and pictures use for digests and long values. */
   readonly valueNames?: StoredNames;
-  /** The lines in the submission's functions that ran in the failure. A function's last line counts if it reached its end. */
-  readonly linesRun?: readonly number[];
-  /** The first line on which `ctx.reply` had no request to answer. */
-  readonly lostReplyLine?: number;
+}
+
+/** The fields of a failure that a rerun of the instrumented submission adds or refines. */
+export interface LineFindings extends CodeFindings, Story {
   /** The call of `ctx` whose error ended the run, if the stack trace has no line of the submission. */
   readonly location?: SourceLocation;
 }
@@ -106,9 +99,6 @@ export interface KeyEvent extends CondensedEvent {
   /** The lines below the sentence: fields, prints and `notes`. */
   readonly details?: readonly string[];
 }
-
-/** The fields of a failure that tell its run. */
-export type Story = Pick<LineFindings, 'keyEvents' | 'decidingEvent' | 'premises' | 'picture' | 'valueNames'>;
 
 /** An action of the faulty call, or a change made by other handlers while it waited. */
 export interface ReportedAction {

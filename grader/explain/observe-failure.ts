@@ -4,7 +4,8 @@ import { findMissingAction } from './cause/find-missing-action.ts';
 import { storyOf } from './story/key-events.ts';
 import { findFaultyEvent, spansOperation } from './faulty-event.ts';
 import { findPath, type FoundPath } from './find-path.ts';
-import type { FailureFacts, LineFindings, Story } from './findings.ts';
+import { withExplanation, type Failure } from './failure.ts';
+import type { LineFindings, Story } from './findings.ts';
 import { findHiddenStateCalls } from './recorder/hidden-state-path.ts';
 import { pathAt, RecordedCase, type RecordableSubmission } from './recorder/recorded-case.ts';
 import type { Recording } from './recorder/recording.ts';
@@ -36,19 +37,19 @@ export async function observeFailure(
 ): Promise<LineFindings | undefined> {
   const { exports, file } = submission;
   const { failure, reproduce } = test;
-  if (failure.finding === 'G-HIDDEN-STATE') {
+  if (failure.kind === 'divergence') {
     const calls = await findHiddenStateCalls(submission, reproduce);
     return calls && { path: { excerpt: calls, calls, uncalled: [], usedFields: [] } };
   }
-  const recorded = await RecordedCase.open(submission, reproduce, failure.rows !== undefined);
+  const recorded = await RecordedCase.open(submission, reproduce, failure.kind === 'row');
   if (recorded?.rerun.outcome.failure === undefined) return undefined;
   const run = marksFault ? recorded.rerun.outcome.run : undefined;
   const storyAround = (event: number | undefined): Story => (run && event !== undefined ? storyOf(run, [event]) : {});
   const expectedEvent = (run && failure.cause?.call?.number) ?? findFaultyEvent(failure.cause, run);
   const story = storyAround(expectedEvent);
   const linesRun = describeLinesRun(failure, recorded.rerun, submission);
-  const stop = stoppingLine({ ...failure, ...linesRun }, file);
-  const found = await findPath(recorded, { ...failure, ...story }, submission, exports, stop);
+  const stop = stoppingLine(withExplanation(failure, linesRun), file);
+  const found = await findPath(recorded, withExplanation(failure, story), submission, exports, stop);
   const { path, place } = found ?? {};
   const extra = requested === undefined ? undefined : await pathAt(recorded, requested);
   // No single event of a storm or livelock is at fault.
@@ -65,7 +66,7 @@ export async function observeFailure(
 }
 
 /** Returns the line that threw or loops, if any. Changing a frozen message throws too. Other findings, such as a promise in the state, are detected after the faulty line. */
-function stoppingLine(failure: FailureFacts, file: string): number | undefined {
+function stoppingLine(failure: Failure, file: string): number | undefined {
   const { location, finding, error } = failure;
   const hasStopped = error !== undefined || finding === undefined || finding === 'G-ALIAS' || isEndlessLoop(failure);
   return location?.file === file && hasStopped ? location.line : undefined;
@@ -73,7 +74,7 @@ function stoppingLine(failure: FailureFacts, file: string): number | undefined {
 
 /** Adds the missing action, unless the code threw. Keeps only what the run confirms. */
 function refineCause(
-  failure: FailureFacts,
+  failure: Failure,
   { isDoubtful, recorded }: Pick<FoundPath, 'isDoubtful' | 'recorded'>,
 ): LineFindings {
   const { cause } = failure;
@@ -86,7 +87,7 @@ function refineCause(
 }
 
 function describeLinesRun(
-  failure: FailureFacts,
+  failure: Failure,
   { reached, lostReplies, failedCall }: Recording,
   submission: ObservedSubmission,
 ): LineFindings {

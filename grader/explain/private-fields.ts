@@ -2,7 +2,7 @@ import { isEqual, isRecord } from '../harness/kernel/plain.ts';
 import type { NodeId } from '../harness/node/node.ts';
 import type { StepEvent } from '../harness/trace/typed-events.ts';
 import { valueText } from '../harness/protocol/value-text.ts';
-import { safeCopy } from './recorder/safe-copy.ts';
+import { safeCopy } from '../harness/protocol/safe-copy.ts';
 import { valueAt } from './recorder/state-paths.ts';
 
 const FIELDS_MAX = 3;

@@ -2,21 +2,19 @@ import type { Run } from '../harness/cluster/simulation.ts';
 import { presentationOfTrace } from '../harness/protocol/registry.ts';
 import { actionOf } from '../harness/trace/action-of.ts';
 import { wrong, type WrongFact } from '../harness/trace/wrong-fact.ts';
-import { attempt } from './attempt.ts';
 import type { Stall } from './explain-stall.ts';
 import { findRelayedResult } from './relayed-result.ts';
 
 /**
- * Returns what is wrong in a failed run. If the checker or protocol doesn't say, it is the effect that broke the rule,
+ * Returns what is wrong in a run that broke a rule. If the checker or protocol doesn't say, it is the effect that broke the rule,
  * or the field that a script expected.
  */
 export function wrongFactOf({ trace, broken, error }: Run, stall: Stall | undefined): WrongFact | undefined {
-  if (error) return { kind: 'throw', node: error.node };
-  if (!broken) return undefined;
+  if (error || !broken) return undefined;
   const { violation, field, isInvariant, step } = broken;
   const at = (node: string | undefined, fact: WrongFact): WrongFact => ({ ...(node && { node }), ...fact });
   const events = trace.events.slice(0, step);
-  const lost = isInvariant ? attempt(() => presentationOfTrace(events).findLostField?.(events)) : undefined;
+  const lost = isInvariant ? presentationOfTrace(events).findLostField?.(events) : undefined;
   if (lost) return lost;
   const isWrongResult = violation.wrong?.kind === 'action' && violation.wrong.field === 'result';
   const relayed = isWrongResult ? findRelayedResult(events) : undefined;

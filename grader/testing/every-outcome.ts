@@ -1,5 +1,5 @@
-import type { Failure } from '../harness/suite/outcome.ts';
 import type { RunResult, TaskResult, TestResult, Verdict } from '../grading/results/model.ts';
+import { fakeFailure, type FailureFields } from './fake-failure.ts';
 
 /** A handwritten result with every verdict and kind of failure, for testing reports. */
 export const everyOutcome: RunResult = {
@@ -78,7 +78,7 @@ function taskOf(task: string, title: string, file: string, tests: readonly TestR
   return { task, title, file, tests, points, maxPoints: tests.reduce((sum, one) => sum + one.points, 0) };
 }
 
-function test(name: string, verdict: Verdict, failure?: Failure): TestResult {
+function test(name: string, verdict: Verdict, failure?: FailureFields): TestResult {
   return {
     name,
     suite: 'unit',
@@ -87,11 +87,11 @@ function test(name: string, verdict: Verdict, failure?: Failure): TestResult {
     verdict,
     runs: 1,
     events: 1,
-    ...(failure && { failure }),
+    ...(failure && { failure: fakeFailure(failure) }),
   };
 }
 
-function tableTestFailure(): Failure {
+function tableTestFailure(): FailureFields {
   return {
     summary: 'Entry 2 can still be overwritten.',
     during: 'Fig. 8(c)',
@@ -107,7 +107,7 @@ function tableTestFailure(): Failure {
   };
 }
 
-function simulationFailure(): Failure {
+function simulationFailure(): FailureFields {
   return {
     summary: 'Broken at event 11: S5 leads term 5 without entry 2.',
     during: 'Figure 8, (a) to (d)',
@@ -135,7 +135,7 @@ export function withoutRules(task: TaskResult): TaskResult {
   const tests = task.tests.map((test): TestResult => {
     if (!test.failure) return test;
     const { rule: _, ...failure } = test.failure;
-    return { ...test, failure };
+    return { ...test, failure: fakeFailure(failure) };
   });
   return { ...task, tests };
 }

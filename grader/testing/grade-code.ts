@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { diagnose, type DiagnoseOptions } from '../grading/diagnosis/diagnose.ts';
 import type { PathLine } from '../explain/recorder/call-path.ts';
-import type { Failure } from '../harness/suite/outcome.ts';
+import type { Failure } from '../explain/failure.ts';
 import { sandboxForTests } from '../grading/isolate/testing/sandbox-for-tests.ts';
 import { counterexampleOf } from '../grading/results/counterexample.ts';
 import type { TaskResult } from '../grading/results/model.ts';

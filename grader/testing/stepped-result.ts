@@ -1,5 +1,5 @@
-import type { Failure } from '../harness/suite/outcome.ts';
 import type { TaskResult, TaskStep, TestResult } from '../grading/results/model.ts';
+import { fakeFailure, type FailureFields } from './fake-failure.ts';
 
 const STEPS: readonly TaskStep[] = [
   { title: 'Write', functions: ['first'] },
@@ -8,7 +8,7 @@ const STEPS: readonly TaskStep[] = [
   { title: 'Break', functions: ['first'], example: '4.1', question: 'Why?', plannedMistakes: ['TRAP'] },
 ];
 
-const FAILURES: Readonly<Record<string, Failure>> = {
+const FAILURES: Readonly<Record<string, FailureFields>> = {
   '-': { summary: 'It is wrong.' },
   '.': { summary: 'second is not written yet', finding: 'NOT-WRITTEN', unwritten: 'second' },
 };
@@ -22,7 +22,7 @@ export function steppedResult(marks: string, ...mistakes: readonly string[]): Ta
     word.split('').map((mark, j): TestResult => {
       const failure = FAILURES[mark];
       const test = { name: `${i + 1}.${j + 1}`, step: i + 1, suite: 'unit', source: '', points: 1, runs: 1, events: 0 };
-      return failure ? { ...test, verdict: 'fail', failure } : { ...test, verdict: 'pass' };
+      return failure ? { ...test, verdict: 'fail', failure: fakeFailure(failure) } : { ...test, verdict: 'pass' };
     }),
   );
   return {

@@ -1,5 +1,5 @@
 import type { Breakpoint } from '../../harness/cluster/calls.ts';
-import { adapterOf } from '../transcript/describe.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
 import { formatTrigger } from '../transcript/describe-event.ts';
 import type { Cause } from '../findings.ts';
 import type { StepDifference } from './compare-steps.ts';

@@ -11,7 +11,7 @@ import type { RaftState } from '../../protocols/raft/state.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
-import type { Cause } from '../../harness/suite/outcome.ts';
+import type { Cause } from '../findings.ts';
 import { lookup, type Row } from '../../harness/suite/row.ts';
 import type { StepRecord } from './step-record.ts';
 import { findCause } from './find-cause.ts';

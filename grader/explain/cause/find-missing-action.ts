@@ -1,10 +1,11 @@
-import type { Deviation, FailureFacts } from '../findings.ts';
+import type { Deviation } from '../findings.ts';
+import type { Failure } from '../failure.ts';
 
 /**
  * Returns an action of the reference that the faulty call omits. The reference may do more than the lesson requires, so
  * the action must be the one that the table row checks, or the only difference between the two.
  */
-export function findMissingAction({ cause, rows }: FailureFacts): string | undefined {
+export function findMissingAction({ cause, rows }: Failure): string | undefined {
   const deviations = cause?.deviations ?? [];
   const mismatch = rows?.[0]?.mismatch;
   const checkedField = mismatch?.kind === 'state' ? mismatch.field?.split('.')[0] : undefined;

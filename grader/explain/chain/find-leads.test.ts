@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
-import type { FailureFacts } from '../findings.ts';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import type { RecordedCase } from '../recorder/recorded-case.ts';
 import { findLeads } from './find-leads.ts';
 
 /** Lists the leads of four events, on S1 and S2 by turns. The submission runs in all but the third. */
-function leadsOf(failure: FailureFacts, outcome: object = { run: { trace: { events: [] } } }) {
+function leadsOf(failure: FailureFields, outcome: object = { run: { trace: { events: [] } } }) {
   const turns = ['S1', 'S2', 'S1', 'S2'].map((node, turn) => ({ node, entries: turn === 2 ? [] : ['f'] }));
   const recorded = {
     rerun: { turns, outcome: { steps: [], ...outcome } },
@@ -13,7 +13,7 @@ function leadsOf(failure: FailureFacts, outcome: object = { run: { trace: { even
     nodeOf: (turn: number) => turns[turn]?.node,
     originOf: () => undefined,
   };
-  return findLeads(recorded as unknown as RecordedCase, failure);
+  return findLeads(recorded as unknown as RecordedCase, fakeFailure(failure));
 }
 
 const fact = { ...wrong.state('commitIndex'), node: 'S1' };

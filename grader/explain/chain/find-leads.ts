@@ -1,8 +1,8 @@
 import type { Run } from '../../harness/cluster/simulation.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { WrongFact } from '../../harness/trace/wrong-fact.ts';
-import { isNumberedEvent } from '../transcript/transcript.ts';
-import type { FailureFacts } from '../findings.ts';
+import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
+import type { Failure } from '../failure.ts';
 import type { RecordedCase } from '../recorder/recorded-case.ts';
 import type { ExecutionGraph } from './execution-graph.ts';
 import type { Link } from './link.ts';
@@ -18,12 +18,12 @@ export interface Lead {
 }
 
 /** Lists where a failure's explanation may start, the most direct first. */
-export function findLeads(recorded: RecordedCase, failure: FailureFacts): readonly Lead[] {
+export function findLeads(recorded: RecordedCase, failure: Failure): readonly Lead[] {
   const { decidingEvent, keyEvents = [], events } = failure;
   const { turns, outcome } = recorded.rerun;
   const { run } = outcome;
   // The whole test was repeated. If it explores many runs, its last step need not belong to the one that is shown.
-  if (!run && outcome.steps.length === 0 && !failure.rows && !failure.error) return [];
+  if (!run && outcome.steps.length === 0 && failure.kind !== 'row' && !failure.error) return [];
   const fact = failure.wrong && run ? withDisk(failure.wrong, run) : failure.wrong;
   const checked = run ? (run.ceiling ? undefined : events) : (fact?.call ?? outcome.checkedCall);
   const last = recorded.turnNumbered(checked) ?? turns.length - 1;
@@ -61,7 +61,7 @@ export function startsOf(graph: ExecutionGraph, leads: readonly Lead[]): readonl
 }
 
 /** The model checker's story stops before the event that never ends. */
-function endlessTurn(recorded: RecordedCase, { states, events }: FailureFacts): number | undefined {
+function endlessTurn(recorded: RecordedCase, { states, events }: Failure): number | undefined {
   const { turns, outcome } = recorded.rerun;
   if (!outcome.run?.ceiling || states === undefined) return undefined;
   const lastStoryTurn = recorded.turnNumbered(events) ?? -1;

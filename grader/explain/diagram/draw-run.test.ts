@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { exampleRun, exampleTrace, hostileText } from '../../testing/example-run.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { Arrow, Diagram } from './diagram.ts';
 import { diagramOf } from '../../learning/report/diagram/diagram-of.ts';
 import { drawRun } from './draw-run.ts';
@@ -105,7 +106,7 @@ test("links the ending to each involved server's last moment and escapes control
     nodes: ['S1', 'S3'],
     trace: exampleTrace(),
   };
-  const { ending, moments } = diagramOf(failure) as Diagram;
+  const { ending, moments } = diagramOf(fakeFailure(failure)) as Diagram;
   expect(ending).toEqual({
     summary: 'S1 leads without entry 2.',
     rule: 'Leader Completeness (Raft §5.4)',
@@ -115,7 +116,7 @@ test("links the ending to each involved server's last moment and escapes control
   const printed = moments[4]?.lines.find((line) => line.includes('prints'));
   expect(printed).toContain(hostileText.slice(0, 20));
   expect(printed).toContain('\\u{202e}\\u{1b}[31m');
-  expect(diagramOf({ summary: 'A row was wrong.' })).toBeNull();
+  expect(diagramOf(fakeFailure({ summary: 'A row was wrong.' }))).toBeNull();
 });
 
 test('shows a malformed state as raw data', () => {

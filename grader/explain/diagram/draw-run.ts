@@ -1,8 +1,8 @@
-import type { Message, NodeEvent } from '../../harness/node/node.ts';
-import { isClient } from '../../harness/node/node.ts';
+import { isClient, type Message, type NodeEvent } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { formatChange } from '../../harness/protocol/state-change.ts';
-import { adapterOf, describeDisk } from '../transcript/describe.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
+import { describeDisk } from '../transcript/describe.ts';
 import {
   describeEffect,
   describePrints,
@@ -13,7 +13,8 @@ import {
   type EventDescription,
 } from '../transcript/describe-event.ts';
 import { describeBehaviour } from '../transcript/narrate-behaviour.ts';
-import { describeBeginning, isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.ts';
+import { describeBeginning } from '../transcript/transcript.ts';
+import { isNumberedEvent, isNumberedNodeEvent } from '../../harness/trace/numbered-events.ts';
 import type { ReceivedVote } from '../../harness/protocol/diagram-adapter.ts';
 import type { DiagramPatch, RowKind, DiagramRow, NodeChange, Partition, RunningTimer, Arrow } from './diagram.ts';
 import {

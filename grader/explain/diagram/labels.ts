@@ -1,11 +1,11 @@
 import type { KvReply } from '../../harness/node/kv.ts';
 import type { Message } from '../../harness/node/node.ts';
-import { findInPresentations } from '../../harness/protocol/registry.ts';
+import { findInPresentations, adapterOf } from '../../harness/protocol/registry.ts';
 import type { ReceivedVote, DigestNamer, MessageToken } from '../../harness/protocol/diagram-adapter.ts';
 import type { TraceEvent, EmittedEffect } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import type { StateChange } from '../../harness/protocol/state-change.ts';
-import { adapterOf, describeMessage, describeMessageFrom, describeReply } from '../transcript/describe.ts';
+import { describeMessage, describeMessageFrom, describeReply } from '../transcript/describe.ts';
 import { changesOf, describeEffect } from '../transcript/describe-event.ts';
 import { messageIn } from './value-names.ts';
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { Cause } from '../findings.ts';
 import { formatLines, placeOfCalls } from '../testing/explain-calls.ts';
 import type { Call } from '../testing/record-calls.ts';
@@ -13,7 +14,7 @@ function claimOf({ place }: FoundPlace) {
 }
 
 const trial = (cause: Cause): Partial<PlaceSearch> => ({
-  failure: { cause },
+  failure: fakeFailure({ cause }),
   replacedTurn: cause.call && cause.call.number - 1,
 });
 

@@ -3,7 +3,8 @@ import { isInside, type ExecutionGraph, type Step } from '../chain/execution-gra
 import { startsOf, type Lead } from '../chain/find-leads.ts';
 import { followLinks } from '../chain/follow-links.ts';
 import type { ReachedLink } from '../chain/link.ts';
-import type { FailureFacts, Place } from '../findings.ts';
+import type { Failure } from '../failure.ts';
+import type { Place } from '../findings.ts';
 import { localNameOf, spansLine } from '../recorder/statements.ts';
 import type { TurnStates } from '../recorder/turn-states.ts';
 import { findSlip, type SlipSearch } from '../slips/find-slip.ts';
@@ -18,7 +19,7 @@ import {
 } from './find-call.ts';
 
 export interface PlaceSearch extends Omit<CallEvidence, 'cause' | 'links'>, Pick<SlipSearch, 'isExample' | 'passWith'> {
-  readonly failure: FailureFacts;
+  readonly failure: Failure;
   readonly leads: readonly Lead[];
   readonly exports: readonly string[];
   /** The line that threw or loops, if any. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import '../../protocols/index.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { Cause } from '../findings.ts';
 import { formatLines, placeOfCalls, type Explanation } from '../testing/explain-calls.ts';
 import type { Call } from '../testing/record-calls.ts';
@@ -10,7 +11,10 @@ const server = { currentTerm: 1, role: 'follower', votedFor: null, log: [], comm
 
 function trialOf(name: string, number: number, cause: Partial<Cause> = {}): Partial<PlaceSearch> {
   const call = { number, nth: 1 };
-  return { failure: { cause: { function: name, isAlone: true, call, ...cause } }, replacedTurn: number - 1 };
+  return {
+    failure: fakeFailure({ cause: { function: name, isAlone: true, call, ...cause } }),
+    replacedTurn: number - 1,
+  };
 }
 
 const keptLines = ({ listings }: Explanation) =>

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { Cause } from '../findings.ts';
 import { formatLines, placeOfCalls } from '../testing/explain-calls.ts';
 
 /** Lists the call of `f`, which a trial has replaced. */
 async function listingsOf(source: string, state: object, input: unknown, fact: WrongFact, cause: Partial<Cause> = {}) {
   const failure = { cause: { function: 'f', ...cause } };
-  return (await placeOfCalls(source, state, [['f', input]], fact, { failure })).listings;
+  return (await placeOfCalls(source, state, [['f', input]], fact, { failure: fakeFailure(failure) })).listings;
 }
 
 const listingOf = async (...args: Parameters<typeof listingsOf>) =>

@@ -108,7 +108,7 @@ async function listData(
 }
 
 function checkedCallOf(graph: ExecutionGraph, { links }: FoundPlace, search: PlaceSearch): Step | undefined {
-  if (!search.isExample || !search.failure.rows) return undefined;
+  if (!search.isExample || search.failure.kind !== 'row') return undefined;
   const last = graph.steps.findLast(({ turn }) => turn <= search.lastTurn);
   const step = links.find((link) => link.step.turn === last?.turn)?.step ?? last;
   return step && graph.rootOf(step);

@@ -5,9 +5,10 @@ import { absent, diffValues, type Difference } from '../../harness/protocol/diff
 import { actionOf, simpleFieldsOf } from '../../harness/trace/action-of.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Action } from '../../harness/trace/wrong-fact.ts';
-import { describeMessage, adapterOf } from '../transcript/describe.ts';
+import { describeMessage } from '../transcript/describe.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
 import type { RecordedAction, StateChange } from './recording.ts';
-import { copyText, Omitted, Opaque, safeCopy, type MemberVisitor } from './safe-copy.ts';
+import { copyText, Omitted, Opaque, safeCopy, type MemberVisitor } from '../../harness/protocol/safe-copy.ts';
 import { pathKeyOf } from './state-paths.ts';
 
 const FIELD_ITEMS_MAX = 1500;

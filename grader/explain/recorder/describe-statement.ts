@@ -1,6 +1,6 @@
 import { isObject, isRecord } from '../../harness/kernel/plain.ts';
 import { clip } from '../../harness/protocol/value-text.ts';
-import { copyText, isOpaqueInstance, Opaque, PROMISE, type Copy } from './safe-copy.ts';
+import { copyText, isOpaqueInstance, Opaque, PROMISE, type Copy } from '../../harness/protocol/safe-copy.ts';
 import {
   decidingOperands,
   expressionsIn,

@@ -2,7 +2,7 @@ import { isEqual, isObject, isRecord } from '../../harness/kernel/plain.ts';
 import type { PitfallKind } from './pitfalls.ts';
 import type { ObservedValues } from './describe-statement.ts';
 import type { Pitfall } from './recording.ts';
-import { copyText, FUNCTION, Opaque, PROMISE, type Copy } from './safe-copy.ts';
+import { copyText, FUNCTION, Opaque, PROMISE, type Copy } from '../../harness/protocol/safe-copy.ts';
 import { inEvaluationOrder, operandsOf, type Expression, type Statement } from './statements.ts';
 
 /** What each method returns if it doesn't find its argument. */

@@ -16,7 +16,7 @@ import {
   type Turn,
 } from './recording.ts';
 import { beginRunning, describeExecution, describeWait, type RunningStatement } from './running-statement.ts';
-import { safeCopy, type Copy } from './safe-copy.ts';
+import { safeCopy, type Copy } from '../../harness/protocol/safe-copy.ts';
 import { StateHistory, type Version } from './state-history.ts';
 import { stateReadsOf } from './state-reads.ts';
 import { StatePaths } from './state-paths.ts';

@@ -2,8 +2,7 @@ import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import type { StepRange } from '../diagram/row-steps.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { isNumberedEvent } from '../transcript/transcript.ts';
-import { attempt } from '../attempt.ts';
+import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import type { Reproducer } from '../cause/trials.ts';
 import { Timeline } from '../story/timeline.ts';
 import type { Correction } from './correct-value.ts';
@@ -201,7 +200,7 @@ export class RecordedCase {
     if (!run) return undefined;
     const timeline = (this.#timeline ??= new Timeline(run.trace.events));
     const delivery = timeline.numbered(this.#numbers[turn ?? -1] ?? 0);
-    const origin = delivery && attempt(() => timeline.originOf(delivery));
+    const origin = delivery && timeline.originOf(delivery);
     const number = origin && timeline.countBefore(origin) + 1;
     return timeline.numbered(number ?? 0) === origin ? this.turnNumbered(number) : undefined;
   }

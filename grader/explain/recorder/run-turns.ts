@@ -1,7 +1,7 @@
 import type { Run } from '../../harness/cluster/simulation.ts';
 import type { Milliseconds, NodeId } from '../../harness/node/node.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
-import { isNumberedEvent } from '../transcript/transcript.ts';
+import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 
 /** What the trace says about a turn: its event, and then each write that ends before the node's next event. */
 export interface RunTurn {

@@ -6,7 +6,7 @@ import { describeEffects } from './describe-actions.ts';
 import { describeStatement, summarizeStatement, type StatedValues } from './describe-statement.ts';
 import { findPitfall } from './find-pitfall.ts';
 import { NOTE_LENGTH_MAX, type Execution, type Operand, type StateChange, type Wait } from './recording.ts';
-import { copyText, type Copy } from './safe-copy.ts';
+import { copyText, type Copy } from '../../harness/protocol/safe-copy.ts';
 import { pathKeyOf } from './state-paths.ts';
 import { expressionsIn, type Statement } from './statements.ts';
 

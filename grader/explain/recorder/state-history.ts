@@ -1,7 +1,7 @@
 import { isEqual, isObject } from '../../harness/kernel/plain.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Origin, StepPosition } from './recording.ts';
-import { Omitted, Opaque } from './safe-copy.ts';
+import { Omitted, Opaque } from '../../harness/protocol/safe-copy.ts';
 import { valueAt, type StatePath } from './state-paths.ts';
 
 export interface Version extends StepPosition {

@@ -1,6 +1,6 @@
 import { isObject } from '../../harness/kernel/plain.ts';
 import { clip } from '../../harness/protocol/value-text.ts';
-import type { MemberVisitor } from './safe-copy.ts';
+import type { MemberVisitor } from '../../harness/protocol/safe-copy.ts';
 import { operandsOf, type Expression } from './statements.ts';
 
 /** The keys that lead from a node's state to one of its parts. */

@@ -3,7 +3,7 @@ import { clip } from '../../harness/protocol/value-text.ts';
 import { nameOfOperand } from './describe-statement.ts';
 import type { Operand, StateRead } from './recording.ts';
 import type { RunningStatement } from './running-statement.ts';
-import { copyText } from './safe-copy.ts';
+import { copyText } from '../../harness/protocol/safe-copy.ts';
 import type { StateHistory } from './state-history.ts';
 import { isAccess, statePathOf, type StatePath } from './state-paths.ts';
 import { expressionsIn, MUTATORS, operandsOf, type Expression, type Statement } from './statements.ts';

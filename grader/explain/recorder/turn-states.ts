@@ -4,9 +4,8 @@ import type { NodeId } from '../../harness/node/node.ts';
 import type { ProtocolAdapter } from '../../harness/protocol/adapter.ts';
 import type { EraRole } from '../../harness/protocol/diagram-adapter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
-import { adapterOf } from '../transcript/describe.ts';
-import { attempt } from '../attempt.ts';
-import { copyText } from './safe-copy.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
+import { copyText } from '../../harness/protocol/safe-copy.ts';
 import { pathKeyOf, valueAt, type StatePath } from './state-paths.ts';
 
 /** Every protocol's state has this field for the submission's data. */
@@ -140,7 +139,7 @@ export class TurnStates {
 
   #adapterAt(turn: number): ProtocolAdapter | undefined {
     const states = this.#turns[turn] ?? this.#turns.find(Boolean);
-    return states && attempt(() => adapterOf(states.before));
+    return states && adapterOf(states.before);
   }
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { placeOfCalls } from '../testing/explain-calls.ts';
 import { recordCalls, type Call, type RecordedCalls } from '../testing/record-calls.ts';
 import type { Correction } from '../recorder/correct-value.ts';
@@ -94,7 +95,7 @@ describe('the value of x++', () => {
     const source = 'export function f(state) {\nreturn state.seq++;\n}\nexport function g() {}';
     const slipIfBlaming = async (name: string) => {
       const passWith = async () => (await recordCalls(source, { seq: 4 }, [['f']])).recording;
-      const search = { failure: { cause: { function: name } }, passWith };
+      const search = { failure: fakeFailure({ cause: { function: name } }), passWith };
       return (await placeOfCalls(source, { seq: 4 }, [['f']], wrong.result(), search)).suspect?.slip.kind;
     };
     expect([await slipIfBlaming('f'), await slipIfBlaming('g')]).toEqual(['postfix-value', undefined]);

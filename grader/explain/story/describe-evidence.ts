@@ -4,7 +4,7 @@ import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/e
 import { copiesOf } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { withOutputOnOneLine, withoutOutput } from '../transcript/clip-output.ts';
-import { adapterOf } from '../transcript/describe.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
 import { changesOf, describePrints, descriptionOf } from '../transcript/describe-event.ts';
 import { condenseTrace, type CondensedEvent } from '../transcript/condense-trace.ts';
 import type { StateChange } from '../../harness/protocol/state-change.ts';

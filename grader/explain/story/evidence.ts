@@ -1,12 +1,11 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
-import { presentationOfTrace } from '../../harness/protocol/registry.ts';
+import { presentationOfTrace, adapterOf } from '../../harness/protocol/registry.ts';
 import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import type { Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { adapterOf } from '../transcript/describe.ts';
 import { changesOf } from '../transcript/describe-event.ts';
-import { isNumberedEvent } from '../transcript/transcript.ts';
+import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import type { Timeline } from './timeline.ts';
 import { readSubject, type ValueChange } from './value-history.ts';
 

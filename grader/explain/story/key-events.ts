@@ -3,7 +3,7 @@ import type { NodeId } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
-import { isNumberedEvent } from '../transcript/transcript.ts';
+import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import { attempt } from '../attempt.ts';
 import { explainStall } from '../explain-stall.ts';
 import type { Story } from '../findings.ts';
@@ -40,6 +40,10 @@ const STORM_EVENTS_MAX = 600;
  * They include the `faultyEvents`, by number, of which the first is marked.
  */
 export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
+  return attempt(() => selectStory(run, faultyEvents)) ?? {};
+}
+
+function selectStory(run: Run, faultyEvents: readonly number[]): Story {
   const { trace, broken, error, ceiling } = run;
   const events = trace.events.slice(0, broken?.step);
   const timeline = new Timeline(traceTail(events, ceiling ? STORM_EVENTS_MAX : Infinity));
@@ -51,9 +55,7 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
     ...evidenceOf(faultyEvents.map((number) => timeline.numbered(number))),
   ];
   const { essential = [], background = [] } =
-    attempt(() =>
-      broken?.isInvariant ? violationEvidence(timeline, broken) : stall && stallEvidence(timeline, stall),
-    ) ?? {};
+    (broken?.isInvariant ? violationEvidence(timeline, broken) : stall && stallEvidence(timeline, stall)) ?? {};
   const involved = stall
     ? []
     : [error?.node ?? [], ...required.map(({ event }) => nodeOf(event) ?? []), broken?.violation.nodes ?? []].flat();
@@ -68,29 +70,26 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
   const write = stall && suspects.find((step) => isWriteCountedAs(timeline, step, faulty));
   const marked = write ?? faulty ?? unfinished ?? suspect ?? (last && timeline.ownerOf(last));
   const sender = error?.event && 'from' in error.event ? [error.event.from] : [];
-  for (const evidence of attempt(() => storedNaN(timeline, stall ? [stall.node] : [...involved, ...sender])) ?? [])
+  for (const evidence of storedNaN(timeline, stall ? [stall.node] : [...involved, ...sender]))
     selection.add(evidence, true);
   const needsSender = !essential.some(({ replacesSender }) => replacesSender);
-  for (const evidence of attempt(() => marked && sendingStepOf(timeline, marked)) ?? [])
-    selection.add(evidence, needsSender);
+  for (const evidence of marked ? sendingStepOf(timeline, marked) : []) selection.add(evidence, needsSender);
   // Prints must not affect the selection.
   const hasRoom = (): boolean =>
     selection.size + missingTransitions(timeline, selection.inOrder()).length < KEY_EVENTS_MAX &&
     selection.lengthWithoutPrints < BACKGROUND_LENGTH_MAX;
   for (const evidence of background) selection.add(evidence, hasRoom());
-  for (const evidence of attempt(() => contextOf(timeline, involved, selection)) ?? [])
+  for (const evidence of contextOf(timeline, involved, selection))
     selection.add(evidence, selection.size < KEY_EVENTS_MIN && hasRoom());
   if (selection.size === 0)
     for (const evidence of evidenceOf([timeline.events.findLast(isNumberedEvent)])) selection.add(evidence, true);
 
   const told = [...selection.inOrder(), ...(unfinished ? [unfinished] : [])];
   for (const event of missingTransitions(timeline, told)) selection.add({ event }, true);
-  for (const evidence of attempt(() => selection.inOrder().flatMap(forgeryIn)) ?? []) selection.add(evidence, false);
+  for (const evidence of selection.inOrder().flatMap(forgeryIn)) selection.add(evidence, false);
   // A delayed effect that ends the run is repeated if other events are listed after its step.
   const ending = unfinished ?? (last && selection.latest !== timeline.ownerOf(last) ? last : undefined);
-  const condensed = attempt(() =>
-    unfinished ? describeUnfinishedStep(timeline, unfinished) : ending && describeLoneEffect(ending),
-  );
+  const condensed = unfinished ? describeUnfinishedStep(timeline, unfinished) : ending && describeLoneEffect(ending);
   const endings = ending && condensed ? [{ event: ending, evidence: [], isRequired: true, condensed }] : [];
   const lastChange = steps.findLast(({ node, changed }) => node === stall?.node && changed.length > 0);
   const selected = [...selection.describe(), ...endings];
@@ -151,7 +150,7 @@ export function storyOfDivergence(events: readonly TraceEvent[]): Story {
   const timeline = new Timeline(events);
   const last = timeline.ownerOf(events.at(-1) as TraceEvent);
   const selection = new Selection(timeline, [{ event: last, note: 'the two runs differ here' }]);
-  for (const evidence of attempt(() => contextOf(timeline, [nodeOf(last) ?? ''], selection)) ?? [])
+  for (const evidence of contextOf(timeline, [nodeOf(last) ?? ''], selection))
     selection.add(evidence, selection.size < KEY_EVENTS_MIN);
   for (const event of missingTransitions(timeline, selection.inOrder())) selection.add({ event }, true);
   return tellStory(timeline, selection.describe(), last);

@@ -9,8 +9,7 @@ import { presentationOfTrace } from '../../harness/protocol/registry.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { describeBehaviour } from '../transcript/narrate-behaviour.ts';
 import type { CondensedEvent } from '../transcript/condense-trace.ts';
-import { isNumberedEvent } from '../transcript/transcript.ts';
-import { attempt } from '../attempt.ts';
+import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import type { Story, KeyEvent } from '../findings.ts';
 import { printsOf, withoutOtherEntries } from './describe-evidence.ts';
 import { type Evidence, evidenceOf } from './evidence.ts';
@@ -40,18 +39,16 @@ export function tellStory(
   marked: TraceEvent | undefined,
 ): Story {
   const run = timeline.events;
-  const names = attempt(() => new ValueNames(run)) ?? new ValueNames([]);
+  const names = new ValueNames(run);
   const narrator = new Narrator(timeline, selected, names, marked);
   const keyEvents = selected.map((one) => ({
     ...one.condensed,
-    ...attempt(() => narrator.tell(one)),
+    ...narrator.tell(one),
   }));
-  const picture = attempt(() =>
-    drawPicture(
-      run,
-      selected.flatMap(({ event }) => [event, ...timeline.consequencesOf(event)]),
-      names,
-    ),
+  const picture = drawPicture(
+    run,
+    selected.flatMap(({ event }) => [event, ...timeline.consequencesOf(event)]),
+    names,
   );
   const words = new Set(keyEvents.flatMap(({ sentence = '' }) => sentence.split(/\W+/)));
   const aliases = names.aliases
@@ -80,7 +77,7 @@ function describeFaultyNodes(begin: TraceEvent | undefined): readonly string[] {
 function explainExcessFaults(run: readonly TraceEvent[]): readonly string[] {
   const [begin] = run;
   if (begin?.kind !== 'begin' || !begin.adversaries) return [];
-  return [attempt(() => presentationOfTrace(run).explainExcessFaults?.(begin)) ?? []].flat();
+  return [presentationOfTrace(run).explainExcessFaults?.(begin) ?? []].flat();
 }
 
 /** If the learner has designed the state, a sentence can't say what a step means, so it needs all its parts. */

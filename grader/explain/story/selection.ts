@@ -1,5 +1,4 @@
 import type { TraceEvent } from '../../harness/trace/events.ts';
-import { attempt } from '../attempt.ts';
 import { describeEvent, type Detail } from './describe-evidence.ts';
 import type { Evidence } from './evidence.ts';
 import type { SelectedEvent } from './narrator.ts';
@@ -52,7 +51,7 @@ export class Selection {
       const needsEffects = hasCrash || evidence.some(({ omitsEffects }) => !omitsEffects);
       const isRequired = this.#required.has(event);
       const detail = isRequired ? detailOfRequired : needsEffects ? 'effects' : 'changes';
-      const condensed = attempt(() => describeEvent(this.#timeline, event, evidence, detail));
+      const condensed = describeEvent(this.#timeline, event, evidence, detail);
       return condensed ? { event, evidence, isRequired, condensed } : [];
     });
   }

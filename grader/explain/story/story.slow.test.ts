@@ -13,7 +13,7 @@ import { referenceIn } from '../../grading/workbook/reference-in.ts';
 import { DiagramIndex } from '../diagram/diagram-index.ts';
 import { sentenceOf } from '../diagram/sentence.ts';
 import { applyMutant } from '../../teaching/authoring/mutant.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../failure.ts';
 
 const { tasks } = await discover(root);
 const taskOf = (id: string) => tasks.find((task) => task.id.startsWith(id)) as Task;

@@ -3,7 +3,7 @@ import { isClient } from '../../harness/node/node.ts';
 import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import type { Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { adapterOf } from '../transcript/describe.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
 import { kindOf, type Evidence } from './evidence.ts';
 import type { Timeline } from './timeline.ts';
 import { readSubject } from './value-history.ts';

@@ -1,4 +1,5 @@
 import type { WrongFact } from '../../harness/trace/wrong-fact.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { ExecutionGraph } from '../chain/execution-graph.ts';
 import { findPlace, type FoundPlace, type PlaceSearch } from '../place/find-place.ts';
 import type { FailureListing } from '../place/failure-listing.ts';
@@ -31,7 +32,7 @@ export async function placeOfCalls(
   const graph = graphOf(recorded, calls);
   const lastTurn = calls.length - 1;
   const whole: PlaceSearch = {
-    failure: { rows: [] },
+    failure: fakeFailure({ rows: [] }),
     leads: [{ fact, node: 'S1', since: 0, turn: lastTurn }],
     exports: [...source.matchAll(/export +(?:async )?function (\w+)/g)].flatMap(([, name]) => name ?? []),
     stoppingLine: undefined,

@@ -2,10 +2,12 @@ import type { Message, NodeEvent, NodeId } from '../../harness/node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { formatChange, type StateChange } from '../../harness/protocol/state-change.ts';
-import { describeDisk, adapterOf } from './describe.ts';
+import { describeDisk } from './describe.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
 import { describeAdversaries, describeEffect, descriptionOf, formatTrigger } from './describe-event.ts';
 import { narrate } from './narrate.ts';
-import { isNumberedEvent, isNumberedNodeEvent, type TranscriptEntry } from './transcript.ts';
+import { isNumberedEvent, isNumberedNodeEvent } from '../../harness/trace/numbered-events.ts';
+import type { TranscriptEntry } from './transcript.ts';
 import { EffectOwners } from '../../harness/trace/effect-owners.ts';
 import { eventKeyOf } from '../../harness/trace/event-key.ts';
 

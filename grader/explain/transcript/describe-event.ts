@@ -5,8 +5,8 @@ import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import { describeNote } from '../../harness/trace/notes.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
 import {
-  adapterOf,
   describeApplied,
   describeClientReply,
   describeDecision,

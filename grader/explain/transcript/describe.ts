@@ -2,16 +2,11 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { fittedText, comparableValue } from '../../harness/protocol/value-text.ts';
 import type { EmittedEffect, StateCopy } from '../../harness/trace/events.ts';
-import { collectFromPresentations, presentationOf, findInPresentations } from '../../harness/protocol/registry.ts';
-import type { ProtocolAdapter, ReplyText } from '../../harness/protocol/adapter.ts';
+import { findInPresentations, adapterOf } from '../../harness/protocol/registry.ts';
+import type { ReplyText } from '../../harness/protocol/adapter.ts';
 import { describeOutcome as describeKvOutcome } from './narrate-kv.ts';
 
 const DECISION_LENGTH_MAX = 80;
-
-/** Returns the adapter of the protocol that recognizes this state. */
-export function adapterOf(state: StateCopy): ProtocolAdapter {
-  return presentationOf(state).adapter;
-}
 
 export function describeDisk(state: StateCopy): string {
   // The disk is empty for nodes without persistent fields and for Byzantine nodes that run no code.
@@ -81,9 +76,4 @@ export function describeDecision({ value }: Extract<EmittedEffect, { kind: 'deci
 /** Returns undefined unless a protocol has words of its own for this decision. */
 export function describeDecisionByProtocol(value: unknown): string | undefined {
   return findInPresentations(({ adapter }) => adapter.decided?.(value));
-}
-
-/** Returns the names of the coverage counters that sending this message increments. */
-export function coverageOfSend(message: Message): string[] {
-  return collectFromPresentations(({ adapter }) => adapter.sent?.(message), message);
 }

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { KvOutcome, KvRequest } from '../../harness/node/kv.ts';
 import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
+import { logLines } from './event-log.ts';
 import { narrate, summarizeRun } from './narrate.ts';
 import { describeKvReply, describeOperation, describeOutcome } from './narrate-kv.ts';
-import { reachOf } from './reach.ts';
+import { reachOf } from '../../harness/suite/reach.ts';
 import '../../protocols/index.ts';
 
 const request: KvRequest = { type: 'cas', key: 'x', from: null, to: { a: 1 }, clientId: 'C1', seq: 2 };
@@ -56,7 +57,7 @@ describe('key-value operations', () => {
       'S2 ──error 13 for cas x from null to {a: 1} (C1, request 2)──▶ C1',
     ]);
     const later = Array.from({ length: 4 }, (_, i): TraceEvent => ({ kind: 'note', at: 20 + i, text: 'later' }));
-    expect(summarizeRun([begins, ends({ type: 'info' }), ...later], 3).join('\n')).toContain(
+    expect(logLines(summarizeRun([begins, ends({ type: 'info' }), ...later], 3)).join('\n')).toContain(
       'C1: read y: outcome unknown',
     );
   });

@@ -6,8 +6,8 @@ import { freshRaftState, type RaftState } from '../../protocols/raft/state.ts';
 import { logOf } from '../../protocols/raft/data.ts';
 import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import { describeMessage } from './describe.ts';
+import { logLines } from './event-log.ts';
 import { summarizeStall, narrate, summarizeRun } from './narrate.ts';
-import { parseSchedule } from './schedule-text.ts';
 import { changedFields } from '../../harness/trace/trace.ts';
 import '../../protocols/index.ts';
 
@@ -288,7 +288,7 @@ describe('client replies and applied entries', () => {
       leave({ kind: 'apply', index, entry: {}, result: { ok: true, value: null } });
     const end = step({ kind: 'timer', name: 'election' });
     const summarize = (events: TraceEvent[]): string[] =>
-      summarizeRun(events).map((line) => line.replace(/^ *\d+ ms {2}/, ''));
+      logLines(summarizeRun(events)).map((line) => line.replace(/^ *\d+ ms {2}/, ''));
     expect(
       summarize([apply(1), answer({ ok: false, error: 'not-leader' }), answer({ ok: true, value: null }), end]),
     ).toEqual(['S1 ──ok──▶ client, for get x', 'S2: its election timer fires']);
@@ -303,7 +303,7 @@ describe('summarizeRun', () => {
   const crash = (at: number): TraceEvent => ({ kind: 'crash', at, node: 'S1', unsent: 0, disk: {} });
 
   test('timestamps each event and omits those that changed nothing', () => {
-    expect(summarizeRun([vote(5, 1), idle(8), vote(120, 2)])).toEqual([
+    expect(logLines(summarizeRun([vote(5, 1), idle(8), vote(120, 2)]))).toEqual([
       '    5 ms  S2: its election timer fires',
       '            S2 currentTerm 0 → 1',
       '  120 ms  S2: its election timer fires',
@@ -312,14 +312,14 @@ describe('summarizeRun', () => {
   });
 
   test('includes the last event even if it changed nothing', () => {
-    expect(summarizeRun([idle(5), idle(8)])).toEqual([
+    expect(logLines(summarizeRun([idle(5), idle(8)]))).toEqual([
       '    8 ms  S1 ──AppendEntries(term 2, prev 1 of term 1, entry 2 of term 2, commit 1)──▶ S2',
     ]);
   });
 
   test('shows the turning points of a long run and only its end in detail', () => {
     const events = [vote(1, 1), crash(2), vote(3, 2), vote(4, 3), vote(5, 4)];
-    expect(summarizeRun(events, 4)).toEqual([
+    expect(logLines(summarizeRun(events, 4))).toEqual([
       '    2 ms  S1 crashes',
       '          … the last events in full',
       '    4 ms  S2: its election timer fires',
@@ -331,14 +331,14 @@ describe('summarizeRun', () => {
 
   test('limits its length for any run', () => {
     const events = Array.from({ length: 5000 }, (_, i) => (i % 2 === 0 ? vote(i, i + 1) : crash(i)));
-    const lines = summarizeRun(events);
+    const lines = logLines(summarizeRun(events));
     expect(lines.length).toBeLessThan(45);
     expect(lines[0]).toBe('          … earlier events');
     expect(lines.at(-1)).toBe(' 4999 ms  S1 crashes');
   });
 
   test('returns no lines for an empty trace', () => {
-    expect(summarizeRun([])).toEqual([]);
+    expect(logLines(summarizeRun([]))).toEqual([]);
   });
 });
 
@@ -355,7 +355,7 @@ describe('summarizeStall', () => {
   };
 
   test('shows earlier elections, then the last messages received even if they changed nothing', () => {
-    const lines = summarizeStall([elected, committed, ...[10, 20].map((at) => received('S1', at))], ['S2']);
+    const lines = logLines(summarizeStall([elected, committed, ...[10, 20].map((at) => received('S1', at))], ['S2']));
     expect(lines).toEqual([
       '    2 ms    S1 currentTerm 0 → 2',
       '            S1 leads term 2',
@@ -370,7 +370,9 @@ describe('summarizeStall', () => {
       { commitIndex: 2 },
       1,
     );
-    const lines = summarizeStall([truncated, ...Array.from({ length: 12 }, (_, i) => received('S1', 10 + i))], ['S2']);
+    const lines = logLines(
+      summarizeStall([truncated, ...Array.from({ length: 12 }, (_, i) => received('S1', 10 + i))], ['S2']),
+    );
     expect(lines[0]).toBe('          … the last events of S2');
     expect(lines.slice(1).map((line) => line.trim().split('  ')[0])).toEqual([
       '1 ms',
@@ -381,17 +383,18 @@ describe('summarizeStall', () => {
   });
 
   test('omits events that involve only other nodes', () => {
-    expect(summarizeStall([received('S1', 1)], ['S3'])).toEqual([]);
+    expect(logLines(summarizeStall([received('S1', 1)], ['S3']))).toEqual([]);
   });
 });
 
-test.each([0, 99_999, 1_000_000])('a summary of events at %i ms parses back into its parts', (at) => {
+test('a summary has the time, text and changes of each event', () => {
+  const at = 1_000_000;
   const timeout = step({ kind: 'timer', name: 'election' }, {}, { currentTerm: 1, role: 'candidate' }, at);
   const [text, ...changes] = narrate(timeout).map((line) => line.trimStart());
   expect(changes).not.toEqual([]);
-  expect(parseSchedule(summarizeRun([{ kind: 'note', at, text: 'wait' }, timeout], 1))).toEqual([
-    { at: `${at} ms`, text: '— plan: wait', changes: [], isRemark: true },
-    { at: '', text: '… the last events in full', changes: [], isRemark: false },
-    { at: `${at} ms`, text, changes, isRemark: false },
+  expect(summarizeRun([{ kind: 'note', at, text: 'wait' }, timeout], 1)).toEqual([
+    { at, text: '— plan: wait', isRemark: true },
+    { text: '… the last events in full' },
+    { at, text, changes },
   ]);
 });

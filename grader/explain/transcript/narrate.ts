@@ -4,8 +4,8 @@ import { inlineValue, valueText } from '../../harness/protocol/value-text.ts';
 import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { withClippedOutput } from './clip-output.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
 import {
-  adapterOf,
   describeApplied,
   describeClientReply,
   describeDecisionByProtocol,
@@ -13,25 +13,42 @@ import {
   describeRequest,
 } from './describe.ts';
 import { changesOf, describeAdversaries, descriptionOf } from './describe-event.ts';
-import { timeColumn } from './schedule-text.ts';
+import { logLines, type LoggedEvent } from './event-log.ts';
 
 /** Returns the lines that describe an event in a summary; none if it is insignificant. */
-export function narrate(event: TraceEvent): string[] {
-  if (event.kind === 'begin') return describeAdversaries(event);
-  if (event.kind === 'step') return narrateStep(event);
-  if (event.kind === 'leave') return narrateEffect(event.node, event.departure);
-  // A cut link is reported when it is cut, and a duplicate when it arrives.
-  const isReportedElsewhere = event.kind === 'network' && (event.what === 'cut' || event.what === 'doubled');
-  return event.kind === 'written' || isReportedElsewhere ? [] : [descriptionOf(event).headline];
+export function narrate(event: TraceEvent): readonly string[] {
+  return entriesOf(event).flatMap(({ text, changes = [] }) => [text, ...changes.map(indent)]);
 }
 
-function narrateStep(step: StepEvent): string[] {
+function entriesOf(event: TraceEvent): readonly LoggedEvent[] {
+  if (event.kind === 'step') return entriesOfStep(event);
+  if (event.kind === 'begin') return describeAdversaries(event).map(toEntry);
+  if (event.kind === 'leave') return narrateEffect(event.node, event.departure).map(toEntry);
+  // A cut link is reported when it is cut, and a duplicate when it arrives.
+  const isReportedElsewhere = event.kind === 'network' && (event.what === 'cut' || event.what === 'doubled');
+  if (event.kind === 'written' || isReportedElsewhere) return [];
+  return [{ text: descriptionOf(event).headline, ...(event.kind === 'note' && { isRemark: true }) }];
+}
+
+function entriesOfStep(step: StepEvent): readonly LoggedEvent[] {
   const { node, event } = step;
-  const { headline, label = '', changes = [], prints = [] } = descriptionOf(step);
-  const details = [...changes.map((change) => `  ${formatChange(node, change)}`), ...prints];
-  if (event.kind === 'start' || event.kind === 'durable' || (event.kind === 'timer' && event.name === 'heartbeat'))
-    return details;
-  return [event.kind === 'client' && isClient(node) ? `${node} begins: ${label}` : headline, ...details];
+  const { headline, label = '', changes: stateChanges = [], prints = [] } = descriptionOf(step);
+  const changes = stateChanges.map((change) => formatChange(node, change));
+  const isSilent =
+    event.kind === 'start' || event.kind === 'durable' || (event.kind === 'timer' && event.name === 'heartbeat');
+  const text = event.kind === 'client' && isClient(node) ? `${node} begins: ${label}` : headline;
+  // A silent event's first change takes the place of its headline.
+  const [first, ...others] = isSilent ? [...changes.slice(0, 1).map(indent), ...changes.slice(1)] : [text, ...changes];
+  const own = first === undefined ? [] : [{ text: first, ...(others.length > 0 && { changes: others }) }];
+  return [...own, ...prints.map(toEntry)];
+}
+
+function toEntry(text: string): LoggedEvent {
+  return { text };
+}
+
+function indent(change: string): string {
+  return `  ${change}`;
 }
 
 /**
@@ -60,8 +77,8 @@ const TURNING_POINTS = 16;
 const PRINTED_LINES = 8;
 
 /** Summarizes a failing run: first its turning points, then every significant event near the end. */
-export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETAILED_LINES): string[] {
-  const detailed: string[][] = [];
+export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETAILED_LINES): readonly LoggedEvent[] {
+  const detailed: (readonly LoggedEvent[])[] = [];
   let lines = 0;
   let i = events.length - 1;
   const endsWithApplyOrClientReply = isApplyOrClientReply(events[i]);
@@ -70,10 +87,10 @@ export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETA
     // Skip events that changed nothing, such as heartbeats, but always show the last event.
     const isQuiet =
       isIdle(event) || (event.kind === 'leave' && !endsWithApplyOrClientReply && !isSuccess(event.departure));
-    const eventLines = isQuiet && i < events.length - 1 ? [] : narrateWithTime(event);
-    if (eventLines.length > 0) detailed.push(eventLines);
+    const entries = isQuiet && i < events.length - 1 ? [] : narrateWithTime(event);
+    detailed.push(entries);
     // Prints must not push events out of the summary.
-    lines += eventLines.length - (event.kind === 'step' ? Math.min(event.output.length, PRINTED_LINES + 1) : 0);
+    lines += logLines(entries).length - (event.kind === 'step' ? Math.min(event.output.length, PRINTED_LINES + 1) : 0);
   }
   const earlier = events.slice(0, i + 1).filter(isTurningPoint);
   const skipped = earlier.length > TURNING_POINTS ? [omissionLine('earlier events')] : [];
@@ -111,7 +128,7 @@ const EARLIER_POINTS = 6;
  * Summarizes a run that made no progress: the earlier turning points, the last changes involving `nodes`, and their
  * latest idle steps.
  */
-export function summarizeStall(events: readonly TraceEvent[], nodes: readonly string[]): string[] {
+export function summarizeStall(events: readonly TraceEvent[], nodes: readonly string[]): readonly LoggedEvent[] {
   const involved = events.filter(
     (event) => event.kind !== 'leave' && event.kind !== 'written' && involves(event, nodes),
   );
@@ -152,13 +169,13 @@ function involves(event: TraceEvent, nodes: readonly string[]): boolean {
   );
 }
 
-function omissionLine(text: string): string {
-  return `${timeColumn()}… ${text}`;
+function omissionLine(text: string): LoggedEvent {
+  return { text: `… ${text}` };
 }
 
-function narrateWithTime(event: TraceEvent): string[] {
-  return narrate(withClippedOutput(event, PRINTED_LINES)).map(
-    (line, n) => timeColumn(n === 0 ? `${event.at} ms` : '') + line,
+function narrateWithTime(event: TraceEvent): readonly LoggedEvent[] {
+  return entriesOf(withClippedOutput(event, PRINTED_LINES)).map((entry, i) =>
+    i === 0 ? { at: event.at, ...entry } : entry,
   );
 }
 

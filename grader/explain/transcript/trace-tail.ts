@@ -1,7 +1,17 @@
+import { encode, type Json } from '../../harness/kernel/codec.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { isNumberedEvent } from './transcript.ts';
+import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 
+/** A failure includes at most this many trace events, taken from the end of the run. */
+const TRACE_EVENTS_MAX = 600;
+/** Each step holds two whole states, so large states shorten the trace further, to about this many characters. */
+const TRACE_LENGTH_MAX = 3_000_000;
+/** The smaller limit for a long run that is not the counterexample. Its trace is copied, drawn and saved all the same. */
+export const BRIEF_TRACE_LENGTH_MAX = 300_000;
+const TRACE_EVENTS_MIN = 10;
+/** A trace's length is estimated from this many of its last events. */
+const SAMPLED_EVENTS = 30;
 /**
  * Returns the last `length` events as a self-contained trace, preceded by the states, disks, stopped nodes and cut
  * links at that point.
@@ -42,4 +52,12 @@ export function traceTail(events: readonly TraceEvent[], length: number): readon
 /** Whether a trace is the end of a longer run, whose earlier events are unknown. */
 export function isTail([begin]: readonly TraceEvent[]): boolean {
   return begin?.kind === 'begin' && begin.after !== undefined;
+}
+
+/** Encodes a short run in full, because diagnosis reads whole traces, and about `tailLength` characters of a long one. */
+export function encodeTraceTail(events: readonly TraceEvent[], tailLength = TRACE_LENGTH_MAX): Json {
+  const eventLength = JSON.stringify(encode(events.slice(-SAMPLED_EVENTS))).length / SAMPLED_EVENTS;
+  const countFitting = (length: number): number =>
+    Math.min(TRACE_EVENTS_MAX, Math.max(TRACE_EVENTS_MIN, Math.floor(length / eventLength)));
+  return encode(events.length <= countFitting(TRACE_LENGTH_MAX) ? events : traceTail(events, countFitting(tailLength)));
 }

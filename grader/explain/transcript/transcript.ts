@@ -1,6 +1,7 @@
-import type { Milliseconds, NodeEvent } from '../../harness/node/node.ts';
+import type { Milliseconds } from '../../harness/node/node.ts';
 import { formatChange } from '../../harness/protocol/state-change.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
+import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import { describeDisk } from './describe.ts';
 import { describeAdversaries, descriptionOf, rawChangesOf } from './describe-event.ts';
 
@@ -35,15 +36,4 @@ export function describeBeginning(event: Extract<TraceEvent, { kind: 'begin' }>)
     ...Object.entries(event.disks).map(([node, disk]) => `${node} begins with ${describeDisk(disk)}`),
     ...describeAdversaries(event),
   ];
-}
-
-/**
- * Whether reports count and number this event: crashes, restarts, and steps other than starts and write completions.
- */
-export function isNumberedEvent(event: TraceEvent): boolean {
-  return event.kind === 'step' ? isNumberedNodeEvent(event.event) : event.kind === 'crash' || event.kind === 'restart';
-}
-
-export function isNumberedNodeEvent({ kind }: NodeEvent): boolean {
-  return kind !== 'start' && kind !== 'durable';
 }

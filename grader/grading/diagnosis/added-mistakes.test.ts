@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
 import { mutantOutcomeOf } from '../results/mutant-outcome.ts';
@@ -7,7 +8,16 @@ import { nameMistakes } from './name-mistakes.ts';
 
 function table(name: string, ...rows: readonly string[]): FailedTestResult {
   const failure = { summary: '', rows: rows.map((row) => ({ name: row, mismatch: { kind: 'value', actual: 1 } })) };
-  return { name, suite: 'unit', source: '', points: 1, verdict: 'fail', runs: 1, events: 0, failure };
+  return {
+    name,
+    suite: 'unit',
+    source: '',
+    points: 1,
+    verdict: 'fail',
+    runs: 1,
+    events: 0,
+    failure: fakeFailure(failure),
+  };
 }
 
 const shown = table('shipped', 'first', 'second');

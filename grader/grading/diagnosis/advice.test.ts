@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import { adviceFor } from './advice.ts';
 import type { Diagnosis, TaskResult, TestResult } from '../results/model.ts';
 
-const testResult = (verdict: TestResult['verdict'], failure?: TestResult['failure']): TestResult => {
+const testResult = (verdict: TestResult['verdict'], failure?: FailureFields): TestResult => {
   return {
     name: verdict,
     suite: 'unit',
@@ -11,7 +12,7 @@ const testResult = (verdict: TestResult['verdict'], failure?: TestResult['failur
     verdict,
     runs: 1,
     events: 1,
-    ...(failure && { failure }),
+    ...(failure && { failure: fakeFailure(failure) }),
   };
 };
 const result = (tests: readonly TestResult[], overrides: Partial<TaskResult> = {}): TaskResult => {

@@ -3,6 +3,7 @@ import type { LaterCode } from '../../harness/protocol/later-code.ts';
 import { isPlannedUndecided, stepRecordOf, withStepHistory } from '../../learning/progress/step-arrival.ts';
 import { describeSetback } from '../../learning/report/views/setback.ts';
 import { stepsView } from '../../learning/report/views/steps-view.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { TaskProgress, TaskResult } from '../results/model.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { withBlamedStep } from './blamed-step.ts';
@@ -15,7 +16,7 @@ function blame(marks: string, byTest: Readonly<Record<string, LaterCode>>, ...na
   const result = steppedResult(marks, ...named);
   const tests = result.tests.map((one) => {
     const laterCode = byTest[one.name];
-    return one.failure && laterCode ? { ...one, failure: { ...one.failure, laterCode } } : one;
+    return one.failure && laterCode ? { ...one, failure: fakeFailure({ ...one.failure, laterCode }) } : one;
   });
   return withBlamedStep({ ...result, tests }, [{ id: 'EARLY', step: 2 }]);
 }

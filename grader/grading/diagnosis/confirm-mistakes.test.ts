@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { FailedRow } from '../../harness/suite/outcome.ts';
+import type { FailedRow } from '../../harness/suite/failure-facts.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import { mutantOutcomeOf } from '../results/mutant-outcome.ts';
@@ -16,7 +17,7 @@ function table(name: string, ...failing: readonly string[]): TestResult {
   });
   return rows.length === 0
     ? { ...base, verdict: 'pass' }
-    : { ...base, verdict: 'fail', failure: { summary: '', rows } };
+    : { ...base, verdict: 'fail', failure: fakeFailure({ summary: '', rows }) };
 }
 
 /** Diagnoses a file whose signals suggest `id`, which has these mutants, or else no record. */
@@ -37,7 +38,7 @@ function resultOf(tests: readonly TestResult[], shown = 'first'): TaskResult {
 
 const isNamed = ({ diagnoses }: TaskResult): boolean => diagnoses?.length === 1;
 const mutant = [table('first', 'a=1', 'b=1', 'random=1'), table('second', 'c=1')];
-const run: TestResult = { ...table('run'), suite: 'cluster', verdict: 'fail', failure: { summary: '' } };
+const run: TestResult = { ...table('run'), suite: 'cluster', verdict: 'fail', failure: fakeFailure({ summary: '' }) };
 
 test.each([
   ['fails just as the mutant', true, [table('first', 'a=1', 'b=1'), table('second', 'c=1')]],

@@ -23,10 +23,10 @@ export function confirmMistakes(
     // A shared mistake has no record, a course's need not have one, and no shipped record has a course's tests.
     if (!outcomes || counterexample.added) return true;
     // A trace signal has observed the mistake itself, and some forms of it fail no row.
-    if (!counterexample.failure.rows && signs.some(({ kind }) => kind === 'trace')) return true;
+    if (counterexample.failure.kind !== 'row' && signs.some(({ kind }) => kind === 'trace')) return true;
     return (
       isLeftByCheckpoint(mistake, result, counterexample) ||
-      outcomes.map(compareWith).some((one) => one && (one.fitsShown || !counterexample.failure.rows))
+      outcomes.map(compareWith).some((one) => one && (one.fitsShown || counterexample.failure.kind !== 'row'))
     );
   };
   return suggested.filter(isConfirmed);

@@ -89,5 +89,5 @@ async function focusOnHiddenState(result: TaskResult, source: string): Promise<T
 }
 
 function isHiddenState({ failure }: TestResult): boolean {
-  return failure?.finding === 'G-HIDDEN-STATE';
+  return failure?.kind === 'divergence';
 }

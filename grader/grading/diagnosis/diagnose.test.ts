@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
 import { diagnose } from './diagnose.ts';
 import type { RunResult, TaskResult } from '../results/model.ts';
@@ -27,7 +28,7 @@ function makeMistake(id: string, task: string | null): LoadedMistake {
 
 function taskResult(file: string, verdict: 'pass' | 'fail' = 'fail'): TaskResult {
   const testResult = { name: 'a', suite: 'unit', source: 's', points: 1, verdict, runs: 1, events: 1 };
-  const tests = [verdict === 'pass' ? testResult : { ...testResult, failure: { summary: 's' } }];
+  const tests = [verdict === 'pass' ? testResult : { ...testResult, failure: fakeFailure({ summary: 's' }) }];
   return { task: 'task-01-x', title: 't', file, tests, points: 0, maxPoints: 1 };
 }
 
@@ -46,7 +47,7 @@ test('excludes mistakes that cannot affect the function at fault', async () => {
     ...task,
     tests: task.tests.map((testResult) => ({
       ...testResult,
-      failure: { summary: 's', cause: { function: 'onReply' } },
+      failure: fakeFailure({ summary: 's', cause: { function: 'onReply' } }),
     })),
   };
   const catalogue = [
@@ -89,7 +90,7 @@ test('blames hidden state on the function that mutates the variable, if only one
   const failure = { summary: 's', finding: 'G-HIDDEN-STATE', cause: { function: 'digest' } };
   const hiddenStateResult = (file: string): TaskResult => ({
     ...taskResult(file),
-    tests: taskResult(file).tests.map((testResult) => ({ ...testResult, failure })),
+    tests: taskResult(file).tests.map((testResult) => ({ ...testResult, failure: fakeFailure(failure) })),
   });
   const { tasks } = await diagnose(run(hiddenStateResult('one.ts'), hiddenStateResult('two.ts')), { root, mistakes });
   expect(tasks.map(({ cause }) => cause)).toMatchObject([

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import type { TestLine } from '../../harness/suite/outcome.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { RunResult } from '../results/model.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
@@ -15,7 +16,7 @@ const failedLine = (finding?: string): TestLine => ({
   verdict: 'fail',
   runs: 1,
   events: 1,
-  failure: { summary: '', ...(finding !== undefined && { finding }) },
+  failure: fakeFailure({ summary: '', ...(finding !== undefined && { finding }) }),
 });
 const passed: TestLine = { kind: 'end', test: 'a', verdict: 'pass', runs: 1, events: 1 };
 

@@ -1,19 +1,29 @@
 import { describe, expect, test } from 'vitest';
 import { encode } from '../../harness/kernel/codec.ts';
-import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
+import type { FailedRow } from '../../harness/suite/failure-facts.ts';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import { exampleRun } from '../../testing/example-run.ts';
 import { readEvidence } from './evidence.ts';
 
-function testResult(name: string, verdict: TestResult['verdict'], failure?: Failure): TestResult {
-  return { name, suite: 'unit', source: 's', points: 1, verdict, runs: 1, events: 1, ...(failure && { failure }) };
+function testResult(name: string, verdict: TestResult['verdict'], failure?: FailureFields): TestResult {
+  return {
+    name,
+    suite: 'unit',
+    source: 's',
+    points: 1,
+    verdict,
+    runs: 1,
+    events: 1,
+    ...(failure && { failure: fakeFailure(failure) }),
+  };
 }
 
 function taskResult(...tests: TestResult[]): TaskResult {
   return { task: 'task-03-commitment', title: 't', file: 'f.ts', tests, points: 0, maxPoints: 1 };
 }
 
-const failing = (failure: Partial<Failure>, name = 'a'): TestResult =>
+const failing = (failure: FailureFields, name = 'a'): TestResult =>
   testResult(name, 'fail', { summary: 's', ...failure });
 const evidenceFromRows = (...rows: FailedRow[]) => readEvidence(taskResult(failing({ rows })));
 
@@ -102,7 +112,7 @@ test('ignores a truncated trace', () => {
 });
 
 test('matches thrown errors by message, except those classified as a finding', () => {
-  const thrown = (summary: string, overrides: Partial<Failure> = {}): TestResult =>
+  const thrown = (summary: string, overrides: FailureFields = {}): TestResult =>
     testResult('a', 'learner-error', { summary, ...overrides });
   expect(readEvidence(taskResult(thrown('The code threw Error: x')))?.threw(/threw Error/)).toBe(true);
   expect(readEvidence(taskResult(thrown('The code threw Error: x')))?.threw(/nobody awaits/)).toBe(false);
@@ -113,7 +123,7 @@ test('matches thrown errors by message, except those classified as a finding', (
 test('leaves out the tests and rows that stop at a stub', () => {
   const rows = [
     { name: 'x', got: '1' },
-    { name: 'y', got: 'f is not written yet' },
+    { name: 'y', got: 'f is not written yet', mismatch: { kind: 'not-written' } },
   ];
   const evidence = readEvidence(taskResult(failing({ rows }), failing({ finding: 'NOT-WRITTEN' }, 'stub')));
   expect(evidence?.rows().map(({ name }) => name)).toEqual(['x']);

@@ -1,6 +1,6 @@
 import { decode } from '../../harness/kernel/codec.ts';
 import { attempt } from '../../explain/attempt.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { isTail } from '../../explain/transcript/trace-tail.ts';
 import { failedTestsOf } from '../results/counterexample.ts';
@@ -70,7 +70,7 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
       ? [{ test: name, verdict, failure }]
       : [],
   );
-  if (problem || failures.length === 0 || failures.some(({ failure }) => failure.atLoad)) return undefined;
+  if (problem || failures.length === 0 || failures.some(({ failure }) => failure.kind === 'load')) return undefined;
   const rows = failures
     .flatMap(({ test, failure }) => parseFailedRows(test, failure))
     .filter(({ kind }) => kind !== 'not-written');
@@ -78,8 +78,8 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
     verdict === 'learner-error' && !failure.finding ? [failure] : [],
   );
   // A run that failed only when repeated is stored only for display.
-  const stored = failures.flatMap(({ test, failure: { trace, finding } }): TestTrace[] => {
-    const events = trace === undefined || finding === 'G-HIDDEN-STATE' ? [] : (decode(trace) as readonly TraceEvent[]);
+  const stored = failures.flatMap(({ test, failure: { trace, kind } }): TestTrace[] => {
+    const events = trace === undefined || kind === 'divergence' ? [] : (decode(trace) as readonly TraceEvent[]);
     return events.length > 0 ? [[test, events]] : [];
   });
   const observations = protocols.map(({ presentation }) => {
@@ -121,7 +121,7 @@ function parseFailedRows(test: string, { rows = [] }: Failure): WrongRow[] {
   return rows.map((row) => {
     const text = parseRowText(row);
     const { tags = [], inputs = {}, mismatch } = row;
-    const { kind = text.kind, field = '', details = {}, actual = text.value, expected = text.should } = mismatch ?? {};
+    const { kind = '', field = '', details = {}, actual = text.value, expected = text.should } = mismatch ?? {};
     return { ...text, test, tags, inputs, kind, field, details, value: actual, should: expected };
   });
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { stubRemarkOf } from '../../learning/report/views/stub-remark.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { withLeftoverStubs } from './leftover-stubs.ts';
 
@@ -10,7 +11,10 @@ function diagnosed(before: string, after: string) {
   const location = { file: result.file, line: 5, column: 1 };
   const failure = { summary: '', finding: 'NOT-WRITTEN', unwritten: 'first', location };
   const source = ['/** Runs if', ' * asked. */', 'export function first(n: number): void {', before, CALL, after, '}'];
-  return withLeftoverStubs({ ...result, tests: result.tests.map((one) => ({ ...one, failure })) }, source.join('\n'));
+  return withLeftoverStubs(
+    { ...result, tests: result.tests.map((one) => ({ ...one, failure: fakeFailure(failure) })) },
+    source.join('\n'),
+  );
 }
 
 test.each([

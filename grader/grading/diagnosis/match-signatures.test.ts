@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { FailedRow } from '../../harness/suite/outcome.ts';
+import type { FailedRow } from '../../harness/suite/failure-facts.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import { mutantOutcomeOf } from '../results/mutant-outcome.ts';
@@ -15,13 +16,13 @@ function table(failing: string, name = 'table'): TestResult {
     if (text.includes(':')) return { name: row, got: actual };
     return { name: row, mismatch: actual === '?' ? { kind: 'not-written' } : { kind: 'result', actual } };
   });
-  return { ...base, name, suite: 'unit', verdict: 'fail', failure: { summary: '', rows } };
+  return { ...base, name, suite: 'unit', verdict: 'fail', failure: fakeFailure({ summary: '', rows }) };
 }
 
 function run(name: string, rule: string, during: string, faulty?: string): TestResult {
   const cause = faulty === undefined ? {} : { cause: { function: faulty } };
   const failure = { summary: '', during, rule: { id: rule, name: '', source: '' }, ...cause };
-  return { ...base, name, suite: 'cluster', verdict: 'fail', failure };
+  return { ...base, name, suite: 'cluster', verdict: 'fail', failure: fakeFailure(failure) };
 }
 
 function mistake(id: string, ...mutants: readonly (string | readonly TestResult[])[]): RecordedMistake {

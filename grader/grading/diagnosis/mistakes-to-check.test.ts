@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Place } from '../../harness/suite/outcome.ts';
+import type { Place } from '../../explain/findings.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
 import { mutantOutcomeOf } from '../results/mutant-outcome.ts';

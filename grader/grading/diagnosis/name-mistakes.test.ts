@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { counterexampleOf, type FailedTestResult } from '../results/counterexample.ts';
 import type { ChainFacts } from '../../explain/recorder/call-path.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
@@ -11,7 +12,7 @@ const base = { suite: 'unit', source: '', points: 1, verdict: 'fail', runs: 1, e
 
 function table(step: number, ...tags: string[]): TestResult {
   const rows = tags.map((tag) => ({ name: tag, tags: [tag], mismatch: { kind: tag.split(' ')[0] ?? '' } }));
-  return { ...base, name: `test ${step}`, step, failure: { summary: '', rows } };
+  return { ...base, name: `test ${step}`, step, failure: fakeFailure({ summary: '', rows }) };
 }
 
 /** A mistake with one signal for each tag. */
@@ -72,7 +73,7 @@ test('lets another failure rule a mistake out', () => {
 });
 
 test('names a mistake while later steps are still stubs', () => {
-  const stub = { ...base, name: 'stub', step: 2, failure: { summary: '', finding: 'NOT-WRITTEN' } };
+  const stub = { ...base, name: 'stub', step: 2, failure: fakeFailure({ summary: '', finding: 'NOT-WRITTEN' }) };
   expect(named([table(1, 'first'), stub], [mistake('A', { first: 3 })])).toEqual(['A']);
 });
 
@@ -91,9 +92,9 @@ test("the rows of a step that is not written don't count against a shared mistak
   const order = [
     { kind: 'wait', did: '' },
     { kind: 'change', did: '', field: 'log' },
-  ];
+  ] as const;
   const failure = { summary: '', cause: { function: 'first', fields: ['log'], order } };
-  const race = { ...base, name: 'race', step: 1, failure } as FailedTestResult;
+  const race = { ...base, name: 'race', step: 1, failure: fakeFailure(failure) } as FailedTestResult;
   const result = { ...steppedResult('-'), tests: [race, table(2, 'later')] };
   expect(idsNamed(result, race, [checkThenAct])).toEqual(['G-TOCTOU']);
 });
@@ -107,7 +108,7 @@ test("a table's rule is no evidence if an incidental check fails", () => {
   const signals: EvidenceSignal[] = [{ kind: 'rule', weight: 3, says: '', seen: ({ broke }) => broke('R') }];
   const failure = { summary: '', rows: [{ name: '' }], rule: { id: 'R', name: '', source: '' } };
   const namedFor = (more: object) =>
-    named([{ ...table(1), failure: { ...failure, ...more } }], [{ id: 'A', title: '', signals }]);
+    named([{ ...table(1), failure: fakeFailure({ ...failure, ...more }) }], [{ id: 'A', title: '', signals }]);
   expect([namedFor({}), namedFor({ purpose: 'Another check.' })]).toEqual([['A'], []]);
 });
 
@@ -116,7 +117,10 @@ function chained(chain: Partial<ChainFacts>, cause?: string): TestResult {
   const test = table(1, 'first');
   const facts = { functions: [], changed: [], changedDuringWait: [], ...chain };
   const path = { excerpt: [], calls: [], uncalled: [], usedFields: [], chain: facts };
-  return { ...test, failure: { summary: '', ...test.failure, path, ...(cause && { cause: { function: cause } }) } };
+  return {
+    ...test,
+    failure: fakeFailure({ summary: '', ...test.failure, path, ...(cause && { cause: { function: cause } }) }),
+  };
 }
 
 test('names a mistake only if one of its functions is on the chain or at fault', () => {
@@ -150,7 +154,10 @@ test('does not name the mistake of a later step', () => {
 test('names the planned mistake of the current step, whatever the chain has', () => {
   const stepped = steppedResult('+ + + -');
   const { failure = { summary: '' } } = chained({});
-  const result = { ...stepped, tests: stepped.tests.map((one) => (one.failure ? { ...one, failure } : one)) };
+  const result = {
+    ...stepped,
+    tests: stepped.tests.map((one) => (one.failure ? { ...one, failure: fakeFailure(failure) } : one)),
+  };
   const counterexample = counterexampleOf(result);
   if (!counterexample) throw new Error('Nothing fails.');
   const mistakes = ['TRAP', 'OTHER'].map((id) => ({ ...mistake(id, { first: 3 }), affects: ['first'] }));

@@ -1,6 +1,6 @@
 import { attempt } from '../../explain/attempt.ts';
 import { localNameOf } from '../../explain/recorder/statements.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import { firstOpenStep, hasCheckpoints, testsSoFar } from '../results/current-step.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';

@@ -8,7 +8,7 @@ export type TestOutcome = Partial<Pick<TestResult, 'verdict' | 'failure'>>;
 /** Returns the counterexample, unless the file didn't even load. */
 export function failureToDiagnose(result: TaskResult): FailedTestResult | undefined {
   const counterexample = counterexampleOf(result);
-  return result.problem || counterexample?.failure.atLoad ? undefined : counterexample;
+  return result.problem || counterexample?.failure.kind === 'load' ? undefined : counterexample;
 }
 
 /** Whether a file with these outcomes is type-checked. A stub counts as a failure only if other code in the file has run. */

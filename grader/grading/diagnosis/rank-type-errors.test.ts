@@ -57,7 +57,7 @@ const ran = { linesRun: [3, 4, 5] };
 
 test.each([
   [true, 'it ran in the blamed function', 'vote', ran],
-  [true, 'it ran in an example, and no function is blamed', undefined, { ...ran, rows: [] }],
+  [true, 'it ran in an example, and no function is blamed', undefined, { ...ran, kind: 'row', rows: [] }],
   [true, 'its line threw', 'send', { error: { name: 'TypeError' }, location: { file: 'part.ts', line: 4 } }],
   [false, 'it did not run', 'vote', { linesRun: [3, 5] }],
   [false, 'another function is blamed', 'send', ran],

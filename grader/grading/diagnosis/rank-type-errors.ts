@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { FoundTypeError, TaskResult, TypeDiagnostic } from '../results/model.ts';
 import { LINT_WARNING, replaceTypeErrors } from '../results/type-errors.ts';
@@ -38,7 +38,7 @@ export function rankTypeErrors(errors: readonly FoundTypeError[], result: TaskRe
     // The correction of a slip has passed, although the error was still there.
     if (failure?.path?.slip && failure.path.slip.line !== error.line) return false;
     // A run passes through most of the file, but an example only through what it tests.
-    return blamed === undefined ? failure?.rows !== undefined && failure.linesRun !== undefined : isIn(blamed, error);
+    return blamed === undefined ? failure?.kind === 'row' && failure.linesRun !== undefined : isIn(blamed, error);
   };
   const fitsFailure = (error: TypeDiagnostic): boolean => {
     const throwsThere = failure?.error !== undefined && failure.location?.line === error.line;

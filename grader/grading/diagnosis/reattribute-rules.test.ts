@@ -1,17 +1,18 @@
 import { expect, test } from 'vitest';
-import type { BrokenRule, Failure } from '../../harness/suite/outcome.ts';
+import type { Rule } from '../../harness/trace/checker.ts';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import type { TestResult } from '../results/model.ts';
 import { reattributeRules } from './reattribute-rules.ts';
 import { raftRules } from '../../protocols/raft/rules.ts';
 
-const ruleAbout = (id: string, ...about: readonly string[]): BrokenRule => ({ id, name: id, source: 's', about });
+const ruleAbout = (id: string, ...about: readonly string[]): Rule => ({ id, name: id, source: 's', about });
 const [check, conflicts, stable] = [
   ruleAbout('CHECK', 'success'),
   ruleAbout('CONFLICTS', 'log'),
   ruleAbout('STABLE', 'disk'),
 ];
 
-function rulesOf(...failures: readonly Partial<Failure>[]): readonly (string | undefined)[] {
+function rulesOf(...failures: readonly FailureFields[]): readonly (string | undefined)[] {
   const tests = failures.map((failure): TestResult => ({
     name: 't',
     suite: 'unit',
@@ -20,11 +21,11 @@ function rulesOf(...failures: readonly Partial<Failure>[]): readonly (string | u
     verdict: 'fail',
     runs: 1,
     events: 1,
-    failure: { summary: 's', ...failure },
+    failure: fakeFailure({ summary: 's', ...failure }),
   }));
   return reattributeRules(tests).map(({ failure }) => failure?.rule?.id);
 }
-const differing = (...fields: readonly string[]): Pick<Failure, 'cause'> => ({
+const differing = (...fields: readonly string[]): Pick<FailureFields, 'cause'> => ({
   cause: { function: 'onAppendEntries', fields },
 });
 

@@ -1,4 +1,5 @@
-import type { BrokenRule, Failure } from '../../harness/suite/outcome.ts';
+import type { Rule } from '../../harness/trace/checker.ts';
+import type { Failure } from '../../explain/failure.ts';
 import type { TestResult } from '../results/model.ts';
 
 /**
@@ -7,18 +8,18 @@ import type { TestResult } from '../results/model.ts';
  */
 export function reattributeRules(tests: readonly TestResult[]): readonly TestResult[] {
   return tests.map((test) => {
-    const failures = tests.filter(({ step }) => step === test.step).flatMap(({ failure }) => failure ?? []);
-    const rule = test.failure && selectRule(test.failure, failures);
-    return test.failure && rule ? { ...test, failure: { ...test.failure, rule } } : test;
+    const { failure } = test;
+    if (!failure?.rule || failure.kind === 'violation') return test;
+    const failures = tests.filter(({ step }) => step === test.step).flatMap((other) => other.failure ?? []);
+    return { ...test, failure: { ...failure, rule: selectRule(failure.rule, failure.cause, failures) } };
   });
 }
 
 /**
  * Picks a violated rule that governs a field in which the code differs from the reference solution. A rule lists the
- * fields that it governs in `about`. Only failures of simulated runs have a `step`.
+ * fields that it governs in `about`.
  */
-function selectRule({ rule, step, cause }: Failure, failures: readonly Failure[]): BrokenRule | undefined {
-  if (!rule || step !== undefined) return rule;
+function selectRule(rule: Rule, cause: Failure['cause'], failures: readonly Failure[]): Rule {
   // Another function's rule may be about another role.
   const violatedRules = failures
     .filter((other) => other.cause?.function === cause?.function)

@@ -1,5 +1,5 @@
 import type { WrongRow } from '../../harness/protocol/observations.ts';
-import type { FailedRow } from '../../harness/suite/outcome.ts';
+import type { FailedRow } from '../../harness/suite/failure-facts.ts';
 import { tryParseJson } from '../../base/try-parse-json.ts';
 
 /*
@@ -26,16 +26,14 @@ export function parseRowText({
   name,
   got = '',
   expected,
-}: FailedRow): Omit<WrongRow, 'test' | 'tags' | 'inputs' | 'field' | 'details'> {
+}: FailedRow): Omit<WrongRow, 'test' | 'kind' | 'tags' | 'inputs' | 'field' | 'details'> {
   // With `expected`, the message has the form `<about>: <actual value>`, where `about` names the compared value.
   // Without it, the message comes from a suite's custom check and has no fixed format.
   const [, about = '', actual] = expected === undefined ? [] : (/^([^:]*): (.*)$/s.exec(got) ?? []);
-  const kind = got.endsWith('is not written yet') ? 'not-written' : '';
   return {
     name,
     got,
     about,
-    kind,
     value: tryParseJson(actual),
     should: tryParseJson(expected),
   };

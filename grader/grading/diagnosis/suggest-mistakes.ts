@@ -1,5 +1,6 @@
 import { attempt } from '../../explain/attempt.ts';
-import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
+import type { FailedRow, RowFacts } from '../../harness/suite/failure-facts.ts';
+import type { Failure } from '../../explain/failure.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
 import { readEvidence } from './evidence.ts';
@@ -62,9 +63,13 @@ function evidenceOf(result: TaskResult): EvidenceFor {
 
 /** Keeps the passing tests, and of the failures only this test's run, or the given ones of its rows. */
 function withOnlyFailure(result: TaskResult, test: FailedTestResult, rows: Failure['rows']): TaskResult {
-  const { rule: _, ...withoutRule } = test.failure;
-  // A check that the row's reason doesn't explain is no violation of the table's rule.
-  const isIncidental = test.verdict === 'fail' && test.failure.purpose !== undefined;
-  const failure = { ...(isIncidental ? withoutRule : test.failure), ...(rows && { rows }) };
+  const { failure: whole, verdict } = test;
+  const narrow = ({ rule, ...row }: RowFacts): Failure => ({
+    ...row,
+    // A check that the row's reason doesn't explain is no violation of the table's rule.
+    ...(rule && (verdict !== 'fail' || row.purpose === undefined) && { rule }),
+    rows: rows ?? row.rows,
+  });
+  const failure = whole.kind === 'row' ? narrow(whole) : whole;
   return { ...result, tests: [...result.tests.filter(({ verdict }) => verdict === 'pass'), { ...test, failure }] };
 }

@@ -5,6 +5,7 @@ import { ts } from 'ts-morph';
 import { expect, test } from 'vitest';
 import { applyMutant } from '../../teaching/authoring/mutant.ts';
 import { readMutants } from '../../teaching/authoring/mutant-files.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { RunResult } from '../results/model.ts';
 import { runVariants, type Variant } from '../../testing/harness/variants.ts';
 import { discover } from '../workbook/discover.ts';
@@ -75,7 +76,7 @@ function reword(run: RunResult): RunResult {
     tests: task.tests.map(({ failure, ...result }) => {
       if (!failure) return result;
       const rows = failure.rows?.map((row) => ({ ...row, ...text }));
-      return { ...result, failure: { ...failure, ...text, summary: 'reworded', ...(rows && { rows }) } };
+      return { ...result, failure: fakeFailure({ ...failure, ...text, summary: 'reworded', ...(rows && { rows }) }) };
     }),
   }));
   return { ...run, tasks };

@@ -164,7 +164,7 @@ export class ChildCodeHost implements CodeHost {
     if (kind === 'done') return new Error('The process that runs the code was terminated.');
     // The submission is loaded only after the first response.
     if (kind === 'silent' && !hasResponded)
-      return (this.#fatalError = new HostTerminated('grader-error', { summary: SLOW_START }));
+      return (this.#fatalError = new HostTerminated('grader-error', { kind: 'abort', summary: SLOW_START }));
     const { limits, code } = this.#options;
     const file = basename(code.submission.file);
     const isLoading = this.#pendingLoads > 0;
@@ -174,6 +174,7 @@ export class ChildCodeHost implements CodeHost {
       this.#fatalError = new HostTerminated('not-run', notRunAfterStops(this.#terminations));
     if (protocolError !== undefined)
       return new HostTerminated('crashed', {
+        kind: 'abort',
         summary: `${protocolError}. Code under test must not interfere with the grader, so it was terminated`,
       });
     const limitMs = kind === 'slow' ? limits.testMsMax : limits.heartbeatTimeoutMs;

@@ -1,3 +1,4 @@
+import { connectRecorder } from '../../explain/recorder/path-recorder.ts';
 import { takeOutput } from '../../harness/cluster/console/output.ts';
 import { installCompartmentGuard, outsideMicrotasks, takeGuardViolation } from '../../harness/cluster/guard.ts';
 import type { NodeInit, Effect, HostedNode, StepInput, StepOutput } from '../../harness/cluster/hosted-node.ts';
@@ -77,7 +78,7 @@ function configure({
   return new RealmCodeHost({
     task,
     isOnTrial,
-    isInstrumented,
+    connectRecorder: isInstrumented ? connectRecorder : undefined,
     part,
     exports,
     submissionFile: submission.name,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { FailedRow } from '../../harness/suite/outcome.ts';
+import type { FailedRow } from '../../harness/suite/failure-facts.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { withRecorded } from '../../testing/recorded-result.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { behavesAsCheckpoint } from './checkpoint-outcome.ts';
@@ -10,12 +11,12 @@ type Ending = Partial<TestResult>;
 const passes: Ending = {};
 const breaks = (id: string): Ending => ({
   verdict: 'fail',
-  failure: { summary: '', rule: { id, name: id, source: '' } },
+  failure: fakeFailure({ summary: '', rule: { id, name: id, source: '' } }),
 });
-const throws: Ending = { verdict: 'learner-error', failure: { summary: '' } };
+const throws: Ending = { verdict: 'learner-error', failure: fakeFailure({ summary: '' }) };
 const failsRows = (...rows: readonly (string | FailedRow)[]): Ending => ({
   verdict: 'fail',
-  failure: { summary: '', rows: rows.map((row) => (typeof row === 'string' ? { name: row } : row)) },
+  failure: fakeFailure({ summary: '', rows: rows.map((row) => (typeof row === 'string' ? { name: row } : row)) }),
 });
 
 /** A result in which the tests of step 4 end in this order. The first is the lesson's example. */

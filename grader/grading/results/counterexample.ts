@@ -1,5 +1,5 @@
 import { simplestFailure } from '../../explain/counterexamples.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
 import { isNotWritten } from './is-not-written.ts';
 import type { TaskResult, TestResult } from './model.ts';
 import { priorityOf } from './lesson-steps.ts';

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { counterexampleOf } from './counterexample.ts';
 import { firstOpenStep } from './current-step.ts';
@@ -33,7 +34,7 @@ test("a course's test holds a step back if it fails, but not if it stops at a la
 test('hidden state is shown before the wrong rows that it causes in the same step', () => {
   const result = steppedResult('--');
   const failures = [{ rows: [{ name: 'a row', got: '1' }] }, { finding: 'G-HIDDEN-STATE' }];
-  const tests = result.tests.map((one, i) => ({ ...one, failure: { summary: '', ...failures[i] } }));
+  const tests = result.tests.map((one, i) => ({ ...one, failure: fakeFailure({ summary: '', ...failures[i] }) }));
   expect(counterexampleOf({ ...result, tests })?.name).toBe('1.2');
 });
 

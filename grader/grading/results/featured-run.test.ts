@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import { featuredRun } from './featured-run.ts';
 import type { TaskResult } from './model.ts';
 
-type Facts = Partial<Failure>;
+type Facts = FailureFields;
 
 const blaming = (name: string): Facts => ({ cause: { function: name, isAlone: true } });
 const breaking = (id: string): Facts => ({ rule: { id, name: '', source: '' } });
@@ -13,7 +13,11 @@ const row: Facts = { rows: [], ...blaming('send') };
 /** The first failure is the counterexample. */
 function featured(failures: readonly Facts[], rest: Partial<TaskResult> = {}): unknown {
   const base = { suite: 'cluster', source: '', points: 1, runs: 1, events: 1, verdict: 'fail' } as const;
-  const tests = failures.map((facts, i) => ({ ...base, name: `${i}`, failure: { summary: '', ...facts } }));
+  const tests = failures.map((facts, i) => ({
+    ...base,
+    name: `${i}`,
+    failure: fakeFailure({ summary: '', ...facts }),
+  }));
   const found = featuredRun({
     task: 'task-01-a',
     title: '',

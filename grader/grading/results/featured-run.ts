@@ -19,7 +19,8 @@ export function featuredRun(result: TaskResult): FeaturedRun | undefined {
   const shown = counterexampleOf(result);
   if (!shown) return undefined;
   // An attack is a row with a run of its own.
-  if (shown.failure.rows && (shown.diagram ?? shown.failure.trace)) return { test: shown, hasOtherCause: false };
+  if (shown.failure.kind === 'row' && (shown.diagram ?? shown.failure.trace))
+    return { test: shown, hasOtherCause: false };
   const soFar = failedTestsOf({ tests: testsSoFar(result) }).filter(isClusterRun);
   const runs = (soFar.length > 0 ? soFar : failedTestsOf(result).filter(isClusterRun))
     .map((test) => ({ test, hasOtherCause: haveDifferentCauses(test, shown) }))
@@ -35,8 +36,7 @@ export function featuredRun(result: TaskResult): FeaturedRun | undefined {
 
 /** Whether a test failed in a simulated run. A unit test may have one too, because a row can't see the disk. */
 export function isClusterRun({ failure }: TestResult): boolean {
-  const { rows, servers, events } = failure ?? {};
-  return rows === undefined && servers !== undefined && events !== undefined;
+  return failure?.events !== undefined && failure.servers !== undefined;
 }
 
 /** A function that doesn't fail alone may only pass another function's bug on. */

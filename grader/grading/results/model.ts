@@ -1,13 +1,7 @@
-import type {
-  Cause as FoundCause,
-  DeclaredCase,
-  Failure,
-  Measurement,
-  Reach,
-  SuiteFault,
-  TestVerdict,
-  RunTranscript,
-} from '../../harness/suite/outcome.ts';
+import type { Cause as FoundCause } from '../../explain/findings.ts';
+import type { DeclaredCase, Measurement, Reach, SuiteFault, TestVerdict } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
+import type { RunTranscript } from '../../explain/run-transcript.ts';
 import type { Diagram } from '../../explain/diagram/diagram.ts';
 
 /** The data that passes from one stage to the next: discover -> run -> report. Plain JSON throughout. */

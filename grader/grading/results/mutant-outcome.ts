@@ -1,5 +1,6 @@
 import { canonicalText } from '../../harness/kernel/plain.ts';
-import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
+import type { FailedRow } from '../../harness/suite/failure-facts.ts';
+import type { Failure } from '../../explain/failure.ts';
 import { digestOf } from '../../harness/trace/trace.ts';
 import type { WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { failedTestsOf, type FailedTestResult } from './counterexample.ts';

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Failure, Place } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
+import type { Place } from '../../explain/findings.ts';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import type { TaskResult, TestResult } from './model.ts';
 import { lineToOpen, placeOf, withPlace } from './place.ts';
 import { withStoppingLine } from './stopping-line.ts';
@@ -10,9 +12,11 @@ const thrown = { error: { name: 'TypeError' }, location };
 const cause = { function: 'termAt', line: 1 };
 const call: Place = { kind: 'call', proof: 'trial', function: 'termAt', number: 2 };
 
-function placed(details: Partial<Failure>, rest: Partial<TaskResult> = {}, verdict: TestResult['verdict'] = 'fail') {
+function placed(details: FailureFields, rest: Partial<TaskResult> = {}, verdict: TestResult['verdict'] = 'fail') {
   const failure = { summary: '', ...details };
-  const tests = [{ name: 'a', suite: 'unit', source: '', points: 1, runs: 0, events: 0, verdict, failure }];
+  const tests = [
+    { name: 'a', suite: 'unit', source: '', points: 1, runs: 0, events: 0, verdict, failure: fakeFailure(failure) },
+  ];
   const result = { task: 'task-01-log', title: '', file: 'tasks/log.ts', tests, points: 0, maxPoints: 1, ...rest };
   return withStoppingLine(withPlace(result), SOURCE);
 }
@@ -24,7 +28,7 @@ function listing(line: number): NonNullable<Failure['path']> {
 
 const quotedLineOf = ({ tests }: TaskResult) => tests[0]?.failure?.stoppingLine;
 
-test.for<[string, Partial<Failure>, TestResult['verdict'], Place['proof']]>([
+test.for<[string, FailureFields, TestResult['verdict'], Place['proof']]>([
   ['threw', thrown, 'learner-error', 'throw'],
   ['changed a frozen message', { finding: 'G-ALIAS', location }, 'fail', 'throw'],
   ['was running at a timeout', { location }, 'timeout', 'timeout'],
@@ -36,7 +40,7 @@ test.for<[string, Partial<Failure>, TestResult['verdict'], Place['proof']]>([
   expect(lineToOpen(result)).toBe(3);
 });
 
-test.for<[string, Partial<Failure>, Partial<TaskResult>]>([
+test.for<[string, FailureFields, Partial<TaskResult>]>([
   ['another file threw', { ...thrown, location: { ...location, file: '/book/tasks/votes.ts' } }, {}],
   ['a position has no error', { location }, {}],
   ['the trial is doubtful', {}, { cause: { ...cause, isDoubtful: true } }],

@@ -1,5 +1,5 @@
 import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
-import type { Place } from '../../harness/suite/outcome.ts';
+import type { Place } from '../../explain/findings.ts';
 import { counterexampleOf, type FailedTestResult } from './counterexample.ts';
 import type { Cause, TaskResult } from './model.ts';
 import { withReliableCause } from './reliable-cause.ts';
@@ -69,7 +69,7 @@ function typeErrorPlaceOf(result: TaskResult, name: string | undefined): Place |
 }
 
 function functionPlaceOf({ failure }: FailedTestResult, name: string | undefined): Place | undefined {
-  const proof = failure.finding === 'G-HIDDEN-STATE' ? 'hidden-state' : 'trial';
+  const proof = failure.kind === 'divergence' ? 'hidden-state' : 'trial';
   return name === undefined ? undefined : { kind: 'function', proof, function: name };
 }
 

@@ -1,4 +1,4 @@
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
 import type { RunResult, TaskResult, TestResult } from './model.ts';
 
 /* A test that the reference solution doesn't pass can't be trusted to grade anybody. */
@@ -16,18 +16,19 @@ export interface ReferenceFault {
 /** Lists the faults in a grading of references. Tests that were not selected are ignored. */
 export function findReferenceFaults({ tasks, graderError }: RunResult): readonly ReferenceFault[] {
   return tasks.flatMap(({ task, problem, tests }): readonly ReferenceFault[] => {
-    if (problem) return [{ task, test: null, failure: { summary: problem.message }, isGraderError: false }];
-    const faults = tests.filter(hasFailed).map(({ name, title, verdict, failure }) => ({
+    if (problem)
+      return [{ task, test: null, failure: { kind: 'abort', summary: problem.message }, isGraderError: false }];
+    const faults = tests.filter(hasFailed).map(({ name, title, verdict, failure }): ReferenceFault => ({
       task,
       test: name,
       ...(title !== undefined && { title }),
-      failure: failure ?? { summary: 'The test ended without a verdict.' },
+      failure: failure ?? { kind: 'abort', summary: 'The test ended without a verdict.' },
       isGraderError: verdict === 'grader-error',
     }));
     // A run's error may come from another of its tasks.
     if (faults.length > 0 || graderError === undefined || tests.every(({ verdict }) => verdict === 'pass'))
       return faults;
-    return [{ task, test: null, failure: { summary: graderError }, isGraderError: true }];
+    return [{ task, test: null, failure: { kind: 'abort', summary: graderError }, isGraderError: true }];
   });
 }
 
@@ -50,7 +51,7 @@ export function withoutFaultyVerdicts(result: TaskResult, faults: readonly Refer
   const tests = result.tests.map((test): TestResult => {
     if (!hasFailed(test) || !own.some((fault) => fault.test === null || fault.test === test.name)) return test;
     const summary = "The reference solution doesn't pass this test either.";
-    return { ...test, verdict: 'grader-error', failure: { summary } };
+    return { ...test, verdict: 'grader-error', failure: { kind: 'abort', summary } };
   });
   return { ...undiagnosed, tests };
 }

@@ -1,4 +1,4 @@
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
 import type { Cause } from './model.ts';
 
 /**

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { isSettled } from './settled-failure.ts';
 
 const steps = [
@@ -6,8 +7,8 @@ const steps = [
   { title: '', functions: [], example: 'example' },
 ];
 const pending = (suite: string, step: number, name = 'other') => ({ name, suite, step, points: 1, source: '' });
-const row = { step: 2, failure: { rows: [{}] } };
-const runOf = (events: number) => ({ step: 2, failure: { events, cause: { function: 'f' } } });
+const row = { step: 2, failure: fakeFailure({ rows: [{ name: '' }] }) };
+const runOf = (events: number) => ({ step: 2, failure: fakeFailure({ events, cause: { function: 'f' } }) });
 
 test.each([
   ['a row, before a later step', row, pending('unit', 3), true],
@@ -16,7 +17,7 @@ test.each([
   ['a row, before a run', row, pending('cluster', 2), true],
   [
     'a generated row, before any suite',
-    { step: 2, failure: { rows: [{ tags: ['generated'] }] } },
+    { step: 2, failure: fakeFailure({ rows: [{ name: '', tags: ['generated'] }] }) },
     pending('cluster', 2),
     false,
   ],

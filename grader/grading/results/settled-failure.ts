@@ -22,7 +22,7 @@ export function isSettled(
     if (test.suite === 'unit' || priority.isExample) return true;
     if (best.isExample) return false;
     // Any suite may have written rows.
-    if (best.failure.rows) return isGeneratedRow(best);
+    if (best.failure.kind === 'row') return isGeneratedRow(best);
     if (test.suite === 'exhaustive') return !best.failure.cause || !simulated.includes(best);
     return mayBeSimplest(task, priority, simulated);
   };

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { TestResult } from './model.ts';
 import { currentStep, stepProgress } from './step-progress.ts';
 
@@ -12,12 +13,12 @@ const pass = (step: number): TestResult => ({ ...base, name: `test ${step}`, ste
 const fail = (step: number, cause?: string): TestResult => ({
   ...pass(step),
   verdict: 'fail',
-  failure: { summary: '', ...(cause !== undefined && { cause: { function: cause, isAlone: true } }) },
+  failure: fakeFailure({ summary: '', ...(cause !== undefined && { cause: { function: cause, isAlone: true } }) }),
 });
 const stub = (step: number, unwritten: string): TestResult => ({
   ...pass(step),
   verdict: 'fail',
-  failure: { summary: '', finding: 'NOT-WRITTEN', unwritten },
+  failure: fakeFailure({ summary: '', finding: 'NOT-WRITTEN', unwritten }),
 });
 
 test.each([

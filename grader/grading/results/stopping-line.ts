@@ -1,4 +1,4 @@
-import type { Place } from '../../harness/suite/outcome.ts';
+import type { Place } from '../../explain/findings.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { TaskResult } from './model.ts';
 import { stoppingPlaceOf } from './place.ts';

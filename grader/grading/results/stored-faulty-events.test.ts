@@ -1,20 +1,31 @@
 import { expect, test } from 'vitest';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import type { TaskResult } from './model.ts';
 import { withStoredFaultyEvents } from './stored-faulty-events.ts';
 
-const taskWith = (failure: Failure): TaskResult => ({
+const taskWith = (failure: FailureFields): TaskResult => ({
   task: 'task-01-a',
   title: 'A',
   file: 'a.ts',
   points: 0,
   maxPoints: 1,
-  tests: [{ name: 'a', suite: 'cluster', source: '', points: 1, verdict: 'fail', runs: 1, events: 1, failure }],
+  tests: [
+    {
+      name: 'a',
+      suite: 'cluster',
+      source: '',
+      points: 1,
+      verdict: 'fail',
+      runs: 1,
+      events: 1,
+      failure: fakeFailure(failure),
+    },
+  ],
 });
 const run = { summary: 'Stalled.', seed: 1, events: 20, schedule: ['S1 leads'] };
 const last = taskWith({ ...run, faultyEvent: 11 });
 
-function faultyEventOf(failure: Failure, stored: TaskResult | undefined) {
+function faultyEventOf(failure: FailureFields, stored: TaskResult | undefined) {
   const { tasks } = withStoredFaultyEvents({ firstSeed: 1, seeds: 1, tasks: [taskWith(failure)] }, stored);
   return tasks[0]?.tests[0]?.failure?.faultyEvent;
 }

@@ -1,5 +1,5 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
 import type { RunResult, TaskResult, TestResult } from './model.ts';
 
 /**
@@ -17,6 +17,6 @@ export function withStoredFaultyEvents(replay: RunResult, last: TaskResult | und
 }
 
 /** Returns the fields that change if an edit to the file has changed the run. */
-function identityOf({ during, seed, events, summary, schedule, playable }: Failure): unknown {
-  return [during, seed, events, summary, schedule, playable];
+function identityOf({ during, seed, events, summary, eventLog, playable }: Failure): unknown {
+  return [during, seed, events, summary, eventLog, playable];
 }

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunId } from '../../harness/suite/lookahead.ts';
-import type { EndLine, LineFindings, TestLine, PassedRun } from '../../harness/suite/outcome.ts';
+import type { EndLine, TestLine, PassedRun } from '../../harness/suite/outcome.ts';
+import type { LineFindings } from '../../explain/findings.ts';
 import type { HangReport } from '../../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
 import type { HostLimits } from '../isolate/host-limits.ts';

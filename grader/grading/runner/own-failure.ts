@@ -6,5 +6,5 @@ import type { TestResult } from '../results/model.ts';
  */
 export function isOwnFailure(task: string, { failure, reach }: Pick<TestResult, 'failure' | 'reach'>): boolean {
   if (failure?.culprits) return failure.culprits.every((culprit) => culprit === task);
-  return failure?.rows !== undefined && reach !== undefined && Object.keys(reach).every((name) => name === 'rows');
+  return failure?.kind === 'row' && reach !== undefined && Object.keys(reach).every((name) => name === 'rows');
 }

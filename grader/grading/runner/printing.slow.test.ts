@@ -93,7 +93,7 @@ describe.each(modes)('in $mode', ({ request }) => {
       ...request,
     });
     const failures = result.tests.flatMap(({ failure }) => failure ?? []);
-    const shown = JSON.stringify(failures.map(({ keyEvents, schedule }) => [keyEvents, schedule]));
+    const shown = JSON.stringify(failures.map(({ keyEvents, eventLog }) => [keyEvents, eventLog]));
     expect(shown).toContain('prints: onRequestVote {');
     expect(shown).not.toContain('output omitted: this test');
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from '../suite/reach.ts';
 import { raftNode } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftView } from '../../protocols/raft/view.ts';

@@ -1,6 +1,7 @@
 import type { Message } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { ProtocolAdapter } from './adapter.ts';
 import type { NodeFactory } from './node-factory.ts';
 import type { ProtocolPresentation } from './presentation.ts';
 import type { Protocol } from './protocol.ts';
@@ -99,6 +100,11 @@ export function checkersNamed(names: readonly string[], task?: string): readonly
  */
 export function presentationOf(...states: readonly StateCopy[]): ProtocolPresentation {
   return requireRegistered(presentations.find(({ recognizes }) => states.some(recognizes)) ?? presentations.at(-1));
+}
+
+/** Returns the adapter of the protocol that recognizes this state. */
+export function adapterOf(state: StateCopy): ProtocolAdapter {
+  return presentationOf(state).adapter;
 }
 
 /** Returns the folder names of the tasks that have a setup (`byHand`) for `grade play`. */

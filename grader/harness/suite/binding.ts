@@ -1,7 +1,6 @@
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import type { Contract } from './contract/shapes.ts';
-import type { CaseLog } from '../../explain/case-log.ts';
 import type { RunId } from './lookahead.ts';
 import type { EndLine, PassedRun, TestLine } from './outcome.ts';
 
@@ -47,8 +46,8 @@ export interface SuiteBinding {
   readonly onTrial?: CodeHost;
   /** The reference solutions by folder name, which supply the modules that are not under test. */
   readonly references: Readonly<Record<string, () => Promise<LoadedModule>>>;
-  /** Collects the test cases for the search for the faulty lines, if that is enabled. */
-  readonly cases?: CaseLog;
+  /** Whether a test only supplies points, because an earlier step is open. */
+  readonly needsOnlyVerdict?: (test: string) => boolean;
   /** The types of the submission's outputs, if they are known. */
   readonly contract?: Contract | undefined;
   /** The limit on messages in one simulated run. */

@@ -41,6 +41,7 @@ export class CountedSeeds {
     this.excused.add(seed);
     if (this.excused.size <= this.#count + DISCARDED_SEEDS_MAX) return true;
     throw new TestFailure('grader-error', {
+      kind: 'check',
       ...fault,
       summary: `The reference solution also fails this scenario, with ${this.excused.size} seeds: ${fault.summary}`,
     });

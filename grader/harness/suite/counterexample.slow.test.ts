@@ -5,7 +5,7 @@ import { decode } from '../kernel/codec.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { gradeCode, root } from '../../testing/grade-code.ts';
 import type { SuiteOptions } from './binding.ts';
-import type { Failure } from './outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
 
 const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
 const HANDLES_REQUEST = 'return onClientRequest(state, event.message, ctx);';

@@ -1,14 +1,14 @@
 import type { RunLimitExceeded } from '../cluster/cluster.ts';
 import type { ProtocolView } from '../cluster/scenario.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import type { Failure } from './outcome.ts';
+import type { LimitFacts } from './failure-facts.ts';
 
 /** Explains a run that was stopped at one of its limits. */
 export function describeExceededLimit(
   exceeded: RunLimitExceeded,
   events: readonly TraceEvent[],
   { liveness, describeStorm }: ProtocolView,
-): Pick<Failure, 'summary' | 'finding' | 'got' | 'expected'> {
+): Pick<LimitFacts, 'summary' | 'finding' | 'got' | 'expected'> {
   const isStorm = exceeded.ceiling === 'queue' || exceeded.ceiling === 'messages';
   const got = (isStorm ? describeStorm?.(events) : undefined) ?? describeMostFrequent(events);
   return {

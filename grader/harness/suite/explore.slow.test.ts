@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { logLines } from '../../explain/transcript/event-log.ts';
 import { diagramOf } from '../../learning/report/diagram/diagram-of.ts';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
@@ -75,7 +76,7 @@ describe('explore', () => {
     });
     expect(failure?.seed).toBeUndefined();
     expect(failure?.states).toBeGreaterThan(0);
-    expect(failure?.schedule?.join('\n')).toContain('client ──put x──▶ S1');
+    expect(logLines(failure?.eventLog).join('\n')).toContain('client ──put x──▶ S1');
     const trace = decode(failure?.trace ?? null) as readonly TraceEvent[];
     expect(trace.at(-1)).toMatchObject({ kind: 'step', node: 'S1' });
   });

@@ -1,6 +1,3 @@
-import { sentenceOfEvents } from '../../explain/diagram/excerpt.ts';
-import { ValueNames } from '../../explain/diagram/value-names.ts';
-import { attempt } from '../../explain/attempt.ts';
 import { checkersNamed } from '../protocol/registry.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import { clientsOf } from '../cluster/circumstances.ts';
@@ -14,16 +11,14 @@ import {
   type PartialExploration,
 } from '../explore/explore.ts';
 import { findHiddenState, type HiddenStateEvidence } from '../explore/hidden-state.ts';
-import type { Transition } from '../explore/local-state.ts';
 import type { Goal, Model } from '../explore/model.ts';
 import { MAX_STEPS_PER_EVENT } from '../explore/node-run.ts';
 import { canonicalText } from '../kernel/plain.ts';
-import { summarizeRun } from '../../explain/transcript/narrate.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import type { PlayRun } from './failed-case.ts';
+import { failureOfRun } from './failed-run.ts';
+import { reachOf } from './reach.ts';
 import { digestOf } from '../trace/trace.ts';
 import { wrong } from '../trace/wrong-fact.ts';
-import { repeatRun } from '../../explain/cause/repeat-run.ts';
-import { failWithCounterexample, encodeTraceTail } from './failed-run.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { INCOMPLETE_EXPLORATIONS, type Reach } from './outcome.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
@@ -44,9 +39,6 @@ const WALKS = 200;
 const STEPS_MAX = 12;
 /** Hidden state often makes the state space infinite, so a long exploration is also checked once before it ends. */
 const EARLY_CHECK = { afterRuns: 2000, walks: 20 } as const;
-/** How many lines of a diverging walk are shown in detail. */
-const DIFFERENCE_LINES = 12;
-
 /**
  * Creates `explore`, which tries every order of events that a model allows and fails with the shortest counterexample.
  */
@@ -101,8 +93,13 @@ async function checkHiddenState(
   };
   const difference = await walk(submission, openInOtherInstances(submission));
   if (!difference) return;
-  session.localizer.setReproducer((host) => walk(host).then(() => ({ steps: [] })));
-  throw hiddenStateFailure(difference, model, states);
+  const { name: during, servers } = model;
+  const summary = `${difference.node} behaved differently when the grader repeated an event on the same state. ${HIDDEN_STATE_EXPLANATION}`;
+  throw new TestFailure(
+    'learner-error',
+    { kind: 'divergence', during, servers, states, summary, finding: 'G-HIDDEN-STATE' },
+    { kind: 'divergent-walk', difference, repeat: walk },
+  );
 }
 
 /**
@@ -124,7 +121,9 @@ async function confirmCounterexample(
   { schedule, transition }: Counterexample,
 ): Promise<void> {
   const { adversaries, timers } = graph;
-  const origin = { during, stage: { servers, clients, start, adversaries, checkers, atOnce: { timers: [...timers] } } };
+  const stage = { servers, clients, start, adversaries, checkers, atOnce: { timers: [...timers] } };
+  const failureOf = (run: Run, repeat: PlayRun): TestFailure =>
+    failureOfRun({ kind: 'run', run, origin: { during, stage, states }, play: repeat }, session.binding.part);
   const play = (steps: Schedule, open = openInOtherInstances(host), eventsMax = Infinity): Promise<Run> =>
     replay({
       eventsMax,
@@ -143,18 +142,13 @@ async function confirmCounterexample(
     const run = await play(schedule.slice(0, -1));
     const ceiling = { ceiling: 'events', limit: MAX_STEPS_PER_EVENT } as const;
     const eventsMax = run.handled + MAX_STEPS_PER_EVENT;
-    session.localizer.setReproducer(
-      repeatRun(async (open) => {
-        const rerun = await play(schedule, open, eventsMax);
-        return rerun.handled < eventsMax ? rerun : { ...rerun, ceiling };
-      }),
-    );
-    await failWithCounterexample(session, { ...run, ceiling }, states, origin);
+    throw failureOf({ ...run, ceiling }, async (open) => {
+      const rerun = await play(schedule, open, eventsMax);
+      return rerun.handled < eventsMax ? rerun : { ...rerun, ceiling };
+    });
   }
   const run = await host.withOutput(() => play(schedule));
-  if (!run.broken && !run.error) return;
-  session.localizer.setReproducer(repeatRun((open) => play(schedule, open)));
-  await failWithCounterexample(session, run, states, origin);
+  if (run.broken || run.error) throw failureOf(run, (open) => play(schedule, open));
 }
 
 function missedGoalFailure(
@@ -164,6 +158,7 @@ function missedGoalFailure(
 ): TestFailure {
   const [condition] = when;
   return new TestFailure('fail', {
+    kind: 'check',
     during: name,
     servers,
     states,
@@ -171,44 +166,6 @@ function missedGoalFailure(
     ...(condition && { wrong: { ...wrong.state(...condition.field.split('.')), node } }),
     summary: `${otherwise}; the grader tried every order of events.`,
   });
-}
-
-function hiddenStateFailure(
-  { node, explored, actual }: HiddenStateEvidence,
-  { name, servers }: Model,
-  states: number,
-): TestFailure {
-  const last = explored.at(-1);
-  const events = explored.flatMap((transition) => transition.events);
-  const initialState = events.find((event) => event.kind === 'step')?.before ?? {};
-  return new TestFailure('learner-error', {
-    during: name,
-    servers,
-    states,
-    summary: `${node} behaved differently when the grader repeated an event on the same state. ${HIDDEN_STATE_EXPLANATION}`,
-    finding: 'G-HIDDEN-STATE',
-    ...(last && { expected: describeTransition(last) }),
-    got: describeTransition(actual),
-    schedule: summarizeRun(events, DIFFERENCE_LINES),
-    trace: encodeTraceTail([
-      { kind: 'begin', at: 0, states: { [node]: initialState }, disks: { [node]: initialState } },
-      ...events,
-    ]),
-  });
-}
-
-function describeTransition({ events, fault }: Transition): string {
-  const steps = events.filter((event) => event.kind === 'step');
-  const nodes = events.flatMap((event) => [
-    ...('node' in event ? [event.node] : []),
-    ...(event.kind === 'step' && 'from' in event.event ? [event.event.from] : []),
-    ...(event.kind === 'leave' && 'to' in event.departure ? [event.departure.to] : []),
-  ]);
-  const sentence = attempt(() => sentenceOfEvents([...new Set(nodes)], events, new ValueNames([])));
-  return [
-    ...(steps.length > 0 && sentence ? [sentence.replace(/\.$/, '')] : []),
-    fault?.summary ?? `then its state is ${canonicalText(steps.at(-1)?.after)}`,
-  ].join('; ');
 }
 
 /** Returns coverage counters. Each local transition of a node counts once, however many global states contain it. */

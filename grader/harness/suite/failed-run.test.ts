@@ -8,7 +8,7 @@ import { defined } from '../kernel/invariant.ts';
 import { knownCheckers } from '../protocol/registry.ts';
 import { Broken } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { encodeTraceTail } from './failed-run.ts';
+import { encodeTraceTail } from '../../explain/transcript/trace-tail.ts';
 
 function runWithStatesOf(length: number): TraceEvent[] {
   const state = { data: 'x'.repeat(length) };

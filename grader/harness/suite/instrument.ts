@@ -2,25 +2,25 @@ import type { Effect, StepInput } from '../cluster/hosted-node.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import type { Message } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
+import type { FailedCase } from './failed-case.ts';
+import type { CheckFacts } from './failure-facts.ts';
 import type { Call } from './fixture.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
-import type { Failure } from './outcome.ts';
 import type { Session } from './session.ts';
-import { failWithFault, TestFailure } from './test-failure.ts';
+import { TestFailure, failureOfFault } from './test-failure.ts';
 
 const emptyState: StateCopy = frozenCopy({});
 
-/**
- * The function to call, its input, the handler for its requests (`answer`), and details to attach to a failure
- * (`about`).
- */
+/** The function to call, its input, and the handler for its requests (`answer`). */
 export interface InstrumentCall {
   readonly call: string;
   readonly with: unknown;
   /** The node id to which the instrument sends its requests. */
   readonly of: string;
   readonly answer: (message: Message) => Promise<unknown>;
-  readonly about: Partial<Failure>;
+  /** Where in its test the call is made, in case it fails. */
+  readonly situation: Omit<CheckFacts, 'summary'>;
+  readonly failedCase: FailedCase | undefined;
 }
 
 /**
@@ -31,7 +31,7 @@ export async function callInstrument(
   session: Session,
   host: CodeHost,
   instance: Instance,
-  { call, with: input, of, answer, about }: InstrumentCall,
+  { call, with: input, of, answer, situation, failedCase }: InstrumentCall,
 ): Promise<unknown> {
   // A single-node fixture, which calls the function named in a client event.
   const node = await host.openBench(instance, { node: 'C1', servers: [of], life: 0, seed: 1, contents: emptyState });
@@ -61,16 +61,13 @@ export async function callInstrument(
     queue.push(...startRequests(last.effects));
   }
   node.close();
-  if (last.fault) failWithFault(last.fault, about, output);
+  if (last.fault) throw failureOfFault(last.fault, situation, output, failedCase);
   if (result) return result.is;
   const summary = last.pending
     ? `${call} never finished: its promise is still pending, and no event is left that could resolve it.`
     : `${call} returned nothing.`;
-  throw new TestFailure(last.pending ? 'learner-error' : 'fail', {
-    ...about,
-    summary,
-    ...(output.length > 0 && { output }),
-  });
+  const facts = { ...situation, summary, ...(output.length > 0 && { output }) };
+  throw new TestFailure(last.pending ? 'learner-error' : 'fail', facts, failedCase);
 }
 
 /** A queued effect. On a concurrent host, `answer` is the reply that is already being computed. */

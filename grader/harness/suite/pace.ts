@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../node/node.ts';
-import type { Failure } from './outcome.ts';
+import type { FailureFacts } from './failure-facts.ts';
 
 /**
  * How much time passes after each call of a table row. Rows leave that open, and correct solutions differ: one defers
@@ -17,7 +17,7 @@ export const BRIEF_MS: Milliseconds = 50;
 
 /** A failed run of a test. */
 export interface FailedAttempt {
-  readonly failure: Failure;
+  readonly failure: FailureFacts;
   /** The number of tables and simulations that passed before the failure. */
   readonly runs: number;
 }
@@ -52,8 +52,8 @@ export class PaceChooser {
   }
 
   /** Cluster runs have their own clock, and hidden state could make a repetition pass. */
-  #mayDependOnPace({ seed, trace, finding }: Failure): boolean {
-    return this.matters && seed === undefined && trace === undefined && finding !== 'G-HIDDEN-STATE';
+  #mayDependOnPace({ kind, seed, events }: FailureFacts): boolean {
+    return this.matters && seed === undefined && events === undefined && kind !== 'divergence';
   }
 }
 

@@ -3,9 +3,8 @@ import { hasFailed, type Run } from '../cluster/simulation.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import { playManualRun } from '../protocol/manual-run.ts';
 import type { RunSetup } from '../protocol/stage.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
-import { repeatRun } from '../../explain/cause/repeat-run.ts';
-import { failWithRun } from './failed-run.ts';
+import { failureOfRun } from './failed-run.ts';
+import { reachOf } from './reach.ts';
 import type { Session } from './session.ts';
 
 /**
@@ -23,10 +22,8 @@ export function definePlayed(session: Session) {
       (await playManualRun(session.binding.part, schedule, open, stage)).run;
     const run = await play((init) => host.openNode(0, init));
     session.reporter.transcript(run, { during }, 'whole');
-    if (hasFailed(run)) {
-      session.localizer.setReproducer(repeatRun(play));
-      await failWithRun(session, run, null, { during, culprits: [] });
-    }
+    if (hasFailed(run))
+      throw failureOfRun({ kind: 'run', run, origin: { during, seed: run.seed }, play }, session.binding.part);
     session.record.addHash(run.trace.hash());
     session.record.addRun(run.handled, reachOf(run.trace.events));
   };

@@ -1,5 +1,6 @@
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import type { Json } from '../kernel/codec.ts';
+import type { Milliseconds } from '../node/node.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 
 /** Named values that describe a row (test case) of a table-driven test, or its failure. */
@@ -19,8 +20,11 @@ export interface Problem {
   /** The call whose outcome is wrong, from 1, if a row's `check` covers several. The example ends there, and shows its path. */
   readonly callNumber?: number;
   /** Replaces the example in the short report, if only part of a long input matters to this problem of a row's `check`. */
-  readonly shown?: readonly string[];
+  readonly shown?: readonly ShownLine[];
 }
+
+/** A line that stands for a row's input. If the input is a run, its events have their times. */
+export type ShownLine = string | { readonly at: Milliseconds; readonly text: string };
 
 /** A check returns undefined to pass. It may fail with a bare message if no signal needs a kind. */
 export type CheckResult = Problem | string | undefined;

@@ -30,7 +30,6 @@ import {
 import { isComparableWithReference, nodeFactoryOf, taskOf } from '../protocol/registry.ts';
 import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
 import { stepObserver } from '../cluster/step-observer.ts';
-import { connectRecorder } from '../../explain/recorder/path-recorder.ts';
 
 /**
  * Returns the tasks whose reference solutions are needed to build a node around `part` (one task's module). The part's
@@ -51,8 +50,8 @@ export interface Submission extends Pick<
 > {
   /** Enables trials: reruns that locate a bug by delegating selected calls to the reference solution. */
   readonly isOnTrial?: boolean;
-  /** Whether the submission is instrumented, to record its path. */
-  readonly isInstrumented?: boolean;
+  /** For an instrumented submission: connects it to the recorder of its path. */
+  readonly connectRecorder?: ((module: LoadedModule) => LoadedModule) | undefined;
 }
 
 interface Loaded {
@@ -167,7 +166,7 @@ export class RealmCodeHost implements CodeHost {
   }
 
   async #load(instance: Instance): Promise<LoadFault | undefined> {
-    const { submission, exports, part, own = {}, task, isOnTrial, isInstrumented } = this.#submission;
+    const { submission, exports, part, own = {}, task, isOnTrial, connectRecorder } = this.#submission;
     installGuard(this.#learnerFiles);
     resetStepLimits();
     setOutputSource({ owner: {}, now: 0, isMuted: false });
@@ -186,7 +185,7 @@ export class RealmCodeHost implements CodeHost {
     const factory = nodeFactoryOf(part);
     const returnRules = factory.returnRules?.[part] ?? {};
     module = trackAsyncCalls(module, returnRules.declaredSynchronous ?? []);
-    if (isInstrumented) module = connectRecorder(module);
+    if (connectRecorder) module = connectRecorder(module);
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
     module = withCheckedOutputs(withCheckedCalls(module, returnRules), exports, () => this.#contract);
     const parts = await this.#collectParts(module, new Map(others));

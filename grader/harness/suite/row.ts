@@ -1,14 +1,8 @@
-import { valueAt } from '../cluster/condition.ts';
-import { isRecord } from '../kernel/plain.ts';
-import type { Message } from '../node/node.ts';
-import { describeSide, differencesOf } from '../protocol/value-differences.ts';
-import { isSigned, notationOf, valueText } from '../protocol/value-text.ts';
-import { simulatedSigner } from '../signing/simulated.ts';
-import { describeMessage, adapterOf } from '../../explain/transcript/describe.ts';
-import type { EmittedEffect, StateCopy } from '../trace/events.ts';
+import { valueText } from '../protocol/value-text.ts';
+import type { EmittedEffect } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { ArgumentSpec } from '../cluster/code-host.ts';
-import type { CheckResult, Facts } from './problem.ts';
+import type { CheckResult, Facts, ShownLine } from './problem.ts';
 
 /**
  * Represents a non-serializable argument in a row (one case of a table-driven test). The process that runs the
@@ -116,7 +110,7 @@ export interface Row<State extends object = object> {
    */
   readonly reasons?: Readonly<Record<string, string>>;
   /** Lines to show instead of the calls, if those are long or uninformative. Start step 3's line with `3. `. */
-  readonly shown?: readonly string[];
+  readonly shown?: readonly ShownLine[];
 }
 
 /** The tag that a row gets if one of its calls may begin before an earlier one ends. */
@@ -130,143 +124,6 @@ export function tagsOf({ tags = [], calls }: Pick<Row, 'tags' | 'calls'>): reado
 /** Returns the row with one or more tags added. */
 export function tagged<State extends object>(tags: string | readonly string[], row: Row<State>): Row<State> {
   return { ...row, tags: [...new Set((row.tags ?? []).concat(tags))] };
-}
-
-/** Describes a row in full. */
-export function describeRow(original: Row): string[] {
-  if (original.shown) return [...original.shown];
-  const row = withExplicitArguments(original);
-  const fields = describeFields(row.state ?? {});
-  const distinctions = distinctionsOf(row.calls);
-  return [
-    ...(fields === '' ? [] : [`${row.self ?? 'S1'} with ${fields}`]),
-    ...row.calls.flatMap((call, i) => [
-      ...(call.sets ? [`meanwhile ${describeFields(call.sets)}`] : []),
-      `${row.calls.length > 1 ? `${i + 1}. ` : ''}${describeCall(call)}${distinctions[i]}${interruptionAt(row, i)}`,
-    ]),
-  ];
-}
-
-/**
- * Returns the row for display. If every call passes a short value of the row's own with `on`, those values move from the
- * state into the arguments. Otherwise the calls keep `on`, and show the field by its name.
- */
-export function withExplicitArguments(row: Row, outcomes: readonly CallOutcome[] = []): Row {
-  const rootOf = (path: string): string => path.split('.')[0] ?? '';
-  let given: StateCopy = { ...row.state };
-  const passed = row.calls.map(({ on, sets }, i) => {
-    given = { ...given, ...sets };
-    if (on === undefined || !(rootOf(on) in given)) return undefined;
-    // An earlier call may have modified the value.
-    const value = valueAt({ ...given, ...outcomes[i - 1]?.state, ...sets }, on);
-    return valueText(value).length <= FIELD_TEXT_MAX ? { field: rootOf(on), value } : undefined;
-  });
-  if (passed.length === 0 || passed.includes(undefined)) return row;
-  const otherFields = (fields: object = {}): StateCopy =>
-    Object.fromEntries(Object.entries(fields).filter(([name]) => !passed.some((one) => one?.field === name)));
-  const calls = row.calls.map(({ on: _on, sets, ...call }, i): Call => ({
-    ...call,
-    args: [passed[i]?.value, ...(call.args ?? ('with' in call ? [call.with] : []))],
-    ...(Object.keys(otherFields(sets)).length > 0 && { sets: otherFields(sets) }),
-  }));
-  return { ...row, state: otherFields(row.state), calls };
-}
-
-/** Returns the words that follow a call that interrupts the previous one. */
-export function interruptionAt({ calls }: Row, index: number): string {
-  return calls[index - 1]?.timers === undefined ? '' : ', before the previous call finishes';
-}
-
-/** If different inputs have the same short form, returns for each call the parts that tell it from the others. */
-export function distinctionsOf(calls: readonly Call[]): readonly string[] {
-  const texts = calls.map(describeCall);
-  return texts.map((text, i) => {
-    const parts = calls
-      .filter((_, other) => texts[other] === text)
-      .flatMap((other) => differencesOf(calls[i]?.with, other.with))
-      .map(({ path, got }) => describeSide(path, got));
-    return parts.length === 0 ? '' : ` with ${[...new Set(parts)].join(', ')}`;
-  });
-}
-
-export function describeCall(call: Call): string {
-  return `${call.call}(${describeArguments(call).join(', ')})`;
-}
-
-export function describeArguments({ on, ...call }: Call): readonly string[] {
-  const { with: input, args, resultOf } = call;
-  if (on !== undefined) {
-    const isPlainInput = args === undefined && resultOf === undefined && input !== undefined;
-    return [on, ...(isPlainInput ? [valueText(input)] : describeArguments(call))];
-  }
-  if (args) return args.map((arg) => (arg instanceof Placeholder ? arg.text : valueText(arg)));
-  const resultIndexes = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
-  const earlier = resultIndexes.map(([name, index]) => `${name} the result of call ${index + 1}`.trim());
-  return [...earlier, describeInput(input)].filter((text) => text !== '');
-}
-
-/** Longer field values, such as a whole state machine, are shown without their innermost levels. */
-const FIELD_TEXT_MAX = 140;
-
-function describeFields(state: object): string {
-  return Object.keys(state)
-    .map((field) => `${field} ${describeStateField(state, field)}`)
-    .join(', ');
-}
-
-export function describeStateField(state: object, field: string): string {
-  const fields = state as StateCopy;
-  const value = fields[field];
-  if (isSigned(value)) return describeMessage(value);
-  if (field === 'log' && Array.isArray(value)) {
-    const terms = describeTerms(value);
-    return terms.length <= FIELD_TEXT_MAX ? terms : `(length ${value.length})`;
-  }
-  const fitting = (depth: number): string | undefined => {
-    const text = valueText(value, depth);
-    return text.length <= FIELD_TEXT_MAX ? text : undefined;
-  };
-  return (
-    fitting(Infinity) ?? shortFormOf(fields, field) ?? fitting(3) ?? fitting(2) ?? fitting(1) ?? valueText(value, 0)
-  );
-}
-
-function shortFormOf(fields: StateCopy, field: string): string | undefined {
-  try {
-    const text = adapterOf(fields).value?.(field, fields[field]);
-    return text && (text.startsWith('{') ? text : `{${text}}`);
-  } catch {
-    // A row's state may come from the submission, which can store anything in the field.
-    return undefined;
-  }
-}
-
-/** Lists the terms of entries. Ten or more equal ones, which nobody can count by eye, become `[1 (20 times) 2]`. */
-function describeTerms(entries: readonly { readonly term?: unknown }[]): string {
-  return `[${entries.map(({ term }) => valueText(term)).join(' ')}]`.replaceAll(
-    /\b(\d+)(?: \1\b){9,}/g,
-    (run, term: string) => `${term} (${run.split(' ').length} times)`,
-  );
-}
-
-function describeInput(input: unknown): string {
-  if (input === undefined) return '';
-  // Use the protocol's format for a signed message, which omits the signature.
-  if (isSigned(input))
-    return `${describeMessage(input)}${simulatedSigner('').verify(input) ? '' : ', with an invalid signature'}`;
-  if (!isRecord(input) || notationOf(input) !== undefined) return valueText(input);
-  return Object.entries(input)
-    .map(([name, value]) => `${name} ${describeField(name, value)}`)
-    .join(', ');
-}
-
-/** Formats the value of an input's field. */
-export function describeField(name: string, value: unknown): string {
-  if (value instanceof Placeholder) return value.text;
-  // Format the request that a reply refers to as transcripts do.
-  if (name === 'request' && isRecord(value) && typeof value['type'] === 'string')
-    return describeMessage(value as unknown as Message);
-  return name === 'entries' && Array.isArray(value) ? describeTerms(value) : valueText(value);
 }
 
 /** Combines checks into one that returns the first problem found. */

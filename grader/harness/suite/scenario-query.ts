@@ -1,5 +1,5 @@
 import { shortestQuery } from '../../base/text/shortest-query.ts';
-import type { Failure } from './outcome.ts';
+import type { FailureFacts } from './failure-facts.ts';
 import type { TestRecord } from './session/test-record.ts';
 
 export function matchesScenario(query: string, name: string): boolean {
@@ -14,14 +14,14 @@ export function matchesScenario(query: string, name: string): boolean {
  * replay is sure to repeat only the test's first run and a selected scenario.
  */
 export function scenarioQueryFor(
-  { seed, during, finding }: Failure,
+  { kind, seed, during }: FailureFacts,
   { scenarios, runs }: Pick<TestRecord, 'scenarios' | 'runs'>,
 ): string | undefined {
   if (seed === undefined || during === undefined) return undefined;
   const last = scenarios.at(-1);
   // A failure outside the last scenario is in a generated case, which every replay runs.
   const failed = last && during.startsWith(last.name) ? last : undefined;
-  const needsRepetition = finding === 'G-HIDDEN-STATE' && failed !== undefined && runs > 0;
+  const needsRepetition = kind === 'divergence' && failed !== undefined && runs > 0;
   const excluded = scenarios.filter((one) => one !== failed && (needsRepetition || !one.passedSeeds.has(seed)));
   if (excluded.length === 0 && !needsRepetition) return undefined;
   return shortestQuery(failed?.name ?? during, (query) => !excluded.some(({ name }) => matchesScenario(query, name)));

@@ -4,8 +4,7 @@ import type { PassedRun } from './outcome.ts';
 import { PaceChooser } from './pace.ts';
 import { CaseRunner } from './session/case-runner.ts';
 import { CodeLoader } from './session/code-loader.ts';
-import { FailureLocalizer } from './session/failure-localizer.ts';
-import { FailureTriage } from './session/failure-triage.ts';
+import type { Explainer } from './session/explainer.ts';
 import { SessionState, type SessionHosts } from './session/session-state.ts';
 import type { TestRecord } from './session/test-record.ts';
 import { TestReporter } from './session/test-reporter.ts';
@@ -15,22 +14,23 @@ import { TestRunner } from './session/test-runner.ts';
 export class Session {
   readonly loader: CodeLoader;
   readonly reporter: TestReporter;
-  readonly triage: FailureTriage;
-  readonly localizer: FailureLocalizer;
   readonly caseRunner: CaseRunner;
   readonly testRunner: TestRunner;
   readonly paceChooser = new PaceChooser();
   readonly #state: SessionState;
 
-  constructor(binding: SuiteBinding, hosts: SessionHosts) {
+  constructor(
+    binding: SuiteBinding,
+    hosts: SessionHosts,
+    createExplainer: (state: SessionState, reporter: TestReporter) => Explainer,
+  ) {
     const state = new SessionState(binding, hosts);
     this.#state = state;
     this.loader = new CodeLoader(state, hosts.onTrial);
-    this.reporter = new TestReporter(state);
-    this.triage = new FailureTriage(state);
-    this.localizer = new FailureLocalizer(state, this.reporter, this.triage);
+    this.reporter = new TestReporter(state, (run, reported) => explainer.transcribe(run, reported));
+    const explainer: Explainer = createExplainer(state, this.reporter);
     this.caseRunner = new CaseRunner(state, this.paceChooser);
-    this.testRunner = new TestRunner(state, this.caseRunner, this.reporter, this.localizer);
+    this.testRunner = new TestRunner(state, this.caseRunner, this.reporter, explainer);
   }
 
   /** Declares a hidden test by the title or the name of its entry in `task.json`. */
@@ -51,6 +51,10 @@ export class Session {
    */
   get runIndex(): number {
     return this.#state.caseSeed ?? this.record.runs;
+  }
+
+  get needsOnlyVerdict(): boolean {
+    return this.#state.needsOnlyVerdict;
   }
 
   get hasFlooded(): boolean {

@@ -1,4 +1,4 @@
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from './reach.ts';
 import type { SharedTests } from './binding.ts';
 import { hasPassed, type PlannedSeed, type SeedResult } from './lookahead.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';

@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { logLines } from '../../explain/transcript/event-log.ts';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import type { ScriptStep, Scenario } from '../cluster/scenario.ts';
@@ -76,10 +77,10 @@ describe('simulate', () => {
     const { verdict, failure } = await run(buggy, {}, { scenario, seeds: 30 });
     expect(verdict).toBe('fail');
     expect(['LC', 'SMS']).toContain(failure?.rule?.id);
-    expect(failure?.summary).toContain(`event ${failure?.step}: S`);
+    expect(failure?.summary).toContain(`event ${failure?.event}: S`);
     expect(failure).toMatchObject({ during: faultFree.name, servers: 3, tags: ['isolation'] });
-    expect(failure?.schedule?.length).toBeGreaterThan(5);
-    expect(failure?.step).toBe(failure?.events);
+    expect(logLines(failure?.eventLog).length).toBeGreaterThan(5);
+    expect(failure?.event).toBe(failure?.events);
 
     // The seed alone reproduces the failure.
     const again = await run(buggy, { options: { seeds: 1, firstSeed: failure?.seed ?? 0 } }, { scenario });
@@ -94,7 +95,7 @@ describe('simulate', () => {
       { checkers: ['LM'] },
     );
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-SHAPE']);
-    expect(failure?.schedule?.join('\n')).toContain('log null');
+    expect(logLines(failure?.eventLog).join('\n')).toContain('log null');
   });
 
   test('reports a cluster that makes no progress', async () => {
@@ -506,6 +507,6 @@ describe('scripts', () => {
         rule: raftRules.progress,
       },
     ]);
-    expect(failure?.schedule?.join('\n')).toMatch(/election timer.*\n.*currentTerm 0 → 1/);
+    expect(logLines(failure?.eventLog).join('\n')).toMatch(/election timer.*\n.*currentTerm 0 → 1/);
   });
 });

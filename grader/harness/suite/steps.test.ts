@@ -10,6 +10,7 @@ import {
   type Row,
   type RowStep,
 } from '../../api/suite.ts';
+import { logLines } from '../../explain/transcript/event-log.ts';
 import { bindTo } from '../../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
 
@@ -36,18 +37,21 @@ test('reports the first wrong step with its kind, details and position', async (
   );
   expect(failure?.got).toBe('call 3 (raiseTerm): too high');
   expect(failure?.rows?.[0]?.mismatch).toEqual({ kind: 'too-high', details: { step: 2, call: 'raiseTerm', term: 7 } });
-  expect(failure?.schedule).toContain('3. raiseTerm(3)');
+  expect(logLines(failure?.eventLog)).toContain('3. raiseTerm(3)');
 });
 
-test('the example ends with the wrong step, and the schedule lists every call', async () => {
+test('the example ends with the wrong step, and the event log lists every call', async () => {
   const steps = inSteps([{ calls: [raise(1), raise(2)], check: () => 'wrong' }, { calls: [raise(3)] }]);
   const { failure } = await run(steps);
   expect(failure?.example).toEqual([
-    { text: 'S1 with currentTerm 1', fields: ['currentTerm 1'] },
+    {
+      text: 'S1 with currentTerm 1',
+      state: { lead: 'S1 with ', fields: [{ name: 'currentTerm', text: 'currentTerm 1' }] },
+    },
     { call: 1, text: 'raiseTerm(1)' },
     { call: 2, text: 'raiseTerm(2)' },
   ]);
-  expect(failure?.schedule?.at(-1)).toBe('3. raiseTerm(3)');
+  expect(logLines(failure?.eventLog).at(-1)).toBe('3. raiseTerm(3)');
   const inWords = await run({ ...steps, shown: ['a follower', '1. two elections', '2. another one'] });
   expect(inWords.failure?.example).toEqual([{ text: 'a follower' }, { text: '1. two elections' }]);
 });

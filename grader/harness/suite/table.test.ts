@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { logLines } from '../../explain/transcript/event-log.ts';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import { frozenCopy } from '../kernel/plain.ts';
@@ -117,7 +118,7 @@ describe('rows of pure functions', () => {
       rule,
       got: 'result of add: 1',
       expected: '3',
-      schedule: ['add(a 1, b 2)'],
+      eventLog: ['add(a 1, b 2)'].map((text) => ({ text })),
     });
   });
 
@@ -327,7 +328,7 @@ describe('rows of handlers', () => {
     expect(failure).toMatchObject({
       got: 'the state afterwards, currentTerm: 2',
       expected: '3',
-      schedule: ['S1 with currentTerm 2', 'onEvent(type "Test")'],
+      eventLog: ['S1 with currentTerm 2', 'onEvent(type "Test")'].map((text) => ({ text })),
     });
   });
 
@@ -351,7 +352,7 @@ describe('rows of handlers', () => {
       [row],
       'onEvent',
     );
-    expect(failure?.schedule).toEqual([
+    expect(logLines(failure?.eventLog)).toEqual([
       'S1 with machine {…}',
       'onEvent(from "S2", request AppendEntries(term 2, prev 1 of term 1, no entries, commit 0), reply {success: true, term: 2})',
     ]);
@@ -394,7 +395,12 @@ describe('rows of handlers', () => {
     const { failure } = await runTable(withHandler(onEvent), [row], 'onEvent');
     expect(failure).toMatchObject({
       got: 'the state afterwards, currentTerm: 8',
-      schedule: ['S1 with currentTerm 2', '1. onEvent(1)', 'meanwhile currentTerm 7, commitIndex 1', '2. onEvent(2)'],
+      eventLog: [
+        'S1 with currentTerm 2',
+        '1. onEvent(1)',
+        'meanwhile currentTerm 7, commitIndex 1',
+        '2. onEvent(2)',
+      ].map((text) => ({ text })),
     });
   });
 
@@ -433,7 +439,9 @@ describe('rows of handlers', () => {
     );
     expect(failure).toMatchObject({
       got: 'result of onEvent: undefined',
-      schedule: ['S1 with currentTerm 2', '1. onEvent(a 1, b 2)', '2. onEvent(the result of call 1, b 5)'],
+      eventLog: ['S1 with currentTerm 2', '1. onEvent(a 1, b 2)', '2. onEvent(the result of call 1, b 5)'].map(
+        (text) => ({ text }),
+      ),
     });
   });
 
@@ -916,7 +924,7 @@ test.each([
     [{ ...sum, calls, check }],
   );
   expect(failure?.example?.map(({ text }) => text)).toEqual(expected);
-  expect(failure?.schedule).toHaveLength(3);
+  expect(logLines(failure?.eventLog)).toHaveLength(3);
 });
 
 test('spells out a long call once if it is repeated', async () => {

@@ -7,17 +7,14 @@ import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { wrong } from '../trace/wrong-fact.ts';
 import { NodeFixture, type Call } from './fixture.ts';
-import { digestNamesOf, renamerOf } from './digest-names.ts';
-import { exampleOf, type Focus } from './example.ts';
+import type { Focus } from './failed-case.ts';
 import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
-import type { FailedRow, Failure } from './outcome.ts';
+import type { FailedRow, FailureFacts, CheckFacts, RowFacts } from './failure-facts.ts';
 import type { Pace } from './pace.ts';
-import { describeRow, Placeholder, tagsOf, type CallOutcome, type Row, type RowOutcome } from './row.ts';
+import { Placeholder, tagsOf, type CallOutcome, type Row, type RowOutcome } from './row.ts';
 import type { Session } from './session.ts';
-import { failWithFault, HostTerminated, RowCheckError, TestFailure } from './test-failure.ts';
-import { repeatRow } from './repeat-row.ts';
-import type { Reproducer } from '../../explain/cause/trials.ts';
+import { HostTerminated, RowCheckError, TestFailure, failureOfFault } from './test-failure.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import { splitProblem, type Mismatch, type Problem } from './problem.ts';
@@ -49,7 +46,10 @@ export function defineTable(session: Session) {
     const host = await session.loader.loadSubmission([0, 1]);
     const outcomes = new Map<Row, readonly CallOutcome[]>();
     const first = await runRows(session, host, 0, rows, rule, outcomes);
-    const withExample = (failed: TestFailure): Failure => {
+    const { pace } = session.paceChooser;
+    const repeatOf = (row: Row) => async (otherHost: CodeHost, calls: CallOutcome[]) =>
+      checkRow(row, await runRow(session, otherHost, 0, row, rule, calls, pace), rule);
+    const failureOf = (failed: TestFailure, facts: Pick<RowFacts, 'rows'> & Partial<RowFacts>): TestFailure => {
       const row = rows[first.indexOf(failed)] as Row;
       const focus = failed instanceof RowFailure ? failed.focus : undefined;
       const isUnchecked = !(failed instanceof RowFailure) && failed.failure.finding !== 'NOT-WRITTEN';
@@ -57,30 +57,20 @@ export function defineTable(session: Session) {
         failed instanceof RowFailure
           ? summarizeUnexplained({ row, mismatch: failed.mismatch, callNumber: focus?.callNumber, rows, outcomes })
           : undefined;
-      const { got, schedule } = failed.failure;
-      const valueNames = digestNamesOf(row, outcomes.get(row) ?? [], rows);
-      return {
-        ...failed.failure,
-        example: exampleOf(row, outcomes.get(row) ?? [], focus, { got, valueNames }),
-        ...(valueNames.length > 0 && {
-          valueNames,
-          ...(schedule && { schedule: schedule.map(renamerOf(valueNames)) }),
-        }),
-        ...(summary !== undefined && { summary }),
-        ...((isUnchecked || summary !== undefined) && { purpose: row.because }),
-      };
-    };
-    const { pace } = session.paceChooser;
-    const reproducerOf = (row: Row): Reproducer =>
-      repeatRow(row, async (otherHost, calls) =>
-        checkRow(row, await runRow(session, otherHost, 0, row, rule, calls, pace), rule),
+      return new TestFailure(
+        failed.verdict,
+        {
+          ...(failed.failure as CheckFacts),
+          kind: 'row',
+          ...(summary !== undefined && { summary }),
+          ...((isUnchecked || summary !== undefined) && { purpose: row.because }),
+          ...facts,
+        },
+        { kind: 'row', row, table: { rows, outcomes: outcomes.get(row) ?? [], focus, repeat: repeatOf(row) } },
       );
+    };
     const last = first.at(-1);
-    if (isEndlessRow(last)) {
-      const row = rows[first.length - 1] as Row;
-      session.localizer.setReproducer(reproducerOf(row));
-      throw new TestFailure(last.verdict, { ...withExample(last), rows: failedRows([row], [last]) });
-    }
+    if (isEndlessRow(last)) throw failureOf(last, { rows: failedRows([rows[first.length - 1] as Row], [last]) });
     const second = once ? first : alignReversed(await runRows(session, host, 1, rows.toReversed(), rule), first);
     // Check for hidden state first: results that depend on earlier rows are meaningless.
     const differing = rows.findIndex((_, i) => !isEqual(toComparable(first[i]), toComparable(second[i])));
@@ -89,26 +79,28 @@ export function defineTable(session: Session) {
       const pass = isFirstPass ? rows.slice(0, differing + 1) : rows.slice(differing).toReversed();
       // A pass's first row has no earlier one that could have left data behind, so it runs twice.
       const upToRow = pass.length > 1 ? pass : [...pass, ...pass];
-      session.localizer.setReproducer(async (otherHost) => {
-        for (const row of upToRow) await reproducerOf(row)(otherHost);
-        return { steps: [] };
-      });
-      throw new TestFailure('learner-error', {
-        summary:
-          'The same call on the same state gave different results: your code keeps data outside the state, for example in a module-level variable.',
-        finding: 'G-HIDDEN-STATE',
-        during: (rows[differing] as Row).name,
-        ...describePasses(first[differing], second[differing]),
-      });
+      const repeat = async (otherHost: CodeHost): Promise<void> => {
+        for (const row of upToRow) await repeatOf(row)(otherHost, []).catch(ignoreFailure);
+      };
+      throw new TestFailure(
+        'learner-error',
+        {
+          kind: 'divergence',
+          summary:
+            'The same call on the same state gave different results: your code keeps data outside the state, for example in a module-level variable.',
+          finding: 'G-HIDDEN-STATE',
+          during: (rows[differing] as Row).name,
+          ...describePasses(first[differing], second[differing]),
+        },
+        { kind: 'divergent-rows', repeat },
+      );
     }
     const failures = first.filter((result) => result instanceof TestFailure);
     const shown = failures.find(({ failure }) => failure.finding !== 'NOT-WRITTEN') ?? failures[0];
     const passed = rows.filter((_, i) => !(first[i] instanceof TestFailure));
-    if (shown) session.localizer.setReproducer(reproducerOf(rows[first.indexOf(shown)] as Row));
     // Only the first failure is shown in detail. The list of failed rows helps diagnosis.
     if (shown)
-      throw new TestFailure(shown.verdict, {
-        ...withExample(shown),
+      throw failureOf(shown, {
         ...(host.isMuted && (await outputOf(session, host, rows[first.indexOf(shown)] as Row, rule))),
         ...passedCallsOf(shown.failure, passed),
         rows: failedRows(rows, first),
@@ -118,13 +110,17 @@ export function defineTable(session: Session) {
   };
 }
 
+function ignoreFailure(thrown: unknown): void {
+  if (!(thrown instanceof TestFailure)) throw thrown;
+}
+
 /** Repeats a failing row whose prints may have been dropped, and returns them. */
 async function outputOf(
   session: Session,
   host: MonitoredCodeHost,
   row: Row,
   rule: Rule,
-): Promise<Pick<Failure, 'output'>> {
+): Promise<Pick<FailureFacts, 'output'>> {
   const [again] = await host.withOutput(() => runRows(session, host, 0, [row], rule));
   return again instanceof TestFailure && again.failure.output ? { output: again.failure.output } : {};
 }
@@ -176,7 +172,7 @@ function toComparable(outcome: unknown): unknown {
 }
 
 /** Describes a row's different outcomes in the two passes. */
-function describePasses(first: unknown, second: unknown): Pick<Failure, 'got' | 'expected'> {
+function describePasses(first: unknown, second: unknown): Pick<CheckFacts, 'got' | 'expected'> {
   const [one, other] = [first, second].map((pass) =>
     pass instanceof TestFailure ? describeFailure(pass).got : undefined,
   );
@@ -189,13 +185,13 @@ function describePasses(first: unknown, second: unknown): Pick<Failure, 'got' | 
 }
 
 /** A row's failed expectation or custom assertion. */
-class RowFailure extends TestFailure {
+export class RowFailure extends TestFailure {
   readonly mismatch: Mismatch | undefined;
   readonly difference: FailedRow['difference'];
   readonly focus: Focus | undefined;
 
-  constructor({ mismatch, difference, focus, ...failure }: Failure & Difference) {
-    super('fail', failure);
+  constructor(row: Row, { mismatch, difference, focus, ...facts }: CheckFacts & Difference) {
+    super('fail', facts, { kind: 'row', row });
     this.mismatch = mismatch;
     this.difference = difference;
     this.focus = focus;
@@ -203,7 +199,7 @@ class RowFailure extends TestFailure {
 }
 
 type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'difference'> &
-  Pick<Failure, 'wrong'> & { readonly focus?: Focus };
+  Pick<CheckFacts, 'wrong'> & { readonly focus?: Focus };
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
   const failed = rows.flatMap((row, i) => {
@@ -223,7 +219,7 @@ function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonl
   return [...failed.filter((row) => !isStub(row)), ...failed.filter(isStub)];
 }
 
-function faultMismatch({ finding, error }: Failure): Mismatch | undefined {
+function faultMismatch({ finding, error }: FailureFacts): Mismatch | undefined {
   if (finding === 'NOT-WRITTEN') return { kind: 'not-written' };
   return error && { kind: 'error', details: { ...error } };
 }
@@ -242,44 +238,42 @@ export async function runRow(
   calls: CallOutcome[] = [],
   pace: Pace = session.paceChooser.pace,
 ): Promise<RowOutcome> {
-  // Describing a row is slow, and only a failure needs the description.
-  const details = (): Partial<Failure> => ({ during: row.name, rule, schedule: describeRow(row) });
   const isPure = row.state === undefined;
   const { initialState, perform } = isPure
     ? { initialState: emptyState, perform: (call: Call) => performPure(host, instance, call) }
-    : await openFixture(session, host, instance, row, pace, details);
+    : await openFixture(session, host, instance, row, pace, rule);
   const output: string[] = [];
   for (const call of row.calls) {
-    const performed = await perform(resolveResultOf(call, calls, row, details));
+    const performed = await perform(resolveResultOf(call, calls, row, rule));
     output.push(...performed.output);
-    if (performed.fault) failWithFault(performed.fault, details(), output);
+    if (performed.fault) throw failureOfFault(performed.fault, situationOf(row, rule), output, { kind: 'row', row });
     if (performed.isPending && !call.mayWait) {
-      throw new TestFailure('learner-error', {
-        ...details(),
-        wrong: wrong.result(),
-        summary: `${call.call} never finished: its promise is still pending, and no event is left that could resolve it.`,
-      });
+      const summary = `${call.call} never finished: its promise is still pending, and no event is left that could resolve it.`;
+      throw new TestFailure(
+        'learner-error',
+        { ...situationOf(row, rule), wrong: wrong.result(), summary },
+        { kind: 'row', row },
+      );
     }
     calls.push({ result: performed.result, state: performed.state, effects: performed.effects });
   }
   return { initialState, calls, output };
 }
 
+function situationOf({ name }: Row, rule: Rule): Omit<CheckFacts, 'summary'> {
+  return { kind: 'check', during: name, rule };
+}
+
 /** Resolves `resultOf` by merging earlier results into the call's input. */
-function resolveResultOf(
-  { resultOf, ...call }: Call,
-  earlier: readonly CallOutcome[],
-  row: Row,
-  details: () => Partial<Failure>,
-): Call {
+function resolveResultOf({ resultOf, ...call }: Call, earlier: readonly CallOutcome[], row: Row, rule: Rule): Call {
   if (resultOf === undefined) return call;
   const input = call.with as object | undefined;
   const result = (index: number): object => {
     const found = earlier[index]?.result;
     if (isRecord(found)) return found;
     const producer = row.calls[index]?.call ?? '?';
-    throw new RowFailure({
-      ...details(),
+    throw new RowFailure(row, {
+      ...situationOf(row, rule),
       summary: row.because,
       got: `result of ${producer}: ${canonicalText(found)}`,
       expected: `a valid input for ${call.call}`,
@@ -293,14 +287,7 @@ function resolveResultOf(
 }
 
 /** Creates a single node in the row's initial state, and returns that state and a function that performs calls. */
-async function openFixture(
-  session: Session,
-  host: CodeHost,
-  instance: Instance,
-  row: Row,
-  pace: Pace,
-  details: () => Partial<Failure>,
-) {
+async function openFixture(session: Session, host: CodeHost, instance: Instance, row: Row, pace: Pace, rule: Rule) {
   const contents = frozenCopy({ ...row.state }, undefined, 'the row') as unknown as StateCopy;
   const init = {
     node: row.self ?? 'S1',
@@ -311,7 +298,7 @@ async function openFixture(
     contents,
   };
   const node = await host.openBench(instance, init);
-  if (node.fault) failWithFault(node.fault, details());
+  if (node.fault) throw failureOfFault(node.fault, situationOf(row, rule), [], { kind: 'row', row });
   const fixture = new NodeFixture(node, {
     pace,
     isNodeTimer: (name) => nodeFactoryOf(session.binding.part).isNodeTimer?.(name, init.node) ?? false,
@@ -373,11 +360,9 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
     compare('state', row.leaves, last.state, call) ??
     runCustomChecks(row, outcome);
   if (!problem) return;
-  throw new RowFailure({
+  throw new RowFailure(row, {
+    ...situationOf(row, rule),
     summary: reasonFor(row, problem.mismatch, problem.wrong),
-    during: row.name,
-    rule,
-    schedule: describeRow(row),
     ...(row.state === undefined && { wrong: wrong.result() }),
     ...problem,
     ...(output.length > 0 && { output }),
@@ -437,7 +422,7 @@ function compare(
 }
 
 /** For a table that stops at a stub, lists the functions that its passing rows call. */
-function passedCallsOf({ finding }: Failure, passed: readonly Row[]): Pick<Failure, 'passedCalls'> {
+function passedCallsOf({ finding }: FailureFacts, passed: readonly Row[]): Pick<RowFacts, 'passedCalls'> {
   if (finding !== 'NOT-WRITTEN' || passed.length === 0) return {};
   return { passedCalls: [...new Set(passed.flatMap(({ calls }) => calls.map(({ call }) => call)))] };
 }

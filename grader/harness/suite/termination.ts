@@ -1,4 +1,5 @@
-import type { Failure, TestVerdict } from './outcome.ts';
+import type { FailureFacts } from './failure-facts.ts';
+import type { TestVerdict } from './outcome.ts';
 import type { HangReport } from './hang-report.ts';
 
 /**
@@ -34,20 +35,21 @@ export function failureOfTermination({
   file,
   output = '',
   hangReport = {},
-}: Termination): readonly [verdict: TestVerdict, failure: Failure] {
+}: Termination): readonly [verdict: TestVerdict, failure: FailureFacts] {
   const phase = isLoading ? `while ${file} was being loaded` : 'in this test';
   const printed = output.trim() !== '' && { output: output.trim().split('\n').slice(-5) };
   switch (kind) {
     case 'memory':
-      return ['memory', { summary: `The code exceeded the memory limit ${phase}.` }];
+      return ['memory', { kind: 'abort', summary: `The code exceeded the memory limit ${phase}.` }];
     case 'output-limit':
-      return ['output-limit', { summary: `The code exceeded the output limit ${phase}.`, ...printed }];
+      return ['output-limit', { kind: 'abort', summary: `The code exceeded the output limit ${phase}.`, ...printed }];
     case 'silent': {
       const likelyCauses = 'an endless loop, a promise that never settles, or code that is far too slow.';
       const activity = hangReport.what === undefined ? '' : ` ${hangReport.what}.`;
       return [
         'timeout',
         {
+          kind: 'abort',
           summary: `The code did not respond for ${limitMs / 1000} seconds ${phase}. Likely causes: ${likelyCauses}${activity}`,
           ...(hangReport.location && { location: hangReport.location }),
           ...printed,
@@ -58,19 +60,20 @@ export function failureOfTermination({
       return [
         'timeout',
         {
+          kind: 'abort',
           summary: `The code took more than ${limitMs / 1000} seconds of processor time ${phase}: it is far too slow, though it did not get stuck.`,
           ...printed,
         },
       ];
     case 'crashed':
-      return ['crashed', { summary: `${PROCESS_ENDED} ${phase}.`, ...printed }];
+      return ['crashed', { kind: 'abort', summary: `${PROCESS_ENDED} ${phase}.`, ...printed }];
   }
 }
 
-export function notRunAfterLoading(file: string): Failure {
-  return { summary: `Not run: loading ${file} ended the run before the test began.` };
+export function notRunAfterLoading(file: string): FailureFacts {
+  return { kind: 'abort', summary: `Not run: loading ${file} ended the run before the test began.` };
 }
 
-export function notRunAfterStops(stops: number): Failure {
-  return { summary: `Not run: ${stops} earlier tests had to be stopped. Fix those first.` };
+export function notRunAfterStops(stops: number): FailureFacts {
+  return { kind: 'abort', summary: `Not run: ${stops} earlier tests had to be stopped. Fix those first.` };
 }

@@ -1,17 +1,22 @@
 import { currentBreakpoint } from '../cluster/calls.ts';
 import type { Fault } from '../cluster/code-error.ts';
-import type { Failure, TestVerdict } from './outcome.ts';
+import type { WrongFact } from '../trace/wrong-fact.ts';
+import type { FailedCase } from './failed-case.ts';
+import type { CheckFacts, FailureFacts, LoadFacts, ThrowFacts } from './failure-facts.ts';
+import type { TestVerdict } from './outcome.ts';
 
-/** Thrown to end the current test with a verdict and a failure report. */
+/** Thrown to end the current test with a verdict. */
 export class TestFailure extends Error {
   readonly verdict: TestVerdict;
-  readonly failure: Failure;
+  readonly failure: FailureFacts;
+  readonly failedCase: FailedCase | undefined;
 
-  constructor(verdict: TestVerdict, failure: Failure) {
+  constructor(verdict: TestVerdict, failure: FailureFacts, failedCase?: FailedCase) {
     super(failure.summary);
     this.name = 'TestFailure';
     this.verdict = verdict;
     this.failure = { ...currentBreakpoint(), ...failure };
+    this.failedCase = failedCase;
   }
 }
 
@@ -28,19 +33,28 @@ export class RowCheckError extends Error {
   }
 }
 
-/** Fails the current test with an error in the submission's code. */
-export function failWithFault(
+/** The fields of a failure that say in which situation the submission threw. */
+type Situation = Omit<CheckFacts, 'summary'> | Omit<ThrowFacts, 'summary'> | Omit<LoadFacts, 'summary'>;
+
+/** Returns the failure for an error in the submission's code. */
+export function failureOfFault(
   { verdict, ...fault }: Fault,
-  details: Partial<Failure> = {},
+  situation: Situation,
   output: readonly string[] = [],
-): never {
-  throw new TestFailure(verdict, {
-    wrong: { kind: 'throw' },
-    ...details,
+  failedCase?: FailedCase,
+): TestFailure {
+  const wrong = fault.wrong ?? { kind: 'throw' };
+  const failure = {
+    ...situation,
     ...fault,
-    ...(fault.wrong && details.wrong?.node !== undefined && { wrong: { ...fault.wrong, node: details.wrong.node } }),
+    wrong: { ...wrong, ...nodeOf(situation) },
     ...(output.length > 0 && { output }),
-  });
+  };
+  return new TestFailure(verdict, failure, failedCase);
+}
+
+function nodeOf({ wrong }: Situation): Pick<WrongFact, 'node'> {
+  return wrong?.node === undefined ? {} : { node: wrong.node };
 }
 
 /** Runs `body` and returns the failure that it throws, if any. Rethrows `HostTerminated` and all other errors. */

@@ -14,7 +14,7 @@ export function failedRuns({ task, tests }: TaskResult): readonly FailedRun[] {
           {
             name: anchorOf(task, i),
             summary: failure.summary,
-            isStall: failure.rule !== undefined && failure.step === undefined,
+            isStall: failure.kind === 'stall',
             ...failure.playable,
           },
         ]

@@ -1,4 +1,5 @@
 import * as harness from '../../api/harness.ts';
+import { connectRecorder } from '../../explain/recorder/path-recorder.ts';
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import type { Schedule } from '../../harness/cluster/schedule.ts';
 import type { StepRange } from '../../explain/diagram/row-steps.ts';
@@ -9,7 +10,7 @@ import { playManualRun } from '../../harness/protocol/manual-run.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf } from '../../protocols/index.ts';
 import type { RunSetup } from '../../harness/protocol/stage.ts';
-import type { Cause } from '../../harness/suite/outcome.ts';
+import type { Cause } from '../../explain/findings.ts';
 import { createTrialHost, RealmCodeHost, type Submission } from '../../harness/suite/realm-code-host.ts';
 import { StandInCodeHost } from '../../harness/suite/stand-in-code-host.ts';
 import type { ActiveStep, CallPath } from '../../explain/recorder/call-path.ts';
@@ -71,7 +72,7 @@ export function createPlayCode(
   const record = async ({ stage, schedule }: RunToRecord, onStep: () => void): Promise<RecordedCase | undefined> => {
     if (!recordable || !outline) return undefined;
     const instrumented = submissionOf(setup, { ...learnerModules, [task]: recordable }, references);
-    const pathHost = new RealmCodeHost({ ...instrumented, isInstrumented: true, isOnTrial: own !== undefined });
+    const pathHost = new RealmCodeHost({ ...instrumented, connectRecorder, isOnTrial: own !== undefined });
     const rerun = repeatRun(async (open) => (await playManualRun(part, schedule, open, stage)).run);
     const nodeHost = new MonitoredCodeHost(own ? new StandInCodeHost(pathHost, own) : pathHost, onStep);
     return RecordedCase.open({ host: pathHost, ...outline }, () => rerun(nodeHost), false);

@@ -4,7 +4,7 @@ import type { SourceOutline } from '../../explain/recorder/statements.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { manualRunNodeIds, manualRunNodes, initialSchedule } from '../../harness/protocol/manual-run.ts';
 import type { RunSetup } from '../../harness/protocol/stage.ts';
-import type { PlayableRun } from '../../harness/suite/outcome.ts';
+import type { PlayableRun } from '../../harness/suite/failure-facts.ts';
 import type { Task, TaskManifest } from '../../grading/results/model.ts';
 import { HARNESS_NAME } from '../../grading/runner/compile/harness-name.ts';
 import { escapeText } from '../../base/text/escape.ts';

@@ -2,7 +2,7 @@ import type { Envelope } from '../../harness/cluster/fleet-environment.ts';
 import { messageKey } from '../../harness/cluster/next-steps.ts';
 import { nodeOf, type ScheduleStep } from '../../harness/cluster/schedule.ts';
 import type { Run } from '../../harness/cluster/simulation.ts';
-import { endingOf } from '../../harness/suite/run-ending.ts';
+import { endingOf } from '../../explain/run-transcript.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { diagramEndingOf } from '../report/diagram/diagram-ending.ts';
 import { DiagramBuilder } from '../../explain/diagram/draw-run.ts';

@@ -1,6 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { diagramOf } from '../report/diagram/diagram-of.ts';
 import { saveWithDiagrams } from '../../apps/cli/actions/save-result.ts';
 import { readLastRun } from './last-run.ts';
@@ -14,12 +15,12 @@ const failing: TestResult = {
   source: 'Raft §5',
   points: 2,
   verdict: 'fail',
-  failure: {
+  failure: fakeFailure({
     summary: 'LC broken',
     rule: { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' },
     seed: 7,
     trace: [1, 2, 3],
-  },
+  }),
   runs: 1,
   events: 9,
 };
@@ -53,10 +54,10 @@ test("saves each task's last result without traces", async () => {
 test('saves a failing run as a diagram', async () => {
   const root = scratchFolder();
   const failure = { summary: 'LC broken', trace: exampleTrace() };
-  await saveWithDiagrams(root, result('task-01-a', { tests: [{ ...failing, failure }] }));
+  await saveWithDiagrams(root, result('task-01-a', { tests: [{ ...failing, failure: fakeFailure(failure) }] }));
   const [saved] = (await readLastRun(root, 'task-01-a')).result?.tests ?? [];
-  expect(saved?.failure).toEqual({ summary: 'LC broken' });
-  expect(saved?.diagram).toEqual(diagramOf(failure));
+  expect(saved?.failure).toEqual({ kind: 'abort', summary: 'LC broken' });
+  expect(saved?.diagram).toEqual(diagramOf(fakeFailure(failure)));
   expect(saved?.diagram?.moments).toHaveLength(5);
 });
 
@@ -101,7 +102,11 @@ test('an invalid optional part costs only that part', async () => {
   const { diagnoses: _, ...whole } = (await edited('{', '{')).result as TaskResult;
   expect((await edited('"diagnoses":[]', '"diagnoses":[{}]')).result).toEqual(whole);
   const failureAfter = async (pattern: string, text: string) => (await edited(pattern, text)).result?.tests[0]?.failure;
-  expect(await failureAfter('"name":"Leader Completeness",', '')).toEqual({ summary: 'LC broken', seed: 7 });
+  expect(await failureAfter('"name":"Leader Completeness",', '')).toEqual({
+    kind: 'abort',
+    summary: 'LC broken',
+    seed: 7,
+  });
   for (const part of ['"playable":{"stage":{"servers":0},"schedule":[]}', '"path":{}', '"frame":null', '"rows":[3]'])
     expect(await failureAfter('"seed":7', `"seed":7,${part}`), part).toEqual(whole.tests[0]?.failure);
 });
@@ -118,8 +123,8 @@ test('leaves out a diagram with a damaged row', async () => {
 
 test('keeps a failing run with more nodes than a learner can choose', async () => {
   const failure = { summary: 'No value is chosen', playable: { stage: { servers: 13, clients: 31 }, schedule: [] } };
-  const edited = await savedAndEdited({ tests: [{ ...failing, failure }] });
-  expect((await edited('{', '{')).result?.tests[0]?.failure).toEqual(failure);
+  const edited = await savedAndEdited({ tests: [{ ...failing, failure: fakeFailure(failure) }] });
+  expect((await edited('{', '{')).result?.tests[0]?.failure).toEqual(fakeFailure(failure));
 });
 
 test('opens a result of another version whole, and marks it', async () => {

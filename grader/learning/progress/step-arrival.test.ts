@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Progress, TaskResult, TaskProgress } from '../../grading/results/model.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { withRecorded } from '../../testing/recorded-result.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { withGraded } from './scores.ts';
@@ -18,7 +19,9 @@ const atStep2 = steppedResult('+ - . -');
 const atTrap = steppedResult('+ + + -+', 'TRAP');
 
 function withCode(result: TaskResult, stepDigest: string): TaskResult {
-  const tests = result.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, stepDigest } } : one));
+  const tests = result.tests.map((one) =>
+    one.failure ? { ...one, failure: fakeFailure({ ...one.failure, stepDigest }) } : one,
+  );
   return { ...result, tests };
 }
 
@@ -67,7 +70,9 @@ test.each([atStep2, atTrap])(
 );
 
 test('without a digest, a trap stays a question until its failure changes', () => {
-  const tests = atTrap.tests.map((one) => (one.failure ? { ...one, failure: { summary: 'Another run.' } } : one));
+  const tests = atTrap.tests.map((one) =>
+    one.failure ? { ...one, failure: fakeFailure({ summary: 'Another run.' }) } : one,
+  );
   expect(
     plannedIn([
       ['a', atTrap],
@@ -107,7 +112,9 @@ test('a partial result waits for the other tests if they could show that its ste
 const recordedTrap = (result: TaskResult) => withRecorded(result, 4, atTrap);
 const withOwnBug = recordedTrap({
   ...atTrap,
-  tests: atTrap.tests.map((one) => (one.failure ? { ...one, failure: { summary: '', finding: 'OTHER' } } : one)),
+  tests: atTrap.tests.map((one) =>
+    one.failure ? { ...one, failure: fakeFailure({ summary: '', finding: 'OTHER' }) } : one,
+  ),
 });
 
 test('with recorded outcomes, a trap is planned whenever the file behaves as the simple version', () => {

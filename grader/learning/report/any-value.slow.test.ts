@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as tendermint from '../../../solutions/task-20-tendermint/tendermint.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { multiPaxosParts, paxosParts, pbftParts, referenceParts } from '../../testing/harness/reference-parts.ts';
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';
@@ -16,7 +17,7 @@ import { say, wait } from '../../harness/suite/script.ts';
 import { votesOn } from '../../protocols/tendermint/script.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { summarizeStall, summarizeRun } from '../../explain/transcript/narrate.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from '../../harness/suite/reach.ts';
 import { condenseTrace } from '../../explain/transcript/condense-trace.ts';
 import { transcriptOf } from '../../explain/transcript/transcript.ts';
 import { drawRun } from '../../explain/diagram/draw-run.ts';
@@ -96,7 +97,11 @@ function renderAll(events: readonly TraceEvent[]): void {
   summarizeStall(events, ['S1', 'C1']);
   reachOf(events);
   drawRun(events);
-  const failed = { name: 'a test', verdict: 'fail', failure: { summary: 'It fails.', trace: encode(events) } };
+  const failed = {
+    name: 'a test',
+    verdict: 'fail',
+    failure: fakeFailure({ summary: 'It fails.', trace: encode(events) }),
+  };
   readEvidence({ task: 'a-task', tests: [failed] } as unknown as TaskResult);
 }
 

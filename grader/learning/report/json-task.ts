@@ -1,4 +1,5 @@
-import type { Failure, RunTranscript } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
+import type { RunTranscript } from '../../explain/run-transcript.ts';
 import type { Diagnosis, TaskResult, TestResult } from '../../grading/results/model.ts';
 import { pathIn } from '../../base/system/path-in.ts';
 import { transcriptAsLines } from './views/transcript-columns.ts';

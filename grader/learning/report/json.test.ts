@@ -4,6 +4,7 @@ import fg from 'fast-glob';
 import { expect, test } from 'vitest';
 import { version } from '../../../package.json';
 import { isRecord } from '../../harness/kernel/plain.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { parseStoredResult } from '../../tools/gallery/stored-result.ts';
 import type { TaskResult } from '../../grading/results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
@@ -23,7 +24,7 @@ function fieldsOf(value: unknown): string[] {
 test('the document has exactly the fields that the manual lists', () => {
   const [first] = everyOutcome.tasks as [TaskResult];
   const told = [{ during: 'a run', seed: 1, events: 1, hash: '', lines: ['S1 starts'], story: [] }];
-  const tests = first.tests.map((one) => ({ ...one, told, failure: { summary: '', scenario: 'a run' } }));
+  const tests = first.tests.map((one) => ({ ...one, told, failure: fakeFailure({ summary: '', scenario: 'a run' }) }));
   const tasks = [...everyOutcome.tasks, ...graded, { ...first, tests, reference: true as const, withheldPoints: 1 }];
   const documents = [jsonReport({ ...everyOutcome, tasks, graderError: '', interrupted: true }, '/'), jsonError('', 2)];
   const listed = Array.from(manual.matchAll(/^\|[^|]*\| (`.*?) \|/gm), ([, cell = '']) => cell.match(/\w+/g) ?? []);

@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { CallPath } from '../../explain/recorder/call-path.ts';
-import type { Failure, Place } from '../../harness/suite/outcome.ts';
+import type { Place } from '../../explain/findings.ts';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import { loadResult } from '../progress/stored-result/load-result.ts';
-import type { StoredFailure } from '../progress/stored-result/migrate-result.ts';
 import type { TaskResult } from '../../grading/results/model.ts';
 import { emptyWorkbook } from '../study/workbook.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
@@ -27,9 +27,11 @@ const chain = { functions: [], changed: [], changedDuringWait: [] };
 const call: Place = { kind: 'call', proof: 'trial', function: 'first' };
 const slip: Place = { ...call, kind: 'line', proof: 'slip', line: 22 };
 
-function resultWith(failure: Partial<Failure>, rest: Partial<TaskResult> = {}, marks = '-'): TaskResult {
+function resultWith(failure: FailureFields, rest: Partial<TaskResult> = {}, marks = '-'): TaskResult {
   const result = steppedResult(marks);
-  const tests = result.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, ...failure } } : one));
+  const tests = result.tests.map((one) =>
+    one.failure ? { ...one, failure: fakeFailure({ ...one.failure, ...failure }) } : one,
+  );
   const signs = [{ kind: 'code', says: 'it is written so', line: 23 }] as const;
   return { ...result, tests, diagnoses: [{ mistake: 'X', title: 'it forgets', signs }], ...rest };
 }
@@ -90,7 +92,7 @@ describe('a stored result of an earlier release', () => {
     source: lines.map(({ line, text }) => ({ line, text })),
   };
   const cause = { function: 'first', line: 20, lines: [22, 21] };
-  const loaded = (failure: Partial<StoredFailure>) => loadResult(resultWith(failure, { cause })) ?? expect.fail();
+  const loaded = (failure: FailureFields) => loadResult(resultWith(failure, { cause })) ?? expect.fail();
 
   test('names none of its suspect lines', async () => {
     const result = loaded({ frame });

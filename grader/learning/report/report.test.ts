@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { INCOMPLETE_EXPLORATIONS, type Failure } from '../../harness/suite/outcome.ts';
+import { INCOMPLETE_EXPLORATIONS } from '../../harness/suite/outcome.ts';
 import type { RunResult, TaskResult, TestResult } from '../../grading/results/model.ts';
 import { escapeText } from '../../base/text/escape.ts';
 import { exitCodeOf } from '../../grading/results/exit-code.ts';
+import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import { taskMap } from './terminal/map-lines.ts';
 import { plain } from './terminal/paint.ts';
 import { runLines } from './terminal/run-lines.ts';
@@ -11,7 +12,7 @@ import { widthOf, wrap } from './terminal/wrap.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
 
-function testResult(name: string, verdict: TestResult['verdict'], failure?: Failure): TestResult {
+function testResult(name: string, verdict: TestResult['verdict'], failure?: FailureFields): TestResult {
   return {
     name,
     suite: 'unit',
@@ -20,7 +21,7 @@ function testResult(name: string, verdict: TestResult['verdict'], failure?: Fail
     verdict,
     runs: 1,
     events: 1,
-    ...(failure && { failure }),
+    ...(failure && { failure: fakeFailure(failure) }),
   };
 }
 
@@ -34,7 +35,7 @@ function runResult(overrides: Partial<RunResult> = {}, ...tests: TestResult[]): 
   return { firstSeed: 1, seeds: null, tasks: [taskResult(...tests)], ...overrides };
 }
 
-const failure: Failure = {
+const failure: FailureFields = {
   summary: 'Leader Completeness broken.',
   rule: { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4.3, Fig. 3' },
   got: 'entry 2 missing',
@@ -83,7 +84,7 @@ test('shows a repeated failure once, with its replay command', () => {
 });
 
 test('prints only the shortest of several long runs and gives replay commands for the rest', () => {
-  const failureWithSteps = (summary: string, steps: number): Failure => ({
+  const failureWithSteps = (summary: string, steps: number): FailureFields => ({
     ...failure,
     summary,
     schedule: Array.from({ length: steps }, (_, i) => `${i} ms`.padStart(8) + `  ${summary} ${i}`),
@@ -113,7 +114,11 @@ test('abbreviates logs to their terms unless that hides the difference', () => {
 });
 
 test('shows stubs as unwritten rather than failed', () => {
-  const stub: Failure = { summary: 'quorumMatch is not written yet', unwritten: 'quorumMatch', finding: 'NOT-WRITTEN' };
+  const stub: FailureFields = {
+    summary: 'quorumMatch is not written yet',
+    unwritten: 'quorumMatch',
+    finding: 'NOT-WRITTEN',
+  };
   const lines = taskLines(taskResult(testResult('one', 'fail', stub), testResult('two', 'fail', stub)), options);
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "task-03 Commitment                                   0 of 2 tests, 0 of 4 points
@@ -128,7 +133,7 @@ test('shows stubs as unwritten rather than failed', () => {
 
 test('no line is wider than the terminal, and a long word is broken without a space', () => {
   const name = 'keeps every committed entry through crashes and partitions of all kinds';
-  const long: Failure = { ...failure, summary: 'x'.repeat(200), output: ['y '.repeat(90)] };
+  const long: FailureFields = { ...failure, summary: 'x'.repeat(200), output: ['y '.repeat(90)] };
   const lines = taskLines(taskResult(testResult(name, 'timeout', long)), { ...options, width: 60 });
   expect(lines.filter((line) => widthOf(line) > 60)).toEqual([]);
   // Splitting a word must not insert a space.
@@ -138,7 +143,7 @@ test('no line is wider than the terminal, and a long word is broken without a sp
 test('escapes terminal control characters in learner text', () => {
   const text = '\u001b[2J\r\b\u0007\u009b1m\u202eabc\u2066\ud800\tä漢👍';
   expect(escapeText(text)).toBe('\\u{1b}[2J\\u{d}\\u{8}\\u{7}\\u{9b}1m\\u{202e}abc\\u{2066}\\u{d800}  ä漢👍');
-  const printed: Failure = { summary: text, output: [text] };
+  const printed: FailureFields = { summary: text, output: [text] };
   const lines = taskLines(taskResult(testResult(text, 'fail', printed)), options).join('');
   expect(lines).not.toMatch(/[\u0000-\u001f\u007f-\u009f\u202e\u2066]/);
 });

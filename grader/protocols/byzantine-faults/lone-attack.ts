@@ -1,6 +1,7 @@
 import { drawPicture } from '../../explain/diagram/picture.ts';
 import { ValueNames } from '../../explain/diagram/value-names.ts';
-import { attempt } from '../../explain/attempt.ts';
+import { describedBy, type DescribedRow } from '../../explain/failure.ts';
+import type { RowFacts } from '../../harness/suite/failure-facts.ts';
 import { electionSafety } from '../raft/checkers/election-safety.ts';
 import { leaderCompleteness } from '../raft/checkers/leader-completeness.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
@@ -13,16 +14,15 @@ import { isEqual } from '../../harness/kernel/plain.ts';
 import type { Goal, LoneAttack } from './attack.ts';
 import type { Checker, Rule } from '../../harness/trace/checker.ts';
 import { summarizeRun } from '../../explain/transcript/narrate.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from '../../harness/suite/reach.ts';
 import { describeShortfall } from './attack-shortfall.ts';
 import { scriptLines, type ScriptRun } from './script-lines.ts';
 import { validateAttack } from './lone-attack-shape.ts';
 import { victimFactory, type VictimStack, type Victim } from './factory.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
-import { encodeTraceTail } from '../../harness/suite/failed-run.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import { encodeTraceTail } from '../../explain/transcript/trace-tail.ts';
 import type { Session } from '../../harness/suite/session.ts';
-import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
+import { TestFailure, failureOfFault } from '../../harness/suite/test-failure.ts';
 import { messageOf, plainProblem, splitProblem, type Problem } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 
@@ -86,7 +86,8 @@ export function defineLoneAttack(session: Session) {
     const fail = (problem: Problem | string, played?: PlayedAttack): never => {
       if (played) session.reporter.transcript(played.run, { during, seed: played.run.seed }, 'shown');
       const isHarmless = typeof problem === 'object' && problem.kind === 'harmless-attack';
-      throw new TestFailure('fail', {
+      const facts: RowFacts = {
+        kind: 'row',
         during,
         rule,
         summary: isHarmless
@@ -94,14 +95,16 @@ export function defineLoneAttack(session: Session) {
           : `Your attack on ${goalNames[goal]} doesn't count: ${messageOf(problem)}.`,
         rows: [{ name: goal, ...splitProblem(problem) }],
         wrong: (typeof problem === 'object' && problem.wrong) || wrong.result(),
-        ...(played && describePlayedAttack(goal, played)),
-      });
+        ...(played && { servers: played.run.servers.length, seed: played.run.seed }),
+      };
+      throw new TestFailure('fail', facts, played && describedBy(() => describePlayedAttack(goal, played)));
     };
     const firstCall = await host.callPure(0, { call: 'attack', args: [goal], made: [] });
-    if (firstCall.fault) failWithFault(firstCall.fault, { during, rule }, firstCall.output);
+    if (firstCall.fault) throw failureOfFault(firstCall.fault, { kind: 'check', during, rule }, firstCall.output);
     const secondCall = await host.callPure(1, { call: 'attack', args: [goal], made: [] });
     if (!isEqual(firstCall.result, secondCall.result))
       throw new TestFailure('learner-error', {
+        kind: 'divergence',
         during,
         summary: 'Two calls with the same goal returned different attacks: the code keeps state between calls.',
         finding: 'G-HIDDEN-STATE',
@@ -135,15 +138,13 @@ interface PlayedAttack extends Omit<ScriptRun, 'events'> {
 }
 
 /** Returns the fields of a failure that show the script's steps, and the nodes at the end. */
-function describePlayedAttack(goal: Goal, { run, script, stepStarts }: PlayedAttack): Partial<Failure> {
+function describePlayedAttack(goal: Goal, { run, script, stepStarts }: PlayedAttack): DescribedRow {
   const { events } = run.trace;
-  const picture = attempt(() => drawPicture(events, events, new ValueNames(events)));
+  const picture = drawPicture(events, events, new ValueNames(events));
   return {
-    servers: run.servers.length,
-    seed: run.seed,
-    schedule: summarizeRun(events, 60),
+    eventLog: summarizeRun(events, 60),
     isScript: true,
-    example: attempt(() => scriptLines(goal, { script, events, stepStarts })) ?? [],
+    example: scriptLines(goal, { script, events, stepStarts }),
     ...(picture && { picture }),
     trace: encodeTraceTail(events),
   };

@@ -1,7 +1,7 @@
 import { formatList } from '../../base/text/format-list.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
-import type { ExampleLine } from '../../harness/suite/outcome.ts';
+import type { ExampleLine } from '../../explain/failure.ts';
 import type { EmittedEffect, Link, TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { describeAdversaries, listLinks } from '../../explain/transcript/describe-event.ts';

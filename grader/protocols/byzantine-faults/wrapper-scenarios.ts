@@ -1,16 +1,18 @@
+import { describedBy } from '../../explain/failure.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { hasFailed, runScenario, type Run } from '../../harness/cluster/simulation.ts';
+import { failureOfRun } from '../../harness/suite/failed-run.ts';
+import type { RowFacts } from '../../harness/suite/failure-facts.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 import { summarizeRun } from '../../explain/transcript/narrate.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from '../../harness/suite/reach.ts';
 import { CountedSeeds } from '../../harness/suite/counted-seeds.ts';
 import { runAttack, goals } from './lone-attack.ts';
-import { failWithRun } from '../../harness/suite/failed-run.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { victimFactory } from './factory.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import type { Session } from '../../harness/suite/session.ts';
-import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
+import { TestFailure, failureOfFault } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem, type CheckResult, type Problem } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 
@@ -70,9 +72,9 @@ export function defineExpectViolation(session: Session) {
         session.record.addRun(run.handled, { ...reachOf(run.trace.events), ...(run.broken && { 'lies believed': 1 }) });
         // An error on the faulty node comes from the submission's wrapper.
         if (run.error && run.error.node in (scenario.adversaries ?? {}))
-          failWithFault(
+          throw failureOfFault(
             run.error.fault,
-            { during: scenario.name, rule, seed, servers: run.servers.length },
+            { kind: 'check', during: scenario.name, rule, seed, servers: run.servers.length },
             run.error.output,
           );
         const problem = explainMissingViolation(run, breaks);
@@ -96,7 +98,8 @@ export function defineExpectViolation(session: Session) {
     const { run, rule, name, problem, faulty } = first;
     session.reporter.transcript(run, { during: name, seed: run.seed }, 'shown');
     const rows = failed.map((one) => ({ name: one.name, ...splitProblem(one.problem) }));
-    throw new TestFailure('fail', {
+    const facts: RowFacts = {
+      kind: 'row',
       during: name,
       rule,
       summary: `The Byzantine behaviour did not cause the expected violation: ${messageOf(problem)}.`,
@@ -104,8 +107,12 @@ export function defineExpectViolation(session: Session) {
       wrong: { ...wrong.result(), ...(faulty && { node: faulty }) },
       seed: run.seed,
       servers: run.servers.length,
-      schedule: summarizeRun(run.trace.events, 60),
-    });
+    };
+    throw new TestFailure(
+      'fail',
+      facts,
+      describedBy(() => ({ eventLog: summarizeRun(run.trace.events, 60) })),
+    );
   };
 }
 
@@ -141,7 +148,11 @@ export function defineExpectTolerance(session: Session) {
         session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
         if (hasFailed(run) && (await seedSource.excuses(seed, runOn))) continue;
         reportProgress();
-        if (hasFailed(run)) await failWithRun(session, run, null, { during: scenario.name, culprits: [] });
+        if (hasFailed(run))
+          throw failureOfRun(
+            { kind: 'run', run, origin: { during: scenario.name, seed: run.seed } },
+            session.binding.part,
+          );
         session.record.addRun(run.handled, { ...reachOf(run.trace.events), 'runs of PBFT with a liar': 1 });
         session.record.addHash(run.trace.hash());
       }

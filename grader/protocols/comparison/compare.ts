@@ -1,6 +1,9 @@
+import { describedBy } from '../../explain/failure.ts';
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
+import { failureOfRun } from '../../harness/suite/failed-run.ts';
+import type { CheckFacts, DivergenceFacts, RowFacts } from '../../harness/suite/failure-facts.ts';
 import { relationBetween } from './lab/check-claims.ts';
 import { specKey, type CompletedRuns } from './lab/completed-runs.ts';
 import { findReportProblems } from './lab/judge-report.ts';
@@ -19,10 +22,9 @@ import type { Rule } from '../../harness/trace/checker.ts';
 import { digestOf } from '../../harness/trace/trace.ts';
 import { LAB, stackFactories } from './factory.ts';
 import { culpritsIn } from '../../harness/suite/culprits.ts';
-import { failWithRun } from '../../harness/suite/failed-run.ts';
 import type { CodeHost, Instance } from '../../harness/cluster/code-host.ts';
 import { callInstrument } from '../../harness/suite/instrument.ts';
-import { NO_PROGRESS, type Failure, type Measurement, type Reach } from '../../harness/suite/outcome.ts';
+import { NO_PROGRESS, type Measurement, type Reach } from '../../harness/suite/outcome.ts';
 import type { Session } from '../../harness/suite/session.ts';
 import { TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem } from '../../harness/suite/problem.ts';
@@ -74,16 +76,13 @@ export function defineCompare(session: Session) {
     const options = optionsOf(compared, session);
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
     const host = await session.loader.loadSubmission([0, 1]);
-    const comparison = new Comparison(session, host, options, {
-      during: name,
-      rule,
-      schedule: [describeOptions(options)],
-    });
+    const comparison = new Comparison(session, host, options, { during: name, rule });
     const report = await comparison.report(0);
     const secondReport = await comparison.report(1);
     if (!isEqual(report, secondReport))
       comparison.fail(
         {
+          kind: 'divergence',
           summary: 'Two calls with the same options returned different reports: the code keeps state between calls.',
           finding: 'G-HIDDEN-STATE',
         },
@@ -92,6 +91,7 @@ export function defineCompare(session: Session) {
     const shapeError = findShapeError(report);
     if (shapeError !== undefined)
       comparison.fail({
+        kind: 'row',
         summary: `The report doesn't have the shape that the contract requires: ${messageOf(shapeError)}.`,
         rows: [{ name: 'the report', ...splitProblem(shapeError) }],
         wrong: shapeError.wrong ?? wrong.result(),
@@ -180,6 +180,13 @@ function describeOptions({ n, workload, faults, seeds }: ComparisonOptions): str
  */
 const traceCache = new WeakMap<Session['binding'], Map<string, Promise<ParsedTrace>>>();
 
+type ComparisonSetting = Pick<CheckFacts, 'during' | 'rule'>;
+
+/** `during` defaults to the comparison's name. */
+type ComparisonFacts = (Omit<RowFacts, 'during'> | Omit<CheckFacts, 'during'> | Omit<DivergenceFacts, 'during'>) & {
+  readonly during?: string;
+};
+
 /** Runs one comparison: simulates the runs that the submission requests and reports failures. */
 class Comparison {
   /** Completed runs, keyed by `specKey`. */
@@ -188,18 +195,14 @@ class Comparison {
   readonly #session: Session;
   readonly #host: CodeHost;
   readonly #options: ComparisonOptions;
-  readonly #failureContext: Partial<Failure> & { readonly during: string };
+  readonly #setting: ComparisonSetting;
+  readonly #failedCase = describedBy(() => ({ eventLog: [{ text: describeOptions(this.#options) }] }));
 
-  constructor(
-    session: Session,
-    host: CodeHost,
-    options: ComparisonOptions,
-    failureContext: Partial<Failure> & { readonly during: string },
-  ) {
+  constructor(session: Session, host: CodeHost, options: ComparisonOptions, setting: ComparisonSetting) {
     this.#session = session;
     this.#host = host;
     this.#options = options;
-    this.#failureContext = failureContext;
+    this.#setting = setting;
   }
 
   /**
@@ -211,28 +214,32 @@ class Comparison {
       call: 'runComparison',
       with: this.#options,
       of: LAB,
-      about: this.#failureContext,
+      situation: { kind: 'check', ...this.#setting },
+      failedCase: this.#failedCase,
       answer: (message) => this.#handleRunRequest(message),
     });
   }
 
-  fail(failure: Partial<Failure> & Pick<Failure, 'summary'>, verdict: 'fail' | 'learner-error' = 'fail'): never {
-    throw new TestFailure(verdict, { ...this.#failureContext, ...failure });
+  fail(facts: ComparisonFacts, verdict: 'fail' | 'learner-error' = 'fail'): never {
+    throw new TestFailure(verdict, { ...this.#setting, ...facts }, this.#failedCase);
   }
 
   failWithProblems(problems: readonly Problem[]): never {
     const [{ name, got, expected, because, wrong: fact }] = problems as readonly [Problem, ...Problem[]];
     const rows = problems.map(({ aspect: _aspect, because: _because, wrong: _wrong, ...row }) => row);
-    this.fail({ summary: `${name}: ${because}`, got, expected, rows, wrong: fact });
+    this.fail({ kind: 'row', summary: `${name}: ${because}`, got, expected, rows, wrong: fact });
   }
 
   async #handleRunRequest(message: Message): Promise<unknown> {
     // Validate again: untrusted code could send this request without going through `lab.run`.
     const spec = readSpec(message);
-    if (typeof spec === 'string') this.fail({ summary: `lab.run: ${spec}` }, 'learner-error');
+    if (typeof spec === 'string') this.fail({ kind: 'check', summary: `lab.run: ${spec}` }, 'learner-error');
     this.#requestedKeys.add(specKey(spec));
     if (this.#requestedKeys.size > RUNS_MAX)
-      this.fail({ summary: `The code requested more than ${RUNS_MAX} runs for ${this.#options.seeds.length} seeds.` });
+      this.fail({
+        kind: 'check',
+        summary: `The code requested more than ${RUNS_MAX} runs for ${this.#options.seeds.length} seeds.`,
+      });
     const parsed = await this.#getTrace(spec);
     this.completedRuns.set(specKey(spec), parsed);
     this.#session.reporter.progress(this.completedRuns.size, 2 * this.#options.seeds.length);
@@ -259,9 +266,14 @@ class Comparison {
       { swappable },
       async (task) => (await this.#runOnce(spec, task)).trace !== undefined,
     );
-    const during = `${stackNames[spec.stack]}, seed ${spec.seed}, for “${this.#failureContext.during}”`;
-    if (noProgressReason === undefined) return failWithRun(this.#session, run, null, { during, culprits });
+    const during = `${stackNames[spec.stack]}, seed ${spec.seed}, for “${this.#setting.during}”`;
+    if (noProgressReason === undefined)
+      throw failureOfRun(
+        { kind: 'run', run, origin: { during, seed: run.seed, culprits } },
+        this.#session.binding.part,
+      );
     return this.fail({
+      kind: 'check',
       during,
       summary: `The ${stackNames[spec.stack]} ${NO_PROGRESS}, so there is nothing to measure: ${noProgressReason}.`,
       finding: 'NO-PROGRESS',

@@ -10,7 +10,7 @@ import {
 } from '../../testing/harness/multi-paxos-trace-builder.ts';
 import type { Command } from '../raft/state.ts';
 import { narrate } from '../../explain/transcript/narrate.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from '../../harness/suite/reach.ts';
 import '../index.ts';
 
 const [ballot1, ballot2] = [ballotOf(1), ballotOf(2, 'S2')];

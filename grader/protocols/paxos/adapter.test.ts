@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { logLines } from '../../explain/transcript/event-log.ts';
 import {
   accept,
   accepted,
@@ -12,7 +13,7 @@ import {
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { narrate, summarizeRun } from '../../explain/transcript/narrate.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from '../../harness/suite/reach.ts';
 import { transcriptOf } from '../../explain/transcript/transcript.ts';
 import '../index.ts';
 
@@ -111,7 +112,7 @@ test('a shortened transcript keeps new ballots, acceptances and learned values',
     .step('S1', acceptedState(ballot1))
     .step('C1', { chosen: { v: 'a' } });
   for (let i = 0; i < 30; i++) trace.step('S2', { promised: ballot(10 + i) });
-  const lines = summarizeRun(trace.events).join('\n');
+  const lines = logLines(summarizeRun(trace.events)).join('\n');
   for (const point of ['C1 starts ballot 1.C1', 'S1 accepted nothing → 1.C1 "a"', 'C1 learns that "a" is chosen'])
     expect(lines).toContain(point);
 });

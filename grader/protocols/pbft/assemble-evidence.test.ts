@@ -9,7 +9,7 @@ import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
 import { evidenceFactory } from './evidence-factory.ts';
 import { invoke, put, signedBy } from './script.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from '../../harness/suite/reach.ts';
 import { transcriptOf } from '../../explain/transcript/transcript.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { ballotsIn, isPbftOrEvidenceMessage, type Candidate } from './evidence.ts';

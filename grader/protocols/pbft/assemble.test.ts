@@ -10,7 +10,7 @@ import { messagesForA, messagesForB, requestA, requestB } from '../../testing/ha
 import { invoke, invokes, put, signedBy } from './script.ts';
 import { say, wait } from '../../harness/suite/script.ts';
 import { transcriptOf } from '../../explain/transcript/transcript.ts';
-import { reachOf } from '../../explain/transcript/reach.ts';
+import { reachOf } from '../../harness/suite/reach.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { forgedResult, pbftForgeries } from './forgeries.ts';
 import { applyMachineOp } from './machine.ts';

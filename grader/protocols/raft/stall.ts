@@ -9,7 +9,6 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
-import { attempt } from '../../explain/attempt.ts';
 import { lastIndexOf, termOf } from './accessors.ts';
 import type { RaftTypes } from './trace-types.ts';
 import { findStuckFact } from './stuck-fact.ts';
@@ -24,7 +23,7 @@ const REPLICATED_FIELDS = [...APPLIED_FIELDS, 'log', 'commitIndex'];
 /** Describes the leader if the waiting server lacks something that the leader must provide, and otherwise that server. */
 export function explainRaftStall(run: StalledRun<RaftTypes>): StuckNode | undefined {
   const stuck = describeStall(run);
-  return stuck && { ...stuck, wrong: attempt(() => findStuckFact(run)) };
+  return stuck && { ...stuck, wrong: findStuckFact(run) };
 }
 
 function describeStall({ waiting, field, reachable }: StalledRun<RaftTypes>): StuckNode | undefined {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Task, TaskManifest, TestResult, Verdict } from '../../grading/results/model.ts';
+import { fakeFailure } from '../../testing/fake-failure.ts';
 import { checkTask, totalsOf, type TaskCheckInput } from './check.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 
@@ -34,7 +35,7 @@ function gradedVariant(
       runs: 1,
       events: 9,
       reach: { elections: i },
-      ...(verdict !== 'pass' && { failure }),
+      ...(verdict !== 'pass' && { failure: fakeFailure(failure) }),
     };
   });
   const points = verdicts.filter((verdict) => verdict === 'pass').length * 10;
@@ -124,7 +125,7 @@ test('reports a correct design that fails, with the failure summary', () => {
 
 test('requires the starter to fail every test as not written', () => {
   const passing = gradedVariant({ kind: 'starter', design: 'starter' }, ['learner-error', 'pass']);
-  const thrown = { ...starter.result.tests[0], failure: { summary: 'it threw' } } as TestResult;
+  const thrown = { ...starter.result.tests[0], failure: fakeFailure({ summary: 'it threw' }) } as TestResult;
   const throwing = { ...starter, result: { ...starter.result, tests: [thrown] } };
   expect(problems(passing, reference)).toEqual(['The starter should fail “test 1” as not written; it passes.']);
   expect(problems(throwing, reference)).toEqual([
@@ -196,7 +197,7 @@ test('reports a capstone mix in which a design had to be replaced by its referen
 test('lists a mutant whose failure has no fact, without making it a problem', () => {
   const bare = mutant(['fail', 'pass'], 'X');
   const tests = bare.result.tests.map((one) =>
-    one.failure ? { ...one, failure: { ...one.failure, wrong: { kind: 'throw' } as const } } : one,
+    one.failure ? { ...one, failure: fakeFailure({ ...one.failure, wrong: { kind: 'throw' } as const }) } : one,
   );
   const found = checkTask(taskInput(starter, reference, bare, { ...bare, result: { ...bare.result, tests } }));
   expect(found.withoutFacts).toEqual([

@@ -310,7 +310,7 @@ function countReached(
 export function findHostDifferences(one: readonly GradedVariant[], other: readonly GradedVariant[]): readonly string[] {
   return one.flatMap(({ variant, result }, i) => {
     const tests = other[i]?.result.tests ?? [];
-    if ([...result.tests, ...tests].some(({ failure }) => failure?.finding === 'G-HIDDEN-STATE')) return [];
+    if ([...result.tests, ...tests].some(({ failure }) => failure?.kind === 'divergence')) return [];
     const differing = result.tests.filter(
       (test, j) => test.verdict !== tests[j]?.verdict || test.hash !== tests[j].hash,
     );

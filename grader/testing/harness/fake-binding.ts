@@ -1,7 +1,8 @@
 import { bindSuite } from '../../api/bind-suite.ts';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
-import type { Failure, TestLine, TestVerdict } from '../../harness/suite/outcome.ts';
+import type { Failure } from '../../explain/failure.ts';
+import type { TestLine, TestVerdict } from '../../harness/suite/outcome.ts';
 import { allReferenceParts, referenceStore } from './reference-parts.ts';
 
 /** How one hidden test ended. */

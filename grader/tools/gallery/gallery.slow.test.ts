@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import glob from 'fast-glob';
 import { Project } from 'ts-morph';
 import { expect, test, vi } from 'vitest';
+import { withExplanation } from '../../explain/failure.ts';
 import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoint-sources.ts';
 import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
 import { readLastRun } from '../../learning/progress/last-run.ts';
@@ -34,7 +35,7 @@ async function readGradedResult(id: string): Promise<TaskResult> {
   const cached = JSON.parse(gunzipSync(readFileSync(entry)).toString()) as { readonly result: TaskResult };
   const tests = result.tests.map((one, i) => {
     const trace = cached.result.tests[i]?.failure?.trace;
-    return one.failure && trace ? { ...one, failure: { ...one.failure, trace } } : one;
+    return one.failure && trace ? { ...one, failure: withExplanation(one.failure, { trace }) } : one;
   });
   return { ...result, tests };
 }

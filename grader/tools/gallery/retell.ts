@@ -4,7 +4,7 @@ import { decode, encode, type Json } from '../../harness/kernel/codec.ts';
 import { storyOf } from '../../explain/story/key-events.ts';
 import { explainStall } from '../../explain/explain-stall.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import { withExplanation, type Failure } from '../../explain/failure.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import '../../protocols/index.ts';
 
@@ -23,11 +23,11 @@ export function retell(failure: Failure, stored: StoredRun): Failure {
   const run = restoreRun(failure, stored);
   const stall = explainStall(run);
   const faultyEvents = [failure.faultyEvent ?? failure.place?.number ?? []].flat();
-  return { ...failure, ...storyOf(run, faultyEvents), ...(stall && { stalledState: stall.lines }) };
+  return withExplanation(failure, { ...storyOf(run, faultyEvents), ...(stall && { stalledState: stall.lines }) });
 }
 
-function restoreRun({ rule, step, violation = '', nodes = [] }: Failure, { checkers = [], events }: StoredRun): Run {
-  const isStall = step === undefined;
+function restoreRun({ kind, rule, violation = '', nodes = [] }: Failure, { checkers = [], events }: StoredRun): Run {
+  const isStall = kind !== 'violation';
   const judge = new Judge(isStall ? [] : checkersNamed(checkers));
   for (const event of decodeEvents(events)) judge.onEvent(event);
   if (isStall && rule) judge.miss(rule, { summary: violation, nodes });

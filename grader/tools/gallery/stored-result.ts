@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Json } from '../../harness/kernel/codec.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
-import { failureView } from '../../learning/report/views/failure-view.ts';
+import { withExplanation, type Failure } from '../../explain/failure.ts';
 import { counterexampleOf } from '../../grading/results/counterexample.ts';
 import type { TaskResult, TestResult } from '../../grading/results/model.ts';
 import { retell, TOLD_FIELDS, type StoredRun } from './retell.ts';
@@ -70,8 +69,8 @@ function retellableRunOf(failure: Failure): StoredRun | undefined {
 
 function shownFailure(failure: Failure, run: StoredRun | undefined): Failure {
   const shown = omit(failure, ['trace', 'playable', 'linesRun', 'stepDigest']);
-  // The screen shows the schedule only if it has neither a story nor an example.
-  const brief = (failure.keyEvents ?? failure.example) ? withShortSchedule(shown) : shown;
+  // The screen shows the event log only if it has neither a story nor an example.
+  const brief = (failure.keyEvents ?? failure.example) ? withShortLog(shown) : shown;
   return run ? omit(brief, TOLD_FIELDS) : brief;
 }
 
@@ -81,21 +80,23 @@ function briefFailure(failure: Failure): Failure {
     name,
     ...(mismatch && { mismatch: omit(mismatch, ['actual', 'expected', 'details']) }),
   }));
-  const { schedule } = withShortSchedule(failure);
+  const { eventLog } = withShortLog(failure);
   return {
+    kind: failure.kind,
     summary: failure.summary,
     ...Object.fromEntries(fields),
     ...(rows && { rows }),
-    ...(schedule && { schedule }),
-  };
+    ...(eventLog && { eventLog }),
+  } as Failure;
 }
 
-/** Keeps one line with a time, which marks the failure as a run that can be replayed. */
-function withShortSchedule(failure: Failure): Failure {
-  const isTimed = (line: string): boolean => failureView({ summary: '', schedule: [line] }, '').isTimed;
-  return failure.schedule ? { ...failure, schedule: failure.schedule.filter(isTimed).slice(0, 1) } : failure;
+/** Keeps one event with a time, which marks the failure as a run that can be replayed. */
+function withShortLog(failure: Failure): Failure {
+  const eventLog = failure.eventLog?.flatMap(({ at, text }) => (at === undefined ? [] : { at, text })).slice(0, 1);
+  return withExplanation(failure, eventLog && { eventLog });
 }
 
-function omit<Whole extends object, Key extends keyof Whole>(whole: Whole, keys: readonly Key[]): Omit<Whole, Key> {
-  return Object.fromEntries(Object.entries(whole).filter(([key]) => !keys.includes(key as Key))) as Omit<Whole, Key>;
+/** The fields must be optional. */
+function omit<Whole extends object>(whole: Whole, keys: readonly (keyof Whole)[]): Whole {
+  return Object.fromEntries(Object.entries(whole).filter(([key]) => !keys.includes(key as keyof Whole))) as Whole;
 }

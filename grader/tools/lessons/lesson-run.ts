@@ -11,7 +11,7 @@ import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { checkersNamed, nodeFactoryOf } from '../../protocols/index.ts';
 import type { RunSetup } from '../../harness/protocol/stage.ts';
 import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
-import { endingOf } from '../../harness/suite/run-ending.ts';
+import { endingOf } from '../../explain/run-transcript.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { labelOf, replyLabelOf } from '../../explain/diagram/labels.ts';
 import { ValueNames } from '../../explain/diagram/value-names.ts';

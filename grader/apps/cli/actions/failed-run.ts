@@ -1,3 +1,4 @@
+import { logLines } from '../../../explain/transcript/event-log.ts';
 import { isWholeNodeTask } from '../../../protocols/index.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
 import { isNotWritten } from '../../../grading/results/is-not-written.ts';
@@ -56,5 +57,5 @@ export async function reproduceFailedRun(session: Session, task: Task): Promise<
 
 /** A cluster test may fail on a table row, which can't be played and so sorts last. */
 function scheduleLength({ failure }: TestResult): number {
-  return failure?.rows ? Infinity : (failure?.schedule?.length ?? Infinity);
+  return failure?.eventLog && failure.kind !== 'row' ? logLines(failure.eventLog).length : Infinity;
 }

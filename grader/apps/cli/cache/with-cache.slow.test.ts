@@ -6,6 +6,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { RunResult, Task, TaskResult, Verdict } from '../../../grading/results/model.ts';
 import { taskResult } from '../../../grading/runner/parent/task-result.ts';
 import { toolkitIn } from '../../../grading/runner/toolkit.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { fakeTask } from '../../../testing/fake-task.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { ARCHIVE_PATH, packArchive } from '../../../grading/workbook/archive.ts';
@@ -39,7 +40,15 @@ function runOf(tasks: readonly Task[], fields: Partial<TaskResult> = {}): RunRes
 }
 
 function testsWith(verdict: Verdict): TaskResult['tests'] {
-  return [{ ...listed, verdict, runs: 1, events: 0, ...(verdict !== 'pass' && { failure: { summary: 'Wrong.' } }) }];
+  return [
+    {
+      ...listed,
+      verdict,
+      runs: 1,
+      events: 0,
+      ...(verdict !== 'pass' && { failure: fakeFailure({ summary: 'Wrong.' }) }),
+    },
+  ];
 }
 
 /** Grades through the cache, and returns the ids of the tasks that had to run. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { saveLastRun } from '../../../learning/progress/last-run.ts';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { fixtureWorkbook } from '../../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
@@ -51,8 +52,17 @@ book.write(`tasks/${TASK}/mistakes/ours.ts`, `export const checklist = [{ title:
 
 const base = { suite: 'unit', source: 'Raft §5', points: 1, runs: 1, events: 1 };
 const passing: TestResult = { ...base, name: 'votes', step: 1, verdict: 'pass' };
-const failing: TestResult = { ...base, name: 'a', step: 2, verdict: 'fail', failure: { summary: 'It is wrong.' } };
-const unwritten: TestResult = { ...failing, failure: { summary: '', finding: 'NOT-WRITTEN', unwritten: 'count' } };
+const failing: TestResult = {
+  ...base,
+  name: 'a',
+  step: 2,
+  verdict: 'fail',
+  failure: fakeFailure({ summary: 'It is wrong.' }),
+};
+const unwritten: TestResult = {
+  ...failing,
+  failure: fakeFailure({ summary: '', finding: 'NOT-WRITTEN', unwritten: 'count' }),
+};
 
 async function saveResult(overrides: Partial<TaskResult>): Promise<void> {
   const result = { task: TASK, title: 'One', file: 'part.ts', steps, tests: [], points: 0, maxPoints: 2, ...overrides };
@@ -95,7 +105,7 @@ test('the last hint is the whole walkthrough, and the next request repeats it', 
 
 test('the walkthrough is that of the step that wrote the proven function', async () => {
   const failure = { summary: 'It is wrong.', place: { kind: 'function', proof: 'trial', function: 'vote' } } as const;
-  await saveResult({ tests: [passing, { ...failing, failure }] });
+  await saveResult({ tests: [passing, { ...failing, failure: fakeFailure(failure) }] });
   expect(await hint('--all')).toMatch(/step 1\n\n {2}Vote once\./);
 });
 
@@ -125,7 +135,7 @@ test('the walkthrough is that of the first open step, unless a stored result nam
     ...unwritten,
     name: 'votes',
     step: 1,
-    failure: { summary: '', finding: 'NOT-WRITTEN', unwritten: 'vote' },
+    failure: fakeFailure({ summary: '', finding: 'NOT-WRITTEN', unwritten: 'vote' }),
   } as const;
   await saveResult({ tests: [stub, failing] });
   expect(await hint('--all')).toMatch(/step 1\n\n {2}Vote once\./);

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { WORKBOOK_VERSION } from '../../../grading/results/other-version.ts';
 import { saveLastRun } from '../../../learning/progress/last-run.ts';
 import type { Diagnosis, TaskResult, TestResult } from '../../../grading/results/model.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { fixtureWorkbook } from '../../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
@@ -108,7 +109,7 @@ test('shows the load error instead of a hint', async () => {
 });
 
 test('gives the hints for the most likely mistake, then repeats the last with the fix', async () => {
-  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE', 'X-TWO');
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-ONE', 'X-TWO');
   expect(await hint()).toMatchInlineSnapshot(`
     "task-02 A fixture: hint 1 of 2, the rule
 
@@ -133,11 +134,11 @@ test('gives the hints for the most likely mistake, then repeats the last with th
 });
 
 test('keeps the hint level for the same mistake and resets it for a different one', async () => {
-  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-TWO');
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-TWO');
   expect(await hint('2')).toContain('The rule of X-TWO.');
-  await saveFailingRun({ failure: { summary: 'wrong in another way' } }, 'X-TWO', 'X-ONE');
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong in another way' }) }, 'X-TWO', 'X-ONE');
   expect(await hint('2')).toContain('Fix X-TWO.');
-  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-ONE');
   expect(await hint('2')).toContain('The rule of X-ONE.');
 });
 
@@ -170,7 +171,13 @@ test('lists the unconfirmed mistakes as things to check, and nothing if there ar
   const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
   await saveFailingRun({
     unconfirmedMistakes: ['X-ONE', 'X-TWO'].map(diagnosis),
-    failure: { summary: 'S3 lacks \u001b[2Jentry 2.', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 },
+    failure: fakeFailure({
+      summary: 'S3 lacks \u001b[2Jentry 2.',
+      got: 'entry 1',
+      expected: 'entries 1 and 2',
+      rule,
+      seed: 9,
+    }),
   });
   expect(await hint('2', '--all')).toMatchInlineSnapshot(`
     "task-02 A fixture: all hints
@@ -184,12 +191,15 @@ test('lists the unconfirmed mistakes as things to check, and nothing if there ar
       - X-TWO was made.
     "
   `);
-  await saveFailingRun({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
+  await saveFailingRun({ verdict: 'timeout', failure: fakeFailure({ summary: 'Nothing came back.' }) });
   expect(await hint('2', '--all')).not.toContain('X-ONE');
 });
 
 test('gives no hint for unwritten code or an interrupted run', async () => {
-  await saveFailingRun({ verdict: 'learner-error', failure: { summary: 'not yet', finding: 'NOT-WRITTEN' } });
+  await saveFailingRun({
+    verdict: 'learner-error',
+    failure: fakeFailure({ summary: 'not yet', finding: 'NOT-WRITTEN' }),
+  });
   expect(await hint('2')).toMatchInlineSnapshot(`
     "task-02 is not written yet, or only in part, so there is no mistake to hint at.
     What to write: tasks/task-02-bad/README.md
@@ -203,7 +213,7 @@ test('gives no hint for unwritten code or an interrupted run', async () => {
     tests: [...result.tests, ...result.tests].map((one, i) => ({
       ...one,
       verdict: i === 0 ? 'pass' : 'not-run',
-      failure: undefined,
+      failure: fakeFailure(undefined),
     })),
   };
   const saved = { version: 1, workbookVersion: WORKBOOK_VERSION, result: interrupted };
@@ -225,31 +235,31 @@ test('says what a correct solution does in the faulty call', async () => {
   await saveFailingRun({
     cause,
     unconfirmedMistakes: [diagnosis('X-ONE')],
-    failure: {
+    failure: fakeFailure({
       summary: 'It has voted already.',
       place: call,
       rule: { id: 'VOTE', name: 'One vote a term', source: 'Raft §5.2' },
       cause,
-    },
+    }),
   });
   const comparison = /In event #3, with a correct part, term stays 1\. With yours, term becomes 2\./;
   const [first, last] = [await hint('2'), await hint('2')];
   expect(first).toMatch(comparison);
   expect(last).toMatch(/2 of 2, things to check[^]*That was the last hint/);
   expect(first + last).not.toMatch(/voted already|One vote a term/);
-  await saveFailingRun({ cause, failure: { summary: 'wrong', cause, place: call } }, 'X-TWO');
+  await saveFailingRun({ cause, failure: fakeFailure({ summary: 'wrong', cause, place: call }) }, 'X-TWO');
   expect(await hint('2', '--all')).toMatch(new RegExp(`1\\. The rule\\s+${comparison.source}\\s+The rule of X-TWO`));
 });
 
 test('handles a removed mistake, corrupt state files and a file edited since grading', async () => {
-  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-GONE');
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-GONE');
   expect(await hint('2')).toContain('X-GONE, no longer exists');
-  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-ONE');
   book.write('.grade/hints.json', '}{');
   expect(await hint('2')).toContain('hint 1 of 2');
   book.write('.grade/last/task-02-bad.json', '}{');
   expect(await hint('2')).toContain('is damaged');
-  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-ONE');
   utimesSync(join(book.root, 'tasks/task-02-bad/part.ts'), 4e9, 4e9);
   expect((await grade('hint', '2')).err).toContain('saved after its last grading');
 });

@@ -158,7 +158,7 @@ async function replaySavedRun(
     replay(session, singleTestTask, { ...args, seed: 1, whole: true, reference: args.reference || !standIns }),
   );
   const hasFailedAfterLoading = result.tasks.some(({ tests }) =>
-    tests.some(({ failure }) => failure && !failure.atLoad),
+    tests.some(({ failure }) => failure && failure.kind !== 'load'),
   );
   if (hasFailedAfterLoading && standIns && standIns.length > 0)
     session.terminal.note(

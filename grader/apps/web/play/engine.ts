@@ -2,7 +2,7 @@ import type { Schedule } from '../../../harness/cluster/schedule.ts';
 import type { ActiveStep, CallPath } from '../../../explain/recorder/call-path.ts';
 import type { StepRange } from '../../../explain/diagram/row-steps.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import type { Cause } from '../../../harness/suite/outcome.ts';
+import type { Cause } from '../../../explain/findings.ts';
 import type { Workload } from '../../../learning/play/autopilot.ts';
 import {
   LiveRun,

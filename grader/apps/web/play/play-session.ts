@@ -1,5 +1,5 @@
 import type { Schedule, ScheduleStep } from '../../../harness/cluster/schedule.ts';
-import type { Cause } from '../../../harness/suite/outcome.ts';
+import type { Cause } from '../../../explain/findings.ts';
 import type { Workload } from '../../../learning/play/autopilot.ts';
 import type { InspectedObject, LiveRunSetup, RunUpdate } from '../../../learning/play/live-run.ts';
 import type { Action } from '../../../learning/play/offered-actions.ts';

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { isEqual } from '../../../harness/kernel/plain.ts';
-import type { Cause } from '../../../harness/suite/outcome.ts';
+import type { Cause } from '../../../explain/findings.ts';
 import type { PlaySetup, StartingPoint } from '../../../learning/play/play-setup.ts';
 import { causeView } from '../../../learning/report/views/cause-view.ts';
 import { escapeText } from '../../../base/text/escape.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Failure } from '../../../harness/suite/outcome.ts';
+import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import type { Verdict } from '../../results/model.ts';
 import { describeReplacedSolutions } from '../../../learning/report/views/view.ts';
 import { createLedger, type TestLedger } from './ledger.ts';
@@ -37,7 +37,7 @@ function finishTest(
   ledger: TestLedger,
   name: string,
   verdict: Exclude<Verdict, 'not-run'> = 'pass',
-  failure?: Partial<Failure>,
+  failure?: FailureFields,
 ): boolean {
   ledger.record({ kind: 'test', unit: 0, suite: 'cluster', line: { kind: 'start', test: name } });
   const line = {
@@ -46,7 +46,7 @@ function finishTest(
     verdict,
     runs: 1,
     events: 1,
-    ...(failure && { failure: { summary: 'It broke.', ...failure } }),
+    ...(failure && { failure: fakeFailure({ summary: 'It broke.', ...failure }) }),
   } as const;
   return ledger.record({ kind: 'test', unit: 0, suite: 'cluster', line });
 }
@@ -100,7 +100,7 @@ test('if no single part is at fault, a failure counts only if it recurs with ref
   ]);
 });
 
-const thrownIn = (task: string): Partial<Failure> => ({ location: { file: `/${task}.ts`, line: 1, column: 1 } });
+const thrownIn = (task: string): FailureFields => ({ location: { file: `/${task}.ts`, line: 1, column: 1 } });
 const replacedTasks = (ledger: TestLedger): readonly string[] => ledger.replacedParts().map(({ task }) => task);
 
 test('blames no other part for a failure that a part replaced later explains', () => {
@@ -184,7 +184,15 @@ test('retries a failing table only if its test has also run a cluster', () => {
     const ledger = ledgerOf('a');
     begin(ledger);
     const failure = { summary: '', rows: [{ name: 'a row' }] };
-    const line = { kind: 'end', test: 'a', verdict: 'fail', runs: 1, events: 1, reach, failure } as const;
+    const line = {
+      kind: 'end',
+      test: 'a',
+      verdict: 'fail',
+      runs: 1,
+      events: 1,
+      reach,
+      failure: fakeFailure(failure),
+    } as const;
     return ledger.record({ kind: 'test', unit: 0, suite: 'cluster', line });
   };
   expect([isFinal({}), isFinal({ rows: 3 }), isFinal({ 'elections won': 1 })]).toEqual([true, true, false]);

@@ -1,4 +1,4 @@
-import type { Failure } from '../../../harness/suite/outcome.ts';
+import type { Failure } from '../../../explain/failure.ts';
 import type { ReplacedPart, Verdict } from '../../results/model.ts';
 import type { JobUnit } from '../job.ts';
 
@@ -91,10 +91,10 @@ export class EarlierParts {
    * Returns the earlier parts suspected of a failure: empty if the graded file caused it, undefined if unknown.
    * `culprits` lists the tasks for which substituting the reference solution makes the test pass.
    */
-  #suspects(verdict: Verdict, { atLoad, location, culprits }: Partial<Failure> = {}): readonly string[] | undefined {
+  #suspects(verdict: Verdict, { kind, location, culprits }: Partial<Failure> = {}): readonly string[] | undefined {
     const tasks = Object.keys(this.#inUse);
     const located = this.#partAt(location);
-    const isBlamedByLocation = atLoad || abortedVerdicts.includes(verdict);
+    const isBlamedByLocation = kind === 'load' || abortedVerdicts.includes(verdict);
     if (isBlamedByLocation && location) return located === undefined ? [] : [located];
     if (isBlamedByLocation) return tasks;
     // Replacing a correct part changes the run, which may then miss the error by chance.

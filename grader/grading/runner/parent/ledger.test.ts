@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import type { TaskManifest } from '../../results/model.ts';
 import type { ChildExit } from '../backend.ts';
 import { createLedger, type TestLedger } from './ledger.ts';
@@ -44,7 +45,14 @@ test('a test passes only if it reports a pass', () => {
 
 test("keeps a test's first verdict", () => {
   const ledger = ledgerOf('a');
-  record(ledger, { kind: 'end', test: 'a', verdict: 'fail', failure: { summary: 'no' }, runs: 1, events: 1 });
+  record(ledger, {
+    kind: 'end',
+    test: 'a',
+    verdict: 'fail',
+    failure: fakeFailure({ summary: 'no' }),
+    runs: 1,
+    events: 1,
+  });
   record(ledger, pass('a'));
   expect(verdicts(ledger)).toEqual(['fail']);
 });
@@ -86,7 +94,7 @@ test('with untilFailure, skips the remaining tests after a failure', () => {
 test('keeps the verdict if the process dies during the cause search', () => {
   const ledger = ledgerOf('a', 'b');
   record(ledger, start('a'));
-  record(ledger, { kind: 'ended', test: 'a', verdict: 'fail', failure: { summary: 'two leaders' } });
+  record(ledger, { kind: 'ended', test: 'a', verdict: 'fail', failure: fakeFailure({ summary: 'two leaders' }) });
   ledger.recordAbnormalExit(timedOut);
   expect(ledger.results().map(({ verdict, failure }) => [verdict, failure?.summary])).toEqual([
     ['fail', 'two leaders'],

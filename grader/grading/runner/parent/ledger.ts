@@ -1,5 +1,8 @@
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
-import type { Failure, LineFindings, TestLine, RunTranscript } from '../../../harness/suite/outcome.ts';
+import { withExplanation, type Failure } from '../../../explain/failure.ts';
+import type { LineFindings } from '../../../explain/findings.ts';
+import type { TestLine } from '../../../harness/suite/outcome.ts';
+import type { RunTranscript } from '../../../explain/run-transcript.ts';
 import {
   failureOfTermination,
   notRunAfterLoading,
@@ -162,7 +165,8 @@ export function createLedger(
   };
 
   const giveUp: TestLedger['giveUp'] = (verdict, summary) => {
-    for (const entry of unsettled()) settle(entry, verdict, summary === undefined ? undefined : { summary });
+    for (const entry of unsettled())
+      settle(entry, verdict, summary === undefined ? undefined : { kind: 'abort', summary });
   };
 
   const recordAbnormalExit = (exit: ChildExit): void => {
@@ -205,7 +209,7 @@ export function createLedger(
         : entry.registered
           ? `The suite ${entry.test.suite} of ${task} ended without reporting this test.`
           : `task.json of ${task} lists this test, but its suite ${entry.test.suite} has no test with that name.`;
-      settle(entry, 'grader-error', { summary });
+      settle(entry, 'grader-error', { kind: 'abort', summary });
     }
   };
 
@@ -240,7 +244,7 @@ export function createLedger(
 
 function resultOf({ test, result, findings }: Entry): TestResult {
   if (!result) return { ...test, verdict: 'not-run', runs: 0, events: 0 };
-  return result.failure && findings ? { ...result, failure: { ...result.failure, ...findings } } : result;
+  return result.failure && findings ? { ...result, failure: withExplanation(result.failure, findings) } : result;
 }
 
 /** Classifies an abnormal exit, treating it as a crash if no other cause is known. */

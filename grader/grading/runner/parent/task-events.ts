@@ -22,7 +22,7 @@ export function withTaskEvents(
     const { steps = [] } = task.manifest;
     const tests = testsSoFar({ steps, tests: ledger.results() });
     const failed = failedTestsOf({ tests }).map((test) => ({ failure: test.failure, ...priorityOf(test, steps) }));
-    if (failed.some(({ failure }) => failure.atLoad) || !isSettled(task.id, steps, failed, pending)) return;
+    if (failed.some(({ failure }) => failure.kind === 'load') || !isSettled(task.id, steps, failed, pending)) return;
     settled.add(task);
     const run = resultSoFar();
     onCounterexample({ ...run, tasks: [{ ...taskResult(run), isPartial: true }] });

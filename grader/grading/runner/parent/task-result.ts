@@ -38,7 +38,7 @@ export function taskResult(
 function findLoadProblem(tests: readonly TestResult[]): LoadProblem | undefined {
   const failures = tests.map(({ failure }) => failure);
   const [first] = failures;
-  if (!first || !failures.every((failure) => failure?.atLoad)) return undefined;
+  if (!first || !failures.every((failure) => failure?.kind === 'load')) return undefined;
   const locationText = first.location
     ? ` at ${basename(first.location.file)}:${first.location.line}:${first.location.column}`
     : '';

@@ -1,10 +1,12 @@
+import type { LoggedBinding } from '../../../explain/case-log.ts';
 import { InvariantError } from '../../../harness/kernel/invariant.ts';
-import { isStrict } from '../../../explain/attempt.ts';
+import { isStrict } from '../../../harness/suite/session/explainer.ts';
 import type { LoadedModule } from '../../../harness/protocol/node-factory.ts';
 import type { EndLine, TestLine } from '../../../harness/suite/outcome.ts';
 import { urlOfInstance, type SuiteBinding } from '../../../harness/suite/binding.ts';
 import { shortenTexts } from '../../../harness/suite/shorten-texts.ts';
-import { caseLogFor, RunningCaseLog } from './case-logs.ts';
+import type { RunningCaseLog } from './case-logs.ts';
+import { caseLogFor } from './case-logs.ts';
 import { loadersOf } from '../compile/import-compiled.ts';
 import { SEPARATE_SUITE, type Job, type JobUnit } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
@@ -58,7 +60,7 @@ const failedUnits = new Set<number>();
  * Connects a suite to its submission and to the parent's message channel. A unit is one submission with its task's
  * suites. Its `part` names the node module that the task implements, and `own` holds the learner's earlier solutions.
  */
-export function bindUnit(context: UnitContext, suiteName: string, register: RegisterTest): SuiteBinding {
+export function bindUnit(context: UnitContext, suiteName: string, register: RegisterTest): LoggedBinding {
   const { job, unitIndex, environment } = context;
   const { send, importModule, sandboxes } = environment;
   const unit = job.units[unitIndex];
@@ -100,13 +102,13 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     } catch (error) {
       // A failure is still useful without its lines.
       if (isStrict() && error instanceof InvariantError)
-        deferredEnd = { ...deferredEnd, verdict: 'grader-error', failure: { summary: error.message } };
+        deferredEnd = { ...deferredEnd, verdict: 'grader-error', failure: { kind: 'abort', summary: error.message } };
     }
     writeTestLine(deferredEnd);
     deferredEnd = undefined;
   };
   const contract = contracts[unit.task];
-  const binding: SuiteBinding = {
+  const binding: LoggedBinding = {
     task: unit.task,
     part: unit.part,
     exports: unit.exports,
@@ -145,7 +147,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     },
     ...loadersOf({ references: job.references, own: unit.own }, importModule, importLearnerModule),
     ...hosts,
-    ...(cases && { cases }),
+    ...(cases && { cases, needsOnlyVerdict: (test) => cases.needsOnlyVerdict(test) }),
     ...(sharing && { sharing, onLoaded: () => sharing.onLoaded() }),
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };

@@ -1,3 +1,4 @@
+import { connectRecorder } from '../../../explain/recorder/path-recorder.ts';
 import { setStepObserver } from '../../../harness/cluster/step-observer.ts';
 import { InvariantError } from '../../../harness/kernel/invariant.ts';
 import { simplestFailure } from '../../../explain/counterexamples.ts';
@@ -5,7 +6,7 @@ import type { CaseLog } from '../../../explain/case-log.ts';
 import { observeFailure } from '../../../explain/observe-failure.ts';
 import type { SuiteBinding } from '../../../harness/suite/binding.ts';
 import { MonitoredCodeHost } from '../../../harness/suite/monitored-code-host.ts';
-import type { LineFindings } from '../../../harness/suite/outcome.ts';
+import type { LineFindings } from '../../../explain/findings.ts';
 import { RealmCodeHost } from '../../../harness/suite/realm-code-host.ts';
 import { HostTerminated } from '../../../harness/suite/test-failure.ts';
 import { isComparableWithReference } from '../../../protocols/index.ts';
@@ -49,7 +50,7 @@ export async function searchLines(search: LineSearch): Promise<void> {
   await withInstrumented(search, code, async (host) => {
     // A replay may show any of its failures.
     for (const test of options.tell && showsPaths ? cases.failedTests : [simplest]) {
-      if ('isScript' in test.failure) continue;
+      if (test.failure.isScript) continue;
       const marksFault = test === simplest && !test.isExplained;
       const observation = { marksFault, hasCauses: isComparableWithReference(part), requested: options.pathAt };
       const observed = await host.withOutput(() =>
@@ -78,7 +79,7 @@ async function withInstrumented<T>(
   const sandbox = openSandbox?.(code);
   try {
     return await use(
-      new MonitoredCodeHost(sandbox ?? new RealmCodeHost({ ...binding, submission, isInstrumented: true }), () =>
+      new MonitoredCodeHost(sandbox ?? new RealmCodeHost({ ...binding, submission, connectRecorder }), () =>
         binding.onAnswer?.(),
       ),
     );

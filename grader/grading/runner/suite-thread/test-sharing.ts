@@ -1,12 +1,12 @@
 import { isEndlessLoop } from '../../../harness/cluster/code-error.ts';
 import type { CodeHost } from '../../../harness/cluster/code-host.ts';
-import type { CaseLog } from '../../../explain/case-log.ts';
 import type { LoadedModule } from '../../../harness/protocol/node-factory.ts';
 import type { SharedTests } from '../../../harness/suite/binding.ts';
 import type { RunId } from '../../../harness/suite/lookahead.ts';
 import type { EndLine, PassedRun } from '../../../harness/suite/outcome.ts';
 import { CONSTANTS_HOOK, ConstantWatcher } from '../constant-watcher.ts';
 import { SEPARATE_SUITE, type ClaimReply, type Job, type RunClaim, type TestClaim } from '../job.ts';
+import type { RunningCaseLog } from './case-logs.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 
 /** Tells the watchdog that a process that waits for another one isn't hanging. */
@@ -19,7 +19,7 @@ export interface SharingSuite {
   readonly role: NonNullable<Job['role']>;
   readonly suite: string;
   readonly environment: SuiteEnvironment;
-  readonly cases: CaseLog | undefined;
+  readonly cases: RunningCaseLog | undefined;
   /** In isolation, the host that executes the submission for all suites. */
   readonly sandbox: CodeHost | undefined;
 }
@@ -81,7 +81,7 @@ export class TestSharing implements SharedTests {
     const isAborted = !['pass', 'fail', 'learner-error'].includes(verdict) && !isEndlessLoop(failure);
     // A sandbox runs one step at a time if the code may have state, and is restarted only a few times. A module that
     // fails to load can't be watched.
-    if ((sandbox && (sandbox.width === 1 || isAborted)) || failure?.atLoad) this.#requireOrderOfAllSuites();
+    if ((sandbox && (sandbox.width === 1 || isAborted)) || failure?.kind === 'load') this.#requireOrderOfAllSuites();
     // A storm lowers the limits of later tests. An error in a suite may mean that the test relies on an earlier one.
     else if (failure?.finding === 'MESSAGE-STORM' || isAborted || constantWatcher.mayHaveChanged()) this.requireOrder();
   }
@@ -93,7 +93,7 @@ export class TestSharing implements SharedTests {
   #claim(test: string): Promise<ClaimReply> {
     const { suite, cases, sandbox } = this.#context;
     const isExplainedElsewhere = suite === SEPARATE_SUITE && !sandbox;
-    const acceptsFailure = isExplainedElsewhere || (cases?.needsOnlyVerdict?.(test) ?? false);
+    const acceptsFailure = isExplainedElsewhere || (cases?.needsOnlyVerdict(test) ?? false);
     return this.#ask({ kind: 'claim', suite, test, acceptsFailure });
   }
 

@@ -1,7 +1,7 @@
 import { ContractError } from '../../cluster/code-error.ts';
 import type { Callable } from '../../cluster/exchange.ts';
 import { isRecord } from '../../kernel/plain.ts';
-import { copyText, safeCopy } from '../../../explain/recorder/safe-copy.ts';
+import { copyText, safeCopy } from '../../protocol/safe-copy.ts';
 import { andThen } from '../../node/eventually.ts';
 import { isMessage } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';

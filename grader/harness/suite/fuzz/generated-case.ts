@@ -67,7 +67,7 @@ export class GeneratedCase {
     const failed = await this.#findFailure();
     if (!failed) return;
     const { untilFailure, withoutShrinking, tell } = this.#session.binding.options;
-    if (untilFailure || withoutShrinking || this.#session.triage.needsOnlyVerdict) throw failed;
+    if (untilFailure || withoutShrinking || this.#session.needsOnlyVerdict) throw failed;
     if (tell !== 'whole' && isShrinkable(failed)) await this.#shrink(failed);
     await this.rerun();
     // Code that keeps data outside its state may pass the second time.

@@ -26,7 +26,6 @@ export class CaseRunner {
       if (isRepetition) {
         state.record = before.record.copy();
         state.host.printed = before.printed;
-        state.reproduce = undefined;
       }
       isRepetition = true;
       const thrown = await catchFailure(body);
@@ -51,12 +50,8 @@ export class CaseRunner {
     const state = this.#state;
     const host = code === 'reference' ? state.referenceHost : state.host;
     if (!host) return undefined;
-    try {
-      return await state.withOverrides({ host, isRerun: true }, () =>
-        catchFailure(() => this.runGenerated(seed, body, { untilFailure: true })),
-      );
-    } finally {
-      state.reproduce = undefined;
-    }
+    return state.withOverrides({ host, isRerun: true }, () =>
+      catchFailure(() => this.runGenerated(seed, body, { untilFailure: true })),
+    );
   }
 }

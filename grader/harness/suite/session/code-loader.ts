@@ -1,7 +1,7 @@
 import type { CodeHost, Instance } from '../../cluster/code-host.ts';
 import type { MonitoredCodeHost } from '../monitored-code-host.ts';
 import { StandInCodeHost } from '../stand-in-code-host.ts';
-import { failWithFault } from '../test-failure.ts';
+import { failureOfFault } from '../test-failure.ts';
 import type { SessionState } from './session-state.ts';
 
 /** Loads the code that a test runs. */
@@ -24,7 +24,7 @@ export class CodeLoader {
       const fault = await this.#state.host.load(instance);
       if (!fault) continue;
       const { output, ...detail } = fault;
-      failWithFault(detail, { atLoad: true }, output);
+      throw failureOfFault(detail, { kind: 'load' }, output);
     }
     return this.#state.host;
   }

@@ -2,7 +2,7 @@ import { ContractError } from '../../cluster/code-error.ts';
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { CHECK_OUTPUTS } from '../contract/check-outputs.ts';
 import type { Contract } from '../contract/shapes.ts';
-import type { Failure } from '../outcome.ts';
+import type { FailureFacts } from '../failure-facts.ts';
 import { catchFailure, HostTerminated, TestFailure } from '../test-failure.ts';
 import type { SessionState } from './session-state.ts';
 
@@ -27,32 +27,29 @@ export async function runAndLocateMalformedOutput(state: SessionState, body: () 
       binding: { ...binding, options: { ...binding.options, untilFailure: true } },
       record: before.record.copy(),
       isRerun: true,
-      reproduce: undefined,
-      otherRuns: [],
     } as const;
     const checked = await state.withOverrides(silentRerun, () => catchFailure(runChecked)).catch(() => undefined);
     if (!checked || (thrown instanceof TestFailure && !breaksContract(checked.failure))) throw thrown;
     // Starting again discards the transcripts so far.
     if (binding.options.tell && !isRerun) binding.emit({ kind: 'start', test: testName });
     state.record = before.record;
-    state.reproduce = undefined;
     host.printed = before.printed;
     // Code with hidden state may pass this time.
     throw (await catchFailure(runChecked)) ?? checked;
   }
 }
 
-function shouldCheckOutputs(thrown: unknown, { binding, host, testName, caseSeed }: SessionState): boolean {
+function shouldCheckOutputs(thrown: unknown, { binding, host, caseSeed, needsOnlyVerdict }: SessionState): boolean {
   // In `grade fuzz`, each generated case is checked separately, so the whole search is not repeated.
   if (thrown instanceof HostTerminated || (binding.options.search && caseSeed === undefined)) return false;
   if (!(thrown instanceof TestFailure)) return true;
   const { failure } = thrown;
-  const isExplained = breaksContract(failure) || failure.atLoad || host.caveat?.function !== undefined;
-  if (isExplained || binding.options.untilFailure || binding.cases?.needsOnlyVerdict?.(testName)) return false;
+  const isExplained = breaksContract(failure) || failure.kind === 'load' || host.caveat?.function !== undefined;
+  if (isExplained || binding.options.untilFailure || needsOnlyVerdict) return false;
   return failure.finding === 'G-SHAPE' || failure.error?.name === 'TypeError';
 }
 
-export function breaksContract({ error }: Failure): boolean {
+export function breaksContract({ error }: FailureFacts): boolean {
   return error?.name === ContractError.NAME;
 }
 

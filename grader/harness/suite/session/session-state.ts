@@ -1,5 +1,4 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
-import type { Reproducer } from '../../../explain/cause/trials.ts';
 import { isComparableWithReference } from '../../protocol/registry.ts';
 import type { SuiteBinding } from '../binding.ts';
 import type { Lookahead, Simulated } from '../lookahead.ts';
@@ -19,16 +18,7 @@ export interface SessionHosts {
 type StateOverrides = Partial<
   Pick<
     SessionState,
-    | 'binding'
-    | 'host'
-    | 'record'
-    | 'isRerun'
-    | 'checksOutputs'
-    | 'caseSeed'
-    | 'lookahead'
-    | 'listedScenarios'
-    | 'reproduce'
-    | 'otherRuns'
+    'binding' | 'host' | 'record' | 'isRerun' | 'checksOutputs' | 'caseSeed' | 'lookahead' | 'listedScenarios'
   >
 >;
 
@@ -49,12 +39,7 @@ export class SessionState {
 
   testName = '';
   record = new TestRecord();
-  /** Repeats the row or run that failed the current test. */
-  reproduce: Reproducer | undefined;
-  /** Runs that may fail in the same way. If the failing run was shrunk, the first is its original. */
-  otherRuns: readonly Reproducer[] = [];
-  /** Whether the failing run is too costly to repeat for its explanation. */
-  isTooCostly = false;
+
   /** True during a warm-up or a trial, when nothing is emitted. */
   isRerun = false;
   /** True while a test is repeated to find a malformed output. */
@@ -86,6 +71,11 @@ export class SessionState {
     return isOrdinary && this.allowsEarlyRuns && this.binding.sharing?.sharesRuns === true;
   }
 
+  /** Whether no report will explain the current test's failure. */
+  get needsOnlyVerdict(): boolean {
+    return this.binding.needsOnlyVerdict?.(this.testName) ?? false;
+  }
+
   monitor(host: CodeHost): MonitoredCodeHost {
     return new MonitoredCodeHost(host, () => this.binding.onAnswer?.());
   }
@@ -93,9 +83,6 @@ export class SessionState {
   beginTest(name: string): void {
     this.testName = name;
     this.record = new TestRecord();
-    this.reproduce = undefined;
-    this.otherRuns = [];
-    this.isTooCostly = false;
     this.host.begin(this.binding.options.tell === 'whole');
   }
 

@@ -1,24 +1,24 @@
 import type { Run } from '../../cluster/simulation.ts';
-import { encode } from '../../kernel/codec.ts';
-import { condenseTrace } from '../../../explain/transcript/condense-trace.ts';
-import { transcriptOf } from '../../../explain/transcript/transcript.ts';
-import type { Failure, Measurement, RunTranscript, TestVerdict } from '../outcome.ts';
-import { endingOf } from '../run-ending.ts';
+import type { FailureFacts } from '../failure-facts.ts';
+import type { Measurement, TranscriptHead, TestVerdict } from '../outcome.ts';
 import { scenarioQueryFor } from '../scenario-query.ts';
+import type { Explainer } from './explainer.ts';
 import type { SessionState } from './session-state.ts';
 
-interface TestOutcome {
+export interface TestOutcome {
   readonly verdict: TestVerdict;
-  readonly failure?: Failure;
+  readonly failure?: FailureFacts;
   readonly output?: readonly string[];
 }
 
 /** Emits the current test's progress, transcripts and result. */
 export class TestReporter {
   readonly #state: SessionState;
+  readonly #transcribe: Explainer['transcribe'];
 
-  constructor(state: SessionState) {
+  constructor(state: SessionState, transcribe: Explainer['transcribe']) {
     this.#state = state;
+    this.#transcribe = transcribe;
   }
 
   start(): void {
@@ -35,40 +35,36 @@ export class TestReporter {
    * Emits a run's transcript if the `tell` option equals `kind`: `shown` for the reported failure, `whole` for every
    * run.
    */
-  transcript(run: Run, { during, seed }: Pick<RunTranscript, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
-    const { tell, traces } = this.#state.binding.options;
-    if (tell !== kind || this.#state.isRerun) return;
+  transcript(run: Run, { during, seed }: Pick<TranscriptHead, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
+    if (this.#state.binding.options.tell !== kind || this.#state.isRerun) return;
     const { trace } = run;
-    const ending = endingOf(run);
-    this.#emitTranscript({
+    const reported = {
       during,
       ...(seed !== undefined && { seed }),
       events: trace.events.length,
       hash: trace.hash(),
       lines: [],
-      entries: transcriptOf(trace.events),
-      story: condenseTrace(trace.events.slice(0, run.broken?.step), run.error),
-      ...(ending && { ending }),
-      ...(traces && { trace: encode(trace.events) }),
-    });
+    };
+    this.#emitTranscript(this.#transcribe(run, reported));
   }
 
   /** Emits a custom transcript if transcripts of all runs were requested. */
-  customTranscript(run: () => RunTranscript): void {
+  customTranscript(run: () => TranscriptHead): void {
     if (this.#state.binding.options.tell === 'whole' && !this.#state.isRerun) this.#emitTranscript(run());
   }
 
-  #emitTranscript(run: RunTranscript): void {
+  #emitTranscript(run: TranscriptHead): void {
     this.#state.binding.emit({ kind: 'told', test: this.#state.testName, run });
   }
 
-  #withScenario(failure: Failure): Failure {
+  #withScenario(failure: FailureFacts): FailureFacts {
+    if (failure.during === undefined) return failure;
     const scenario = scenarioQueryFor(failure, this.#state.record);
     return scenario === undefined ? failure : { ...failure, scenario };
   }
 
   /** Emits the verdict ahead of `end`. Call it before running the submission again, because that may hang or crash. */
-  verdict(verdict: TestVerdict, failure?: Failure): void {
+  verdict(verdict: TestVerdict, failure?: FailureFacts): void {
     this.#state.binding.emit({
       kind: 'ended',
       test: this.#state.testName,

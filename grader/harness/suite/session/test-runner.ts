@@ -1,7 +1,7 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { takeOutput } from '../../cluster/console/output.ts';
 import { takeGuardViolation } from '../../cluster/guard.ts';
-import type { Reproducer } from '../../../explain/cause/trials.ts';
+import { InvariantError } from '../../kernel/invariant.ts';
 import { learnerFilesOf, type SharedTests } from '../binding.ts';
 import { installHangReporter } from '../hang-report.ts';
 import { Lookahead, type Simulated } from '../lookahead.ts';
@@ -9,29 +9,28 @@ import type { EndLine, Measurement } from '../outcome.ts';
 import { planSeeds } from '../plan-seeds.ts';
 import { matchesScenario } from '../scenario-query.ts';
 import { runBackwards } from '../shared-runs.ts';
-import { TestFailure } from '../test-failure.ts';
+import { TestFailure, HostTerminated, RowCheckError } from '../test-failure.ts';
 import type { CaseRunner } from './case-runner.ts';
-import { toGraderError } from './failed-outcome.ts';
-import type { FailureLocalizer } from './failure-localizer.ts';
+import { isStrict, type Explainer } from './explainer.ts';
 import type { SessionState } from './session-state.ts';
 import { TestRecord } from './test-record.ts';
-import type { TestReporter } from './test-reporter.ts';
+import type { TestReporter, TestOutcome } from './test-reporter.ts';
 
 type TestBody = () => Promise<void>;
 
-/** Takes each test from its start to its result: the body, and then localization or measurements. */
+/** Takes each test from its start to its result: the body, and then its explanation or measurements. */
 export class TestRunner {
   readonly #state: SessionState;
   readonly #caseRunner: CaseRunner;
   readonly #reporter: TestReporter;
-  readonly #localizer: FailureLocalizer;
+  readonly #explainer: Explainer;
   #hasFailedTest = false;
 
-  constructor(state: SessionState, caseRunner: CaseRunner, reporter: TestReporter, localizer: FailureLocalizer) {
+  constructor(state: SessionState, caseRunner: CaseRunner, reporter: TestReporter, explainer: Explainer) {
     this.#state = state;
     this.#caseRunner = caseRunner;
     this.#reporter = reporter;
-    this.#localizer = localizer;
+    this.#explainer = explainer;
   }
 
   register(titleOrName: string, body: TestBody): void {
@@ -116,8 +115,18 @@ export class TestRunner {
   async #endFailed(body: TestBody, error: unknown): Promise<void> {
     this.#hasFailedTest = true;
     if (!(error instanceof TestFailure)) return this.#reporter.end(toGraderError(error));
-    this.#reporter.end(await this.#localizer.localize(error, this.#reproducerOf(body)));
+    this.#reporter.end(await this.#explain(error, body));
     this.#state.hasFlooded ||= error.failure.finding === 'MESSAGE-STORM';
+  }
+
+  /** The boundary between deciding and explaining. If the explanation fails, the verdict stands with its bare facts. */
+  async #explain(thrown: TestFailure, body: TestBody): Promise<TestOutcome> {
+    const { verdict, failure } = thrown;
+    try {
+      return { verdict, failure: await this.#explainer.explain(thrown, (host) => this.#rerun(body, host)) };
+    } catch (error) {
+      return isStrict() && !(error instanceof HostTerminated) ? toGraderError(error) : { verdict, failure };
+    }
   }
 
   async #measure(): Promise<readonly Measurement[]> {
@@ -139,19 +148,6 @@ export class TestRunner {
     if (referenceHost) await this.#rerun(body, referenceHost);
   }
 
-  #reproducerOf(body: TestBody): Reproducer {
-    return async (host) => {
-      const thrown = await this.#rerun(body, host);
-      if (!thrown) return { steps: [] };
-      const { verdict, failure } = thrown;
-      return {
-        steps: [],
-        failure: `${verdict} ${failure.finding ?? ''} in ${failure.during ?? ''}`,
-        isError: verdict === 'learner-error',
-      };
-    };
-  }
-
   /** Runs the body on another host without changing the test's record. Returns its failure, if any. */
   async #rerun(body: TestBody, host: CodeHost): Promise<TestFailure | undefined> {
     const state = this.#state;
@@ -163,4 +159,15 @@ export class TestRunner {
       throw thrown;
     }
   }
+}
+
+/** Describes an error that the suite or the harness has thrown. */
+function toGraderError(thrown: unknown): TestOutcome {
+  const [error, place] = thrown instanceof RowCheckError ? [thrown.cause, ` in the row “${thrown.row}”`] : [thrown, ''];
+  const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const culprit = error instanceof InvariantError ? 'grader' : 'hidden suite';
+  return {
+    verdict: 'grader-error',
+    failure: { kind: 'abort', summary: `The ${culprit} itself failed${place}: ${text}` },
+  };
 }

@@ -56,7 +56,7 @@ test.each([
   [10_000_000_007, { seed: 7 }],
   [20_000_000_007, { seed: 7, scenario: 'a search' }],
 ])('the seed %i becomes %j', (seed, expected) => {
-  const failure = { summary: '', during: 'a search; 3 servers' };
+  const failure = { kind: 'check', summary: '', during: 'a search; 3 servers' };
   expect(loadResult(stored({ failure: { ...failure, seed } }))?.tests[0]?.failure).toEqual({ ...failure, ...expected });
 });
 

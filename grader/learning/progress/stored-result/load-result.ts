@@ -2,7 +2,8 @@ import * as v from 'valibot';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { playableRun } from '../played-run.ts';
 import { getOwn } from '../task-records.ts';
-import { migrateResult, type StoredFailure } from './migrate-result.ts';
+import { migrateResult } from './migrate-result.ts';
+import { migrateFailure, type StoredFailure } from './migrate-failure.ts';
 
 /*
  * A saved result may have been edited or damaged, so the fields that reports use are validated. Reports can do without
@@ -86,7 +87,14 @@ const failureParts: OptionalParts<StoredFailure> = {
   }),
   location: v.object({ file: text, line: number }),
   rows: v.array(v.object({ name: text })),
-  example: v.array(v.object({ text })),
+  example: v.array(
+    v.object({
+      text,
+      fields: v.optional(texts),
+      state: v.optional(v.object({ lead: text, fields: v.array(v.object({ text })) })),
+    }),
+  ),
+  eventLog: v.array(v.object({ at: v.optional(number), text, changes: v.optional(texts) })),
   keyEvents: records,
   schedule: texts,
   premises: texts,
@@ -119,7 +127,7 @@ export function loadResult(saved: unknown): TaskResult | undefined {
   const result = withValidParts(saved as unknown as TaskResult, resultParts);
   const tests = result.tests.map((test) => ({
     ...withValidParts(test, testParts),
-    ...(test.failure && { failure: withValidParts(test.failure, failureParts) }),
+    ...(test.failure && { failure: migrateFailure(withValidParts<StoredFailure>(test.failure, failureParts)) }),
   }));
   return migrateResult({ ...result, tests });
 }

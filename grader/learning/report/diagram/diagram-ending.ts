@@ -1,4 +1,4 @@
-import type { RunEnding } from '../../../harness/suite/outcome.ts';
+import type { RunEnding } from '../../../explain/run-transcript.ts';
 import type { DiagramEnding } from '../../../explain/diagram/diagram.ts';
 import type { DrawnRun } from '../../../explain/diagram/draw-run.ts';
 import type { ValueNames } from '../../../explain/diagram/value-names.ts';

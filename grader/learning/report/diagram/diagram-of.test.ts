@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest';
 import { encode } from '../../../harness/kernel/codec.ts';
-import type { Failure } from '../../../harness/suite/outcome.ts';
 import { traceTail } from '../../../explain/transcript/trace-tail.ts';
 import type { FailedTestResult } from '../../../grading/results/counterexample.ts';
 import type { Cause } from '../../../grading/results/model.ts';
 import { exampleRun, exampleTrace } from '../../../testing/example-run.ts';
+import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import { headlineOf } from '../views/headline.ts';
 import { diagramOf } from './diagram-of.ts';
 
-/** Its text describes event 2 of the example run. */
 const cause = {
   function: 'onRequestVote',
   node: 'S2',
@@ -16,8 +15,9 @@ const cause = {
   did: 'votes',
 };
 
-function markOf(failure: Partial<Failure>, taskCause?: Cause) {
-  const { fault, moments = [] } = diagramOf({ summary: 'Broken.', trace: exampleTrace(), ...failure }, taskCause) ?? {};
+function markOf(failure: FailureFields, taskCause?: Cause) {
+  const { fault, moments = [] } =
+    diagramOf(fakeFailure({ summary: 'Broken.', trace: exampleTrace(), ...failure }), taskCause) ?? {};
   return fault && [moments[fault.moment]?.number, fault.place, fault.did];
 }
 
@@ -50,9 +50,9 @@ test('ends with the words and notation of the summary', () => {
     got: '{"ok":true}',
     trace: exampleTrace(),
   };
-  const { summary, got } = diagramOf(failure)?.ending ?? {};
+  const { summary, got } = diagramOf(fakeFailure(failure))?.ending ?? {};
   expect([summary, got]).toEqual(['The client got ok for put x.', '{ok: true}']);
-  expect(summary).toBe(headlineOf({ verdict: 'fail', failure } as FailedTestResult));
+  expect(summary).toBe(headlineOf({ verdict: 'fail', failure: fakeFailure(failure) } as FailedTestResult));
 });
 
 test('keeps the numbering in the tail of a trace, and marks nothing before it', () => {
@@ -65,6 +65,7 @@ test("marks nothing if the cause is not the task's", () => {
   expect(markOf({ faultyEvent: 2, cause }, { function: 'onTimeout' })).toBeUndefined();
 });
 
-test('matches the text of the cause in a failure without faultyEvent', () => {
-  expect(markOf({ cause })).toEqual([2, 'onRequestVote, at S2', 'votes']);
+test('marks the event of the cause in a failure without faultyEvent', () => {
+  expect(markOf({ cause })).toBeUndefined();
+  expect(markOf({ cause: { ...cause, eventNumber: 2 } })).toEqual([2, 'onRequestVote, at S2', 'votes']);
 });

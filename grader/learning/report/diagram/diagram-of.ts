@@ -1,8 +1,8 @@
 import { decode, type Json } from '../../../harness/kernel/codec.ts';
 import { frozenCopy } from '../../../harness/kernel/plain.ts';
 import { spansOperation } from '../../../explain/faulty-event.ts';
-import type { Failure, RunEnding } from '../../../harness/suite/outcome.ts';
-import { condenseTrace } from '../../../explain/transcript/condense-trace.ts';
+import type { Failure } from '../../../explain/failure.ts';
+import type { RunEnding } from '../../../explain/run-transcript.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { withReliableCause } from '../../../grading/results/reliable-cause.ts';
 import type { Cause } from '../../../grading/results/model.ts';
@@ -13,7 +13,6 @@ import type { Diagram, FaultyCall, DiagramRow } from '../../../explain/diagram/d
 import { diagramEndingOf } from './diagram-ending.ts';
 import { drawRun } from '../../../explain/diagram/draw-run.ts';
 import { escapeDeep } from './escape-deep.ts';
-import { matchCauseEvent } from './match-cause-event.ts';
 import { ValueNames } from '../../../explain/diagram/value-names.ts';
 import '../../../protocols/index.ts';
 
@@ -24,7 +23,7 @@ type Fault = Pick<Failure, 'faultyEvent' | 'cause' | 'place' | 'path' | 'valueNa
  * in a table test. `taskCause` is the function found at fault for the task as a whole.
  */
 export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
-  const { trace, rule, got, expected, nodes = [], step, history, offendingEntry } = failure;
+  const { trace, rule, got, expected, nodes = [], kind, history, offendingEntry } = failure;
   // A linearizability violation involves every client in the history shown.
   const involved = [...nodes, ...(history?.shown.map(({ client }) => client) ?? [])];
   const ending = {
@@ -34,7 +33,7 @@ export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
     ...(expected !== undefined && { expected }),
     nodes: involved,
     ...(offendingEntry && { offendingEntry }),
-    isEvent: step !== undefined,
+    isEvent: kind === 'violation',
   };
   return diagramOfTranscript({ trace, ending }, withReliableCause(failure, taskCause));
 }
@@ -60,7 +59,7 @@ export function diagramOfEvents(events: readonly TraceEvent[], ending?: RunEndin
   const names = new ValueNames(events, fault?.valueNames);
   const drawn = drawRun(events, names);
   const { firstRow: _firstRow, firstArrow: _firstArrow, lastRowByNode: _lastRowByNode, ...run } = drawn;
-  const faultyCall = ending && fault && locateFault(events, run.moments, fault, names);
+  const faultyCall = ending && fault && locateFault(run.moments, fault, names);
   return escapeDeep({
     ...run,
     ending: ending ? diagramEndingOf(ending, drawn, names, events.at(-1)) : null,
@@ -69,13 +68,8 @@ export function diagramOfEvents(events: readonly TraceEvent[], ending?: RunEndin
 }
 
 /** Finds the row (`moment`) of the faulty event. The end of a long run may not include it. */
-function locateFault(
-  events: readonly TraceEvent[],
-  rows: readonly DiagramRow[],
-  fault: Fault,
-  { rename }: ValueNames,
-): FaultyCall | undefined {
-  const mark = faultMarkOf(fault) ?? matchedMarkOf(events, fault);
+function locateFault(rows: readonly DiagramRow[], fault: Fault, { rename }: ValueNames): FaultyCall | undefined {
+  const mark = faultMarkOf(fault) ?? markOfCause(fault);
   const moment = mark ? rows.findIndex(({ number }) => number === mark.event) : -1;
   if (!mark || moment < 0) return undefined;
   const { place } = fault;
@@ -101,11 +95,13 @@ function describePlace(fault: Fault, cause: Cause | undefined): string | undefin
   ].join(', ');
 }
 
-function matchedMarkOf(events: readonly TraceEvent[], { cause, place }: Fault): FaultMark | undefined {
+/** Only the counterexample is rerun to find its `faultyEvent`. Another failure has only the event of its cause. */
+function markOfCause({ cause, place }: Fault): FaultMark | undefined {
   // A result with a place has a `faultyEvent` if one is proven.
   if (place || cause?.isDoubtful || spansOperation(cause)) return undefined;
-  const event = cause && matchCauseEvent(condenseTrace(events), cause)?.number;
-  return cause && event !== undefined ? { event, cause } : undefined;
+  return cause?.event !== undefined && cause.eventNumber !== undefined
+    ? { event: cause.eventNumber, cause }
+    : undefined;
 }
 
 /**

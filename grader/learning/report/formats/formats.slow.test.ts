@@ -5,6 +5,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Results, TaskResult, TestResult, Verdict } from '../../../grading/results/model.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
+import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import type { ClassroomSubmission } from './classroom50.ts';
 import { csvTable } from './csv-table.ts';
@@ -75,7 +76,7 @@ function checkElement({ name, attributes, children, text }: XmlElement): void {
 }
 
 function testResult(name: string, verdict: Verdict, points = 2, summary = 'It broke.'): TestResult {
-  const failure = verdict === 'pass' || verdict === 'not-run' ? {} : { failure: { summary } };
+  const failure = verdict === 'pass' || verdict === 'not-run' ? {} : { failure: fakeFailure({ summary }) };
   return { name, suite: 'unit', source: 'Raft §5', points, verdict, ...failure, runs: 1, events: 1 };
 }
 
@@ -311,7 +312,7 @@ const hostileResult: fc.Arbitrary<Results> = fc
   .map((rows) =>
     rows.map(([name, text, verdict, points]) => ({
       ...testResult(`a${name}`, verdict, points),
-      ...(verdict !== 'pass' && { failure: { summary: text, got: text, output: [text.repeat(40)] } }),
+      ...(verdict !== 'pass' && { failure: fakeFailure({ summary: text, got: text, output: [text.repeat(40)] }) }),
     })),
   )
   .map((tests) => ({ tasks: [taskOf('task-03-commitment', tests), taskOf('task-04-state-machine', tests)] }));
@@ -362,9 +363,9 @@ test('prevents learner text from injecting GitHub workflow commands', async () =
 });
 
 test('merges GitHub annotations for unwritten functions and for equal findings on one line', async () => {
-  const failing = (name: string, failure: TestResult['failure']): TestResult => ({
+  const failing = (name: string, failure: FailureFields): TestResult => ({
     ...testResult(name, 'fail'),
-    ...(failure && { failure }),
+    ...(failure && { failure: fakeFailure(failure) }),
   });
   const unwritten = ['a', 'b', 'c'].map((name) =>
     failing(name, { summary: `${name} is not written yet`, finding: 'NOT-WRITTEN' }),
@@ -440,7 +441,7 @@ test("truncates long text to each platform's limit", async () => {
   const text = '漢👩‍👩‍👧'.repeat(3_000);
   const tests = Array.from({ length: 12 }, (_, i) => ({
     ...testResult(`t${i}`, 'fail'),
-    failure: { summary: text, output: [text] },
+    failure: fakeFailure({ summary: text, output: [text] }),
   }));
   const result = { tasks: [taskOf('task-03-commitment', tests)] };
   expect(Buffer.byteLength(await textOf('prairielearn', result))).toBeLessThanOrEqual(1_000_000);
@@ -454,7 +455,7 @@ test("Exercism's whole file stays under 500 kB, and keeps the first failure's me
   const text = '漢"'.repeat(2_000);
   const tests = Array.from({ length: 400 }, (_, i) => ({
     ...testResult(`t${i}`, 'fail'),
-    failure: { summary: `${text} end`, output: [text] },
+    failure: fakeFailure({ summary: `${text} end`, output: [text] }),
   }));
   const result = { tasks: [taskOf('task-03-commitment', tests)] };
   expect(Buffer.byteLength(await textOf('exercism', result))).toBeLessThanOrEqual(500_000);

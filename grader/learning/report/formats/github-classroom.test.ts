@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TestResult } from '../../../grading/results/model.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { githubClassroom } from './github-classroom.ts';
 import { reportCard, type ReportCard } from './report-card.ts';
 
@@ -17,7 +18,7 @@ function cardOf(...outcomes: readonly (readonly [points: number, summary?: strin
     points,
     runs: 1,
     events: 1,
-    ...(summary === undefined ? { verdict: 'pass' } : { verdict: 'fail', failure: { summary } }),
+    ...(summary === undefined ? { verdict: 'pass' } : { verdict: 'fail', failure: fakeFailure({ summary }) }),
   }));
   return reportCard({ tasks: [{ task: 'task-03-a', title: 'A', file: 'a.ts', tests, points: 0, maxPoints: 0 }] }, '/');
 }

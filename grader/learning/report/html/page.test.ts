@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../../grading/diagnosis/advice.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { hintsFor } from '../views/hint-sequence.ts';
 import type { Progress, RunResult, TaskResult } from '../../../grading/results/model.ts';
 import { everyOutcome, withoutRules } from '../../../testing/every-outcome.ts';
@@ -326,7 +327,7 @@ test('draws the client history in every format and escapes it in HTML', async ()
       source: 'Raft §8',
       points: 1,
       verdict: 'fail',
-      failure: { summary: 'Stale.', history },
+      failure: fakeFailure({ summary: 'Stale.', history }),
       runs: 1,
       events: 1,
     },

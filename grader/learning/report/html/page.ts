@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { HelperDelegate, TemplateDelegate } from 'handlebars';
+import { logLines } from '../../../explain/transcript/event-log.ts';
 import type { HintRecord } from '../../progress/hint-level.ts';
 import type { ByTask } from '../../progress/task-records.ts';
 import type { Results } from '../../../grading/results/model.ts';
@@ -8,7 +9,7 @@ import { emptyWorkbook, type Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { inlineText } from '../../../base/markdown/inline-text.ts';
 import { linkFrom } from '../../../base/system/links.ts';
-import { scheduleLines, type FailureView } from '../views/failure-view.ts';
+import type { FailureView } from '../views/failure-view.ts';
 import { cellText, codeSpan, elementText, fencedBlock, markdownText } from '../markdown.ts';
 import { createFileLinker } from './file-links.ts';
 import type { PageContext } from './outcome-view.ts';
@@ -164,7 +165,7 @@ function markdownPage(result: Results, workbook: Workbook, root: string): Page {
             [`${row.gutter} ${row.indent}${row.text}`, ...notesOf(row)].join('  ← '),
           ]),
         ),
-      timeline: (failure: FailureView) => fencedBlock(scheduleLines(failure)),
+      timeline: (failure: FailureView) => fencedBlock(logLines(failure.schedule)),
     },
     view: { ...run, tasks: run.tasks.map(drawnTask), overview: overviewOf(result.tasks, workbook, root) },
   };

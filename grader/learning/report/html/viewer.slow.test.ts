@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
+import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import { migrateDiagram } from '../../progress/stored-result/migrate-diagram.ts';
 import type { Diagram } from '../../../explain/diagram/diagram.ts';
-import type { Failure } from '../../../harness/suite/outcome.ts';
 import type { RunResult, TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { encode } from '../../../harness/kernel/codec.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../../testing/browser.ts';
@@ -66,10 +66,13 @@ const cause = {
 } as const;
 const laterEvents = Array.from({ length: 60 }, (_, i) => ({ ...exampleRun()[1], at: 20 + i }));
 const longTrace = encode([...exampleRun(), ...laterEvents]);
-const long = resultOf({ failure: { ...failure, cause, trace: longTrace } });
+const long = resultOf({ failure: fakeFailure({ ...failure, cause, trace: longTrace }) });
 
 const report = hasBrowser()
-  ? await writePage(renderReport('html', resultOf({ failure }), emptyWorkbook, workbook), 'report.html')
+  ? await writePage(
+      renderReport('html', resultOf({ failure: fakeFailure(failure) }), emptyWorkbook, workbook),
+      'report.html',
+    )
   : '';
 const withCause = report && (await writePage(renderReport('html', long, emptyWorkbook, workbook), 'long.html'));
 
@@ -100,8 +103,11 @@ function click(page: Page, name: string | RegExp): Promise<void> {
 }
 
 describe.runIf(report)('the end of a run in a report', () => {
-  async function openWith(name: string, drawn: Pick<Failure, 'picture' | 'history'>): ReturnType<typeof openPage> {
-    const result = resultOf({ failure: { summary: 'Wrong.', ...drawn } });
+  async function openWith(
+    name: string,
+    drawn: Pick<FailureFields, 'picture' | 'history'>,
+  ): ReturnType<typeof openPage> {
+    const result = resultOf({ failure: fakeFailure({ summary: 'Wrong.', ...drawn }) });
     return openPage(await writePage(renderReport('html', result, emptyWorkbook, workbook), name));
   }
 
@@ -267,8 +273,8 @@ describe.runIf(report)('a run in a report', () => {
 
   test('shows a diagram from an earlier release, and the schedule in place of a damaged one', async () => {
     const damaged = { ...earlierDiagram, arrows: null } as unknown as Diagram;
-    const result = resultOf({ failure, diagram: damaged });
-    const [task] = resultOf({ failure, diagram: earlierDiagram }).tasks as [TaskResult];
+    const result = resultOf({ failure: fakeFailure(failure), diagram: damaged });
+    const [task] = resultOf({ failure: fakeFailure(failure), diagram: earlierDiagram }).tasks as [TaskResult];
     const both = { ...result, tasks: [...result.tasks, { ...task, task: 'task-03-commitment' }] };
     const { page } = await openPage(
       await writePage(renderReport('html', both, emptyWorkbook, workbook), 'earlier.html'),

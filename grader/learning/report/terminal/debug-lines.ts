@@ -50,7 +50,7 @@ function describePause({ verdict, failure }: TestResult): string {
     return 'Paused before the call to your code that did not return.';
   if (verdict === 'pass')
     return 'This run violates no rule. Paused before the first call in the last step that runs your code.';
-  if (failure?.rows) return 'Paused before the call to your code that gives the wrong result.';
+  if (failure?.kind === 'row') return 'Paused before the call to your code that gives the wrong result.';
   if (failure?.stopBefore?.isExact) return 'Paused before the call to your code in which the failure occurs.';
   return 'The failing step does not call your code. Paused before the most recent call to it.';
 }

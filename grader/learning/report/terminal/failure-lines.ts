@@ -1,4 +1,5 @@
-import { scheduleLines, type Fact, type FailureView } from '../views/failure-view.ts';
+import { logLines } from '../../../explain/transcript/event-log.ts';
+import type { Fact, FailureView } from '../views/failure-view.ts';
 import { historyLines } from './history-lines.ts';
 import { plain } from './paint.ts';
 import { wrapHanging } from './wrap.ts';
@@ -16,7 +17,7 @@ export function failureLines(failure: FailureView, width: number, replayCommand?
   if (history) lines.push('', ...historyLines(history, { width, paint: plain }), '');
   if (circumstances !== '')
     append(schedule.length > 0 && replayCommand === undefined ? `${circumstances}:` : circumstances);
-  if (replayCommand === undefined) for (const line of scheduleLines(failure)) append(`  ${line}`);
+  if (replayCommand === undefined) for (const line of logLines(schedule)) append(`  ${line}`);
   else append(`Step by step: ${replayCommand}`);
   if (output.length > 0) append('It printed:');
   for (const line of output) append(`  ${line}`);

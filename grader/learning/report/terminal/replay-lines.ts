@@ -1,4 +1,4 @@
-import type { RunTranscript } from '../../../harness/suite/outcome.ts';
+import type { RunTranscript } from '../../../explain/run-transcript.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
 import type { RunResult, TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
@@ -11,7 +11,7 @@ import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { codeBlocks } from './counterexample-lines.ts';
 import { failureLines } from './failure-lines.ts';
-import { failureView } from '../views/failure-view.ts';
+import { failureView, DURING_LABEL } from '../views/failure-view.ts';
 import { plural } from '../../../base/text/plural.ts';
 import type { ReportOptions } from './paint.ts';
 import { countRunEvents, isRunOfFailure } from '../views/replayed-runs.ts';
@@ -98,8 +98,9 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
   ]);
   if (!failure) return [...titleLines(test, options), ...runs];
   // Omit the fields that the transcript already shows.
-  const { schedule: _schedule, during: _during, ...rest } = failure;
-  const ending = failureLines(failureView(rest, root), width - INDENT.length);
+  const details = failureView(failure, root);
+  const facts = details.facts.filter(({ label }) => label !== DURING_LABEL);
+  const ending = failureLines({ ...details, facts, schedule: [] }, width - INDENT.length);
   const view = cause && causeView(mark?.cause ? withoutTriggerEvent(cause) : cause);
   const fault = view ? causeLines(view, { width, paint }) : [];
   return [
@@ -134,7 +135,7 @@ function codeLines({ file }: TaskResult, { failure }: TestResult, options: Repla
       '--event needs a failure of your own code that can be repeated. To see the code of any other run, use: npx grade play',
     );
   if (path.requested.functions.length === 0)
-    return say(`None of your code ran in ${failure.rows ? 'call ' : 'event #'}${event}.`);
+    return say(`None of your code ran in ${failure.kind === 'row' ? 'call ' : 'event #'}${event}.`);
   return [
     '',
     ...pathLines(pathView({ ...path.requested, isDeciding: true }, pathContextOf(failure)), escapeText(file), options),

@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Failure } from '../../../harness/suite/outcome.ts';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
+import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import { pagesOf } from './pages.ts';
 import { plain } from './paint.ts';
 import { pagedScreen, screenBlocks, screenLines } from './screen-lines.ts';
-import { taskViewLines } from './task-lines.ts';
-import { taskLines } from './task-lines.ts';
+import { taskViewLines, taskLines } from './task-lines.ts';
 import { taskView } from '../views/view.ts';
 import { widthOf } from './wrap.ts';
 
@@ -22,7 +21,7 @@ const rule = {
   name: 'A rule with a name that is as long as only few of them are',
   source: 'Raft §5.4.3, Fig. 3',
 };
-const run: Failure = {
+const run: FailureFields = {
   summary: `S3 leads without entry 2. ${'It was committed. '.repeat(20)}`,
   rule,
   servers: 3,
@@ -30,7 +29,7 @@ const run: Failure = {
   events: 14,
   schedule,
 };
-const failing = (name: string, failure: Failure): TestResult => ({
+const failing = (name: string, failure: FailureFields): TestResult => ({
   name,
   suite: 'cluster',
   source: 'Raft §5.4.2',
@@ -38,7 +37,7 @@ const failing = (name: string, failure: Failure): TestResult => ({
   verdict: 'fail',
   runs: 1,
   events: 1,
-  failure,
+  failure: fakeFailure(failure),
 });
 
 function taskOf(...tests: TestResult[]): TaskResult {
@@ -61,7 +60,7 @@ function taskOf(...tests: TestResult[]): TaskResult {
   };
 }
 
-const row: Failure = {
+const row: FailureFields = {
   summary: 'Two of four are no majority.',
   during: 'of four',
   rule,
@@ -87,7 +86,7 @@ test('wraps long lines without losing a word, and ends with the commands', () =>
   expect(lines.length).toBeLessThanOrEqual(25);
   expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(80);
   const text = lines.join(' ').replaceAll(/ +/g, ' ');
-  expect(text).toContain(run.summary.trim());
+  expect(text).toContain(run.summary?.trim());
   expect(text).toContain(`▶ #4 ${keyEvents[0]?.text} S1 commitIndex 0 → 2 #14 S2`);
   expect(text).toContain(`Rule: ${rule.name}`);
   expect(text).toMatch(/ --details npx grade replay task-03 --seed 7$/);
@@ -136,7 +135,7 @@ test('names the test of a run only if no rule says what it is about', () => {
 });
 
 test('quotes the line of a failure that has no recording, and escapes the source', () => {
-  const failure: Failure = {
+  const failure: FailureFields = {
     ...row,
     place: { kind: 'line', proof: 'throw', line: 10 },
     location: { file: '/book/tasks/task-03-commitment/commitment.ts', line: 10, column: 2 },

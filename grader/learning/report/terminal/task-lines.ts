@@ -1,10 +1,11 @@
+import { logLines } from '../../../explain/transcript/event-log.ts';
 import { fitFrame } from './fit-frame.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { causeLines } from './cause-lines.ts';
 import { linesOf } from './blocks.ts';
 import { codeBlocks } from './counterexample-lines.ts';
 import { failureLines } from './failure-lines.ts';
-import { isRun, scheduleLines } from '../views/failure-view.ts';
+import { isRun } from '../views/failure-view.ts';
 import { paintMark, type Paint, type ReportOptions } from './paint.ts';
 import type { NextView } from '../views/next-view.ts';
 import { plural } from '../../../base/text/plural.ts';
@@ -112,7 +113,7 @@ function resultLines(results: readonly TestView[], options: ReportOptions): read
 function findOmittedRuns(results: readonly TestView[]): ReadonlySet<TestView> {
   const runs = results
     .flatMap((test) =>
-      test.failure && isRun(test.failure) ? [{ test, lines: scheduleLines(test.failure).length }] : [],
+      test.failure && isRun(test.failure) ? [{ test, lines: logLines(test.failure.schedule).length }] : [],
     )
     .sort((a, b) => a.lines - b.lines);
   let totalLines = 0;

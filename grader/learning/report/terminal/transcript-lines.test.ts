@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RunEnding, RunTranscript } from '../../../harness/suite/outcome.ts';
+import type { RunEnding, RunTranscript } from '../../../explain/run-transcript.ts';
 import type { CondensedEvent } from '../../../explain/transcript/condense-trace.ts';
 import { plain } from './paint.ts';
 import { runTranscriptLines } from './transcript-lines.ts';

@@ -1,4 +1,4 @@
-import type { RunEnding, RunTranscript } from '../../../harness/suite/outcome.ts';
+import type { RunEnding, RunTranscript } from '../../../explain/run-transcript.ts';
 import type { CondensedEvent } from '../../../explain/transcript/condense-trace.ts';
 import type { TranscriptEntry } from '../../../explain/transcript/transcript.ts';
 import { causeLines } from './cause-lines.ts';

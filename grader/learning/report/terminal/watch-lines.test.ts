@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Task, TaskResult, TestResult, Verdict } from '../../../grading/results/model.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { plain } from './paint.ts';
 import { debugLines, watchFooterLines, keyLines, listPages, triggerLine, newPassLines } from './watch-lines.ts';
 
@@ -46,7 +47,7 @@ test('reports fixed, broken and newly passing tests both live and in the footer'
     points: 1,
     runs: 1,
     events: 1,
-    ...(finding && { failure: { summary: '', finding } }),
+    ...(finding && { failure: fakeFailure({ summary: '', finding }) }),
   });
   const tests = [
     test('a', 'pass'),
@@ -95,7 +96,13 @@ test('suggests the debug command only when a test fails', () => {
 test('lists only relevant keys and never wraps within an entry', () => {
   const unwritten: TaskResult = {
     ...election,
-    tests: [{ ...election.tests[0], verdict: 'fail', failure: { summary: '', finding: 'NOT-WRITTEN' } } as TestResult],
+    tests: [
+      {
+        ...election.tests[0],
+        verdict: 'fail',
+        failure: fakeFailure({ summary: '', finding: 'NOT-WRITTEN' }),
+      } as TestResult,
+    ],
   };
   expect(keyLines(commitment, { ...options, width: 50 })).toEqual([
     'n next  h hint  l list  c check all  r rerun',

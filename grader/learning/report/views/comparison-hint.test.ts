@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Failure, Place } from '../../../harness/suite/outcome.ts';
+import type { Failure } from '../../../explain/failure.ts';
+import type { Place } from '../../../explain/findings.ts';
+import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import { describeComparison } from './comparison-hint.ts';
 
 const place: Place = { kind: 'call', proof: 'trial', function: 'onVote', node: 'S2', number: 4 };
@@ -10,7 +12,7 @@ const contrasts = [
   { about: 'result', fields: [], did: 'returns true', should: 'returns false' },
 ] as const;
 const cause = { function: 'onVote', eventNumber: 6, contrasts };
-const compare = (failure: Partial<Failure>) => describeComparison({ summary: '', place, cause, ...failure });
+const compare = (failure: FailureFields) => describeComparison(fakeFailure({ summary: '', place, cause, ...failure }));
 const keptVote = { kind: 'state', path: ['votedFor'] } as const;
 
 test.for<[Failure['wrong'], string]>([
@@ -27,7 +29,7 @@ test.for<[Failure['wrong'], string]>([
 test("a call that reads the submission's earlier data is compared only if its failure is planned", () => {
   expect(compare({ wrong: keptVote, place: { ...place, readsEarlierData: true } })).toBeUndefined();
   const planned = { summary: '', cause, wrong: keptVote, place: { ...place, readsEarlierData: true as const } };
-  expect(describeComparison(planned, true)).toContain('votedFor becomes null');
+  expect(describeComparison(fakeFailure(planned), true)).toContain('votedFor becomes null');
 });
 
 test("an example's wrong value is compared only if it arose before the call that was checked", () => {

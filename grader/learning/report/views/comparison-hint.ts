@@ -1,6 +1,6 @@
 import { capitalize } from '../../../base/text/capitalize.ts';
 import type { Contrast } from '../../../explain/findings.ts';
-import type { Failure } from '../../../harness/suite/outcome.ts';
+import type { Failure } from '../../../explain/failure.ts';
 import type { WrongFact } from '../../../harness/trace/wrong-fact.ts';
 import { pathContextOf } from './code-view.ts';
 import { describeTime } from './path-view.ts';

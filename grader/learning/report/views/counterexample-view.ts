@@ -1,7 +1,9 @@
 import type { HistoryDiagram } from '../../../explain/diagram/history-diagram.ts';
 import type { RunPicture } from '../../../explain/diagram/picture.ts';
 import { ValueNames } from '../../../explain/diagram/value-names.ts';
-import type { ExampleLine, Failure } from '../../../harness/suite/outcome.ts';
+import { joinFields } from '../../../explain/example/example.ts';
+import type { ExampleLine, Failure } from '../../../explain/failure.ts';
+import { logLines } from '../../../explain/transcript/event-log.ts';
 import { counterexampleOf, type FailedTestResult } from '../../../grading/results/counterexample.ts';
 import { FUZZ_TEST } from '../../../grading/results/fuzz-test.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
@@ -91,7 +93,7 @@ export function counterexampleView(
     ...(failure.keyEvents && failure.path?.excerpt.length === 0 && code.excerpt.length === 0 && { caption: anyEvent }),
     unlistedPath: code.paths.find((path) => path.isDeciding && !steps.some((step) => step.path === path)) ?? null,
     testIndex: result.tests.indexOf(test),
-    isExample: failure.rows !== undefined,
+    isExample: failure.kind === 'row',
     isStory: failure.keyEvents !== undefined,
     headline: headlineOf(test),
     setting: escapeText(readableText(settingOf(test))),
@@ -114,13 +116,13 @@ function hasExcerpt({ path, wrong }: Failure): boolean {
 }
 
 function settingOf(test: FailedTestResult): string {
-  const { during, rows, servers, seed, events, keyEvents } = test.failure;
+  const { kind, during, servers, seed, events, keyEvents } = test.failure;
   const title = titleOf(test);
-  if (rows) return `Example: ${during ?? title}`;
+  const name = during ?? title;
+  if (kind === 'row') return `Example: ${name}`;
   const shown = keyEvents?.filter(({ number }) => number !== undefined).length ?? events;
   const length = events === undefined ? [] : [`${shown === events ? '' : `${shown} of `}${plural(events, 'event')}`];
-  if (test.suite === FUZZ_TEST.suite)
-    return [`Case: ${during ?? title}`, ...length.map((text) => `(${text})`)].join(' ');
+  if (test.suite === FUZZ_TEST.suite) return [`Case: ${name}`, ...length.map((text) => `(${text})`)].join(' ');
   const details = [
     ...(during === undefined || seed !== undefined ? [] : [during]),
     ...(servers === undefined ? [] : [plural(servers, 'server')]),
@@ -131,7 +133,7 @@ function settingOf(test: FailedTestResult): string {
 }
 
 function stepsOf(failure: Failure, omittedLines: OmittedLines, { paths }: CodeView): readonly StepView[] {
-  const { keyEvents, faultyEvent, example, place, schedule = [], premises = [] } = failure;
+  const { keyEvents, faultyEvent, example, place, eventLog, premises = [] } = failure;
   const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
   const quoted = (failure.path?.excerpt ?? []).flatMap(({ number, continues, lines }) => [
     number ?? null,
@@ -140,7 +142,7 @@ function stepsOf(failure: Failure, omittedLines: OmittedLines, { paths }: CodeVi
   ]);
   const prints = sharePrints(paths, omittedLines);
   if (!keyEvents) {
-    const lines = withoutUnquotedCalls(example ?? schedule.map((text) => ({ text })), quoted, omittedLines);
+    const lines = withoutUnquotedCalls(example ?? logLines(eventLog).map((text) => ({ text })), quoted, omittedLines);
     // Every step of a script is the learner's own, and no other view has them.
     return (failure.isScript ? lines : withoutMiddle(lines, omittedLines)).map((line) => {
       const covered = paths.filter(({ number }) => coversCall(line, number));
@@ -208,15 +210,12 @@ function firstPrints(lines: readonly string[], count: number, omittedLines: Omit
 }
 
 /** Shortens a long state to the fields that the code used. One that the failure names may be what it should have used. */
-function withoutUnusedFields({ text, fields }: ExampleLine, { path, summary, got, expected, during }: Failure): string {
-  if (!path || !fields || text.length <= STATE_LENGTH_MAX) return text;
+function withoutUnusedFields({ text, state }: ExampleLine, { path, summary, got, expected, during }: Failure): string {
+  if (!path || !state || text.length <= STATE_LENGTH_MAX) return text;
   const mentioned = [summary, got, expected, during].join(' ').split(/\W+/);
   const names = new Set([...path.usedFields, ...GUARD_FIELDS, ...mentioned]);
-  // A result stores each field as text, which starts with its name.
-  const kept = fields.filter((field) => names.has(field.split(' ')[0] ?? ''));
-  return kept.length === fields.length || kept.length === 0
-    ? text
-    : text.replace(fields.join(', '), () => `${kept.join(', ')}, …`);
+  const kept = state.fields.filter(({ name }) => names.has(name));
+  return kept.length === state.fields.length || kept.length === 0 ? text : `${state.lead}${joinFields(kept)}, …`;
 }
 
 function withoutMiddle(lines: readonly ExampleLine[], omittedLines: OmittedLines): readonly ExampleLine[] {
@@ -236,7 +235,7 @@ function factsOf(
   omittedLines: OmittedLines,
 ): CounterexampleView['facts'] {
   const { failure, step = 0 } = test;
-  const { rows, summary, purpose, stalledState = [], culprits, path, finding } = failure;
+  const { rows, summary, purpose, stalledState = [], culprits, path, kind } = failure;
   const isInHeadline = hasRowSentence(test) && wrongRowSentence(failure).hasValues;
   const { got, expected } = isInHeadline
     ? {}
@@ -247,7 +246,7 @@ function factsOf(
     failure.wrong !== undefined &&
     path !== undefined &&
     failure.keyEvents !== undefined &&
-    (failure.step !== undefined || stalledState.length > 0);
+    (failure.kind === 'violation' || stalledState.length > 0);
   const situation = isToldByStory && hasExcerpt(failure) ? stalledState.slice(0, 1) : stalledState;
   // Only a run without progress makes a missing call worth noting. A lone server gets no replies to handle.
   const uncalled =
@@ -261,7 +260,7 @@ function factsOf(
     why: isWrongRow(test) && purpose === undefined ? readableText(summary) : undefined,
     'at the end': situation.join('\n'),
     'never called': uncalled.length > 0 && formatList(uncalled),
-    'your code': finding === 'G-HIDDEN-STATE' && cause?.did !== undefined && `${cause.function} ${cause.did}`,
+    'your code': kind === 'divergence' && cause?.did !== undefined && `${cause.function} ${cause.did}`,
     // A place in this task's file says more.
     cause: culprits && !(failure.place && culprits.join() === task) && describeCulprits(culprits),
   }).flatMap(([label, text]) => (text ? [{ label: label as FactLabel, text: rename(escapeText(text)) }] : []));

@@ -1,7 +1,7 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import { findInPresentations } from '../../../harness/protocol/registry.ts';
 import { differingParts } from '../../../harness/protocol/value-differences.ts';
-import type { FailedRow } from '../../../harness/suite/outcome.ts';
+import type { FailedRow } from '../../../harness/suite/failure-facts.ts';
 import { findLiterals, readableText } from './readable-text.ts';
 
 type Difference = Pick<FailedRow, 'got' | 'expected'>;

@@ -1,4 +1,4 @@
-import type { ExampleLine } from '../../../harness/suite/outcome.ts';
+import type { ExampleLine } from '../../../explain/failure.ts';
 import type { Pointers } from './pointers.ts';
 
 /** An example with more lines than this loses the calls that its excerpt doesn't quote. */

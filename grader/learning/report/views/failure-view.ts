@@ -1,9 +1,12 @@
-import type { BrokenRule, FailedRow, Failure } from '../../../harness/suite/outcome.ts';
+import type { Rule } from '../../../harness/trace/checker.ts';
+import type { FailedRow } from '../../../harness/suite/failure-facts.ts';
+import type { Failure } from '../../../explain/failure.ts';
 import type { HistoryDiagram } from '../../../explain/diagram/history-diagram.ts';
 import { ValueNames } from '../../../explain/diagram/value-names.ts';
-import { parseSchedule, timeColumn, type ScheduleEntry } from '../../../explain/transcript/schedule-text.ts';
+import { isTimed, timeColumn, type LoggedEvent } from '../../../explain/transcript/event-log.ts';
 import { isElective, shortId, slugOf } from '../../../grading/workbook/task-id.ts';
 import { escapeText } from '../../../base/text/escape.ts';
+import { escapeDeep } from '../diagram/escape-deep.ts';
 import { describeDifference } from './difference.ts';
 import { historyView } from './history-view.ts';
 import { readableText } from './readable-text.ts';
@@ -21,7 +24,7 @@ export interface FailureView {
   readonly history: HistoryDiagram | null;
   /** Servers, seed and length of the run; empty for a table test. */
   readonly circumstances: string;
-  readonly schedule: readonly ScheduleEntry[];
+  readonly schedule: readonly (LoggedEvent & { readonly time: string })[];
   /** Whether the schedule's events have times. A table row's calls don't. */
   readonly isTimed: boolean;
   readonly output: readonly string[];
@@ -44,8 +47,10 @@ export interface OtherRow {
   readonly expected: string;
 }
 
+export const DURING_LABEL = 'During';
+
 export function failureView(failure: Failure, root: string): FailureView {
-  const schedule = parseSchedule((failure.schedule ?? []).map(escapeText));
+  const schedule = escapeDeep(failure.eventLog ?? []).map((event) => ({ ...event, time: timeColumn(event.at).trim() }));
   return {
     summary: escapeText(readableText(failure.summary)),
     facts: factsOf(failure, root),
@@ -53,7 +58,7 @@ export function failureView(failure: Failure, root: string): FailureView {
     history: failure.history ? historyView(failure.history) : null,
     circumstances: circumstancesOf(failure),
     schedule,
-    isTimed: schedule.some(({ at }) => at !== ''),
+    isTimed: isTimed(schedule),
     output: (failure.output ?? []).map(escapeText),
   };
 }
@@ -70,7 +75,7 @@ function factsOf(failure: Failure, root: string): readonly Fact[] {
   const { rename } = new ValueNames([], rows.length > 0 ? failure.valueNames : []);
   const others = rows.length > 1 ? ` (and ${plural(rows.length - 1, 'other example')})` : '';
   return [
-    ...fact('During', during === undefined ? undefined : during + others, false),
+    ...fact(DURING_LABEL, during === undefined ? undefined : during + others, false),
     ...(rule && purpose === undefined ? [ruleFact(rule)] : []),
     ...fact('Finding', finding, false).map((one): Fact => ({ ...one, isId: true })),
     ...fact('Got', got && rename(got), true),
@@ -90,7 +95,7 @@ function fact(label: string, text: string | undefined, isCode: boolean): readonl
   return text === undefined ? [] : [{ label, text: escapeText(text), isCode }];
 }
 
-function ruleFact(rule: BrokenRule): Fact {
+function ruleFact(rule: Rule): Fact {
   return {
     label: 'Rule',
     text: escapeText(citeRuleWithId(rule)),
@@ -115,26 +120,17 @@ function circumstancesOf(failure: Failure): string {
   return parts.filter((part) => part !== false && part !== '').join(', ');
 }
 
-function lengthOf({ step, events, shrunkFrom }: Failure): string {
+function lengthOf({ event, events, shrunkFrom }: Failure): string {
+  if (events === undefined) return '';
   if (shrunkFrom !== undefined && shrunkFrom !== events)
-    return `shrunk from ${plural(shrunkFrom, 'event')}${events === undefined ? '' : ` to ${events}`}`;
-  if (step === undefined) return events === undefined ? '' : plural(events, 'event');
-  return events === undefined ? `step ${step}` : `step ${step} of ${plural(events, 'event')}`;
+    return `shrunk from ${plural(shrunkFrom, 'event')} to ${events}`;
+  return `${event === undefined ? '' : `step ${event} of `}${plural(events, 'event')}`;
 }
 
 /**
  * Whether the failure comes from a cluster run. Times alone don't show that, because a table row may take a trace as
  * input.
  */
-export function isRun({ isTimed, circumstances }: FailureView): boolean {
-  return isTimed && circumstances !== '';
-}
-
-/** Formats the schedule as a time column and an event column. */
-export function scheduleLines({ schedule, isTimed }: FailureView): readonly string[] {
-  const column = (at: string): string => (isTimed ? timeColumn(at) : '');
-  return schedule.flatMap(({ at, text, changes }) => [
-    column(at) + text,
-    ...changes.map((change) => `${column('')}  ${change}`),
-  ]);
+export function isRun(view: FailureView): boolean {
+  return view.isTimed && view.circumstances !== '';
 }

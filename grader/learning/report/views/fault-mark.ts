@@ -1,4 +1,4 @@
-import type { Failure } from '../../../harness/suite/outcome.ts';
+import type { Failure } from '../../../explain/failure.ts';
 import type { Cause } from '../../../grading/results/model.ts';
 
 /** The event that a transcript or diagram marks as faulty. */

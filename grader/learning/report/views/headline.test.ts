@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { storedHeadlineOf } from './headline.ts';
 
 const rule = { id: 'LIVE', name: 'Progress', source: 'Raft §5.3' };
 
 function headlineFor(violation: string, step?: number): string {
   const failure = { summary: '', rule, violation, ...(step !== undefined && { step }) };
-  return storedHeadlineOf({ verdict: 'fail', failure });
+  return storedHeadlineOf({ verdict: 'fail', failure: fakeFailure(failure) });
 }
 
 test('a headline that states only a requirement says that the run misses it', () => {

@@ -16,7 +16,7 @@ export function headlineOf(test: FailedTestResult): string {
 
 /** For a table row with a wrong outcome and no `purpose`, `summary` is the reason for the expectation. */
 export function isWrongRow({ verdict, failure }: JudgedFailure): boolean {
-  return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
+  return verdict === 'fail' && failure.kind === 'row' && failure.got !== undefined;
 }
 
 /** Returns the violated rule as `sentence (source)`. */
@@ -32,13 +32,13 @@ export function hasRowSentence(test: JudgedFailure): boolean {
 
 /** Returns the headline with its values as the check stored them. */
 export function storedHeadlineOf(test: JudgedFailure): string {
-  const { violation, summary, step } = test.failure;
+  const { kind, violation, summary } = test.failure;
   if (hasRowSentence(test)) return wrongRowSentence(test.failure).text;
   if (citationOf(test) === undefined) return summary;
   if (violation === undefined) return summary;
   // A name from code keeps its case.
   const sentence = `${violation.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}.`;
-  return step === undefined && isOnlyRequirement(violation)
+  return kind === 'stall' && isOnlyRequirement(violation)
     ? `${sentence} This run doesn't meet that requirement.`
     : sentence;
 }

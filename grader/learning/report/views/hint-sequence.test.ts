@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../../grading/diagnosis/advice.ts';
 import type { Catalogue, LoadedMistake } from '../../../grading/diagnosis/load-mistakes.ts';
-import type { Failure, Place } from '../../../harness/suite/outcome.ts';
+import type { Place } from '../../../explain/findings.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
+import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import { hintsFor } from './hint-sequence.ts';
 
 const task = 'task-05-a';
@@ -24,13 +25,15 @@ const catalogue: Catalogue = {
 const empty: Catalogue = { mistakes: [], checklist: [] };
 
 function sequenceFor(
-  failure: Partial<Failure>,
+  failure: FailureFields,
   fields: Partial<TaskResult> = {},
   sources: Parameters<typeof hintsFor>[2] = { catalogue, walkthroughStep: 2 },
 ) {
   const base = { title: 'votes once', suite: 'unit', source: 'Raft §5', points: 1, runs: 1, events: 1, step: 2 };
   const name = fields.counterexample ?? 'first';
-  const tests = [{ ...base, name, verdict: 'fail', failure: { summary: 'It failed.', ...failure } }] as const;
+  const tests = [
+    { ...base, name, verdict: 'fail', failure: fakeFailure({ summary: 'It failed.', ...failure }) },
+  ] as const;
   const result = { task, title: '', file: 'a.ts', tests, points: 0, maxPoints: 1, ...fields };
   const advice = adviceFor(result);
   const sequence =

@@ -72,7 +72,7 @@ function hintsForMistake(
   const test = counterexampleOf(result);
   const isWithheld = isAnswerWithheld(result);
   // An example's screen has the mistake's name, the rule, and the reason for the expected value.
-  const isExplained = !isWithheld && test?.failure.rows !== undefined && citationOf(test) !== undefined;
+  const isExplained = !isWithheld && test?.failure.kind === 'row' && citationOf(test) !== undefined;
   const explanation = [
     isWithheld && `Most likely: ${title}.`,
     test && describeComparison(test.failure, result.isPlannedFailure),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Failure } from '../../../harness/suite/outcome.ts';
 import type { Task, TaskResult, TaskStep, TestResult } from '../../../grading/results/model.ts';
+import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import { hintedStep } from './hinted-step.ts';
 
 const steps: readonly TaskStep[] = [
@@ -15,7 +15,7 @@ const steps: readonly TaskStep[] = [
 type Table = readonly [step: number, failing: number, atCheckpoint?: number, field?: string];
 
 function testOf([step, failing, atCheckpoint, field = 'log']: Table, i: number, faulty: string): TestResult {
-  const failure: Failure = {
+  const failure: FailureFields = {
     summary: 'It is wrong.',
     rows: Array.from({ length: failing }, (_, row) => ({ name: `row ${row}`, mismatch: { kind: 'state', field } })),
     place: { kind: 'function', proof: 'trial', function: faulty },
@@ -28,7 +28,7 @@ function testOf([step, failing, atCheckpoint, field = 'log']: Table, i: number, 
     points: 1,
     runs: 0,
     events: 0,
-    ...(failing > 0 ? { verdict: 'fail', failure } : { verdict: 'pass' }),
+    ...(failing > 0 ? { verdict: 'fail', failure: fakeFailure(failure) } : { verdict: 'pass' }),
     ...(atCheckpoint !== undefined && { beforeStep: atCheckpoint > 0 ? { rows: atCheckpoint, digest: 'x' } : {} }),
   };
 }

@@ -67,7 +67,7 @@ export function investigationsOf(result: TaskResult): Investigations {
   const play = { command: `npx grade play ${shortId(task)} --failure`, does: 'steer this run yourself' };
   const canPlay =
     playableTasks().includes(task) &&
-    failed.some((test) => isClusterRun(test) || (test.suite !== 'unit' && !test.failure?.rows));
+    failed.some((test) => isClusterRun(test) || (test.suite !== 'unit' && test.failure?.kind !== 'row'));
   const debug = { command: `npx grade debug ${shortId(task)}`, does: 'debug the step that fails' };
   const replays = seeded ? { replay: { command: replayCommandFor(result, seeded), does: 'the same run again' } } : {};
   // The other commands use the learner's file and last result.

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { withGraded } from '../../progress/scores.ts';
 import { taskStatuses } from '../../progress/task-status.ts';
 import {
@@ -55,7 +56,9 @@ test('lists a slip instead of the diagnosis that it replaces', () => {
     usedFields: [],
     slip: { kind: 'default-sort', line: 4 },
   } as const;
-  const tests = result.tests.map((one) => (one.name === '2.1' ? { ...one, failure: { summary: 'No.', path } } : one));
+  const tests = result.tests.map((one) =>
+    one.name === '2.1' ? { ...one, failure: fakeFailure({ summary: 'No.', path }) } : one,
+  );
   expect(statesAfter([{ ...result, tests }, solved])).toEqual(['numbers are sorted as text fixed']);
 });
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { steppedResult } from '../../../testing/stepped-result.ts';
 import { describeSetback } from './setback.ts';
 
@@ -12,7 +13,7 @@ function setbackOf(reachedStep: number, calls: readonly string[], uncalled: read
     usedFields: [],
   };
   const tests = result.tests.map((one) =>
-    one.failure ? { ...one, failure: { ...one.failure, example: [], path } } : one,
+    one.failure ? { ...one, failure: fakeFailure({ ...one.failure, example: [], path }) } : one,
   );
   return describeSetback({ ...result, tests, reachedStep });
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { adviceFor } from '../../../grading/diagnosis/advice.ts';
 import type { Slip } from '../../../explain/slips/slip.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { steppedResult } from '../../../testing/stepped-result.ts';
 import { hintsFor } from './hint-sequence.ts';
 import { hintsForSlip, namedMistakes } from './slip-hints.ts';
@@ -13,7 +14,7 @@ const diagnosed = steppedResult('+ -', 'X-ONE');
 const path = { excerpt: [], calls: [], uncalled: [], usedFields: [], slip };
 const result: TaskResult = {
   ...diagnosed,
-  tests: diagnosed.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, path } } : one)),
+  tests: diagnosed.tests.map((one) => (one.failure ? { ...one, failure: fakeFailure({ ...one.failure, path }) } : one)),
 };
 
 test('a slip takes the place of the catalogued mistake, in the report and in the hints', () => {
@@ -52,7 +53,10 @@ test.each([
   ['RangeError', 'Invalid array length', false],
 ])('%s: %s takes the place of the catalogued mistake: %s', (name, message, isRecursion) => {
   const failure = { summary: `The code threw ${name}: ${message}`, error: { name } };
-  const thrown = { ...diagnosed, tests: diagnosed.tests.map((one) => (one.failure ? { ...one, failure } : one)) };
+  const thrown = {
+    ...diagnosed,
+    tests: diagnosed.tests.map((one) => (one.failure ? { ...one, failure: fakeFailure(failure) } : one)),
+  };
   expect(namedMistakes(thrown)).toHaveLength(isRecursion ? 0 : 1);
   expect(hintsForSlip(thrown)?.[0]?.paragraphs[0]?.includes('calls itself') ?? false).toBe(isRecursion);
 });

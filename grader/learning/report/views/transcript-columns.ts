@@ -1,5 +1,5 @@
-import type { RunTranscript } from '../../../harness/suite/outcome.ts';
-import { timeColumn } from '../../../explain/transcript/schedule-text.ts';
+import type { RunTranscript } from '../../../explain/run-transcript.ts';
+import { timeColumn } from '../../../explain/transcript/event-log.ts';
 
 const NUMBER_WIDTH = 6;
 
@@ -13,7 +13,7 @@ export interface TranscriptLine {
 export function linesByEvent({ entries, lines }: RunTranscript): readonly (readonly TranscriptLine[])[] {
   if (!entries) return [lines.map((text) => ({ margin: '', text }))];
   return entries.map(({ number, at, text, more }) => {
-    const margin = `${(number === undefined ? '' : `#${number}`).padStart(NUMBER_WIDTH)} ${timeColumn(`${at} ms`)}`;
+    const margin = `${(number === undefined ? '' : `#${number}`).padStart(NUMBER_WIDTH)} ${timeColumn(at)}`;
     return [{ margin, text }, ...more.map((detail) => ({ margin: `${' '.repeat(margin.length)}  `, text: detail }))];
   });
 }

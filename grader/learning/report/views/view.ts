@@ -168,7 +168,7 @@ export function runView(result: Results, root: string): RunView {
 }
 
 function describeReferences(tests: readonly TestResult[]): string {
-  return tests.some(({ failure }) => failure?.schedule && !failure.rows)
+  return tests.some(({ failure }) => failure?.eventLog && failure.kind !== 'row')
     ? `${REFERENCES_NOTICE} A cluster also runs the reference solutions of other tasks, so its failure may come from one of those.`
     : REFERENCES_NOTICE;
 }

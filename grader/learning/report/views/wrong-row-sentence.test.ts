@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
-import type { FailedRow } from '../../../harness/suite/outcome.ts';
+import type { FailedRow } from '../../../harness/suite/failure-facts.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { wrongRowSentence } from './wrong-row-sentence.ts';
 
-const sentenceOf = (row: FailedRow) => wrongRowSentence({ summary: '', during: 'an example', rows: [row] });
+const sentenceOf = (row: FailedRow) =>
+  wrongRowSentence(fakeFailure({ summary: '', during: 'an example', rows: [row] }));
 
 test('names the wrong part of a result, with both values', () => {
   expect(sentenceOf({ name: 'handlers of Raft', got: '4', expected: '7' })).toEqual({

@@ -1,5 +1,5 @@
 import { endSentence } from '../../../base/text/end-sentence.ts';
-import type { Failure } from '../../../harness/suite/outcome.ts';
+import type { Failure } from '../../../explain/failure.ts';
 import { describeDifference } from './difference.ts';
 
 /** Longer values are easier to compare one above the other. */

@@ -18,9 +18,9 @@ const parsed = parseLabTrace({ spec: { stack: 'raft' }, events } as unknown as R
 test('sums similar messages, and shows only the phase of the metric', () => {
   expect(traceLinesFor('steady.bytesPerCommand', parsed)).toEqual([
     "(earlier events don't count)",
-    '    5 ms  client submits entry 1 to S1',
-    '    5 ms  2 heartbeat messages, 20 bytes in total',
-    '    5 ms  S1 stops receiving messages',
+    { at: 5, text: 'client submits entry 1 to S1' },
+    { at: 5, text: '2 heartbeat messages, 20 bytes in total' },
+    { at: 5, text: 'S1 stops receiving messages' },
     "(later events don't count)",
   ]);
 });
@@ -28,18 +28,18 @@ test('sums similar messages, and shows only the phase of the metric', () => {
 test('omits messages for a metric that reads none', () => {
   expect(traceLinesFor('change.msToNewCommit', parsed)).toEqual([
     "(earlier events don't count)",
-    '    5 ms  S1 crashes',
+    { at: 5, text: 'S1 crashes' },
   ]);
 });
 
 test('shows the requests before the crash for the uncommitted entries', () => {
-  expect(traceLinesFor('change.uncommitted', parsed)[0]).toBe('    5 ms  client submits entry 1 to S1');
+  expect(traceLinesFor('change.uncommitted', parsed)[0]).toEqual({ at: 5, text: 'client submits entry 1 to S1' });
 });
 
 test("shows only the positions and terms of Raft's entries for re-stamping", () => {
   const message = { type: 'AppendEntries', prevLogIndex: 2, entries: [{ term: 1 }, { term: 2 }] };
   const trace = { spec: { stack: 'raft' }, events: [on('asked', 1), { ...heartbeat, message }] } as unknown as RunTrace;
   expect(traceLinesFor('change.entriesRestamped', parseLabTrace(trace))).toEqual([
-    '    5 ms  S1 sends index 3 (term 1), 4 (term 2)',
+    { at: 5, text: 'S1 sends index 3 (term 1), 4 (term 2)' },
   ]);
 });

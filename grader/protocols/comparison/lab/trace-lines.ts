@@ -1,5 +1,6 @@
 import type { Message } from '../../../harness/node/node.ts';
 import { describeMessage, describeReply } from '../../../explain/transcript/describe.ts';
+import type { ShownLine } from '../../../harness/suite/problem.ts';
 import { sumBy } from '../helpers/counting.ts';
 import type { EventRange } from '../helpers/locate-phases.ts';
 import type { LabEvent, Sent } from '../lab.ts';
@@ -7,12 +8,12 @@ import type { MetricName } from '../report.ts';
 import type { ParsedMessage, ParsedTrace } from './parse-trace.ts';
 
 /** Outlines a whole run, with one line for similar consecutive messages. */
-export function traceLines(parsed: ParsedTrace): readonly string[] {
+export function traceLines(parsed: ParsedTrace): readonly ShownLine[] {
   return linesWithin({ from: 0, to: Infinity }, 'change.messages', parsed);
 }
 
 /** Lists what one metric depends on. */
-export function traceLinesFor(metric: MetricName, parsed: ParsedTrace): readonly string[] {
+export function traceLinesFor(metric: MetricName, parsed: ParsedTrace): readonly ShownLine[] {
   const { events, roundTripMs } = parsed.trace;
   const range = rangeOf(metric, parsed);
   return [
@@ -34,8 +35,8 @@ function linesWithin(
   { from, to }: EventRange,
   metric: MetricName,
   { trace, messages }: ParsedTrace,
-): readonly string[] {
-  const lines: string[] = [];
+): readonly ShownLine[] {
+  const lines: ShownLine[] = [];
   const isShown = ({ kind }: LabEvent): boolean =>
     metric === 'change.entriesRestamped' ? kind === 'crashed' || kind === 'elected' : kind !== 'handled';
   const byIndex = new Map(messages.map((message) => [message.index, message]));
@@ -43,12 +44,12 @@ function linesWithin(
   for (const [i, event] of [...trace.events.entries()].slice(from, to)) {
     const [message, next] = [byIndex.get(i), byIndex.get(i + 1)];
     if (!message) {
-      if (isShown(event)) lines.push(timed(event.at, eventText(event)));
+      if (isShown(event)) lines.push({ at: event.at, text: eventText(event) });
       continue;
     }
     group.push(message);
     if (next?.kind === message.kind && next.sent.at === event.at) continue;
-    lines.push(...describeGroup(metric, group).map((text) => timed(event.at, text)));
+    lines.push(...describeGroup(metric, group).map((text) => ({ at: event.at, text })));
     group = [];
   }
   return lines;
@@ -84,10 +85,6 @@ function describeGroup(metric: MetricName, group: readonly ParsedMessage[]): rea
 function entriesText({ sent, carried }: ParsedMessage): string {
   if ((sent.message as Message).type !== 'AppendEntries') return messageText(sent);
   return `${sent.from} sends index ${carried.map(({ at, stamp }) => `${at} (term ${stamp as number})`).join(', ')}`;
-}
-
-function timed(at: number, text: string): string {
-  return `${String(at).padStart(5)} ms  ${text}`;
 }
 
 /** Formats an event, such as `S1 ──AppendEntries(…)──▶ S2, 150 bytes`. */

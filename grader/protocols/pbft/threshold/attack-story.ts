@@ -1,10 +1,9 @@
+import type { DescribedRow } from '../../../explain/failure.ts';
 import type { Run } from '../../../harness/cluster/simulation.ts';
 import type { Evidence } from '../../../explain/story/evidence.ts';
 import { storyOfEvidence } from '../../../explain/story/key-events.ts';
 import { Timeline } from '../../../explain/story/timeline.ts';
-import type { Story } from '../../../explain/findings.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import type { Failure } from '../../../harness/suite/outcome.ts';
 import { presenceOf } from '../../../harness/trace/subject.ts';
 import type { Attack } from './attack.ts';
 
@@ -12,7 +11,7 @@ const PRIMARY = 'S1';
 const REQUESTS = ['x', 'y'] as const;
 
 /** Tells what became of each request at sequence number 1: the attack's pre-prepares, and who executed it. */
-export function tellFailedAttack({ trace, servers }: Run, attack: Attack): Story & Pick<Failure, 'stalledState'> {
+export function tellFailedAttack({ trace, servers }: Run, attack: Attack): DescribedRow {
   const timeline = new Timeline(trace.events);
   const correct = servers.filter((id) => !attack.faulty.includes(id));
   const evidence: Evidence[] = [];

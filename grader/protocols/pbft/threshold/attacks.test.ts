@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-19-fault-threshold/fault-threshold.ts';
+import { logLines } from '../../../explain/transcript/event-log.ts';
 import { bindTo, type HiddenTestResult } from '../../../testing/harness/fake-binding.ts';
 import { pbftReference, thresholdBinding } from '../../../testing/harness/threshold-binding.ts';
 import type { Attack, AttackStep } from './attack.ts';
@@ -70,7 +71,7 @@ describe('an attack', () => {
       during: 'n = 3, f = 1, quorums of 3',
       rule: { id: 'ATTACK' },
     });
-    expect(stalled.failure?.schedule?.at(-1)).toContain('all that was said has arrived');
+    expect(logLines(stalled.failure?.eventLog).at(-1)).toContain('all that was said has arrived');
     expect(await failureText(silence, [3, 1, 2])).toBe(
       'it claims to break progress, but in the replay requests are executed and the correct replicas agree',
     );
@@ -84,7 +85,7 @@ describe('an attack', () => {
     const steps = [...allPhases('x', ['S1'], 'S2'), ...allPhases('y', ['S3'], 'S2')];
     const { failure } = await gradeAttack({ ...split, faulty: ['S2'], steps }, [3, 1, 2]);
     expect(failure?.got).toContain('does not make the primary, S1, faulty');
-    expect(failure?.schedule).toBeUndefined();
+    expect(failure?.eventLog).toBeUndefined();
   });
 
   test("says that a backup's pre-prepare is ignored", async () => {

@@ -1,15 +1,16 @@
+import { describedBy, type DescribedRow } from '../../../explain/failure.ts';
 import { runScenario, type Run } from '../../../harness/cluster/simulation.ts';
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import { summarizeRun } from '../../../explain/transcript/narrate.ts';
-import { reachOf } from '../../../explain/transcript/reach.ts';
+import type { FailedCase } from '../../../harness/suite/failed-case.ts';
+import { reachOf } from '../../../harness/suite/reach.ts';
 import { digestOf } from '../../../harness/trace/trace.ts';
 import type { Rule } from '../../../harness/trace/checker.ts';
-import { attempt } from '../../../explain/attempt.ts';
 import { tellFailedAttack } from './attack-story.ts';
 import { attackOutcomeOf, readAttack, scenarioOf, checkAttackOutcome, checkNoAttack } from './claim.ts';
 import type { CodeHost, Instance } from '../../../harness/cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../../../harness/protocol/registry.ts';
-import type { FailedRow, Failure } from '../../../harness/suite/outcome.ts';
+import type { FailedRow, RowFacts } from '../../../harness/suite/failure-facts.ts';
 import type { Sizes } from './quorum-properties.ts';
 import type { Session } from '../../../harness/suite/session.ts';
 import { TestFailure } from '../../../harness/suite/test-failure.ts';
@@ -48,13 +49,15 @@ export function defineAttacks(session: Session) {
       if (failed && session.isRerun) break;
     }
     const [first] = failures;
-    if (first) throw new TestFailure('fail', { ...first.failure, rows: failures.map(({ row }) => row) });
+    if (first)
+      throw new TestFailure('fail', { ...first.failure, rows: failures.map(({ row }) => row) }, first.failedCase);
   };
 }
 
 interface FailedCheck {
-  readonly failure: Failure;
+  readonly failure: Omit<RowFacts, 'rows'>;
   readonly row: FailedRow;
+  readonly failedCase?: FailedCase;
 }
 
 /** Checks the result of `findAttack` for one set of sizes. */
@@ -78,6 +81,7 @@ class AttackCheck {
     const claim = await this.#callFindAttack(0);
     if (!isEqual(claim, await this.#callFindAttack(1))) {
       throw new TestFailure('learner-error', {
+        kind: 'divergence',
         summary:
           'Two calls to findAttack with the same arguments returned different results: the code keeps state between calls.',
         finding: 'G-HIDDEN-STATE',
@@ -94,7 +98,11 @@ class AttackCheck {
     const failed = this.#toFailure(checkAttackOutcome(attack, outcome, this.#sizes), run);
     if (failed) this.#session.reporter.transcript(run, runLabel, 'shown');
     else this.#recordRun(run, outcome);
-    return failed && { ...failed, failure: { ...failed.failure, ...attempt(() => tellFailedAttack(run, attack)) } };
+    const describe = (): DescribedRow => ({
+      eventLog: summarizeRun(run.trace.events, SHOWN_LINES),
+      ...tellFailedAttack(run, attack),
+    });
+    return failed && { ...failed, failedCase: describedBy(describe) };
   }
 
   async #callFindAttack(instance: Instance): Promise<unknown> {
@@ -120,9 +128,10 @@ class AttackCheck {
     const during = this.#name;
     const { n, f, quorum, because: summary } = this.#sizes;
     const row = { name: during, inputs: { n, f, quorum }, ...splitProblem(problem) };
-    const runDetails = run && { servers: n, seed: run.seed, schedule: summarizeRun(run.trace.events, SHOWN_LINES) };
+    const runDetails = run && { servers: n, seed: run.seed };
     return {
       failure: {
+        kind: 'row',
         summary,
         during,
         rule: this.#rule,

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { coverageOfSend, describeMessage, describeReply } from '../../../explain/transcript/describe.ts';
+import { describeMessage, describeReply } from '../../../explain/transcript/describe.ts';
 import { labelOf, voteOf } from '../../../explain/diagram/labels.ts';
 import { fieldsOf } from '../../../explain/diagram/node-state.ts';
+import { reachOf } from '../../../harness/suite/reach.ts';
 import '../../index.ts';
 
 test.each(['AppendEntries', 'RequestVote', 'prevote', 'proposal', 'prepare', 'commit', 'reply', 'read', 'GetState'])(
@@ -12,7 +13,9 @@ test.each(['AppendEntries', 'RequestVote', 'prevote', 'proposal', 'prepare', 'co
     expect(describeMessage(message)).toBe(`${type}(term: 2)`);
     expect(describeReply(message, reply)).toBe(`{type: "accepted", n: 1} for ${type}(term: 2)`);
     expect(labelOf(message, String)).toBe(`${type}(term: 2)`);
-    expect(coverageOfSend(message)).toEqual([]);
+    expect(
+      reachOf([{ kind: 'leave', at: 0, node: 'S1', departure: { kind: 'send', to: 'S2', message, id: 1 } }]),
+    ).toEqual({});
     const deliveries = [
       { kind: 'message', message },
       { kind: 'reply', request: message, reply, from: 'S2' },

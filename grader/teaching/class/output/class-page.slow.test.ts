@@ -6,6 +6,7 @@ import type { Mistake } from '../../../grading/diagnosis/mistake.ts';
 import { isNotWritten } from '../../../grading/results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../../testing/browser.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { fakeTask } from '../../../testing/fake-task.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { renderClassPage } from './class-page.ts';
@@ -43,7 +44,7 @@ function result(task: string, verdict: TestResult['verdict'], mistakeId?: string
     verdict,
     runs: 1,
     events: 1,
-    ...(finding && { failure: { summary: 'Not written.', finding } }),
+    ...(finding && { failure: fakeFailure({ summary: 'Not written.', finding }) }),
   };
   const diagnoses = mistakeId === undefined ? [] : [{ mistake: mistakeId, title: mistakeId, signs: [] }];
   const cause = mistakeId === undefined ? undefined : { function: `function${mistakeId}` };

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TestResult } from '../../../grading/results/model.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { classResults } from '../marking/class-results.ts';
 import { tasks } from '../testing/fake-class.ts';
 import { currentGrader } from '../storage/grader-version.ts';
@@ -32,7 +33,7 @@ test.each([
     verdict,
     runs: 1,
     events: 1,
-    failure,
+    failure: fakeFailure(failure),
   };
   const result = { task, title: 'T', file: 'f', tests: [stopped], points: 0, maxPoints: 20 };
   const submission = {

@@ -2,6 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
+import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { fakeTask } from '../../../testing/fake-task.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { groupUnnamedFailures } from '../marking/unnamed-failures.ts';
@@ -22,7 +23,7 @@ function stored(id: string, actual: number, more: Partial<TaskResult> = {}): Sto
     verdict: 'fail',
     runs: 1,
     events: 0,
-    failure,
+    failure: fakeFailure(failure),
   };
   const result = { task: task.id, title: '', file: '', tests: [failed], points: 0, maxPoints: 1, ...more };
   const tasks = [{ suites: '', print: '', source: id, result }];

@@ -1,7 +1,7 @@
 import type { Envelope } from '../../../harness/cluster/fleet-environment.ts';
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import type { RunEnding } from '../../../harness/suite/outcome.ts';
+import type { RunEnding } from '../../../explain/run-transcript.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { traceTail } from '../../../explain/transcript/trace-tail.ts';
 import { diagramOfEvents } from '../../../learning/report/diagram/diagram-of.ts';

@@ -1,6 +1,6 @@
 import type { StepRange } from '../../../../explain/diagram/row-steps.ts';
 import type { ActiveStep, CallPath } from '../../../../explain/recorder/call-path.ts';
-import type { Failure } from '../../../../harness/suite/outcome.ts';
+import type { Failure } from '../../../../explain/failure.ts';
 import { playableTasks } from '../../../../protocols/index.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { CodeRecorder, type CodeSource } from '../../play/code-recorder.ts';

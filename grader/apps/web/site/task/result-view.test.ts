@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../../../grading/diagnosis/advice.ts';
 import type { CallPath } from '../../../../explain/recorder/call-path.ts';
-import type { Place } from '../../../../harness/suite/outcome.ts';
+import type { Place } from '../../../../explain/findings.ts';
 import { hintsFor } from '../../../../learning/report/views/hint-sequence.ts';
 import type { Task, TaskResult, TestResult } from '../../../../grading/results/model.ts';
 import { withPlace } from '../../../../grading/results/place.ts';
 import { withStoppingLine } from '../../../../grading/results/stopping-line.ts';
 import { everyOutcome } from '../../../../testing/every-outcome.ts';
+import { fakeFailure, type FailureFields } from '../../../../testing/fake-failure.ts';
 import { steppedResult } from '../../../../testing/stepped-result.ts';
 import { resultView } from './result-view.ts';
 import { sitePointers } from './site-pointers.ts';
@@ -19,8 +20,8 @@ function viewOf(result: TaskResult) {
   return resultView(result, { task, solved: { sentence: '', links: [] } });
 }
 
-function failingWith(failure: NonNullable<TaskResult['tests'][number]['failure']>): TaskResult {
-  const tests = failing.tests.slice(1, 2).map((one) => ({ ...one, failure }));
+function failingWith(failure: FailureFields): TaskResult {
+  const tests = failing.tests.slice(1, 2).map((one) => ({ ...one, failure: fakeFailure(failure) }));
   return { ...failing, diagnoses: [], tests };
 }
 

@@ -1,12 +1,13 @@
-import type { StateCopy } from '../trace/events.ts';
-import type { Call } from './fixture.ts';
-import type { CodeHost } from '../cluster/code-host.ts';
-import { TestFailure } from './test-failure.ts';
-import { describeCall, withExplicitArguments, type CallOutcome, type Row } from './row.ts';
+import { RowFailure } from '../../harness/suite/table.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+import type { Call } from '../../harness/suite/fixture.ts';
+import type { CodeHost } from '../../harness/cluster/code-host.ts';
+import { TestFailure } from '../../harness/suite/test-failure.ts';
+import { describeCall, withExplicitArguments } from '../example/describe-row.ts';
+import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 import type { StepRecord } from '../../explain/cause/step-record.ts';
 import type { Reproducer } from '../../explain/cause/trials.ts';
-import type { Focus } from './example.ts';
-import { isRecord } from '../kernel/plain.ts';
+import { isRecord } from '../../harness/kernel/plain.ts';
 
 /**
  * Returns a function that reruns a failing table-test row, for the search for the faulty function. `run` must append
@@ -37,7 +38,7 @@ export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) 
             },
           ]
         : [];
-      const checkedCall = (thrown as { readonly focus?: Focus }).focus?.callNumber;
+      const checkedCall = thrown instanceof RowFailure ? thrown.focus?.callNumber : undefined;
       return { steps: [...recordsOf(row, calls), ...last], failure, isError, checkedCall };
     }
   };

@@ -1,37 +1,47 @@
 import type { StoredNames } from '../../explain/diagram/value-names.ts';
-import { isEqual, isRecord } from '../kernel/plain.ts';
-import { valueText } from '../protocol/value-text.ts';
+import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import { valueText } from '../../harness/protocol/value-text.ts';
+import type { FailedRowCase, Focus } from '../../harness/suite/failed-case.ts';
+import type { ShownLine } from '../../harness/suite/problem.ts';
+import type { DescribedRow, ExampleLine } from '../failure.ts';
+import { timeColumn } from '../transcript/event-log.ts';
 import { partsOf } from './call-parts.ts';
 import { countingPrefix, foldCounting } from './counting.ts';
-import { renamerOf } from './digest-names.ts';
-import type { Call } from './fixture.ts';
+import { renamerOf, digestNamesOf } from './digest-names.ts';
+import type { Call } from '../../harness/suite/fixture.ts';
 import { foldCalls } from './fold-calls.ts';
-import type { ExampleLine } from './outcome.ts';
-import type { Problem } from './problem.ts';
 import {
   describeStateField,
   distinctionsOf,
   interruptionAt,
   withExplicitArguments,
-  type CallOutcome,
-  type Row,
-} from './row.ts';
-import type { WrongStep } from './steps.ts';
+  describeRow,
+} from './describe-row.ts';
+import type { CallOutcome, Row } from '../../harness/suite/row.ts';
+import type { WrongStep } from '../../harness/suite/steps.ts';
 
 /** A longer field of the state is folded, if its entries allow that. */
 const FIELD_LENGTH_MAX = 100;
 /** More commands would not be read. */
 const COMMANDS_MAX = 8;
 
-/** The part of a row that its failure is about. */
-export interface Focus extends Pick<Problem, 'callNumber' | 'shown'> {
-  readonly wrongStep?: WrongStep;
-}
-
 /** What the rest of the report says about the failure. */
 interface Context {
   readonly got?: string | undefined;
   readonly valueNames?: StoredNames;
+}
+
+/** Describes a failed row in full and, if it is a table's, as an example. */
+export function describeFailedRow({ row, table }: FailedRowCase, got: string | undefined): DescribedRow {
+  const eventLog = describeRow(row);
+  if (!table) return { eventLog };
+  const valueNames = digestNamesOf(row, table.outcomes, table.rows);
+  const rename = renamerOf(valueNames);
+  return {
+    eventLog: eventLog.map((entry) => ({ ...entry, text: rename(entry.text) })),
+    example: exampleOf(row, table.outcomes, table.focus, { got, valueNames }),
+    ...(valueNames.length > 0 && { valueNames }),
+  };
 }
 
 /**
@@ -45,10 +55,13 @@ export function exampleOf(
   { got = '', valueNames }: Context = {},
 ): readonly ExampleLine[] {
   const rename = renamerOf(valueNames);
-  if (shown) return linesThrough(shown, wrongStep).map((text) => ({ text: rename(text) }));
+  if (shown) return linesThrough(shown.map(textOfShownLine), wrongStep).map((text) => ({ text: rename(text) }));
   const row = withExplicitArguments(original, outcomes);
-  const describeFields = (state: object): readonly string[] =>
-    Object.entries(state).map(([field, value]) => rename(`${field} ${foldedField(state, field, value)}`));
+  const describeFields = (state: object): readonly { name: string; text: string }[] =>
+    Object.entries(state).map(([name, value]) => ({
+      name,
+      text: rename(`${name} ${foldedField(state, name, value)}`),
+    }));
   const calls = row.calls.slice(0, callNumber ?? outcomes.length + 1);
   const changes = calls.map((call, i) => describeFields(changedFields(call, outcomes[i - 1]?.state ?? row.state)));
   const distinctions = distinctionsOf(calls);
@@ -56,15 +69,23 @@ export function exampleOf(
     const { remark, ...rest } = partsOf(call, distinctions[i] ?? '', rename);
     return { ...rest, remark: remark + interruptionAt(row, i) };
   });
-  const fields = describeFields(row.state ?? {});
+  const state = { lead: `${row.self ?? 'S1'} with `, fields: describeFields(row.state ?? {}) };
   return [
-    ...(fields.length === 0 ? [] : [{ text: `${row.self ?? 'S1'} with ${fields.join(', ')}`, fields }]),
+    ...(state.fields.length === 0 ? [] : [{ text: state.lead + joinFields(state.fields), state }]),
     ...commandLines(row.state ?? {}, outcomes, got),
     ...foldCalls(parts, (i) => changes[i]?.length !== 0).flatMap(({ start, length, text }) => [
-      ...(changes[start]?.length ? [{ text: `meanwhile ${changes[start].join(', ')}` }] : []),
+      ...(changes[start]?.length ? [{ text: `meanwhile ${joinFields(changes[start])}` }] : []),
       { ...(row.calls.length > 1 && { call: start + 1 }), ...(length > 1 && { lastCall: start + length }), text },
     ]),
   ];
+}
+
+export function joinFields(fields: readonly { readonly text: string }[]): string {
+  return fields.map(({ text }) => text).join(', ');
+}
+
+function textOfShownLine(line: ShownLine): string {
+  return typeof line === 'string' ? line : timeColumn(line.at) + line.text;
 }
 
 /** In `shown`, the line that starts with `3. ` describes step 3. */

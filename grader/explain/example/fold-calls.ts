@@ -1,4 +1,4 @@
-import { isEqual } from '../kernel/plain.ts';
+import { isEqual } from '../../harness/kernel/plain.ts';
 import type { Argument, CallParts } from './call-parts.ts';
 import { countingPrefix, foldCounting } from './counting.ts';
 

@@ -1,4 +1,4 @@
-import { isRecord } from '../kernel/plain.ts';
+import { isRecord } from '../../harness/kernel/plain.ts';
 import {
   isHash,
   isSigned,
@@ -6,13 +6,13 @@ import {
   valueText,
   withShortHashes,
   type SignedMessage,
-} from '../protocol/value-text.ts';
-import { digest } from '../signing/digest.ts';
-import { simulatedSigner } from '../signing/simulated.ts';
+} from '../../harness/protocol/value-text.ts';
+import { digest } from '../../harness/signing/digest.ts';
+import { simulatedSigner } from '../../harness/signing/simulated.ts';
 import { describeMessage } from '../../explain/transcript/describe.ts';
 import { digestedIn, signedMessagesIn } from './digest-names.ts';
-import type { Call } from './fixture.ts';
-import { describeArguments, describeField } from './row.ts';
+import type { Call } from '../../harness/suite/fixture.ts';
+import { describeArguments, describeField } from './describe-row.ts';
 
 /** A message with longer fields, such as a certificate, is summarized by its protocol. */
 const FIELDS_LENGTH_MAX = 200;

@@ -1,5 +1,5 @@
 import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
-import { describeOutcome, adapterOf, coverageOfSend } from './describe.ts';
+import { adapterOf, collectFromPresentations, findInPresentations } from '../protocol/registry.ts';
 
 /**
  * Counts the notable situations that a run reached, such as crashes and partitions. These coverage counters reveal test
@@ -41,12 +41,14 @@ function countersFor(event: TraceEvent): string[] {
 const outcomeCounters = { ok: 'operations ok', fail: 'operations failed', info: 'operations indefinite' } as const;
 
 function countersForEffect(effect: EmittedEffect): string[] {
-  if (effect.kind === 'send') return coverageOfSend(effect.message);
+  if (effect.kind === 'send')
+    return collectFromPresentations(({ adapter }) => adapter.sent?.(effect.message), effect.message);
   if (effect.kind === 'apply') return ['entries applied'];
   if (effect.kind === 'decide') return ['values learned'];
   if (effect.kind !== 'answer') return [];
   const { ok, type } = (effect.reply ?? {}) as { readonly ok?: unknown; readonly type?: unknown };
   if (typeof type === 'string' && type in outcomeCounters)
     return [outcomeCounters[type as keyof typeof outcomeCounters]];
-  return [ok === true || describeOutcome(effect.reply) !== undefined ? 'requests carried out' : 'requests refused'];
+  const isOutcome = (): boolean => findInPresentations(({ adapter }) => adapter.outcome?.(effect.reply)) !== undefined;
+  return [ok === true || isOutcome() ? 'requests carried out' : 'requests refused'];
 }

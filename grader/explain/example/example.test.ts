@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import '../../protocols/index.ts';
 import { signedBy } from '../../protocols/pbft/script.ts';
-import { digest } from '../signing/digest.ts';
+import { digest } from '../../harness/signing/digest.ts';
 import { digestNamesOf } from './digest-names.ts';
 import { exampleOf } from './example.ts';
-import type { Call } from './fixture.ts';
-import { describeRow, type Row } from './row.ts';
+import type { Call } from '../../harness/suite/fixture.ts';
+import { describeRow } from './describe-row.ts';
+import type { Row } from '../../harness/suite/row.ts';
 
 function textsOf(row: Pick<Row, 'calls' | 'state'>, ...states: object[]) {
   const outcomes = states.map((state) => ({ state, result: undefined, effects: [] }));
@@ -61,7 +62,7 @@ describe('a field that is passed instead of the state', () => {
     const calls = [{ call: 'merge', on: 'own.left', with: { b: 2 } }];
     const row = { name: '', because: '', state: { own: { left: { a: 1 } } }, calls };
     expect(textsOf(row)).toEqual(['merge({a: 1}, {b: 2})']);
-    expect(describeRow(row)).toEqual(['merge({a: 1}, {b: 2})']);
+    expect(describeRow(row)).toEqual([{ text: 'merge({a: 1}, {b: 2})' }]);
     expect(textsOf({ state: { own: {} }, calls })).toEqual(['merge(undefined, {b: 2})']);
   });
 

@@ -1,10 +1,10 @@
 import { ValueNames, type StoredNames } from '../../explain/diagram/value-names.ts';
-import { isRecord } from '../kernel/plain.ts';
-import { findInPresentations } from '../protocol/registry.ts';
-import { isHash, isSigned, withShortHashes, type SignedMessage } from '../protocol/value-text.ts';
-import type { DigestedValue } from '../protocol/adapter.ts';
-import { digest } from '../signing/digest.ts';
-import type { CallOutcome, Row } from './row.ts';
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { findInPresentations } from '../../harness/protocol/registry.ts';
+import { isHash, isSigned, withShortHashes, type SignedMessage } from '../../harness/protocol/value-text.ts';
+import type { DigestedValue } from '../../harness/protocol/adapter.ts';
+import { digest } from '../../harness/signing/digest.ts';
+import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 
 /** For digests of values that no message reveals. Suites call their values A, B and C. */
 const UNKNOWN_NAMES = ['X', 'Y', 'Z'];

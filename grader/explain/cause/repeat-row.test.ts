@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import '../../protocols/index.ts';
 import { freshRaftState } from '../../protocols/raft/state.ts';
-import type { CodeHost } from '../cluster/code-host.ts';
+import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { firstDifference } from '../../explain/cause/compare-steps.ts';
 import type { StepRecord } from '../../explain/cause/step-record.ts';
-import { TestFailure } from './test-failure.ts';
+import { TestFailure } from '../../harness/suite/test-failure.ts';
 import { repeatRow } from './repeat-row.ts';
-import type { CallOutcome, Row } from './row.ts';
+import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 
 const row: Row = {
   name: 'the row lowers commitIndex before its call',
@@ -45,7 +45,7 @@ test('does not credit the reference with what the row sets for a call that throw
   const stepsOf = async (throws: boolean): Promise<readonly StepRecord[]> => {
     const rerun = repeatRow(overlapping, (_host, calls) => {
       calls.push({ state, effects: [] } as unknown as CallOutcome);
-      if (throws) throw new TestFailure('learner-error', { summary: 'throws' });
+      if (throws) throw new TestFailure('learner-error', { kind: 'check', during: '', summary: 'throws' });
       calls.push({ state: { ...state, commitIndex: 3 }, effects: [] } as unknown as CallOutcome);
       return Promise.resolve();
     });

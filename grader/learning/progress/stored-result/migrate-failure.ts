@@ -1,0 +1,99 @@
+import { shortSeed } from '../../../base/seed.ts';
+import type { ExampleLine, Failure } from '../../../explain/failure.ts';
+import { isSlipKind } from '../../../explain/slips/slip.ts';
+import type { LoggedEvent } from '../../../explain/transcript/event-log.ts';
+
+/** A failure as any release has stored it. Up to 1.4.0, one record had the fields of all kinds. */
+export type StoredFailure = Pick<Failure, 'summary'> & {
+  readonly [Field in Exclude<keyof Failure, 'example'>]?: Exclude<Failure[Field], undefined>;
+} & {
+  readonly example?: readonly StoredExampleLine[];
+  /** Now the kind `load`. */
+  readonly atLoad?: true;
+  /** Now `event`. */
+  readonly step?: number;
+  /** Now `eventLog`, of which these are the rendered lines. */
+  readonly schedule?: readonly string[];
+  /** The line at which the code stopped, among other marked lines. */
+  readonly frame?: {
+    readonly marks: readonly { readonly line: number; readonly notes: readonly string[] }[];
+    readonly source: readonly { readonly line: number; readonly text: string }[];
+  };
+};
+
+/** `fields` are the parts at the end of `text`. Each starts with its field's name. */
+type StoredExampleLine = ExampleLine & { readonly fields?: readonly string[] };
+
+/** A stored seed of at least this value belongs to a search scenario, which a replay must now select by name. */
+const SEARCH_SEED_MIN = 20_000_000_000;
+
+const TIMED_LINE = /^ *(\d+) ms {2}(.*)$/s;
+const BLANK_TIME = ' '.repeat(10);
+
+export function migrateFailure(stored: StoredFailure): Failure {
+  const { atLoad, step, schedule, example, ...rest } = withShortSeed(withoutUntriedSlip(withoutFrame(stored)));
+  const failure = {
+    ...rest,
+    ...(step !== undefined && { event: step }),
+    ...(schedule && { eventLog: parseSchedule(schedule) }),
+    ...(example && { example: example.map(migrateExampleLine) }),
+  };
+  return { ...failure, kind: atLoad ? 'load' : kindOf(failure) } as Failure;
+}
+
+/** Goes by the fields, even if a kind is stored: the loader may have dropped a damaged one that this kind requires. */
+function kindOf({ kind, rows, finding, rule, violation, event, events, during }: StoredFailure): Failure['kind'] {
+  if (kind === 'load') return kind;
+  if (rows) return 'row';
+  if (finding === 'G-HIDDEN-STATE') return 'divergence';
+  if (finding === 'MESSAGE-STORM' || finding === 'LIVELOCK') return 'limit';
+  if (rule && event !== undefined) return 'violation';
+  if (rule && (events ?? violation) !== undefined) return 'stall';
+  if (events !== undefined) return 'throw';
+  return during === undefined ? 'abort' : 'check';
+}
+
+/** Each event has a time column, and its changes are indented below it. */
+function parseSchedule(lines: readonly string[]): readonly LoggedEvent[] {
+  const log: LoggedEvent[] = [];
+  for (const line of lines) {
+    const [, at, timed] = TIMED_LINE.exec(line) ?? [];
+    const last = log.at(-1);
+    const text = timed ?? (line.startsWith(BLANK_TIME) ? line.slice(BLANK_TIME.length) : line);
+    if (last && at === undefined && text !== line && text.startsWith('  '))
+      log[log.length - 1] = { ...last, changes: [...(last.changes ?? []), text.slice(2)] };
+    else
+      log.push({ ...(at !== undefined && { at: Number(at) }), text, ...(text.startsWith('— ') && { isRemark: true }) });
+  }
+  return log;
+}
+
+function migrateExampleLine({ fields, ...line }: StoredExampleLine): ExampleLine {
+  if (!fields) return line;
+  const lead = line.text.slice(0, -fields.join(', ').length);
+  return { ...line, state: { lead, fields: fields.map((text) => ({ name: text.split(' ')[0] ?? '', text })) } };
+}
+
+function withShortSeed(failure: StoredFailure): StoredFailure {
+  const { seed, during } = failure;
+  if (seed === undefined) return failure;
+  const scenario = seed >= SEARCH_SEED_MIN ? during?.split('; ')[0] : undefined;
+  return { ...failure, seed: shortSeed(seed), ...(scenario !== undefined && { scenario }) };
+}
+
+/** Keeps the line at which the code stopped. A frame's other marks were only suspects. */
+function withoutFrame({ frame, ...failure }: StoredFailure): StoredFailure {
+  const mark = frame?.marks.find(({ line }) => line === failure.location?.line);
+  const text = frame?.source.find(({ line }) => line === mark?.line)?.text.trim();
+  if (!mark || !text || failure.path?.excerpt.length) return failure;
+  const { line, notes } = mark;
+  return { ...failure, stoppingLine: { line, lastLine: line, text, depth: 0, notes } };
+}
+
+/** 1.3.0 also named kinds of slip whose correction it had not tried. They prove no line faulty. */
+function withoutUntriedSlip(failure: StoredFailure): StoredFailure {
+  if (!failure.path?.slip || isSlipKind(failure.path.slip.kind)) return failure;
+  const { place, ...rest } = failure;
+  const { slip: _, ...path } = failure.path;
+  return { ...rest, ...(place && place.proof !== 'slip' && { place }), path };
+}
