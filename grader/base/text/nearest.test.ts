@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nearest } from './nearest.ts';
+import { correctTypo, nearest } from './nearest.ts';
 
 test.each([
   ['id', ['to', 'from']],
@@ -19,4 +19,17 @@ test.each([
   ['terms', ['team', 'term'], 'term'],
 ])('corrects %s', (word, candidates, correction) => {
   expect(nearest(word, candidates)).toBe(correction);
+});
+
+test('corrects only likely typos', () => {
+  const words = ['nil', 'FLP', 'term', 'block', 'quorum', 'linearizability'];
+  const correct = (typed: readonly string[]): unknown => typed.map((word) => correctTypo(word, words));
+  expect(correct(['tern', 'Qourum', 'quorm', 'linerizabilty'])).toEqual([
+    'term',
+    'quorum',
+    'quorum',
+    'linearizability',
+  ]);
+  expect(correct(['WAL', 'CAP', 'nul', 'time', 'clock', ''])).toEqual([null, null, null, null, null, null]);
+  expect(correctTypo('figure 2', ['Figure 8'])).toBeNull();
 });

@@ -1,4 +1,6 @@
-/** Returns the candidate closest to a mistyped word, or null if none is close enough. */
+const LETTERS_PER_TYPO = 4;
+
+/** Returns the candidate closest to a mistyped name in code, or null if none is close enough. */
 export function nearest(word: string, candidates: Iterable<string>): string | null {
   const editsMax = Math.max(2, Math.floor(word.length / 3));
   let best: string | null = null;
@@ -12,7 +14,35 @@ export function nearest(word: string, candidates: Iterable<string>): string | nu
   return best;
 }
 
-/** Counts insertions, deletions, replacements and swaps of neighbours, one row of the table at a time. */
+/**
+ * Returns the candidate that `word` is probably a typo of, or null. It is stricter than `nearest`, because the word may
+ * be a correct one that no candidate has. Short words get little or no tolerance: `WAL` is not a typo of `nil`.
+ */
+export function correctTypo(
+  word: string,
+  candidates: readonly string[],
+  editsMax = Math.min(2, Math.floor(word.length / LETTERS_PER_TYPO)),
+): string | null {
+  const typed = word.toLowerCase();
+  // People rarely mistype the first letter, and changing it often gives an unrelated word: `clock`, `block`.
+  // Digits must match too, because they distinguish terms: `figure 2`, `figure 8`.
+  const fixedPartOf = (text: string): string => `${text[0]?.toLowerCase()}${text.replaceAll(/\D/g, '')}`;
+  const plausible = candidates.filter((candidate) => fixedPartOf(candidate) === fixedPartOf(typed));
+  for (let edits = 1; edits <= editsMax; edits += 1) {
+    const found = plausible.find((candidate) => isWithinEdits(typed, candidate.toLowerCase(), edits));
+    if (found !== undefined) return found;
+  }
+  return null;
+}
+
+export function isWithinEdits(a: string, b: string, edits: number): boolean {
+  return Math.abs(a.length - b.length) <= edits && editDistance(a, b) <= edits;
+}
+
+/**
+ * Counts insertions, deletions, replacements and swaps of neighbours, one row of the table at a time. The Levenshtein
+ * distance would count a swap twice, and so miss `lgo` for `log`.
+ */
 function editDistance(from: string, to: string): number {
   let previous: readonly number[] = [];
   let row = Array.from({ length: to.length + 1 }, (_, column) => column);

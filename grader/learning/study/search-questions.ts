@@ -4,7 +4,8 @@ import { listLessons, type Lesson } from './lesson.ts';
 import type { Question } from './questions.ts';
 import { findCards, type CardSelection } from './search/find-cards.ts';
 import type { GlossaryNames } from './search/search-entry.ts';
-import { correctTypo, isJoiningWord, wordsOf } from './words.ts';
+import { correctTypo } from '../../base/text/nearest.ts';
+import { isJoiningWord, wordsOf } from './words.ts';
 
 const CORE = 'core';
 const TASK_NUMBER = /^(?:task-?)?(\d{1,3})$/;

@@ -1,4 +1,4 @@
-import { correctTypo } from '../words.ts';
+import { correctTypo } from '../../../base/text/nearest.ts';
 import type { Answer, AnswerForm } from './question.ts';
 
 // Only words that can't change an answer's meaning are dropped. Any other word, such as "not", makes it unreadable.
