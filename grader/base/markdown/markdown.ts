@@ -30,9 +30,14 @@ export function createParser(): MarkdownIt {
 let sharedParser: MarkdownIt | undefined;
 const parser = (): MarkdownIt => (sharedParser ??= createParser());
 
-/** Parses a page into a tree of blocks. Accepts a byte order mark and any line endings. */
+/** Accepts a byte order mark and any line endings. */
+export function markdownLines(markdown: string): string[] {
+  return markdown.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+}
+
+/** Parses a page into a tree of blocks. */
 export function parseMarkdown(markdown: string): MarkdownDocument {
-  const lines = markdown.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+  const lines = markdownLines(markdown);
   const blocks: Block[] = [];
   const ancestors: Block[] = [];
   for (const token of parser().parse(lines.join('\n'), {})) {

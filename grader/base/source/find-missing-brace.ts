@@ -1,5 +1,4 @@
-/** A string, a template or a comment. */
-const NOT_CODE = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`|\/\/.*|\/\*[^]*?\*\//g;
+import { STRING_OR_COMMENT } from './mask-comments.ts';
 
 const DEEP_INDENT = ' '.repeat(80);
 
@@ -40,7 +39,7 @@ function linesOf(source: string): readonly Line[] {
     .replace(/\r\n?/g, '\n')
     // The rest of a template's last line only continues its statement.
     .replace(
-      NOT_CODE,
+      STRING_OR_COMMENT,
       (text) => (text.startsWith('/') ? '' : '""') + text.replace(/.+/g, '').replace(/\n$/, `\n${DEEP_INDENT}`),
     );
   return masked

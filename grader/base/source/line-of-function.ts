@@ -1,6 +1,4 @@
-import { maskComments } from './mask-comments.ts';
-
-const STRING = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/g;
+import { maskComments, STRING } from './mask-comments.ts';
 
 /**
  * Returns the 1-based line on which a TypeScript file defines an exported function, or a method of an exported object,

@@ -1,6 +1,6 @@
 import { ts } from 'ts-morph';
 import { lineOf } from '../../grading/diagnosis/syntax/value-sources.ts';
-import { maskComments } from '../../base/source/mask-comments.ts';
+import { codeLinesOf } from '../../base/source/mask-comments.ts';
 
 /** A solution's function, and the learner's function of the same name. */
 export interface FunctionPair {
@@ -75,17 +75,11 @@ function functionNameOf(statement: ts.Statement): string | undefined {
 }
 
 function ownFunction(name: string, statement: ts.Statement): OwnFunction {
-  return { name, line: lineOf(statement), lines: codeLinesOf(statement) };
+  return { name, line: lineOf(statement), lines: codeLinesOf(statement.getText()) };
 }
 
 function linesOf(text: string): readonly string[] {
   return text.trim() === '' ? [] : text.trim().split(/\r?\n/);
-}
-
-function codeLinesOf(node: ts.Node): readonly string[] {
-  return linesOf(maskComments(node.getText()).replaceAll('\v', ''))
-    .map((line) => line.trimEnd())
-    .filter((line) => line !== '');
 }
 
 function haveSameTokens(a: ts.Node, b: ts.Node): boolean {

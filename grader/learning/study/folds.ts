@@ -1,4 +1,4 @@
-import { createParser } from '../../base/markdown/markdown.ts';
+import { createParser, markdownLines } from '../../base/markdown/markdown.ts';
 
 /** A top-level `<details>` element of a lesson. */
 export interface Fold {
@@ -22,7 +22,7 @@ const OPENING = /^<details\b[^>]*>\s*<summary>(.*?)<\/summary>/s;
 
 /** Finds a lesson's folds. Their tags must stand on lines of their own, as GitHub requires for Markdown inside them. */
 export function foldsOf(lesson: string): readonly Fold[] {
-  const lines = linesOf(lesson);
+  const lines = markdownLines(lesson);
   const tokens = createParser().set({ html: true }).parse(lines.join('\n'), {});
   const folds: Fold[] = [];
   let step: number | undefined;
@@ -43,7 +43,7 @@ export function foldsOf(lesson: string): readonly Fold[] {
 
 /** Returns the lesson without some of its folds, with LF line endings. */
 export function withoutFolds(lesson: string, isRemoved: (fold: Fold) => boolean): string {
-  const lines = linesOf(lesson);
+  const lines = markdownLines(lesson);
   for (const { start, end } of foldsOf(lesson).filter(isRemoved).toReversed())
     lines.splice(start, end - start + (lines[end] === '' && end + 1 < lines.length ? 1 : 0));
   return lines.join('\n');
@@ -51,10 +51,6 @@ export function withoutFolds(lesson: string, isRemoved: (fold: Fold) => boolean)
 
 export function isWalkthrough({ summary }: Fold): boolean {
   return summary === WALKTHROUGH;
-}
-
-function linesOf(lesson: string): string[] {
-  return lesson.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
 }
 
 export function stepNumberOf(heading: string): number | undefined {
