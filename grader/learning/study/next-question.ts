@@ -1,4 +1,4 @@
-import { randomFor, shuffled as shuffle } from '../../harness/kernel/random.ts';
+import { randomFor, shuffled } from '../../harness/kernel/random.ts';
 import { forwardReason, type ReviewLookup, type StudyHistory } from './history.ts';
 import type { Question } from './questions.ts';
 import type { Review } from './review.ts';
@@ -38,5 +38,5 @@ export function coreFirst<Q extends Question>(questions: readonly Q[]): readonly
 }
 
 export function shuffleQuestions<Q extends Question>(questions: readonly Q[], seed: number): readonly Q[] {
-  return shuffle(questions, randomFor(seed, 'interview'));
+  return shuffled(questions, randomFor(seed, 'interview'));
 }

@@ -1,5 +1,6 @@
 import { getOwn } from '../progress/task-records.ts';
 import { openWrongAnswers, practiceOf } from '../progress/weak-spots.ts';
+import { sum } from '../../base/sum.ts';
 import { escapeText } from '../../base/text/escape.ts';
 import { formatList } from '../../base/text/format-list.ts';
 import { explainsMistake } from './explains-mistake.ts';
@@ -56,7 +57,7 @@ function weaknessOf(lesson: Lesson, questions: readonly Question[], history: Stu
   });
   return {
     lesson,
-    wrongAnswers: own.reduce((sum, one) => sum + countWrongAnswers(one, history), 0),
+    wrongAnswers: sum(own.map((one) => countWrongAnswers(one, history))),
     mistakes: mistakes.length,
     forgotten: own.filter((one) => isForgotten(one, history)).length,
   };

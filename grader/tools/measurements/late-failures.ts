@@ -2,7 +2,6 @@ import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoi
 import { randomFor, shuffled } from '../../harness/kernel/random.ts';
 import { isFailed } from '../../grading/results/current-step.ts';
 import type { Task, TestResult } from '../../grading/results/model.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { Sample } from './diagnoses.ts';
 import { gradeVariants } from './grade-variants.ts';
 import { humanErrorMutations } from './semantic-mutations.ts';
@@ -60,7 +59,7 @@ export async function mutateSteps(sources: readonly string[]): Promise<readonly 
 async function mutationsByKey(source: string): Promise<ReadonlyMap<string, Mutation>> {
   const mutations = [...(await strykerMutations('checkpoint.ts', source)), ...humanErrorMutations(source)];
   const editOf = (mutation: Mutation): string => [mutation.in, mutation.at, mutation.change].join('\n');
-  const byEdit = groupBy(mutations, (mutation) => [editOf(mutation)]);
+  const byEdit = Map.groupBy(mutations, editOf);
   return new Map(
     mutations.map((mutation) => {
       const equal = byEdit.get(editOf(mutation)) ?? [];

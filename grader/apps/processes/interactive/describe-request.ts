@@ -2,7 +2,6 @@ import { errorCodes, type KvOperation, type KvReply } from '../../../harness/nod
 import { formatList } from '../../../base/text/format-list.ts';
 import type { Attempt } from '../cluster/process-cluster.ts';
 import type { RetriedOperation } from '../cluster/retrying-client.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { plural } from '../../../base/text/plural.ts';
 import type { StoreContents } from './store-contents.ts';
 
@@ -65,7 +64,7 @@ function describeAttempts(attempts: readonly Attempt[]): readonly string[] {
   const byServer = new Map<string, Attempt>();
   for (const attempt of attempts)
     if (byServer.get(attempt.node)?.outcome.type !== 'info') byServer.set(attempt.node, attempt);
-  return [...groupBy(byServer.values(), (attempt) => [describeAttempt(attempt)])].map(([text, group]) => {
+  return [...Map.groupBy(byServer.values(), describeAttempt)].map(([text, group]) => {
     const servers = formatList(group.map(({ node }) => node).sort());
     return `${servers} ${group.length > 1 ? text.replace(/^is/, 'are') : text}`;
   });

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import type { FrameMessage } from './frame.ts';
 
 export interface Point {
@@ -122,7 +121,7 @@ export function placeMessages(
   { centres, radius }: RingLayout,
   isDot: (message: FrameMessage) => boolean,
 ): readonly PlacedMessage[] {
-  const lanes = groupBy(messages, ({ arrow }) => [`${arrow.sender} ${arrow.receiver}`]);
+  const lanes = Map.groupBy(messages, ({ arrow }) => `${arrow.sender} ${arrow.receiver}`);
   const placed = [...lanes.values()].flatMap((lane) => {
     const { sender, receiver } = (lane[0] as FrameMessage).arrow;
     const [from, to] = [centres[sender], centres[receiver]];

@@ -5,7 +5,7 @@ import type { QuizQuestion } from './question.ts';
 import { PROTOCOL_WORDS, TOPIC_NAMES, TOPICS, type TopicName } from './quiz-topics.ts';
 import { committedQuestion, preparedQuestion } from './topics/certificates.ts';
 import { changeQuestion } from './topics/changes.ts';
-import { balancedCommitmentQuestion } from './topics/commitment.ts';
+import { commitmentQuestion } from './topics/commitment.ts';
 import { electionQuestion } from './topics/elections.ts';
 import { lockedValueQuestion, precommitQuestion, prevoteQuestion } from './topics/locks.ts';
 import { logsQuestion } from './topics/logs.ts';
@@ -31,7 +31,7 @@ export interface Variant {
 
 const GENERATED: readonly Variant[] = [
   { topic: 'elections', protocol: 'Raft', subjects: ['5'], draw: electionQuestion },
-  { topic: 'commitment', protocol: 'Raft', subjects: ['3', '6', '8'], draw: balancedCommitmentQuestion },
+  { topic: 'commitment', protocol: 'Raft', subjects: ['3', '6', '8'], draw: commitmentQuestion },
   { topic: 'logs', protocol: 'Raft', subjects: ['1', '2'], draw: logsQuestion },
   { topic: 'reads', subjects: ['10'], draw: readQuestion },
   ...[proposalQuestion, chosenQuestion].map((questionAbout): Variant => ({

@@ -43,7 +43,7 @@ export function withDateReadings(people: readonly Person[], deadline: Deadline):
     ...unreadCells.filter(({ text }) => looksLikeDate(text)),
   ]);
   // Another separator suggests another writer, who may use another order.
-  const groups = groupBy(cells, ({ heading, text }) => [JSON.stringify([heading, separatorOf(text)])]);
+  const groups = Map.groupBy(cells, ({ heading, text }) => JSON.stringify([heading, separatorOf(text)]));
   const columns = [...groups.values()].map((group) => readColumn(group, deadline));
   const extensions = new Set(people.flatMap((person) => person.extensions));
   const unread = new Set(people.flatMap(({ unreadCells }) => unreadCells));

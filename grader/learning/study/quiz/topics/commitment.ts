@@ -16,20 +16,15 @@ import {
 import { randomCluster, RESTARTED_CLUSTER } from '../raft/restarted-cluster.ts';
 import { drawUntilFound, majorityOf } from '../sampling.ts';
 
-/** Which entries are safe to apply? */
-function commitmentQuestion(random: Random): QuizQuestion {
-  return drawUntilFound(() => questionAbout(randomCluster(random)));
-}
-
 /**
- * In the first question, and in every second one after it, a majority stores an entry that can still be overwritten. Some
- * of the others look the same, although the entry is safe.
+ * Which entries are safe to apply? In the first question, and in every second one after it, a majority stores an entry
+ * that can still be overwritten. Some of the others look the same, although the entry is safe.
  */
-export function balancedCommitmentQuestion(random: Random, turn: number): QuizQuestion {
+export function commitmentQuestion(random: Random, turn: number): QuizQuestion {
   const isTrap = turn % 2 === 0;
   return isTrap || random.chance(0.15)
     ? drawUntilFound(() => questionAbout(figure8Run(random, !isTrap)))
-    : commitmentQuestion(random);
+    : drawUntilFound(() => questionAbout(randomCluster(random)));
 }
 
 /** Asks about the last leader's log. Returns undefined if there is no short proof of the answer. */
