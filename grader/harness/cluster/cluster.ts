@@ -1,6 +1,6 @@
 import { fastDisk } from '../disk/disk.ts';
 import type { FaultAction } from '../fault-injection/fault-schedule.ts';
-import { defined } from '../kernel/invariant.ts';
+import { defined, invariant } from '../kernel/invariant.ts';
 import { EventQueue } from '../kernel/queue.ts';
 import { randomFor } from '../kernel/random.ts';
 import { calmNetwork, Network, type NetworkOptions } from '../network/network.ts';
@@ -108,6 +108,7 @@ export class Cluster implements FleetEnvironment {
         this.#now = Math.max(this.#now, untilMs);
         return false;
       }
+      invariant(this.#queue.nextTime >= this.#now, 'virtual time never to run backwards');
       if (this.#queue.nextTime > this.#now) this.#handledBeforeThisInstant = fleet.handled;
       this.#now = this.#queue.nextTime;
       this.#handle(defined(this.#queue.pop(), 'an event that is due'));
@@ -156,13 +157,18 @@ export class Cluster implements FleetEnvironment {
         ? decision.delaysMs.slice(0, 1)
         : decision.delaysMs;
     if (delaysMs.length > 1) this.#recordNetworkEvent('doubled', envelope);
-    for (const delayMs of delaysMs) this.#queue.push(this.#now + delayMs, { kind: 'envelope', envelope });
+    for (const delayMs of delaysMs) this.#schedule(this.#now + delayMs, { kind: 'envelope', envelope });
   }
 
   plan(afterMs: Milliseconds, pending: PendingEvent): void {
     if (!this.#areTimersAutomatic && pending.kind === 'timer' && this.#options.manualTimers.includes(pending.name))
       this.#manualTimers.push({ afterMs, pending });
-    else this.#queue.push(this.#now + afterMs, pending);
+    else this.#schedule(this.#now + afterMs, pending);
+  }
+
+  /** An event that a scenario puts in the past, for example with a negative delay, happens now. */
+  #schedule(atMs: Milliseconds, event: Scheduled): void {
+    this.#queue.push(atMs > this.#now ? atMs : this.#now, event);
   }
 
   #recordNetworkEvent(what: Extract<TraceEvent, { kind: 'network' }>['what'], envelope: Envelope): void {
@@ -175,13 +181,13 @@ export class Cluster implements FleetEnvironment {
 
   /** Schedules a callback at a virtual time. */
   at(atMs: Milliseconds, run: () => void): void {
-    this.#queue.push(atMs, { kind: 'call', run });
+    this.#schedule(atMs, { kind: 'call', run });
   }
 
   /** Makes manual timers fire automatically from now on. Those already set restart with their full duration. */
   freeTimers(): void {
     this.#areTimersAutomatic = true;
-    for (const { afterMs, pending } of this.#manualTimers.splice(0)) this.#queue.push(this.#now + afterMs, pending);
+    for (const { afterMs, pending } of this.#manualTimers.splice(0)) this.#schedule(this.#now + afterMs, pending);
   }
 
   /** Switches to the default network, disks and state machines. Work in progress keeps its delay. */
@@ -201,7 +207,7 @@ export class Cluster implements FleetEnvironment {
   release(order: 'oldest-first' | 'newest-first', from?: NodeId): void {
     const envelopes = this.#network.release(from);
     if (order === 'newest-first') envelopes.reverse();
-    for (const envelope of envelopes) this.#queue.push(this.#now, { kind: 'envelope', envelope });
+    for (const envelope of envelopes) this.#schedule(this.#now, { kind: 'envelope', envelope });
   }
 
   /** Withholds the events that `selects` from now on, and lets the others that were withheld so far happen. */
@@ -209,7 +215,7 @@ export class Cluster implements FleetEnvironment {
     this.#isWithheld = selects;
     for (const pending of this.#withheld.splice(0)) {
       if (selects?.(pending)) this.#withheld.push(pending);
-      else this.#queue.push(this.#now, pending);
+      else this.#schedule(this.#now, pending);
     }
   }
 

@@ -1,4 +1,3 @@
-import { defined } from '../kernel/invariant.ts';
 import type { Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
 import { restoreStepOf, trackOriginStep } from './calls.ts';
@@ -58,18 +57,17 @@ export class EffectDispatcher {
         host.timers.delete(effect.name);
         return;
       case 'persist':
-        host.outbox.push(trackOriginStep({ kind: 'write', contents: effect.contents }));
+        host.outbox.push(trackOriginStep({ kind: 'write', position: host.nextPosition(), contents: effect.contents }));
         return;
       case 'reply':
         return this.#enqueueReply(host, effect.request, effect.reply);
       case 'send': {
         const { to, message, id, timeoutMs } = effect;
         if (timeoutMs !== undefined) this.#registerRpc(host, effect, timeoutMs);
-        host.outbox.push(trackOriginStep({ kind: 'leave', departure: { kind: 'send', to, message, id } }));
-        return;
+        return this.#enqueueEmission(host, { kind: 'send', to, message, id });
       }
       default:
-        host.outbox.push(trackOriginStep({ kind: 'leave', departure: effect }));
+        this.#enqueueEmission(host, effect);
     }
   }
 
@@ -82,7 +80,11 @@ export class EffectDispatcher {
       caller.kind === 'server'
         ? { kind: 'reply', to: caller.from, request: caller.request, reply, id }
         : { kind: 'answer', request, reply, id };
-    host.outbox.push(trackOriginStep({ kind: 'leave', departure: emitted, caller }));
+    this.#enqueueEmission(host, emitted, caller);
+  }
+
+  #enqueueEmission(host: NodeHost, departure: EmittedEffect, caller?: Caller): void {
+    host.outbox.push(trackOriginStep({ kind: 'leave', position: host.nextPosition(), departure, caller }));
   }
 
   /** Marks an RPC as pending and schedules its timeout (`give-up`). */
@@ -98,7 +100,7 @@ export class EffectDispatcher {
     while (!host.isWriting && host.outbox.length > 0 && !this.#hooks.hasStopped()) {
       if (host.effectsUntilCrash <= 0) return this.#hooks.crash(host);
       host.effectsUntilCrash--;
-      this.#emit(host, defined(host.outbox.shift(), 'a queued effect'));
+      this.#emit(host, host.takeEffect());
     }
   }
 
@@ -106,13 +108,13 @@ export class EffectDispatcher {
     restoreStepOf(outgoing);
     if (outgoing.kind === 'write') {
       this.#hooks.record({ kind: 'leave', at: this.#environment.now(), node: host.id, departure: { kind: 'persist' } });
-      host.isWriting = true;
-      const { contents } = outgoing;
+      const { position, contents } = outgoing;
       // Schedule the write's completion after a random disk latency.
       return this.#environment.plan(host.disk.pace.nextMs(), {
         kind: 'written',
         node: host,
         life: host.incarnation,
+        position,
         contents,
       });
     }

@@ -1,6 +1,5 @@
 import type { Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
-import type { StateCopy } from '../trace/events.ts';
-import type { NodeHost } from './node-host.ts';
+import type { NodeHost, Write } from './node-host.ts';
 import type { MessageRef } from './schedule.ts';
 
 /** A message or reply in flight, with its routing information. */
@@ -38,14 +37,12 @@ export type PendingEvent =
       readonly life: number;
       readonly name: MessageRef;
     }
-  | {
+  | (Write & {
       readonly kind: 'written';
       readonly node: NodeHost;
-      readonly life: number;
-      readonly contents: StateCopy;
       /** Set if the write completes within the step that started it. */
       readonly isInstant?: true;
-    };
+    });
 
 /**
  * Supplies the nodes of a run (the fleet) with time and networking: `post` sends a message and `plan` schedules an

@@ -335,11 +335,11 @@ export class Fleet {
     else this.#deliver(host, choice, { event });
   }
 
-  #completeWrite({ node: host, contents, isInstant }: Extract<PendingEvent, { kind: 'written' }>): void {
-    invariant(host.isWriting, 'only a write in progress to complete');
+  /** A write also completes while its node is paused, and the effects behind it leave. Only the node's step waits. */
+  #completeWrite(write: Extract<PendingEvent, { kind: 'written' }>): void {
+    const { node: host, contents, isInstant } = write;
     if (!isInstant) this.#beginStep({ do: 'written', node: host.id });
-    host.disk.finish(contents);
-    host.isWriting = false;
+    host.finishWrite(write);
     this.#record({ kind: 'written', at: this.#now, node: host.id, disk: contents });
     // Emit the effects blocked by this write before notifying the node.
     this.#dispatcher.flush(host);
@@ -375,7 +375,11 @@ export class Fleet {
     if (request !== undefined) input.request = request;
     if (settle) input.settle = settle;
     if (this.#options.exchangeStates) input.exchange = true;
-    this.#continueWith(host.held.step(input), (output) => this.#finish(host, event, output));
+    const { incarnation } = host;
+    this.#continueWith(host.held.step(input), (output) => {
+      invariant(host.incarnation === incarnation, 'a step to end in the incarnation that began it');
+      this.#finish(host, event, output);
+    });
   }
 
   #finish(host: NodeHost, event: NodeEvent, { effects, after, digest, output, fault }: StepOutput): void {

@@ -7,7 +7,7 @@ import {
   type StepInput,
   type StepOutput,
 } from '../cluster/hosted-node.ts';
-import { defined } from '../kernel/invariant.ts';
+import { defined, invariant } from '../kernel/invariant.ts';
 import type { Message, Milliseconds, NodeEvent, NodeId, RequestId } from '../node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
@@ -119,13 +119,14 @@ export class NodeRun {
         await this.#step({ event: { kind: 'timer', name } });
         continue;
       }
-      this.disk = this.#writing ?? this.disk;
+      this.disk = defined(this.#writing, 'only a write in progress to complete');
       this.#writing = undefined;
       this.events.push({ kind: 'written', at: 0, node: this.#before.id, disk: this.disk });
       // Emit the effects blocked by this write before notifying the node.
       this.#flush();
       await this.#step({ event: { kind: 'durable' }, settle: { kind: 'written' } });
     }
+    invariant(this.#outbox.length === 0 || this.#writing !== undefined, 'only a write to hold back effects');
     return this;
   }
 
@@ -199,6 +200,7 @@ export class NodeRun {
   }
 
   #emit(effect: Effect): void {
+    invariant(this.#writing === undefined, 'effects to wait for the write before them');
     switch (effect.kind) {
       case 'persist':
         this.#writing = effect.contents;
