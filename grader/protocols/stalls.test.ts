@@ -7,12 +7,12 @@ import { runScenario } from '../harness/cluster/simulation.ts';
 import { explainStall } from '../explain/explain-stall.ts';
 import { storyOf } from '../explain/story/key-events.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
-import { connect, crash, restart, wait } from '../harness/suite/script.ts';
+import { ask, connect, crash, restart, wait } from '../harness/suite/script.ts';
 import { wrong } from '../harness/trace/wrong-fact.ts';
 import { multiPaxosParts, paxosParts, pbftParts, referenceParts } from '../testing/harness/reference-parts.ts';
 import { openWith } from '../testing/harness/small-cluster.ts';
 import './index.ts';
-import { asksFor, replicasWithin, write } from './multi-paxos/script.ts';
+import { replicasWithin, write } from './multi-paxos/script.ts';
 import { asks, learns } from './paxos/script.ts';
 import { allHoldEntry1, put, stepsWithin } from './raft/script.ts';
 
@@ -103,7 +103,7 @@ test('Paxos: lists the replies to the last ballot', async () => {
 
 describe('Multi-Paxos', () => {
   const steps = replicasWithin(300);
-  const script = [...steps.elect('S1'), asksFor('S1', write('a')), steps.executed(['S2'], 1)];
+  const script = [...steps.elect('S1'), ask('S1', { command: write('a') }), steps.executed(['S2'], 1)];
   const scenario = { servers: 3, manualTimers: ['election'], script };
 
   test('shows the leader if it has not learned the slot either', async () => {

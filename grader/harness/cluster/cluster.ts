@@ -1,5 +1,5 @@
 import { fastDisk } from '../disk/disk.ts';
-import type { FaultAction } from '../fault-injection/fault-schedule.ts';
+import { cutBetween, type FaultAction } from '../fault-injection/fault-schedule.ts';
 import { defined, invariant } from '../kernel/invariant.ts';
 import { EventQueue } from '../kernel/queue.ts';
 import { randomFor } from '../kernel/random.ts';
@@ -222,10 +222,7 @@ export class Cluster implements FleetEnvironment {
   /** Cuts exactly these links and restores all others. */
   cut(links: readonly Link[]): void {
     this.#network.cutOnly(links);
-    const all = this.fleet.servers.flatMap((from) =>
-      this.fleet.servers.filter((to) => to !== from).map((to) => [from, to] as const),
-    );
-    const up = all.filter(([from, to]) => !this.#network.isCut(from, to));
+    const up = cutBetween([], this.fleet.servers).filter(([from, to]) => !this.#network.isCut(from, to));
     this.fleet.record({ kind: 'links', at: this.#now, cut: links, up });
   }
 

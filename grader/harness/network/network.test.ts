@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { randomFor, type Random } from '../kernel/random.ts';
 import { calmNetwork, Network, type Envelope, type DeliveryDecision, type NetworkOptions } from './network.ts';
 
-const createEnvelope = (from: string, to: string): Envelope => ({ from, to, label: 'Test' });
+const createEnvelope = (from: string, to: string): Envelope => ({ from, to });
 
 function networkOf(options: Partial<NetworkOptions> = {}, seed = 1): Network<Envelope> {
   return new Network({ ...calmNetwork, ...options }, randomFor(seed, 'network'));

@@ -24,8 +24,6 @@ export const calmNetwork: NetworkOptions = {
 export interface Envelope {
   readonly from: string;
   readonly to: string;
-  /** The message's name in the trace, such as `AppendEntries` or `AppendEntries reply`. */
-  readonly label: string;
 }
 
 /**

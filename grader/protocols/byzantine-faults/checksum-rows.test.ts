@@ -27,7 +27,7 @@ function judge(withChecksum: FaultsPart['withChecksum'], sent = messages): Promi
 
 describe('enumerateBitFlips', () => {
   test('returns distinct values with one change each', () => {
-    const flips = enumerateBitFlips({ type: 'a', n: 1, is: true, list: [0] }).map(({ value }) => canonicalText(value));
+    const flips = enumerateBitFlips({ type: 'a', n: 1, is: true, list: [0] }).map((value) => canonicalText(value));
     expect(new Set(flips).size).toBe(flips.length);
     expect(flips).toContain(canonicalText({ type: 'a', n: 1, is: false, list: [0] }));
     expect(flips).toContain(canonicalText({ type: 'a', n: 1, is: true, list: [4] }));

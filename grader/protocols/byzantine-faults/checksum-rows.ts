@@ -48,16 +48,10 @@ export function wireRows(
     // If no frames were sent, only the row above fails.
     ...frames.map((frame, i): Row => {
       const flipped = enumerateBitFlips(frame, bits);
-      const row = {
-        ...receiveCall(
-          flipped.map(({ value }) => value as Message),
-          peer,
-        ),
+      return {
+        ...receiveCall(flipped as readonly Message[], peer),
         name: `each bit of ${messages[i]?.type ?? 'a message'} is flipped, one at a time`,
         because: 'A corrupted message may be dropped, but its corrupted contents must not be delivered.',
-      };
-      return {
-        ...row,
         shown: describeFrames(messages.slice(i, i + 1), [frame]),
         check: (outcomes) => checkCorruptDelivery(messages, flipped, outcomes),
       };
@@ -68,7 +62,7 @@ export function wireRows(
 
 /** Builds a row in which only the first frame is corrupted. */
 function recoveryRow(messages: readonly Message[], [first, ...intact]: readonly Message[], { peer, bits }: Link): Row {
-  const corrupted = enumerateBitFlips(first, bits.slice(0, 1)).map(({ value }) => value as Message);
+  const corrupted = enumerateBitFlips(first, bits.slice(0, 1)) as readonly Message[];
   return {
     ...receiveCall([...corrupted, ...intact], peer),
     shown: ['corrupted copies of an earlier message arrive first', ...describeFrames(messages.slice(1), intact)],
@@ -126,7 +120,7 @@ function checkSender(peer: NodeId, outcomes: readonly CallOutcome[]): CheckResul
 
 function checkCorruptDelivery(
   messages: readonly Message[],
-  flipped: readonly Flipped[],
+  flipped: readonly unknown[],
   outcomes: readonly CallOutcome[],
 ): CheckResult {
   const originals = new Set(messages.map((message) => canonicalText(message)));
@@ -146,27 +140,23 @@ function checkCorruptDelivery(
       };
 }
 
-interface Flipped {
-  readonly value: unknown;
-}
-
 /** Returns copies of `value`, each with one bit flipped in a string, field name, integer or boolean. */
-export function enumerateBitFlips(value: unknown, bits = defaultBits): readonly Flipped[] {
+export function enumerateBitFlips(value: unknown, bits = defaultBits): readonly unknown[] {
   if (isRecord(value)) {
     return Object.entries(value).flatMap(([field, item]) => [
-      ...enumerateBitFlips(item, bits).map((flipped) => ({ value: frozenCopy({ ...value, [field]: flipped.value }) })),
+      ...enumerateBitFlips(item, bits).map((flipped) => frozenCopy({ ...value, [field]: flipped })),
       ...(flipsOf(field, bits) as readonly string[])
         .filter((other) => !(other in value))
-        .map((other) => ({ value: frozenCopy(renameField(value, field, other)) })),
+        .map((other) => frozenCopy(renameField(value, field, other))),
     ]);
   }
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
     return items.flatMap((item, i) =>
-      enumerateBitFlips(item, bits).map((flipped) => ({ value: frozenCopy(items.with(i, flipped.value)) })),
+      enumerateBitFlips(item, bits).map((flipped) => frozenCopy(items.with(i, flipped))),
     );
   }
-  return flipsOf(value, bits).map((flipped) => ({ value: flipped }));
+  return flipsOf(value, bits);
 }
 
 function renameField(value: object, field: string, other: string): object {

@@ -53,7 +53,6 @@ export interface TransportCall {
 /** Task 16's module is not part of a node: it classifies, wraps and attacks nodes of other protocols. */
 export const faultsFactory: NodeFactory = {
   tasks: { faults: 'task-16-byzantine-faults' },
-  // Lists the task modules to load when testing one of them.
   partsWith: (part) => [
     ...raftFactory.partsWith('leader'),
     ...paxosFactory.partsWith('prepare'),
@@ -67,7 +66,6 @@ export const faultsFactory: NodeFactory = {
     },
   },
   programOf: (parts, stack) => factoryForStack(stack).programOf(parts),
-  // Wraps a node's program to make it Byzantine.
   shelled: (program, behaviour, parts, stack) =>
     wrapByzantine(
       program,
@@ -75,7 +73,6 @@ export const faultsFactory: NodeFactory = {
       factoryForStack(stack).shell ?? {},
       stack?.endsWith('own shell') ? getFaultsModule(parts).byzantine : undefined,
     ),
-  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module) => ({
     fresh: () => ({}),
     durable: [],

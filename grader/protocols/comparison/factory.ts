@@ -25,7 +25,6 @@ export const stackFactories: Readonly<Record<Stack, NodeFactory>> = {
 /** Task 15's module is not part of a node: it requests runs of Raft and Multi-Paxos clusters and measures them. */
 export const comparisonFactory: NodeFactory = defineFactory<Parts, ComparisonPart>({
   tasks: { comparison: 'task-15-raft-vs-multi-paxos' },
-  // Lists the task modules to load when testing one of them.
   partsWith: (part) => [
     ...new Set([...raftFactory.partsWith('store'), ...multiPaxosFactory.partsWith('replica'), part]),
   ],

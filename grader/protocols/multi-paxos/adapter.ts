@@ -165,9 +165,7 @@ function formatSlotNumbers(slots: readonly (number | string)[]): string {
 }
 
 export const multiPaxosAdapter = defineAdapter<MultiPaxosTypes>({
-  // The state fields that `changes` reports.
   toldFields: ['promised', 'role', 'ballot', 'accepted', 'chosen'],
-  // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'machine', 'sessions', 'promises', 'votes', 'waiting', 'leaderId'],
   value: (field, value) => {
     if (field === 'promised' || field === 'ballot') return ballotText(value);

@@ -108,7 +108,7 @@ function broadcastHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
 }
 
 /** Returns the highest slot up to which every chosen value is known. */
-export function knownUpTo({ chosen, lastApplied }: Pick<ReplicaState, 'chosen' | 'lastApplied'>): Slot {
+function knownUpTo({ chosen, lastApplied }: Pick<ReplicaState, 'chosen' | 'lastApplied'>): Slot {
   let slot = lastApplied;
   while (slot + 1 in chosen) slot++;
   return slot;

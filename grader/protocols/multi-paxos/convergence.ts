@@ -6,6 +6,7 @@ import { sendsIn } from '../../harness/trace/typed-events.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { ReplicaState, Slot } from './state.ts';
 import type { MultiPaxosTypes } from './trace-types.ts';
+import { raftConvergence } from '../raft/convergence.ts';
 
 /** The highest slots for which a leader has begun phase 1 and phase 2 under its ballot. */
 interface LastSlots {
@@ -19,12 +20,7 @@ interface LastSlots {
  * only up to the last slot that it has prepared, because it may delay phase 1 for a batch until a command needs it.
  */
 export const multiPaxosConvergence: Convergence<Readonly<ReplicaState>> = {
-  rule: {
-    id: 'CONVERGE',
-    name: 'Convergence',
-    statement: 'Once the faults end, every server catches up, even if no new command arrives',
-    source: 'Paxos Made Simple §2.3, §3',
-  },
+  rule: { ...raftConvergence.rule, source: 'Paxos Made Simple §2.3, §3' },
   describeLag: (node, leader, states, events) => {
     const { lastApplied, chosen, ballot } = states.get(node) as ReplicaState;
     const next = lastApplied + 1;

@@ -18,16 +18,13 @@ export const multiPaxosFactory: NodeFactory = defineFactory<MultiPaxosParts>({
   partsWith: () => nodeParts,
   isNodeTimer: (name) => name === 'election' || name === 'heartbeat',
   programOf: (parts) => assembleMultiPaxos(parts) as NodeProgram<object>,
-  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<ReplicaState>(module, parts, {
       fresh: () => freshReplica(parts.machine.newMachine()),
       durable: multiPaxosDurableFields,
       contextOf: (state, context) => multiPaxosContext(state, context, parts),
     }),
-  // Lets the simulator inspect node states and check progress.
   view: multiPaxosView,
-  // The cluster setup for the interactive `grade play` command.
   byHand: () => ({
     servers: 3,
     findObstacle: findLostQuorum,

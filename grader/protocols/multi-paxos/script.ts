@@ -1,5 +1,5 @@
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
-import { ask, timeout } from '../../harness/suite/script.ts';
+import { timeout } from '../../harness/suite/script.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
@@ -30,9 +30,6 @@ export const swap = (expected: Plain, value: Plain, clientId = 'c1', seq = 1): C
 });
 export const read = (clientId = 'c1', seq = 1): Command => ({ op: 'get', key: 'x', clientId, seq });
 export const noop: Command = { op: 'noop' };
-
-/** Builds a test-scenario step that submits a client's command to a replica. */
-export const asksFor = (node: NodeId, command: Command): ScriptStep => ask(node, { command });
 
 /** Returns builders for scenario steps that wait for replicas, each with a timeout of `withinMs`. */
 export function replicasWithin(withinMs: number) {

@@ -57,12 +57,9 @@ function describeRequestProgress(
 /** Lets the simulator find the Multi-Paxos leader, check progress and explain a stall. */
 export const multiPaxosView = defineView<MultiPaxosTypes, ClientCommand>({
   leader: leaderOf,
-  // Whether the request has taken effect on this server.
   holds: (state: Readonly<ReplicaState>, _request: ClientCommand, appliedAt: number | undefined): boolean =>
     appliedAt !== undefined && state.lastApplied >= appliedAt,
-  // Whether an applied entry corresponds to the request.
   isOf: (entry: unknown, request: ClientCommand): boolean => isEqual(entry, request.command),
-  // Submitted at the end of a run to check that the cluster still makes progress.
   lastRequest: { command: { op: 'put', key: 'last', value: 'done', clientId: 'last', seq: 1 } } satisfies ClientCommand,
   explainLack: explainLag,
   whereIs: describeRequestProgress,

@@ -164,9 +164,7 @@ export function ballotStatus(
 }
 
 export const paxosAdapter: ProtocolAdapter = {
-  // The state fields that `changes` reports.
   toldFields: ['promised', 'acceptedN', 'acceptedV', 'lastBallot', 'ballot', 'promises', 'chosen'],
-  // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'votes', 'request'],
   value: (field, value) =>
     ballotFields.includes(field)

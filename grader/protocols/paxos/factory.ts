@@ -10,6 +10,7 @@ import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
 import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
+import { paxosInvariants } from './rules.ts';
 
 /** The modules ("parts") that form a node, and the task that implements each. */
 const nodeTasks = {
@@ -30,7 +31,6 @@ function withAnyBallotFormat({ prepare, accept }: PaxosParts): PaxosParts {
 
 export const paxosFactory: NodeFactory = defineFactory<PaxosParts>({
   tasks,
-  // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'safety' ? Object.keys(tasks) : Object.keys(nodeTasks)),
   returnRules: {
     prepare: { synchronous: ['compareBallots'], declaredSynchronous: ['nextBallot'] },
@@ -38,7 +38,6 @@ export const paxosFactory: NodeFactory = defineFactory<PaxosParts>({
   },
   isNodeTimer: (name) => name === 'retry',
   programOf: (parts) => assemblePaxos(parts),
-  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) => {
     const contextParts = 'onAccept' in module ? withAnyBallotFormat(parts) : parts;
     return fixtureProgram<object>(module, parts, {
@@ -49,11 +48,8 @@ export const paxosFactory: NodeFactory = defineFactory<PaxosParts>({
     });
   },
   modelOf: (model, program, onStep) => createPaxosModel(model as PaxosModelSpec, program, onStep),
-  // How a Byzantine node forges this protocol's messages.
   shell: { lies: paxosForgeries },
-  // Lets the simulator inspect node states and check progress.
   view: paxosView,
-  // The cluster setup for the interactive `grade play` command.
   byHand: (part) =>
     part === 'safety'
       ? null
@@ -63,7 +59,7 @@ export const paxosFactory: NodeFactory = defineFactory<PaxosParts>({
           clients: 2,
           hasPassiveServers: true,
           requests: (requestCount) => [propose(`v${requestCount + 1}`)],
-          checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
+          checkers: paxosInvariants,
         },
 });
 

@@ -96,3 +96,13 @@ export const paxosRules = {
     about: ['disk'],
   },
 } as const satisfies Record<string, Rule>;
+
+/** The checkers that every correct solution satisfies, causes before their consequences. */
+export const paxosInvariants: readonly string[] = [
+  'BALLOT-UNIQUE',
+  'PAXOS-DUR',
+  'PROMISE-MONO',
+  'ONE-VALUE',
+  'P2C',
+  'AGREE',
+];

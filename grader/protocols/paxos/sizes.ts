@@ -5,9 +5,8 @@ import type { NodeId } from '../../harness/node/node.ts';
 import { CLUSTER_SIZES, type Size, type SizeTable } from '../../harness/suite/fuzz/sizes.ts';
 import { requireProgress } from '../../harness/suite/require-progress.ts';
 import { crash, heal, restart, wait } from '../../harness/suite/script.ts';
-import { paxosRules } from './rules.ts';
+import { paxosInvariants, paxosRules } from './rules.ts';
 import { asks, learns, onlyHears, retry } from './script.ts';
-import { paxosSpace } from './space.ts';
 
 // There is one decision, so there is no log, and no distance between a request and its retry.
 const axes = {
@@ -48,11 +47,7 @@ function historyOf({ servers, ballotsBehind, earlierValue }: PaxosSize): readonl
 }
 
 /** Requires that each of these proposers answers its request, without a further one. */
-export function* requireLearning(
-  run: ObservedRun,
-  proposers: readonly NodeId[],
-  ballotsBehind = 0,
-): Iterable<Reaction> {
+function* requireLearning(run: ObservedRun, proposers: readonly NodeId[], ballotsBehind = 0): Iterable<Reaction> {
   const waiting = (): readonly NodeId[] => proposers.filter((id) => !run.isFree(id));
   yield* requireProgress(run, {
     rule: paxosRules.progress,
@@ -78,7 +73,7 @@ function nameOf({ servers, proposers, ballotsBehind, earlierValue, down }: Paxos
 /** The sizes at which each proposer must learn the chosen value, after a single request. */
 export const paxosSizes: SizeTable<typeof axes> = {
   axes,
-  checkers: paxosSpace.base.checkers ?? [],
+  checkers: paxosInvariants,
   isPossible: ({ servers, down }) => servers >= 3 || down === 'no acceptor',
   scenarioAt(size) {
     const proposers = clientsOf({ clients: size.proposers + 1 }).slice(1);

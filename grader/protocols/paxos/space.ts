@@ -4,6 +4,7 @@ import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { propose } from './script.ts';
 import { parseBallot } from './ballots.ts';
 import type { AcceptorState } from './state.ts';
+import { paxosInvariants } from './rules.ts';
 
 const { links, disks, length, faultRate } = commonDimensions;
 
@@ -25,7 +26,7 @@ export const paxosSpace: ConfigurationSpace = {
     repeatsRequests: true,
   },
   base: {
-    checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
+    checkers: paxosInvariants,
     // Without nacks, a proposer needs one attempt for each round that it is behind.
     settleWithinMs: 60_000,
     mustAnswer: true,

@@ -4,15 +4,9 @@ import type { Signed } from '../../harness/node/signing.ts';
 
 export type { Ballot } from './messages.ts';
 
-/** Returns the message if it is a "ballot": a signed pre-prepare, prepare or commit. */
-export function ballotIn(message: Message): Signed<Ballot> | undefined {
-  return isBallot(message) ? message : undefined;
-}
-
-/** Returns the message if it is a ballot signed by `node`, rather than a relayed one. */
+/** Returns the message if it is a "ballot" (a pre-prepare, prepare or commit) that `node` signed and did not relay. */
 export function ownBallot(message: Message, node: NodeId): Signed<Ballot> | undefined {
-  const ballot = ballotIn(message);
-  return ballot?.signer === node ? ballot : undefined;
+  return isBallot(message) && message.signer === node ? message : undefined;
 }
 
 /** Abbreviates a digest for display. */

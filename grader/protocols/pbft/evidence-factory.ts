@@ -29,7 +29,6 @@ export const evidenceFactory: NodeFactory = defineFactory<EvidenceParts>({
   isNodeTimer: isClientTimer,
   timerPart: () => 'evidence',
   programOf: (parts) => assembleEvidence(parts),
-  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
       fresh: (id: NodeId, peers: readonly NodeId[]) => freshEvidenceState(peers.length + (isClient(id) ? 0 : 1)),
@@ -39,10 +38,8 @@ export const evidenceFactory: NodeFactory = defineFactory<EvidenceParts>({
       // A solution may set any timer to check for equivocation periodically.
       isOwnTimer: () => true,
     }),
-  // How a Byzantine node forges this protocol's messages.
   shell: { lies: pbftForgeries, isSigned: true },
   // Lets the simulator check progress. Unrelated to PBFT's view numbers.
   view: pbftView,
-  // The cluster setup for the interactive `grade play` command.
   byHand: () => ({ ...pbftPlayConfig, checkers: ['ACCURACY', ...pbftPlayConfig.checkers] }),
 });

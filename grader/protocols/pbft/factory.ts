@@ -10,6 +10,7 @@ import type { ManualPlaySetup, NodeFactory } from '../../harness/protocol/node-f
 import { defineFactory } from '../../harness/protocol/define.ts';
 import { isPbftMessage } from './messages.ts';
 import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
+import { pbftInvariants } from './rules.ts';
 
 /** The task that implements each module ("part") of a node. */
 const nodeTasks = {
@@ -26,17 +27,15 @@ export const pbftPlayConfig: ManualPlaySetup = {
   needsReliableLinks: true,
   findObstacle: (cluster) => findLostPbftQuorum(cluster) ?? findLostPrimary(cluster),
   requests: (requestCount) => [invoke(put('x', requestCount + 1))],
-  checkers: ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'],
+  checkers: pbftInvariants,
 };
 
 export const pbftFactory: NodeFactory = defineFactory<PbftParts>({
   tasks,
-  // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'threshold' ? Object.keys(tasks) : Object.keys(nodeTasks)),
   returnRules: { pbft: { resultIgnored: ['onRequest', 'onPrePrepare', 'onPrepare', 'onCommit'] } },
   isNodeTimer: isClientTimer,
   programOf: (parts) => assemblePbft(parts),
-  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
       // A table test may call replica or client handlers, so the state has the fields of both.
@@ -48,11 +47,9 @@ export const pbftFactory: NodeFactory = defineFactory<PbftParts>({
       contextOf: (state, context) => pbftContext(state, context),
       isMessage: isPbftMessage,
     }),
-  // How a Byzantine node forges this protocol's messages.
   shell: { lies: pbftForgeries, isSigned: true },
   // Lets the simulator check progress. Unrelated to PBFT's view numbers.
   view: pbftView,
-  // The cluster setup for the interactive `grade play` command.
   byHand: (part) => (part === 'threshold' ? null : pbftPlayConfig),
 });
 

@@ -60,3 +60,13 @@ export const pbftRules = {
     source: 'Castro & Liskov 1999, §4.2',
   },
 } as const satisfies Record<string, Rule>;
+
+/** The checkers that every correct solution satisfies, causes before their consequences. */
+export const pbftInvariants: readonly string[] = [
+  'UNFORGED',
+  'NO-EQUIV',
+  'PREP-AGREE',
+  'BFT-AGREE',
+  'EXECUTION',
+  'BFT-RESULT',
+];

@@ -10,6 +10,7 @@ import { drawAdversaries } from './adversaries.ts';
 import { primaryOf } from './assemble.ts';
 import { invoke, put } from './script.ts';
 import { configFor, type PbftState } from './state.ts';
+import { pbftInvariants } from './rules.ts';
 
 /** Watermarks never move here, and a primary may spend a sequence number on each copy of a request. */
 const WINDOW = 2000;
@@ -32,7 +33,7 @@ export const pbftSpace: ConfigurationSpace = {
     repeatsRequests: true,
   },
   base: {
-    checkers: ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'],
+    checkers: pbftInvariants,
     faultEveryMs: 80,
     settleWithinMs: 30_000,
     mustAnswer: true,

@@ -8,22 +8,18 @@ export type RaftDisk = Pick<RaftStateCopy, 'currentTerm' | 'votedFor' | 'log' | 
 
 type WithLog = Pick<RaftStateCopy, 'log' | 'lastDiscardedIndex' | 'snapshot'>;
 
-export function lastDiscardedIndexOf(state: WithLog): Index {
-  return state.lastDiscardedIndex;
-}
-
 /** Returns the last index covered by the snapshot, or 0 if there is none. */
 export function snapshotIndexOf({ snapshot }: Pick<RaftStateCopy, 'snapshot'>): Index {
   return snapshot?.lastIncludedIndex ?? 0;
 }
 
 export function lastIndexOf(state: WithLog): Index {
-  return lastDiscardedIndexOf(state) + state.log.length;
+  return state.lastDiscardedIndex + state.log.length;
 }
 
 /** Returns the entry at an index, or undefined if it does not exist or was discarded. */
 export function entryOf(state: WithLog, index: Index): LogEntry | undefined {
-  return state.log[index - lastDiscardedIndexOf(state) - 1];
+  return state.log[index - state.lastDiscardedIndex - 1];
 }
 
 export function termOf(state: WithLog, index: Index): Term | undefined {
@@ -38,8 +34,8 @@ export function termOf(state: WithLog, index: Index): Term | undefined {
  * preserves. Compaction does not preserve it, so then terms are compared.
  */
 export function firstDifference(before: WithLog, after: WithLog): Index {
-  const wasCompacted = lastDiscardedIndexOf(before) !== lastDiscardedIndexOf(after);
-  const from = Math.max(lastDiscardedIndexOf(before), lastDiscardedIndexOf(after));
+  const wasCompacted = before.lastDiscardedIndex !== after.lastDiscardedIndex;
+  const from = Math.max(before.lastDiscardedIndex, after.lastDiscardedIndex);
   const to = Math.min(lastIndexOf(before), lastIndexOf(after));
   for (let index = from + 1; index <= to; index++) {
     const old = entryOf(before, index);

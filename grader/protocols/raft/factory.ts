@@ -44,7 +44,6 @@ export const raftFactory: NodeFactory = defineFactory<RaftParts>({
   together: [['newMachine', 'applyCommand', 'digest']],
   tasks,
   isDefault: true,
-  // Lists the task modules to load when testing one of them.
   partsWith: (part) => partOrder.slice(0, Math.max(CORE_PART_COUNT, partOrder.indexOf(part as keyof RaftParts) + 1)),
   returnRules: {
     leader: { synchronous: ['makeAppendEntries'], declaredSynchronous: ['becomeLeader'] },
@@ -63,7 +62,6 @@ export const raftFactory: NodeFactory = defineFactory<RaftParts>({
   isNodeTimer: isRaftTimer,
   timerPart: (node) => (isClient(node) ? 'store' : 'channel'),
   programOf: (parts) => assembleRaftCluster(withAsyncReplyHandler(parts)),
-  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {
     const { parts, fresh, contextOf } = resolveRaftParts(loadedParts);
     return fixtureProgram<RaftState>(module, parts, {
@@ -74,11 +72,8 @@ export const raftFactory: NodeFactory = defineFactory<RaftParts>({
       isOwnTimer: (name) => !isRaftTimer(name),
     });
   },
-  // How a Byzantine node forges this protocol's messages.
   shell: { lies: raftForgeries },
-  // Lets the simulator inspect node states and check progress.
   view: raftView,
-  // The cluster setup for the interactive `grade play` command.
   byHand: (part) => {
     const defaults = {
       servers: 3,

@@ -3,7 +3,7 @@ import { logOf } from './data.ts';
 import { lastDurableIndex } from './replication.ts';
 import { uncompactedLog } from './log.ts';
 import type { RaftContext } from './parts.ts';
-import { entryOf, firstDifference, lastIndexOf, lastDiscardedIndexOf, termOf } from './accessors.ts';
+import { entryOf, firstDifference, lastIndexOf, termOf } from './accessors.ts';
 import { freshRaftState, type RaftState } from './state.ts';
 
 const stateOf = (fields: Partial<RaftState>): RaftState => ({ ...freshRaftState(), ...fields });
@@ -48,7 +48,7 @@ describe('reading a compacted log (Raft §7)', () => {
   const state = stateOf({ snapshot, lastDiscardedIndex: 3, log: logOf(2, 4) });
 
   test('continues indices after the snapshot', () => {
-    expect([lastDiscardedIndexOf(state), lastIndexOf(state)]).toEqual([3, 5]);
+    expect([state.lastDiscardedIndex, lastIndexOf(state)]).toEqual([3, 5]);
     expect([2, 3, 4, 5, 6].map((index) => termOf(state, index))).toEqual([undefined, 2, 2, 4, undefined]);
     expect([3, 4, 5].map((index) => entryOf(state, index)?.term)).toEqual([undefined, 2, 4]);
     expect(termOf(state, 0)).toBe(0);

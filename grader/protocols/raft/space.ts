@@ -1,5 +1,5 @@
 import type { ServerReport } from '../../harness/cluster/search/search-target.ts';
-import type { KvReply } from '../../harness/node/kv.ts';
+import { errorCodes, type KvReply } from '../../harness/node/kv.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
 import type { Rounds } from '../../harness/suite/fuzz/rounds.ts';
@@ -14,12 +14,10 @@ export const raftRounds: Rounds = {
   directRequest: (count) => put(`d${count}`),
 };
 
-const KEY_DOES_NOT_EXIST = 20;
-
 /** Whether a key-value server has answered a read, and not refused it. */
 export function isReadResult(value: unknown): boolean {
   const reply = value as KvReply | null | undefined;
-  return reply?.type === 'read_ok' || (reply?.type === 'error' && reply.code === KEY_DOES_NOT_EXIST);
+  return reply?.type === 'read_ok' || (reply?.type === 'error' && reply.code === errorCodes['key-does-not-exist'].code);
 }
 
 export function reportOfRaft({ currentTerm = 0, role, lastApplied = 0 }: Partial<RaftState>): ServerReport {

@@ -2,7 +2,7 @@ import { frozenCopy, isEqual } from '../../harness/kernel/plain.ts';
 import type { KvOperation, KvOutcome } from '../../harness/node/kv.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { ClientCommand } from './messages.ts';
-import { entryOf, lastIndexOf, lastDiscardedIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
+import { entryOf, lastIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
 import { raftConvergence } from './convergence.ts';
 import type { Index, LogEntry } from './state.ts';
 import { valueAt, type Condition } from '../../harness/cluster/condition.ts';
@@ -30,7 +30,7 @@ export function leaderOf(states: States): NodeId | undefined {
  */
 export function hasCommitted(state: RaftStateCopy, request: ClientCommand, appliedAt?: Index): boolean {
   if (appliedAt !== undefined && state.commitIndex >= appliedAt) return true;
-  for (let index = Math.min(state.commitIndex, lastIndexOf(state)); index > lastDiscardedIndexOf(state); index--) {
+  for (let index = Math.min(state.commitIndex, lastIndexOf(state)); index > state.lastDiscardedIndex; index--) {
     if (isEqual(entryOf(state, index)?.command, request.command)) return true;
   }
   return false;
@@ -54,8 +54,8 @@ function describeRequestProgress(
 ): string | undefined {
   if (command === undefined) return undefined;
   const indexIn = (log: RaftDisk): Index =>
-    lastDiscardedIndexOf(log) + 1 + log.log.findLastIndex((entry) => isEqual(entry.command, command));
-  const serverWithEntry = servers.find(({ state }) => indexIn(state) > lastDiscardedIndexOf(state));
+    log.lastDiscardedIndex + 1 + log.log.findLastIndex((entry) => isEqual(entry.command, command));
+  const serverWithEntry = servers.find(({ state }) => indexIn(state) > state.lastDiscardedIndex);
   if (!serverWithEntry) return 'the command is not in any log';
   const index = indexIn(serverWithEntry.state);
   const term = entryOf(serverWithEntry.state, index)?.term;
@@ -82,7 +82,7 @@ function describeAwaitedEntry(
   if (Number(valueAt(own, field)) >= index) return undefined;
   if (lastIndexOf(own) < index) return `${node}'s log ends at entry ${lastIndexOf(own)}`;
   // A snapshot doesn't show which entry it has replaced.
-  if (servers.some(({ state, disk }) => Math.max(lastDiscardedIndexOf(state), lastDiscardedIndexOf(disk)) >= index))
+  if (servers.some(({ state, disk }) => Math.max(state.lastDiscardedIndex, disk.lastDiscardedIndex) >= index))
     return undefined;
   const term = entryOf(own, index)?.term;
   if (term === undefined) return undefined;
@@ -98,9 +98,7 @@ function describeAwaitedEntry(
 export const raftView = defineView<RaftTypes, ClientCommand, KvOutcome>({
   leader: leaderOf,
   holds: hasCommitted,
-  // Whether an applied entry corresponds to the request.
   isOf: (entry: LogEntry, request: ClientCommand): boolean => isEqual(entry.command, request.command),
-  // Submitted at the end of a run to check that the cluster still makes progress.
   lastRequest: { command: { op: 'put', key: 'last', value: 'done' } } satisfies ClientCommand,
   // Each client must complete these at the end of a run, including the read of a missing key and the failing cas.
   lastOperations: frozenCopy([

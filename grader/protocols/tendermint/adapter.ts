@@ -84,9 +84,7 @@ function coverageLabels({ event, changed, after }: StepEvent): string[] {
 
 /** Describes Tendermint validators in transcripts. */
 export const tendermintAdapter: ProtocolAdapter = {
-  // The state fields that `changes` reports.
   toldFields: ['height', 'round', 'step', 'lockedValue', 'lockedRound'],
-  // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'log', 'signed', 'later'],
   privateFields: ['log', 'signed'],
   hiddenFields: ['archive'],

@@ -18,12 +18,10 @@ const tasks = {
 
 export const tendermintFactory: NodeFactory = defineFactory<TendermintParts>({
   tasks,
-  // Lists the task modules to load when testing one of them.
   partsWith: () => Object.keys(tasks),
   returnRules: { tendermint: { resultIgnored: ['onStart', 'onProposal', 'onPrevote', 'onPrecommit', 'onTimeout'] } },
   isNodeTimer: (name) => name === gossipTimer || parseTimerName(name) !== undefined,
   programOf: (parts) => assembleTendermint(parts),
-  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
       fresh: (id, peers) => freshValidator(validatorsOf(id, peers)),
@@ -31,9 +29,7 @@ export const tendermintFactory: NodeFactory = defineFactory<TendermintParts>({
       contextOf: (state, context) => tendermintContext(state as ValidatorState, context),
       isMessage: isTendermintMessage,
     }),
-  // How a Byzantine node forges this protocol's messages.
   shell: { lies: tendermintForgeries, isSigned: true },
-  // Lets the simulator inspect node states and check progress.
   view: tendermintView,
   byHand: () => tendermintPlaySetup,
 });

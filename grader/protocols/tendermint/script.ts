@@ -9,6 +9,7 @@ import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { signedBy } from '../pbft/script.ts';
+import { serversOf } from '../../harness/cluster/circumstances.ts';
 
 /** Returns builders for the signed proposal, prevote and precommit of one value (null for nil) in one round. */
 export function votesOn(
@@ -64,7 +65,7 @@ export function startWith(
     gossip = false,
   }: { readonly powers?: readonly number[]; readonly lastHeight?: number; readonly gossip?: boolean },
 ): Readonly<Record<NodeId, { readonly config: TendermintConfig }>> {
-  const ids = Array.from({ length: servers }, (_, i) => `S${i + 1}`);
+  const ids = serversOf({ servers });
   const config: TendermintConfig = {
     powers: Object.fromEntries(ids.map((id, i) => [id, powers?.[i] ?? 1])),
     lastHeight,

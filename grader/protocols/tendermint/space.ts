@@ -10,6 +10,7 @@ import { restart, wait } from '../../harness/suite/script.ts';
 import { drawAdversaries, drawFaulty } from '../pbft/adversaries.ts';
 import { startWith } from './script.ts';
 import type { TendermintConfig, ValidatorState } from './state.ts';
+import { isQuorum, powerOf } from './accessors.ts';
 
 /** Generous, because a solution chooses its own timeouts. */
 const SETTLE_MS_PER_HEIGHT = 20_000;
@@ -23,7 +24,12 @@ export const tendermintSpace: ConfigurationSpace = {
     isLeader: false,
     lastApplied: config && height > config.lastHeight ? Infinity : height - 1,
   }),
-  rounds: { name: 'height', endedBy: 'decision', holds: ['write', 'incoming', 'outgoing', 'timer'], isQuorum },
+  rounds: {
+    name: 'height',
+    endedBy: 'decision',
+    holds: ['write', 'incoming', 'outgoing', 'timer'],
+    isQuorum: hasQuorum,
+  },
   base: { checkers: ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'], stabilizes: true },
   dimensions: {
     links: {
@@ -62,10 +68,9 @@ export const tendermintSpace: ConfigurationSpace = {
   },
 };
 
-function isQuorum(group: readonly NodeId[], run: ObservedRun): boolean {
+function hasQuorum(group: readonly NodeId[], run: ObservedRun): boolean {
   const { powers } = configIn(run);
-  const powerOf = (servers: readonly NodeId[]): number => servers.reduce((sum, id) => sum + (powers[id] ?? 0), 0);
-  return 3 * powerOf(group) > 2 * powerOf(run.servers);
+  return isQuorum(powerOf(powers, group), powerOf(powers, run.servers));
 }
 
 function chainOf(servers: number, lastHeight: number): Partial<Settings> {

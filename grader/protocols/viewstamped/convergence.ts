@@ -1,15 +1,11 @@
 import type { Convergence } from '../../harness/cluster/scenario.ts';
 import { describeStatus } from './presentation.ts';
 import type { Replica } from './state.ts';
+import { raftConvergence } from '../raft/convergence.ts';
 
 /** Every replica must enter the primary's view and execute the primary's whole log. */
 export const vrConvergence: Convergence<Replica> = {
-  rule: {
-    id: 'CONVERGE',
-    name: 'Convergence',
-    statement: 'Once the faults end, every server catches up, even if no new command arrives',
-    source: 'VR Revisited §4.1, §4.3, §5.2',
-  },
+  rule: { ...raftConvergence.rule, source: 'VR Revisited §4.1, §4.3, §5.2' },
   describeLag: (node, primary, states) => {
     const state = states.get(node) as Replica;
     const { view, log } = states.get(primary) as Replica;

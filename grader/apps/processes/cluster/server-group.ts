@@ -62,7 +62,7 @@ interface Server {
 export class ServerGroup {
   readonly #options: GroupOptions;
   readonly #servers: ReadonlyMap<string, Server>;
-  readonly #network: Network<{ readonly from: string; readonly to: string; readonly label: string }>;
+  readonly #network: Network<{ readonly from: string; readonly to: string }>;
   readonly #timers = new Set<NodeJS.Timeout>();
   #isStopped = false;
   /** Counts of messages between nodes. */
@@ -252,7 +252,7 @@ export class ServerGroup {
   }
 
   #post(from: string, envelope: Envelope<unknown>): void {
-    const decision = this.#network.decideDelivery({ from, to: envelope.dest, label: 'message' });
+    const decision = this.#network.decideDelivery({ from, to: envelope.dest });
     if (decision.kind !== 'delays' || decision.delaysMs.length === 0 || this.#timers.size > MAX_IN_FLIGHT) {
       this.lost++;
       return;

@@ -24,7 +24,7 @@ export interface CheckOptions {
   readonly configurationsMax?: number;
 }
 
-export const CONFIGURATIONS_MAX = 10_000;
+const CONFIGURATIONS_MAX = 10_000;
 /**
  * Configuration limit of the quick first pass. Any linearization that this pass finds is valid, however much it pruned.
  */

@@ -74,7 +74,7 @@ function findViolation(
     const promisersText =
       reported.length === 0
         ? 'no acceptor has'
-        : `only ${joinWithAnd(reported.map(([from]) => from))} of ${servers} acceptors ${reported.length === 1 ? 'has' : 'have'}`;
+        : `only ${Object.keys(promises).join(' and ')} of ${servers} acceptors ${reported.length === 1 ? 'has' : 'have'}`;
     return new Broken({
       summary: `${proposalText}, but ${promisersText} promised that ballot`,
       got: `${reported.length} of ${servers} promises for ballot ${ballotText(n)}`,
@@ -93,7 +93,7 @@ function findViolation(
   const votes = reported.flatMap(([from, vote]) => (vote === null ? [] : [{ from, ...vote }]));
   const highest = votes.reduce((best, vote) => (orderOf(vote.n, best.n) > 0 ? vote : best));
   return new Broken({
-    summary: `${proposalText}, although ${joinWithAnd(votes.map((vote) => `${vote.from} reported accepting ${canonicalText(vote.v)} under ballot ${ballotText(vote.n)}`))}`,
+    summary: `${proposalText}, although ${votes.map((vote) => `${vote.from} reported accepting ${canonicalText(vote.v)} under ballot ${ballotText(vote.n)}`).join(' and ')}`,
     got: canonicalText(v),
     expected: `${canonicalText(highest.v)}, the reported value with the highest ballot`,
     nodes: [node, ...reported.map(([from]) => from)],
@@ -111,8 +111,4 @@ function isSafe(reported: readonly ReportedVote[], v: Plain, servers: number): b
       isEqual(top.v, v) &&
       isMajority(reported.filter((vote) => vote === null || orderOf(vote.n, top.n) <= 0)),
   );
-}
-
-function joinWithAnd(names: readonly string[]): string {
-  return names.join(' and ');
 }

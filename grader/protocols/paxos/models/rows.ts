@@ -15,7 +15,7 @@ import { wrong } from '../../../harness/trace/wrong-fact.ts';
  * Returns a placeholder argument that is replaced with the real model when the submission is called. A search is
  * stopped after `stepsMax` steps.
  */
-export function modelled(protocol: PaxosModelSpec, stepsMax: number): PaxosModel {
+function modelled(protocol: PaxosModelSpec, stepsMax: number): PaxosModel {
   return new Placeholder({ kind: 'model', model: protocol, stepsMax }, 'the protocol') as unknown as PaxosModel;
 }
 

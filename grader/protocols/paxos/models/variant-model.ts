@@ -25,7 +25,7 @@ import type { PlainModel } from './memoize-model.ts';
  * - `one-promise`: propose after a single promise
  * - `two-values`: may propose a second value under the same ballot
  */
-export const deviations = [
+const deviations = [
   'promises-again',
   'promises-below',
   'crashes',

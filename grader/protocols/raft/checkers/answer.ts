@@ -1,9 +1,9 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
-import type { Command } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import {
+  commandOf,
   emptyHistory,
   matchesOutcome,
   isSuperseded,
@@ -32,7 +32,7 @@ export const clientReplyChecker = defineChecker<ApplyTypes, CommittedHistory>({
   onApply: recordApplied,
   onClientReply(history, effect, node) {
     const { request, reply } = effect;
-    const command = (request as { readonly command?: Command } | null | undefined)?.command;
+    const command = commandOf(request);
     if (command === undefined || (reply as { readonly ok?: unknown } | null)?.ok !== true) return history;
     // A missing match is no violation if the history has gaps, because a snapshot may contain the command.
     const executions = history.executed.filter((executed) => isEqual(executed.command, command));

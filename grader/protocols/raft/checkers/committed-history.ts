@@ -174,3 +174,8 @@ export function outcomeText(outcome: ExpectedOutcome | ApplyResult): string {
   if (outcome === 'any') return 'any result';
   return outcome.ok ? `ok, value ${JSON.stringify(outcome.value)}` : 'not ok';
 }
+
+/** Returns the command of a client's request, if it has one. */
+export function commandOf(request: unknown): Command | undefined {
+  return (request as { readonly command?: Command } | null | undefined)?.command;
+}

@@ -1,7 +1,6 @@
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import { lastDiscardedIndexOf } from '../accessors.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** Checks that no step decreases lastDiscardedIndex. */
@@ -11,7 +10,7 @@ export const compactionMonotonic = defineChecker<RaftTypes, null>({
   source: 'Raft §7, Fig. 12',
   initial: null,
   onStep(noState, step) {
-    const [before, after] = [lastDiscardedIndexOf(step.before), lastDiscardedIndexOf(step.after)];
+    const [before, after] = [step.before.lastDiscardedIndex, step.after.lastDiscardedIndex];
     if (after >= before) return noState;
     return new Broken({
       summary: `${step.node} lowered lastDiscardedIndex from ${before} to ${after}; the discarded entries are gone, so the remaining entries now have the wrong indices`,

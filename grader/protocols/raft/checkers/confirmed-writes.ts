@@ -1,5 +1,5 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
-import type { KvReply, KvRequest } from '../../../harness/node/kv.ts';
+import { errorCodes, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
 import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import { valueText } from '../../../harness/protocol/value-text.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
@@ -13,8 +13,6 @@ interface Memory {
   /** By client, the server that had confirmed its key when its read first arrived, if any. */
   readonly reads: ReadonlyMap<string, NodeId | undefined>;
 }
-
-const KEY_DOES_NOT_EXIST = 20;
 
 /**
  * Checks that a read finds a key whose write was confirmed before the read arrived. It covers requests of clients that
@@ -47,7 +45,8 @@ function checkReply(
   if (request.type === 'write' && result?.type === 'write_ok' && !memory.confirmedBy.has(key))
     return { ...memory, confirmedBy: new Map(memory.confirmedBy).set(key, node) };
   const confirmer = memory.reads.get(clientId);
-  if (confirmer === undefined || result?.type !== 'error' || result.code !== KEY_DOES_NOT_EXIST) return memory;
+  if (confirmer === undefined || result?.type !== 'error' || result.code !== errorCodes['key-does-not-exist'].code)
+    return memory;
   return new Broken({
     summary: `${node} replies that the key ${valueText(key)} doesn't exist, although ${confirmer} confirmed its write before the read arrived`,
     nodes: [node],

@@ -1,4 +1,4 @@
-import { lastDiscardedIndexOf, termOf } from '../accessors.ts';
+import { termOf } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
@@ -47,7 +47,7 @@ function recordElection(memory: CheckerState, { node, before, after }: StepEvent
   const elected: ElectedLeader = {
     term: after.currentTerm,
     node,
-    offset: lastDiscardedIndexOf(after),
+    offset: after.lastDiscardedIndex,
     terms: after.log.map((entry) => entry.term),
   };
   const lost = memory.committed.find((entry) => lacks(elected, entry));

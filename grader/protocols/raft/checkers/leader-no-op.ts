@@ -6,6 +6,7 @@ import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrongEntry } from './subjects.ts';
 import type { RaftTypes } from '../trace-types.ts';
+import { commandOf } from './committed-history.ts';
 
 interface CheckerState {
   /** The commands from the initial logs and from clients, as sorted, distinct canonical texts. */
@@ -59,8 +60,7 @@ function recordCommands(memory: CheckerState, commands: readonly unknown[]): Che
 }
 
 function commandsOf(event: NodeEvent): readonly unknown[] {
-  if (event.kind !== 'client') return [];
-  const { command } = (event.message ?? {}) as { readonly command?: unknown };
+  const command = event.kind === 'client' ? commandOf(event.message) : undefined;
   return command === undefined ? [] : [command];
 }
 

@@ -1,12 +1,5 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import {
-  entryOf,
-  firstDifference,
-  lastIndexOf,
-  lastDiscardedIndexOf,
-  termOf,
-  type RaftStateCopy,
-} from '../accessors.ts';
+import { entryOf, firstDifference, lastIndexOf, termOf, type RaftStateCopy } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
@@ -42,7 +35,7 @@ export const logMatching = defineChecker<RaftTypes, SeenEntries | null>({
     if (seen === null || Object.keys(states).length === 1) return null;
     let updated: SeenEntries | Broken = seen;
     for (const [node, state] of Object.entries(states)) {
-      updated = checkEntries(updated, node, state, lastDiscardedIndexOf(state) + 1);
+      updated = checkEntries(updated, node, state, state.lastDiscardedIndex + 1);
       if (updated instanceof Broken) return updated;
     }
     return updated;

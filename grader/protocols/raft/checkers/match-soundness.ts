@@ -1,12 +1,5 @@
 import type { NodeId } from '../../../harness/node/node.ts';
-import {
-  snapshotIndexOf,
-  lastIndexOf,
-  lastDiscardedIndexOf,
-  termOf,
-  type RaftStateCopy,
-  type RaftDisk,
-} from '../accessors.ts';
+import { snapshotIndexOf, lastIndexOf, termOf, type RaftStateCopy, type RaftDisk } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, WrittenEvent } from '../../../harness/trace/typed-events.ts';
@@ -128,7 +121,7 @@ function commonPrefix(leader: LeaderState, disk: RaftDisk): Index {
   const persistedThrough = Math.max(lastIndexOf(disk), snapshotIndexOf(disk));
   const start = Math.min(
     persistedThrough,
-    Math.max(lastDiscardedIndexOf(leader), lastDiscardedIndexOf(disk), snapshotIndexOf(disk)),
+    Math.max(leader.lastDiscardedIndex, disk.lastDiscardedIndex, snapshotIndexOf(disk)),
   );
   const end = Math.min(lastIndexOf(leader), persistedThrough);
   let index = start;

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import type { ClientCommand } from '../messages.ts';
 import type { Command, RaftState } from '../state.ts';
 import {
+  commandOf,
   emptyHistory,
   isComplete,
   matchesOutcome,
@@ -88,10 +88,6 @@ function checkDenials(memory: CheckerState, from: number): CheckerState | Broken
     });
   }
   return memory;
-}
-
-function commandOf(request: unknown): Command | undefined {
-  return (request as Partial<ClientCommand> | null | undefined)?.command;
 }
 
 function withRequest(memory: CheckerState, command: Command | undefined): CheckerState {

@@ -1,4 +1,4 @@
-import { snapshotIndexOf, lastDiscardedIndexOf, type RaftDisk } from '../accessors.ts';
+import { snapshotIndexOf, type RaftDisk } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
@@ -24,14 +24,14 @@ export const snapshotCoverage = defineChecker<RaftTypes, null>({
 
 function checkCoverage(node: NodeId, disk: RaftDisk): Broken | undefined {
   const firstUncovered = snapshotIndexOf(disk) + 1;
-  if (firstUncovered > lastDiscardedIndexOf(disk)) return undefined;
+  if (firstUncovered > disk.lastDiscardedIndex) return undefined;
   return new Broken({
-    summary: `${node} persisted a log that starts after entry ${lastDiscardedIndexOf(disk)}, but no snapshot on its disk covers ${firstUncovered === lastDiscardedIndexOf(disk) ? `entry ${firstUncovered}` : `entries ${firstUncovered} to ${lastDiscardedIndexOf(disk)}`}; a crash now would lose that state`,
+    summary: `${node} persisted a log that starts after entry ${disk.lastDiscardedIndex}, but no snapshot on its disk covers ${firstUncovered === disk.lastDiscardedIndex ? `entry ${firstUncovered}` : `entries ${firstUncovered} to ${disk.lastDiscardedIndex}`}; a crash now would lose that state`,
     got:
       snapshotIndexOf(disk) === 0
         ? `no snapshot on ${node}'s disk`
         : `a snapshot up to entry ${snapshotIndexOf(disk)} on ${node}'s disk`,
-    expected: `a snapshot up to entry ${lastDiscardedIndexOf(disk)} or more, written before the shorter log or together with it`,
+    expected: `a snapshot up to entry ${disk.lastDiscardedIndex} or more, written before the shorter log or together with it`,
     nodes: [node],
     wrong: wrong.disk('snapshot'),
   });

@@ -2,7 +2,7 @@ import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Subject } from '../../../harness/trace/subject.ts';
 import { wrong, type WrongFact } from '../../../harness/trace/wrong-fact.ts';
-import { entryOf, lastDiscardedIndexOf, snapshotIndexOf, type RaftDisk } from '../accessors.ts';
+import { entryOf, snapshotIndexOf, type RaftDisk } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 
 /** Follows one entry through the servers' logs. A snapshot may replace it. */
@@ -37,5 +37,5 @@ export function lastEntrySubject(node: NodeId, term: Term): Subject {
 
 /** The fact that a log has a wrong entry at `index`, or lacks one. */
 export function wrongEntry(state: RaftDisk, index: Index, ...fields: readonly string[]): WrongFact {
-  return wrong.state('log', index - lastDiscardedIndexOf(state) - 1, ...fields);
+  return wrong.state('log', index - state.lastDiscardedIndex - 1, ...fields);
 }
