@@ -79,7 +79,7 @@ async function focusOnHiddenState(result: TaskResult, source: string): Promise<T
   if (!testsSoFar(result).some(isHiddenState)) return result;
   // Imported lazily because the compiler takes half a second to load.
   const cause = await import('./syntax/changed-globals.ts')
-    .then(({ findChangedGlobals, parseSource }) => findHiddenStateCause(findChangedGlobals(parseSource(source))))
+    .then(({ findChangedGlobals }) => findHiddenStateCause(findChangedGlobals(source)))
     .catch(() => undefined);
   if (!cause) return result;
   const tests = result.tests

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { Project, ts } from 'ts-morph';
 import { isLiteral, type ContractTypes, type Shape, type TypeName } from '../../harness/suite/contract/shapes.ts';
+import { membersOf } from '../../grading/diagnosis/syntax/lint/warning.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
 
@@ -103,10 +104,6 @@ class TypeReader {
       .map((field) => [field.name, this.#nameOf(checker.getTypeOfSymbol(field))] as const);
     return { fields: Object.fromEntries(fields), ...(indexed && { otherFields: this.#nameOf(indexed) }) };
   }
-}
-
-function membersOf(type: ts.Type): readonly ts.Type[] {
-  return type.isUnion() ? type.types : [type];
 }
 
 /** Whether values of the type go unchecked: Maps, Sets, and data in the learner's own format. */

@@ -1,6 +1,16 @@
-import { Node, Project, SyntaxKind, ts, type SourceFile } from 'ts-morph';
+import { Project, ts } from 'ts-morph';
 import { MUTATORS } from '../../../explain/recorder/statements.ts';
-import { declarationOf, isFunction, withHelpers, type FunctionNode } from './functions.ts';
+import { exportsOf } from './contract.ts';
+import {
+  declarationOf,
+  isAccess,
+  isAssignment,
+  isIncrement,
+  lineOf,
+  nodesIn,
+  unwrap,
+  type TypedFile,
+} from './value-sources.ts';
 
 /**
  * A module-level variable that a function definitely mutates. A report blames that function, so possible mutations
@@ -13,72 +23,55 @@ export interface ChangedGlobal {
   readonly by: readonly string[];
 }
 
-export const ASSIGNMENT_OPERATOR = /^([-+*/%]|\*\*|<<|>>>?|[&|^]|&&|\|\||\?\?)?=$/;
+export function findChangedGlobals(text: string): readonly ChangedGlobal[] {
+  const file = parseAlone(text);
+  const exported = [...exportsOf(file.source, file.checker)].flatMap(([name, { declarations = [] }]) =>
+    declarations.flatMap((one) => functionOf(one) ?? []).map((owner) => ({ name, code: codeRunBy(owner, file) })),
+  );
+  const globals = file.source.statements
+    .filter(ts.isVariableStatement)
+    .flatMap(({ declarationList }) => declarationList.declarations);
+  return globals.flatMap((variable) => {
+    const changes = (node: ts.Node): boolean => isMutated(node) && declarationOf(node, file) === variable;
+    const by = exported.filter(({ code }) => code.some(changes)).map(({ name }) => name);
+    return by.length > 0 ? { line: lineOf(variable), name: variable.name.getText(), by } : [];
+  });
+}
 
 /** Parses a graded file without following its imports. */
-export function parseSource(source: string): SourceFile {
+function parseAlone(text: string): TypedFile {
   // Skipping TypeScript's library files cuts the time to about 100 ms.
   const project = new Project({
     useInMemoryFileSystem: true,
     skipLoadingLibFiles: true,
     compilerOptions: { target: ts.ScriptTarget.ESNext, allowJs: true },
   });
-  return project.createSourceFile('part.ts', source);
+  const source = project.createSourceFile('part.ts', text).compilerNode;
+  return { source, checker: project.getTypeChecker().compilerObject, nodes: nodesIn(source) };
 }
 
-export function findChangedGlobals(file: SourceFile): ChangedGlobal[] {
-  return file.getVariableDeclarations().flatMap((declaration) => {
-    const changes = changesTo(declaration);
-    if (changes.length === 0) return [];
-    const mutators = exportedFunctions(declaration.getSourceFile()).filter(([, fn]) =>
-      withHelpers(fn).some((one) => changes.some((change) => change.getAncestors().includes(one))),
-    );
-    return [
-      { line: declaration.getStartLineNumber(), name: declaration.getName(), by: mutators.map(([name]) => name) },
-    ];
-  });
+function functionOf(declaration: ts.Node | undefined): ts.Node | undefined {
+  const value = declaration && ts.isVariableDeclaration(declaration) ? declaration.initializer : declaration;
+  return ts.isFunctionLike(value) ? value : undefined;
 }
 
-/** Returns the uses inside functions that reassign the variable or mutate its value. */
-function changesTo(declaration: Node): readonly Node[] {
-  const uses = declaration.getSourceFile().getDescendantsOfKind(SyntaxKind.Identifier);
-  return uses.filter(
-    (use) => declarationOf(use) === declaration && use.getFirstAncestor(isFunction) !== undefined && isMutated(use),
-  );
+/** Returns the nodes of a function, and of the file's functions that it calls, transitively. */
+function codeRunBy(start: ts.Node, file: TypedFile): readonly ts.Node[] {
+  const reached = new Set([start]);
+  for (const owner of reached)
+    for (const { expression } of nodesIn(owner).filter(ts.isCallExpression)) {
+      const helper = functionOf(declarationOf(unwrap(expression), file));
+      if (helper) reached.add(helper);
+    }
+  return [...reached].flatMap(nodesIn);
 }
 
-function exportedFunctions(file: SourceFile): readonly (readonly [name: string, fn: FunctionNode])[] {
-  return [...file.getExportedDeclarations()].flatMap(([name, declarations]) =>
-    declarations.flatMap((one) => {
-      const value = Node.isVariableDeclaration(one) ? one.getInitializer() : one;
-      return value && isFunction(value) ? [[name, value] as const] : [];
-    }),
-  );
-}
-
-function isMutated(use: Node): boolean {
-  let target = use;
-  let parent = use.getParent();
-  while (
-    parent &&
-    (Node.isPropertyAccessExpression(parent) ||
-      Node.isElementAccessExpression(parent) ||
-      Node.isNonNullExpression(parent)) &&
-    parent.getExpression() === target
-  ) {
-    if (
-      Node.isPropertyAccessExpression(parent) &&
-      Node.isCallExpression(parent.getParent()) &&
-      MUTATORS.includes(parent.getName())
-    )
-      return true;
-    target = parent;
-    parent = parent.getParent();
+/** Whether the code around the node reassigns it or mutates its value. */
+function isMutated(node: ts.Node): boolean {
+  const { parent } = node;
+  if ((isAccess(parent) || ts.isNonNullExpression(parent)) && parent.expression === node) {
+    const isMethod = ts.isPropertyAccessExpression(parent) && ts.isCallExpression(parent.parent);
+    return (isMethod && MUTATORS.includes(parent.name.text)) || isMutated(parent);
   }
-  if (Node.isBinaryExpression(parent))
-    return ASSIGNMENT_OPERATOR.test(parent.getOperatorToken().getText()) && parent.getLeft() === target;
-  return (
-    (Node.isPrefixUnaryExpression(parent) || Node.isPostfixUnaryExpression(parent)) &&
-    [SyntaxKind.PlusPlusToken, SyntaxKind.MinusMinusToken].includes(parent.getOperatorToken())
-  );
+  return isAssignment(parent) ? parent.left === node : isIncrement(parent);
 }

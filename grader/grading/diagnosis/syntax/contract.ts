@@ -44,7 +44,7 @@ export function readContract(contract: ts.SourceFile | undefined, file: TypedFil
   return { types, functions: members.flatMap((member) => match(member, exported.get(member.name), member.name)) };
 }
 
-function exportsOf(source: ts.SourceFile | undefined, checker: ts.TypeChecker): ReadonlyMap<string, ts.Symbol> {
+export function exportsOf(source: ts.SourceFile | undefined, checker: ts.TypeChecker): ReadonlyMap<string, ts.Symbol> {
   const module = source && checker.getSymbolAtLocation(source);
   return new Map(
     (module ? checker.getExportsOfModule(module) : []).map((symbol) => [

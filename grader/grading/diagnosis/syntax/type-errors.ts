@@ -10,7 +10,7 @@ import { LIBRARY_ADDITIONS } from './library-additions.ts';
 import { findMissingFields } from './missing-fields.ts';
 import { runningLinesOf } from './running-lines.ts';
 import { findLintWarnings } from './lint/find-warnings.ts';
-import { lineOf, nodesIn } from './value-sources.ts';
+import { lineOf, nodesIn, type TypedFile } from './value-sources.ts';
 import { describeWrongArgument } from './wrong-argument.ts';
 
 /** TypeScript error codes that usually mean a runtime bug: unknown properties, unknown names and missing arguments. */
@@ -132,7 +132,7 @@ function checkFile(path: string, { host, globals }: TypeCheckEnvironment): reado
     ),
     ...warnings.map(({ node, message, kind, effects }) => errorAt(node, message, kind ?? LINT_WARNING, effects)),
     ...diagnostics.flatMap((diagnostic) => {
-      const message = reportableMessage(diagnostic, source, program, globals);
+      const message = reportableMessage(diagnostic, file, program, globals);
       return message === undefined || isRepeated(diagnostic.code, message) || isMissingImport(diagnostic)
         ? []
         : errorAt(nodeAt(diagnostic.start), message);
@@ -179,23 +179,23 @@ function parseOnce(file: string, text: string, options: ts.ScriptTarget | ts.Cre
 
 function reportableMessage(
   diagnostic: ts.Diagnostic,
-  source: ts.SourceFile,
+  file: TypedFile,
   program: ts.Program,
   globals: object,
 ): string | undefined {
   const { code, start = 0, length = 0, messageText, relatedInformation = [] } = diagnostic;
   const message = typeof messageText === 'string' ? messageText : messageText.messageText;
-  const name = source.text.slice(start, start + length);
+  const name = file.source.text.slice(start, start + length);
   if (relatedInformation.some((one) => one.code === FORGOT_AWAIT)) return `${message} Did you forget to use 'await'?`;
   if (NO_NAME.has(code)) return name in globals ? undefined : message;
   if (NO_PROPERTY.has(code)) {
     // A chained message means that only some members of a union lack the property, and the code may know which member
     // it has.
-    if (typeof messageText !== 'string' || UNTYPED_OBJECT.test(message) || isAssigned(name, source.text))
+    if (typeof messageText !== 'string' || UNTYPED_OBJECT.test(message) || isAssigned(name, file.source.text))
       return undefined;
-    return code === 2339 ? message + suggestProperty(name, start, source, program.getTypeChecker()) : message;
+    return code === 2339 ? message + suggestProperty(name, start, file) : message;
   }
-  if (code === WRONG_ARGUMENT) return describeWrongArgument(diagnostic, source, program.getTypeChecker());
+  if (code === WRONG_ARGUMENT) return describeWrongArgument(diagnostic, file);
   if (code === NO_OVERLAP)
     return literalsIn(message).some((literal) => occursOnce(literal, program)) ? message : undefined;
   return ALWAYS_REPORTED.has(code) ? message : undefined;
@@ -217,8 +217,10 @@ function occursOnce(literal: string, program: ts.Program): boolean {
 }
 
 /** Suggests a similar property name, which TypeScript doesn't do for `const { matchindex } = view`. */
-function suggestProperty(name: string, start: number, source: ts.SourceFile, checker: ts.TypeChecker): string {
-  const declaration = patternAt(source, start)?.parent;
+function suggestProperty(name: string, start: number, { nodes, checker }: TypedFile): string {
+  const declaration = nodes
+    .filter(ts.isObjectBindingPattern)
+    .findLast(({ pos, end }) => pos <= start && start < end)?.parent;
   if (!declaration || ts.isBindingElement(declaration)) return '';
   const properties = checker
     .getTypeAtLocation(declaration.initializer ?? declaration.type ?? declaration)
@@ -228,11 +230,4 @@ function suggestProperty(name: string, start: number, source: ts.SourceFile, che
     properties.map((property) => property.name),
   );
   return closest === null ? '' : ` Did you mean '${closest}'?`;
-}
-
-function patternAt(node: ts.Node, start: number): ts.ObjectBindingPattern | undefined {
-  const inner = ts.forEachChild(node, (child) =>
-    child.pos <= start && start < child.end ? patternAt(child, start) : undefined,
-  );
-  return inner ?? (ts.isObjectBindingPattern(node) ? node : undefined);
 }

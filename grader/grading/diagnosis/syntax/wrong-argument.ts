@@ -1,4 +1,6 @@
 import { ts } from 'ts-morph';
+import { membersOf } from './lint/warning.ts';
+import type { TypedFile } from './value-sources.ts';
 
 const PRIMITIVE = ts.TypeFlags.StringLike | ts.TypeFlags.NumberLike | ts.TypeFlags.BooleanLike;
 const LACKS_PROPERTIES = new Set([2739, 2740, 2741]);
@@ -8,11 +10,13 @@ const LACKS_PROPERTIES = new Set([2739, 2740, 2741]);
  * object or a Set, or an object instead of a primitive. Returns undefined for other mismatches, which are often harmless.
  */
 export function describeWrongArgument(
-  { start, length = 0, messageText }: ts.Diagnostic,
-  source: ts.SourceFile,
-  checker: ts.TypeChecker,
+  { start = 0, length = 0, messageText }: ts.Diagnostic,
+  { nodes, checker }: TypedFile,
 ): string | undefined {
-  const argument = argumentAt(source, start ?? 0, length);
+  const argument = nodes
+    .filter(ts.isCallExpression)
+    .flatMap((call) => call.arguments)
+    .find((one) => one.getStart() === start && one.end === start + length);
   const expected = argument && checker.getContextualType(argument);
   if (!argument || !expected) return undefined;
   const given = checker.getTypeAtLocation(argument).getNonNullableType();
@@ -29,16 +33,5 @@ export function describeWrongArgument(
 function isOnly(type: ts.Type, flags: ts.TypeFlags): boolean {
   // Removing null and undefined from `unknown` gives `{}`, whose value may be a primitive.
   const isKnown = (one: ts.Type): boolean => (one.flags & ts.TypeFlags.Object) === 0 || one.getProperties().length > 0;
-  return (type.isUnion() ? type.types : [type]).every((one) => (one.flags & flags) !== 0 && isKnown(one));
-}
-
-function argumentAt(node: ts.Node, start: number, length: number): ts.Expression | undefined {
-  const isExact = (one: ts.Node): boolean => one.getStart() === start && one.end === start + length;
-  const own = ts.isCallExpression(node) ? node.arguments.find(isExact) : undefined;
-  return (
-    own ??
-    ts.forEachChild(node, (child) =>
-      child.pos <= start && start < child.end ? argumentAt(child, start, length) : undefined,
-    )
-  );
+  return membersOf(type).every((one) => (one.flags & flags) !== 0 && isKnown(one));
 }

@@ -3,6 +3,7 @@ import type { Contract } from '../contract.ts';
 import {
   functionAt,
   isAssignment,
+  isIncrement,
   nodesIn,
   returnedBy,
   unwrap,
@@ -145,10 +146,13 @@ function hasEffect(code: ts.Node, file: TypedFile, seen = new Set<ts.Node>()): b
       const helper = functionAt(node.expression, file);
       return helper ? hasEffect(helper.body, file, seen) : !PURE_CALLEE.test(node.expression.getText());
     }
-    if (ts.isPrefixUnaryExpression(node) || ts.isPostfixUnaryExpression(node))
-      return node.operator === ts.SyntaxKind.PlusPlusToken || node.operator === ts.SyntaxKind.MinusMinusToken;
-    return [isAssignment, ts.isDeleteExpression, ts.isAwaitExpression, ts.isThrowStatement, ts.isNewExpression].some(
-      (is) => is(node),
-    );
+    return [
+      isAssignment,
+      isIncrement,
+      ts.isDeleteExpression,
+      ts.isAwaitExpression,
+      ts.isThrowStatement,
+      ts.isNewExpression,
+    ].some((is) => is(node));
   });
 }
