@@ -2,7 +2,7 @@ import { describeLink, describeWait } from '../chain/describe-link.ts';
 import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { isComputedCall, isPassedCheck, passesOn, type Link, type ReachedLink } from '../chain/link.ts';
 import { createsOnDemand } from '../chain/links-of.ts';
-import { PITFALL_REMARKS } from '../recorder/pitfalls.ts';
+import { JAVASCRIPT_ERRORS } from '../recorder/javascript-errors.ts';
 import { spansLine } from '../recorder/statements.ts';
 import { choosePass, type Pass } from './choose-pass.ts';
 import type { ListedLine } from './listed-line.ts';
@@ -192,7 +192,7 @@ function listPass(
         withPitfall ? CALLER_RANK_MIN : Infinity,
       ),
       ...(!isKey && !graph.isInterrupted(step) && { isContext: true }),
-      ...(withPitfall?.pitfall && { remark: PITFALL_REMARKS[withPitfall.pitfall.kind] }),
+      ...(withPitfall?.pitfall && { remark: JAVASCRIPT_ERRORS[withPitfall.pitfall.kind].pitfall.remark }),
       ...(helpers.length > 0 && { callsHelper: true }),
       ...(iteration && { iteration }),
     };

@@ -1,6 +1,6 @@
 import { clip } from '../../harness/protocol/value-text.ts';
 import type { PathLine } from './call-path.ts';
-import { PITFALL_REMARKS } from './pitfalls.ts';
+import { JAVASCRIPT_ERRORS } from './javascript-errors.ts';
 import type { Execution, Recording, StateRead, StepPosition } from './recording.ts';
 import type { SourceOutline, Statement } from './statements.ts';
 
@@ -66,7 +66,7 @@ export function executedLines(
     }
     target.reads.push(...execution.reads);
     target.lastLine = Math.max(target.lastLine, lastLine);
-    target.remark ??= execution.pitfall && PITFALL_REMARKS[execution.pitfall.kind];
+    target.remark ??= execution.pitfall && JAVASCRIPT_ERRORS[execution.pitfall.kind].pitfall.remark;
     lineOfExecution.set(i, target);
     lastOfCall.set(execution.call, target);
   }

@@ -5,7 +5,7 @@ import type { Action } from '../../harness/trace/wrong-fact.ts';
 import type { Reproducer, RerunOutcome } from '../cause/trials.ts';
 import type { OriginKind } from './call-path.ts';
 import type { Correction } from './correct-value.ts';
-import { isPitfallKind, type PitfallKind } from './pitfalls.ts';
+import { isPitfallKind, type PitfallKind } from './javascript-errors.ts';
 import type { PathOperand, StatePath } from './state-paths.ts';
 import type { Statement } from './statements.ts';
 
@@ -106,6 +106,7 @@ export interface Pitfall {
   readonly kind: PitfallKind;
   /** The expression that has it, unless that is the whole statement or an assignment's target. */
   readonly slot?: number | undefined;
+  /** If that expression is a call: its result. */
   readonly value?: string | undefined;
 }
 

@@ -17,7 +17,7 @@ export function fallThroughsAt(graph: ExecutionGraph, step: Step): readonly Susp
             step,
             slip: { kind: 'fall-through', line: step.statement.line, otherLine: nextLine },
             context: [{ step: next }],
-            correction: { slot: detour, to: 'true' },
+            correction: { slot: detour },
           }
         : [],
     ),
@@ -36,7 +36,7 @@ export function returnsInLoopAt(graph: ExecutionGraph, { step: guard, skipped }:
       slip: { kind: 'return-in-loop', line },
       note: line === guard.statement.line ? undefined : 'this also ends the loop',
       context: [{ step: guard }],
-      correction: { slot: detour, to: 'true' },
+      correction: { slot: detour },
       repeats: guard,
     },
   ];
@@ -51,12 +51,12 @@ export function removalsInLoopAt(graph: ExecutionGraph, step: Step): readonly Su
   if (!array) return [];
   const slip = { kind: 'removal-in-loop', line: lineOf(step, removal), code: codeOf(array) } as const;
   const { detour } = step.statement;
-  if (detour !== undefined) return [{ step, slip, correction: { slot: detour, to: 'true' } }];
+  if (detour !== undefined) return [{ step, slip, correction: { slot: detour } }];
   const path = operandOf(step, array)?.path?.join();
   const isSame = ([loop, iterated]: Iteration): boolean =>
     path === undefined ? sourceOf(iterated) === sourceOf(array) : operandOf(loop, iterated)?.path?.join() === path;
   const slot = iterationsAround(graph, step).find(isSame)?.[1].slot;
-  return slot === undefined ? [] : [{ step, slip, correction: { slot, to: 'everyItem' } }];
+  return slot === undefined ? [] : [{ step, slip, correction: { slot } }];
 }
 
 type Iteration = readonly [loop: Step, collection: Expression];

@@ -37,7 +37,9 @@ export async function findSlip(
   for (const suspect of suspects) {
     if (tried.length === TRIALS_MAX || tried.some((other) => isSameSlip(other, suspect))) continue;
     tried.push(suspect);
-    const corrections = suspects.filter((other) => isSameSlip(other, suspect)).map((one) => one.correction);
+    const corrections = suspects
+      .filter((other) => isSameSlip(other, suspect))
+      .map(({ slip, correction }) => ({ kind: slip.kind, ...correction }));
     const passing = await search.passWith([...new Map(corrections.map((one) => [one.slot, one])).values()]);
     if (passing && (!suspect.repeats || runsMoreOften(suspect.repeats, passing, graph))) return suspect;
   }

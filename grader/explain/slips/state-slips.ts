@@ -14,7 +14,7 @@ export function replicatedTimesAt(link: ReachedLink): readonly Suspect[] {
   while (user && !user.step.changes.some(({ path }) => path[0] === 'machine')) user = user.parent;
   if (call?.slot === undefined || !user) return [];
   const slip = { kind: 'replicated-time', line: lineOf(step, call), otherLine: user.step.statement.line } as const;
-  return [{ step, slip, context: [{ step: user.step }], correction: { slot: call.slot, to: 'zero' } }];
+  return [{ step, slip, context: [{ step: user.step }], correction: { slot: call.slot } }];
 }
 
 /**
@@ -50,7 +50,7 @@ export function staleReadsAt(graph: ExecutionGraph, step: Step): readonly Suspec
     return {
       ...suspect,
       slip: { kind: 'stale-read', ...slip },
-      correction: { slot: use.slot, to: 'currentState', path },
+      correction: { slot: use.slot, path },
     };
   });
 }

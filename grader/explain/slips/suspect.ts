@@ -16,8 +16,8 @@ export interface Suspect {
   readonly note?: string | undefined;
   /** Other steps that the listing must show with it, and any notes that replace their usual ones. */
   readonly context?: readonly { readonly step: Step; readonly note?: string }[];
-  /** The slip counts only if the failure vanishes with this. */
-  readonly correction: Correction;
+  /** Where a trial corrects the slip. It counts only if the failure then vanishes. */
+  readonly correction: Omit<Correction, 'kind'>;
   /** A step whose statement must then also run more often in its turn. */
   readonly repeats?: Step;
 }

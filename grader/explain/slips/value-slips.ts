@@ -1,7 +1,7 @@
 import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { sourceOf } from '../recorder/describe-statement.ts';
 import { inEvaluationOrder, operandsOf, variableOf, type Expression } from '../recorder/statements.ts';
-import type { Correction } from '../recorder/correct-value.ts';
+import { isSlipKind } from '../recorder/javascript-errors.ts';
 import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
 /** Log indices and terms start at 1, so a truth test is right for them, as it is for a size or an order. */
@@ -11,11 +11,9 @@ const ZERO_MEANS_NONE = /^(index|term|termAt|length|size|compare)$|^(?!find(Last
 export function pitfallsIn(step: Step): readonly Suspect[] {
   const { kind, slot, value } = step.pitfall ?? {};
   const expression = slot === undefined ? undefined : expressionsOf(step).find((one) => one.slot === slot);
-  if (!expression || (kind !== 'equal-objects' && kind !== 'default-sort')) return [];
+  if (!expression || !kind || !isSlipKind(kind)) return [];
   const slip = { kind, line: lineOf(step, expression), code: expression.operator, value };
-  return kind === 'equal-objects'
-    ? [{ step, slip, correction: correctionOf(expression, 'byContents') }]
-    : [{ step, slip, note: `${slip.code}() gives ${value}`, correction: correctionOf(expression, 'numericOrder') }];
+  return [{ step, slip, note: value && `${slip.code}() gives ${value}`, correction: correctionOf(expression) }];
 }
 
 /** Finds `x++` and `x--` whose value is used. */
@@ -37,7 +35,7 @@ export function postfixValuesIn(graph: ExecutionGraph, step: Step): readonly Sus
       step,
       slip: { kind: 'postfix-value', line: lineOf(step, one), code, value },
       note: `${code} gives ${value}`,
-      correction: correctionOf(one, one.operator === '++' ? 'incremented' : 'decremented'),
+      correction: correctionOf(one),
     };
   });
 }
@@ -53,26 +51,26 @@ export function orderedUndefinedIn(step: Step, hasSkipped: boolean): readonly Su
       step,
       slip: { kind: 'ordered-undefined', line: lineOf(step, one), code },
       note: `${code} is undefined`,
-      correction: correctionOf(one, 'trueIfUndefined'),
+      correction: correctionOf(one),
     };
   });
 }
 
 /** Finds a stored or received 0 or "" whose truth is tested, and a 0, "" or false that `||` replaces. */
 export function falsyValuesIn(graph: ExecutionGraph, step: Step): readonly Suspect[] {
-  const suspectOf = (operand: Expression, keys: readonly string[], correction: Correction): readonly Suspect[] => {
+  const suspectOf = (operand: Expression, keys: readonly string[], corrected: Expression): readonly Suspect[] => {
     const key = falsyKeyOf(step, operand);
     if (key === undefined || !keys.includes(key) || !isGiven(graph, step, operand)) return [];
     const [code, value] = [codeOf(operand), key === '' ? '""' : key];
     const slip = { kind: 'falsy-value', line: lineOf(step, operand), code, value } as const;
-    return [{ step, slip, note: `${code} is ${value}`, correction }];
+    return [{ step, slip, note: `${code} is ${value}`, correction: correctionOf(corrected) }];
   };
   const visit = (expression: Expression, isTested: boolean): readonly Suspect[] => {
     const { kind, operator } = expression;
     const operands = operandsOf(expression);
     const [first, second] = operands;
     if (kind !== 'logic' || !first) {
-      const own = isTested ? suspectOf(expression, ['0', ''], correctionOf(expression, 'trueIfPresent')) : [];
+      const own = isTested ? suspectOf(expression, ['0', ''], expression) : [];
       return [...own, ...operands.flatMap((one) => visit(one, false))];
     }
     if (operator !== '||' || isTested || !second)
@@ -81,7 +79,7 @@ export function falsyValuesIn(graph: ExecutionGraph, step: Step): readonly Suspe
       );
     const fallback = operandOf(step, expression)?.key;
     const replaced = ['0', '', 'false'].filter((key) => key !== fallback && (key !== 'false' || fallback !== 'true'));
-    const own = suspectOf(first, replaced, correctionOf(expression, 'firstIfPresent'));
+    const own = suspectOf(first, replaced, expression);
     return [...own, ...operands.flatMap((one) => visit(one, false))];
   };
   const { kind, expression } = step.statement;
@@ -114,6 +112,7 @@ function falsyKeyOf(step: Step, expression: Expression): string | undefined {
   return operand?.isTruthy === false ? operand.key : undefined;
 }
 
-function correctionOf(expression: Expression, to: Correction['to']): Correction {
-  return { slot: expression.slot ?? -1, to, operands: operandsOf(expression).flatMap(({ slot }) => slot ?? []) };
+function correctionOf(expression: Expression): Suspect['correction'] {
+  const { slot = -1, operator } = expression;
+  return { slot, operator, operands: operandsOf(expression).flatMap((operand) => operand.slot ?? []) };
 }

@@ -1,6 +1,6 @@
 import { shortSeed } from '../../../base/seed.ts';
 import type { ExampleLine, Failure } from '../../../explain/failure.ts';
-import { isSlipKind } from '../../../explain/slips/slip.ts';
+import { isSlipKind } from '../../../explain/recorder/javascript-errors.ts';
 import type { LoggedEvent } from '../../../explain/transcript/event-log.ts';
 
 /** A failure as any release has stored it. Up to 1.4.0, one record had the fields of all kinds. */

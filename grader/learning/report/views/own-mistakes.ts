@@ -1,4 +1,4 @@
-import { isSlipKind } from '../../../explain/slips/slip.ts';
+import { javaScriptErrorOf } from '../../../explain/recorder/javascript-errors.ts';
 import { getOwn } from '../../progress/task-records.ts';
 import type { TaskStatus } from '../../progress/task-status.ts';
 import { practiceOf } from '../../progress/weak-spots.ts';
@@ -12,8 +12,6 @@ import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { currentResult, standingOf } from './standing.ts';
-import { RETIRED_SLIPS } from './retired-slips.ts';
-import { SLIP_TEXTS } from './slip-texts.ts';
 
 /** The mistakes that the grader has named in a learner's code, the open ones first. */
 export interface OwnMistakesView {
@@ -99,11 +97,7 @@ function mistakesOfTask(status: TaskStatus, result: TaskResult | undefined, sour
 function textsOf(id: string, { mistakes }: Sources): Pick<OwnMistake, 'title' | 'rule'> | undefined {
   const mistake = mistakes.find((one) => one.id === id);
   if (mistake) return { title: mistake.title, rule: mistake.hints?.[1] ?? mistake.fix ?? '' };
-  return textsOfSlip(id);
-}
-
-function textsOfSlip(id: string): Pick<OwnMistake, 'title' | 'rule'> | undefined {
-  return isSlipKind(id) ? SLIP_TEXTS[id] : Object.hasOwn(RETIRED_SLIPS, id) ? RETIRED_SLIPS[id] : undefined;
+  return javaScriptErrorOf(id);
 }
 
 function practiceFor(id: string, task: string, questions: readonly Question[]): Pick<OwnMistake, 'card' | 'command'> {
@@ -112,7 +106,7 @@ function practiceFor(id: string, task: string, questions: readonly Question[]): 
   const drill = (lesson: string): string => `npx grade interview ${shortId(lesson)}`;
   if (card) return { card: { anchor: cardAnchor(card), question: card.question }, command: drill(card.lesson.id) };
   // Quizzes and cards are about protocols, and don't practise a slip of JavaScript.
-  if (textsOfSlip(id)) return { card: null, command: '' };
+  if (javaScriptErrorOf(id)) return { card: null, command: '' };
   if (hasQuiz(task)) return { card: null, command: `npx grade quiz ${shortId(task)}` };
   return { card: null, command: questions.some(({ lesson }) => lesson.id === task) ? drill(task) : '' };
 }

@@ -1,9 +1,9 @@
+import { JAVASCRIPT_ERRORS } from '../../../explain/recorder/javascript-errors.ts';
 import type { Slip } from '../../../explain/slips/slip.ts';
 import { explainingSlipOf, overflowsStack } from '../../../grading/results/likely-mistake.ts';
 import type { Diagnosis, TaskResult } from '../../../grading/results/model.ts';
 import { causingTypeErrorOf } from '../../../grading/results/type-errors.ts';
 import type { Hint } from './hints.ts';
-import { SLIP_TEXTS } from './slip-texts.ts';
 
 /** A diagnosis, or a slip, which has no id in the catalogue. */
 export type NamedMistake = Omit<Diagnosis, 'mistake'> & { readonly mistake?: string };
@@ -18,7 +18,7 @@ const RECURSION_HINT: Hint = {
 
 /** Returns the one line that names a slip. */
 export function nameOfSlip(slip: Slip): string {
-  return SLIP_TEXTS[slip.kind].describe(slip)[0];
+  return JAVASCRIPT_ERRORS[slip.kind].slip.describe(slip)[0];
 }
 
 /** Returns what a report names as the likely mistakes. A slip, a stack overflow or a causing type error leaves no other. */
@@ -38,7 +38,7 @@ export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
 export function hintsForSlip(result: TaskResult): readonly Hint[] | undefined {
   const slip = explainingSlipOf(result);
   if (!slip) return overflowsStack(result) ? [RECURSION_HINT] : undefined;
-  const [, question, explanation, fix] = SLIP_TEXTS[slip.kind].describe(slip);
+  const [, question, explanation, fix] = JAVASCRIPT_ERRORS[slip.kind].slip.describe(slip);
   const hint = { title: 'the fix', paragraphs: [explanation, fix] };
   // Any other screen has named the slip, which answers the question.
   return result.isPlannedFailure ? [{ title: 'a question', paragraphs: [question] }, hint] : [hint];
