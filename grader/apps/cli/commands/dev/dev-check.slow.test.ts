@@ -1,6 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { scratchFolder } from '../../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { gradeIn } from '../../testing/grade-in.ts';
 
@@ -92,6 +93,22 @@ test('the shards together find every survivor once, and each grades the referenc
   ]);
   expect(reports.map((report) => /(\d) mutants:/.exec(report)?.[1])).toEqual(['3', '0']);
   for (const report of reports) expect(report).toContain('full points: reference');
+});
+
+test('a skipped untrusted mutant moves no other mutant to another shard', async () => {
+  writeTemporarily(
+    OUR_MUTANTS,
+    `export const mutants = [{ about: 'first', ${SURVIVING} }, { about: 'second', ${SURVIVING} }];`,
+  );
+  writeTemporarily(
+    `${solution}/other.mutants.ts`,
+    `export const mutants = [{ mistake: 'OURS-OTHER', untrusted: true, ${SURVIVING} }];`,
+  );
+  // Without bubblewrap, there is no sandbox. The order is L41-HALF, OURS-OTHER, “first” and “second”.
+  vi.stubEnv('PATH', scratchFolder());
+  const { out, err } = await grade('dev', 'check', 'one', '--shard', '2/2');
+  expect(unwrapped(out).match(/\S+(?= in the reference survives)/g)).toEqual(['“second”']);
+  expect(unwrapped(err)).toContain('other.mutants.ts: it has untrusted code');
 });
 
 /** Adds the test `added`, which requires that the majority of one server is 1. */

@@ -141,8 +141,9 @@ async function check(
   const select = minimal ? minimalVariants : briefVariants;
   const prepared = { ...all, tasks: [] as PreparedTask[] };
   for (const { task, variants } of all.tasks) {
-    const runnable = host === 'isolated' ? variants : await runnableVariants(session, variants);
-    prepared.tasks.push({ task, variants: shardVariants(shard, args.brief || minimal ? select(runnable) : runnable) });
+    // The shards are divided first, so that machines with and without a sandbox agree on them.
+    const own = shardVariants(shard, args.brief || minimal ? select(variants) : variants);
+    prepared.tasks.push({ task, variants: host === 'isolated' ? own : await runnableVariants(session, own) });
   }
   const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
   // The report repeats these problems, but it may be minutes away.
