@@ -30,9 +30,7 @@ export interface TaskCheckInput {
   readonly graded: readonly GradedVariant[];
 }
 
-export interface TaskCheck {
-  readonly task: string;
-  readonly title: string;
+export interface TaskCheck extends Pick<TaskCheckInput, 'task' | 'title'> {
   readonly holder: CodeHostKind;
   readonly designs: readonly DesignCheck[];
   /** The points after each step but the last, and those of the files that do nothing. Empty without checkpoints. */

@@ -37,7 +37,7 @@ export async function contentProblems(root: string, task: Task): Promise<readonl
     ...(await unlistedSuiteProblems(task)),
     ...testListProblems(task, folder),
     ...pointProblems(task, folder),
-    ...plainProblems(task, folder),
+    ...stepProblems(task, folder),
     ...(await linkProblems(root, task)),
   ];
 }
@@ -65,7 +65,7 @@ function pointProblems({ manifest }: Task, folder: string): readonly string[] {
 }
 
 /** If a task has steps, each step needs a test, and each export a step. */
-function plainProblems({ manifest: { steps = [], tests, exports } }: Task, folder: string): readonly string[] {
+function stepProblems({ manifest: { steps = [], tests, exports } }: Task, folder: string): readonly string[] {
   if (steps.length === 0) return [];
   return [
     ...steps.flatMap((_, i) => (tests.some(({ step }) => step === i + 1) ? [] : [`step ${i + 1} has no test`])),

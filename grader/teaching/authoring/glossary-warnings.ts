@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import glob from 'fast-glob';
 import { ts } from 'ts-morph';
+import { fieldsOf, lineOf, nodesIn } from '../../grading/diagnosis/syntax/value-sources.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { entryNames, type GlossaryEntry } from '../../learning/study/glossary.ts';
 import { allRules } from '../../learning/study/rules.ts';
@@ -76,18 +77,11 @@ export async function findCitedRules(
 
 function ruleLiteralsIn(path: string, source: string): readonly CitedRule[] {
   const file = ts.createSourceFile(path, source, ts.ScriptTarget.Latest, true);
-  const rules: CitedRule[] = [];
-  const visit = (node: ts.Node): void => {
-    if (ts.isObjectLiteralExpression(node)) {
-      const fields = new Map(node.properties.map((property) => [property.name?.getText(), property]));
+  return nodesIn(file)
+    .filter(ts.isObjectLiteralExpression)
+    .map(fieldsOf)
+    .flatMap((fields) => {
       const id = fields.has('name') && fields.has('source') ? fields.get('id') : undefined;
-      if (id && ts.isPropertyAssignment(id) && ts.isStringLiteralLike(id.initializer)) {
-        const { line } = file.getLineAndCharacterOfPosition(id.getStart());
-        rules.push({ id: id.initializer.text, location: `${path}:${line + 1}` });
-      }
-    }
-    ts.forEachChild(node, visit);
-  };
-  visit(file);
-  return rules;
+      return id && ts.isStringLiteralLike(id) ? { id: id.text, location: `${path}:${lineOf(id.parent)}` } : [];
+    });
 }

@@ -1,14 +1,6 @@
 import { ts } from 'ts-morph';
-
-/** A range of characters in a source text; `end` is exclusive. */
-export interface Span {
-  readonly start: number;
-  readonly end: number;
-}
-
-interface Splice extends Span {
-  readonly text: string;
-}
+import { nodesIn } from '../../grading/diagnosis/syntax/value-sources.ts';
+import { applySplices, type Span, type Splice } from './splice.ts';
 
 /** Every combination of pairs is tried, so their number is limited. */
 const PAIRS_MAX = 10;
@@ -23,28 +15,21 @@ export function* varyParentheses(code: string, span: Span): Generator<string> {
     .filter((pair) => pair.some(({ start, end }) => start <= span.end && span.start <= end))
     .slice(0, PAIRS_MAX);
   for (let subset = 1; subset < 2 ** pairs.length; subset++) {
-    yield pairs
-      .flatMap((pair, i) => (subset & (1 << i) ? pair : []))
-      .sort((a, b) => b.start - a.start || b.end - a.end)
-      .reduce((result, { start, end, text }) => result.slice(0, start) + text + result.slice(end), code);
+    yield applySplices(
+      code,
+      pairs.flatMap((pair, i) => (subset & (1 << i) ? pair : [])),
+    );
   }
 }
 
 /** Returns, for each optional pair, the two splices that remove it if it is there and add it otherwise. */
 function findOptionalPairs(file: ts.SourceFile): readonly (readonly Splice[])[] {
-  const pairs: Splice[][] = [];
-  const visit = (node: ts.Node): void => {
+  return file.statements.flatMap(nodesIn).flatMap((node) => {
     const inner = ts.isParenthesizedExpression(node) ? node.expression : node;
-    if (areParenthesesOptional(inner, node.parent)) {
-      pairs.push([
-        { start: node.getStart(), end: inner.getStart(), text: inner === node ? '(' : ' ' },
-        { start: inner.end, end: node.end, text: inner === node ? ')' : '' },
-      ]);
-    }
-    node.forEachChild(visit);
-  };
-  file.forEachChild(visit);
-  return pairs;
+    if (!areParenthesesOptional(inner, node.parent)) return [];
+    const opening = { start: node.getStart(), end: inner.getStart(), text: inner === node ? '(' : ' ' };
+    return [[opening, { start: inner.end, end: node.end, text: inner === node ? ')' : '' }]];
+  });
 }
 
 function areParenthesesOptional(node: ts.Node, parent: ts.Node): boolean {

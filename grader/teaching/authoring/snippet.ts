@@ -1,5 +1,5 @@
 import { maskComments } from '../../base/source/mask-comments.ts';
-import type { Span } from './optional-parentheses.ts';
+import type { Span } from './splice.ts';
 
 const TOKEN = /[\w$]+|\S/g;
 const WORD = /^[\w$]/;

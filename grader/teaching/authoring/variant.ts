@@ -44,8 +44,6 @@ export interface Variant {
   readonly isInCheckpoint?: boolean;
   /** Marks a mutant that fails before its mistake's step, where a learner's report doesn't name that mistake. */
   readonly isEarly?: true;
-  /** See `Mutant.untrusted`. */
-  readonly isUntrusted?: true;
   /** See `CheckpointEntry.shows`. */
   readonly shows?: readonly RegExp[] | undefined;
   /** Marks a variant that `--brief` leaves out. */

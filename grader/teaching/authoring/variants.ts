@@ -24,8 +24,8 @@ export interface Variants {
 export interface VariantOptions {
   /** Builds only the reference and these mistakes' mutants. */
   readonly only?: readonly string[];
-  /** The catalogue, which has the mistakes' steps. Without it, only finished files are built, and run every test. */
-  readonly mistakes?: readonly LoadedMistake[];
+  /** The catalogue, which has the mistakes' steps. */
+  readonly mistakes: readonly LoadedMistake[];
   /** Also builds the untrusted mutants. The caller must grade those in the sandbox. */
   readonly withUntrusted?: boolean;
 }
@@ -39,7 +39,7 @@ export async function buildVariants(
   { own: _own, ...task }: Task,
   files: readonly MutantFile[],
   folder: string,
-  { only, mistakes, withUntrusted = false }: VariantOptions = {},
+  { only, mistakes, withUntrusted = false }: VariantOptions,
 ): Promise<Variants> {
   const designs = designsIn(root, task.id);
   if (designs === null) {
@@ -48,14 +48,14 @@ export async function buildVariants(
       problems: [`${solutionFolder(task.id)} needs exactly one TypeScript file besides mutants.ts: the reference.`],
     };
   }
-  const checkpoints = mistakes ? await loadCheckpoints(root, task).catch(messageOf) : null;
+  const checkpoints = await loadCheckpoints(root, task).catch(messageOf);
   if (typeof checkpoints === 'string') return { variants: [], problems: [checkpoints] };
   const context = {
     root,
     tests: task.manifest.tests,
     designs,
     checkpoints: checkpoints?.sources ?? [],
-    mistakes: mistakes ?? [],
+    mistakes,
     files,
   };
   const mutants = await Promise.all(
@@ -95,9 +95,13 @@ async function starterVariants(root: string, task: Task): Promise<readonly Draft
   return code === null ? [] : [{ kind: 'starter', design: 'starter', code }];
 }
 
-async function writeVariant(base: Task, { code, ...variant }: DraftVariant, submission: string): Promise<Variant> {
+async function writeVariant(
+  base: Task,
+  { code, isUntrusted, ...variant }: DraftVariant,
+  submission: string,
+): Promise<Variant> {
   await writeFile(submission, code);
-  const task: Task = variant.isUntrusted ? { ...base, isUntrusted: true } : base;
+  const task: Task = isUntrusted ? { ...base, isUntrusted } : base;
   if (variant.killedBy) return { ...variant, task: { ...task, submission, selectedTests: variant.killedBy } };
   const { kind, step, isInCheckpoint } = variant;
   const lastStep = kind === 'checkpoint' ? Infinity : (step ?? Infinity);

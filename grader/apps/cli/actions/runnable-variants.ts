@@ -8,7 +8,7 @@ export async function runnableVariants(
   variants: readonly Variant[],
 ): Promise<readonly Variant[]> {
   // Recording replaces the outcomes of a whole file, so a file's mutants are skipped together.
-  const files = new Set(variants.flatMap(({ isUntrusted, planted }) => (isUntrusted && planted ? planted.file : [])));
+  const files = new Set(variants.flatMap(({ task, planted }) => (task.isUntrusted && planted ? planted.file : [])));
   if (files.size === 0 || !('refusal' in (await sandboxedHost(toolkit.host)))) return variants;
   for (const file of files) terminal.note(`Skipped ${file}: it has untrusted code, and there is no sandbox here.`);
   return variants.filter(({ planted }) => !planted || !files.has(planted.file));

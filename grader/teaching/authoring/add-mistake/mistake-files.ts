@@ -65,7 +65,7 @@ export async function writeMistakeForm(root: string, task: string, form: Mistake
   }
 }
 
-export function formatMistake({ id, title, fix, affects }: MistakeForm['mistake']): string {
+function formatMistake({ id, title, fix, affects }: MistakeForm['mistake']): string {
   const titleLine = `  title: ${quote(title)},`;
   return [
     "import type { Mistake } from '#mistake';",
@@ -85,7 +85,7 @@ function withAffects(words: string, { affects }: MistakeForm['mistake']): string
   return affects ? words.replace(/(?<=^\s*affects: )\[[^\]]*\]/m, () => `[${affects.map(quote).join(', ')}]`) : words;
 }
 
-export function withMutant(text: string, { mistake, design, step, edits }: Mutant, file: string): string {
+function withMutant(text: string, { mistake, design, step, edits }: Mutant, file: string): string {
   const end = /^\];?\s*(?![^])/m.exec(text)?.index;
   if (end === undefined)
     throw new UsageError(

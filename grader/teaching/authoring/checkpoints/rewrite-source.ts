@@ -1,24 +1,19 @@
 import { ts } from 'ts-morph';
+import { applySplices, type Splice } from '../splice.ts';
 
 const LINE_WIDTH = 120;
 const STUB = 'notWritten';
 
-interface Replacement {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-}
-
 /** Replaces the bodies of exports, where `log.termAt` denotes a method, and removes what only they used. */
 export function withBodies(source: string, bodies: ReadonlyMap<string, string>): string {
-  const replacements = [...functionBodies(parse(source))].flatMap(([name, body]): Replacement[] => {
+  const replacements = [...functionBodies(parse(source))].flatMap(([name, body]): Splice[] => {
     const code = bodies.get(name);
     const indent = name.includes('.') ? '  ' : '';
     return code === undefined
       ? []
       : [{ start: body.getStart(), end: body.end, text: `{\n${indent}  ${code}\n${indent}}` }];
   });
-  return withUsedImports(withoutUnusedDeclarations(replaceAll(source, replacements)));
+  return withUsedImports(withoutUnusedDeclarations(applySplices(source, replacements)));
 }
 
 export function withStubs(source: string, names: readonly string[]): string {
@@ -27,14 +22,6 @@ export function withStubs(source: string, names: readonly string[]): string {
 
 function parse(source: string): ts.SourceFile {
   return ts.createSourceFile('checkpoint.ts', source, ts.ScriptTarget.Latest, true);
-}
-
-/** The replacements must be in the order of the source. */
-function replaceAll(source: string, replacements: readonly Replacement[]): string {
-  return replacements.reduceRight(
-    (code, { start, end, text }) => code.slice(0, start) + text + code.slice(end),
-    source,
-  );
 }
 
 function* functionBodies(file: ts.SourceFile): Generator<readonly [string, ts.Node]> {
@@ -60,7 +47,7 @@ function withoutUnusedDeclarations(source: string): string {
     for (const statement of statements) if (used.has(privateNameOf(statement) ?? '')) kept.add(statement);
   }
   const unused = statements.filter((statement) => !kept.has(statement));
-  return replaceAll(
+  return applySplices(
     source,
     unused.map(({ pos, end }) => ({ start: pos, end, text: '' })),
   );
@@ -90,7 +77,7 @@ function namesUsedIn(node: ts.Node, names = new Set<string>()): ReadonlySet<stri
 function withUsedImports(source: string): string {
   const file = parse(source);
   const used = namesUsedIn(file);
-  const replacements = file.statements.filter(ts.isImportDeclaration).flatMap((statement): Replacement[] => {
+  const replacements = file.statements.filter(ts.isImportDeclaration).flatMap((statement): Splice[] => {
     const bindings = statement.importClause?.namedBindings;
     if (!bindings || !ts.isNamedImports(bindings)) return [];
     const kept = bindings.elements.filter(({ name }) => name.text !== STUB && used.has(name.text));
@@ -102,5 +89,5 @@ function withUsedImports(source: string): string {
     const text = line.length <= LINE_WIDTH ? line : `${head}{\n  ${names.join(',\n  ')},\n}${tail}`;
     return [{ start, end: statement.end, text }];
   });
-  return (used.has(STUB) ? `import { ${STUB} } from '#harness';\n` : '') + replaceAll(source, replacements);
+  return (used.has(STUB) ? `import { ${STUB} } from '#harness';\n` : '') + applySplices(source, replacements);
 }

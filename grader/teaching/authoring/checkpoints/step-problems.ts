@@ -1,4 +1,3 @@
-import { withBlamedStep } from '../../../grading/diagnosis/blamed-step.ts';
 import type { LoadedMistake } from '../../../grading/diagnosis/load-mistakes.ts';
 import { plain } from '../../../learning/report/terminal/paint.ts';
 import { screenLines } from '../../../learning/report/terminal/screen-lines.ts';
@@ -68,9 +67,7 @@ export function ownStepProblems(name: string, graded: GradedVariant): readonly s
   const { step, isInCheckpoint, design } = variant;
   const shown = counterexampleOf(result);
   if (step === undefined) return [];
-  // An unnamed mutant is not diagnosed, so it has no report.
-  const { blamedStep } = result.diagnoses ? result : withBlamedStep(result, []);
-  if (isInCheckpoint && (blamedStep ?? shown?.step) !== step)
+  if (isInCheckpoint && (result.blamedStep ?? shown?.step) !== step)
     return [
       `${name} belongs to step ${step}, but its report shows ${shown ? `“${titleOf(shown)}” of step ${shown.step}` : 'only a stub'}. Correct the \`step\` of the mutant or its mistake, or change the mutant so that it first fails in step ${step}.`,
     ];

@@ -1,12 +1,13 @@
 import { applyMutant, mutantName, type Mutated } from '../mutant.ts';
 import type { Mutant, UnnamedMutant } from '../../../grading/workbook/mutant-types.ts';
+import type { Task } from '../../../grading/results/model.ts';
 import { fits } from '../mutate-design.ts';
 import type { Checkpoints } from './load-checkpoints.ts';
 import { withBodies } from './rewrite-source.ts';
 import type { Variant } from '../variant.ts';
 
 /** A variant whose code is not yet saved in a file. */
-export type DraftVariant = Omit<Variant, 'task'> & { readonly code: string };
+export type DraftVariant = Omit<Variant, 'task'> & Pick<Task, 'isUntrusted'> & { readonly code: string };
 
 const CONSTANTS = ['0', 'true', 'false', 'null', '[]', '{}', 'arguments[0]', 'arguments[1]'];
 
