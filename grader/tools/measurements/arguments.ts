@@ -1,45 +1,25 @@
 import { parseArgs } from 'node:util';
 import { shortId } from '../../grading/workbook/task-id.ts';
-import type { Sample } from './diagnoses.ts';
+import type { MeasurementContext } from './measurement.ts';
+import { STEPS } from './steps.ts';
 
-const STEPS = {
-  suites: 'mutates the reference with Stryker, and counts the mutants that fail',
-  'semantic-mutations': 'mutates every correct design, such as by removing an await',
-  'real-bugs': 'grades the bugs from public reports',
-  hints: 'counts how often the right mistake is named',
-  causes: 'counts how often the right function is named',
-  idle: 'grades correct designs on new seeds',
-  designs: 'grades correct designs on an overloaded machine',
-  fuzz: 'fuzzes correct designs',
-  speed: 'times commands against an empty `vitest run`',
-  scripts: 'runs the scripted scenarios on 10,000 seeds, which takes hours',
-  hits: 'lists what each scenario costs, and the bugs that it finds',
-  diagnoses: 'lists the diagnoses of generated mutants',
-  'late-failures': 'lists generated mutants that pass their step but fail a later one',
-} as const;
-
-export type Step = keyof typeof STEPS;
-
-const ON_REQUEST: readonly Step[] = ['scripts', 'hits', 'diagnoses', 'late-failures'];
-const DEFAULT_STEPS = Object.keys(STEPS)
-  .filter(isStep)
-  .filter((step) => !ON_REQUEST.includes(step));
+const ON_REQUEST = Object.keys(STEPS).filter((step) => STEPS[step]?.isOnRequest);
+const DEFAULT_STEPS = Object.keys(STEPS).filter((step) => !ON_REQUEST.includes(step));
 
 export const USAGE = `npm run measure -- [step...] [task...] [--seed 1] [--limit 100]
 
 ${Object.entries(STEPS)
-  .map(([step, description]) => `  ${step.padEnd(20)}${description}`)
+  .map(([step, { description }]) => `  ${step.padEnd(20)}${description}`)
   .join('\n')}
 
 These steps run only if you name them: ${ON_REQUEST.join(', ')}.
 A named task is measured in depth. Without one, a seeded sample of all tasks is measured.
 --seed and --limit choose the mutants for diagnoses and late-failures.`;
 
-export interface MeasureArguments {
-  readonly steps: readonly Step[];
+export interface MeasureArguments extends Pick<MeasurementContext, 'sample'> {
+  readonly steps: readonly string[];
   /** Task ids. If there are none, the samples for MEASUREMENTS.md are measured. */
   readonly chosen: readonly string[];
-  readonly sample: Sample;
 }
 
 /** Parses the arguments of `npm run measure`. Throws on an unknown name or an invalid option. */
@@ -63,6 +43,6 @@ export function parseArguments(args: readonly string[], tasks: readonly string[]
   };
 }
 
-function isStep(word: string): word is Step {
+function isStep(word: string): boolean {
   return Object.hasOwn(STEPS, word);
 }

@@ -1,11 +1,14 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { discover } from '../../grading/workbook/discover.ts';
 import { listDiagnoses } from './diagnoses.ts';
 
 test('lists each killed mutant of the sample', async () => {
   const root = fileURLToPath(new URL('../../..', import.meta.url));
-  const [summary, ...lines] = await listDiagnoses(root, 'task-03-commitment', { seed: 1, limit: 2 });
-  const listed = lines.filter((line) => /^\S+, line \d+: /.test(line));
+  const task = (await discover(root)).tasks.find(({ id }) => id === 'task-03-commitment') ?? expect.fail();
+  const context = { root, task, isSample: false, sample: { seed: 1, limit: 2 }, log: console.error };
+  const { counts, findings } = await listDiagnoses(context);
+  const listed = findings.filter((line) => /^\S+, line \d+: /.test(line));
   expect(listed).not.toEqual([]);
-  expect(summary).toContain(`${listed.length} of 2 mutants killed`);
+  expect(counts).toMatchObject({ mutants: 2, killed: listed.length });
 });

@@ -1,33 +1,20 @@
-import { randomFor, shuffled } from '../../harness/kernel/random.ts';
 import { signalLines } from '../../learning/report/terminal/signal-lines.ts';
-import { gradeAndDiagnose } from './grade-variants.ts';
+import { generateMutants } from './generate-mutants.ts';
+import { gradeVariants, isKilled } from './grade-variants.ts';
+import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
 import { strykerMutations } from './mutations.ts';
-import { humanErrorMutations } from './semantic-mutations.ts';
-import { mutateDesigns, isFailed, readDesigns } from './suites.ts';
+import { semanticMutations } from './semantic-mutations.ts';
 
-export interface Sample {
-  readonly seed: number;
-  /** Maximum number of mutants. */
-  readonly limit: number;
-}
-
-/**
- * Grades a sample of generated mutants of a task's correct solutions ("designs") and lists their diagnoses, for an
- * author to review.
- */
-export async function listDiagnoses(root: string, task: string, { seed, limit }: Sample): Promise<readonly string[]> {
-  const all = await mutateDesigns(readDesigns(root, task), async ({ file, program }) => [
-    ...(await strykerMutations(file, program)),
-    ...humanErrorMutations(program),
-  ]);
-  const variants = shuffled(all, randomFor(seed, `diagnoses ${task}`))
-    .slice(0, limit)
-    .sort((a, b) => a.design.localeCompare(b.design) || a.line - b.line)
-    .map(({ design, line, change, code }) => ({ name: `${design}, line ${line}: ${change}`, task, code }));
-  const tasks = await gradeAndDiagnose(root, variants);
-  const diagnosed = tasks.filter(({ diagnoses = [] }) => diagnoses.length > 0);
-  return [
-    `${task}: ${tasks.filter(isFailed).length} of ${variants.length} mutants killed, ${diagnosed.length} diagnosed.`,
-    ...tasks.flatMap((one, i) => (isFailed(one) ? signalLines(variants[i]?.name ?? '', one.diagnoses ?? []) : [])),
-  ];
+/** Grades a sample of a task's generated mutants, and lists their diagnoses for an author to review. */
+export async function listDiagnoses({ root, task: { id }, sample }: MeasurementContext): Promise<Tally> {
+  const all = await generateMutants(root, id, [strykerMutations, semanticMutations]);
+  const mutants = drawSample(all, sample.limit, `diagnoses ${id}`, sample.seed).toSorted(
+    (a, b) => a.design.localeCompare(b.design) || a.line - b.line,
+  );
+  const killed = (await gradeVariants(root, mutants, { withDiagnoses: true })).filter(isKilled);
+  const diagnosed = killed.filter(({ diagnoses = [] }) => diagnoses.length > 0);
+  return {
+    counts: { mutants: mutants.length, killed: killed.length, diagnosed: diagnosed.length },
+    findings: killed.flatMap(({ variant, diagnoses = [] }) => signalLines(variant.name, diagnoses)),
+  };
 }

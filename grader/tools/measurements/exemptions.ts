@@ -1,10 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DesignMutation, MutationResults } from './suites.ts';
+import type { GeneratedMutant } from './generate-mutants.ts';
 import type { Tally } from './measurement.ts';
 import { solutionFolder } from '../../grading/workbook/task-folders.ts';
 
 export const EXEMPTIONS_FILE = 'equivalent-mutations.json';
+
+type DesignMutation = Pick<GeneratedMutant, 'design' | 'line' | 'in' | 'at' | 'change'>;
+
+/** The mutations that fail a hidden test, and those that pass all of them. */
+export type MutationResults = Readonly<Record<'killed' | 'survivors', readonly DesignMutation[]>>;
 
 /**
  * An entry of `solutions/<task>/equivalent-mutations.json`, explaining why some mutations leave the program correct. It
@@ -49,10 +54,8 @@ export function classifyMutations(
   };
 }
 
-export type MutationCount = 'killed' | 'exempt' | 'unexplained';
-
 /** Counts a task's mutations. A finding about a survivor quotes the `change` and `at` that an exemption needs. */
-export function tallyMutations(root: string, task: string, results: MutationResults): Tally<MutationCount> {
+export function tallyMutations(root: string, task: string, results: MutationResults): Tally {
   const { exempt, unexplained, disputed } = classifyMutations(root, task, results);
   const knownBugs = readExemptions(root, task).filter(({ isBug }) => isBug);
   return {

@@ -1,17 +1,15 @@
-import { readFileSync } from 'node:fs';
 import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoint-sources.ts';
 import { fits, mutateDesigns } from '../../teaching/authoring/mutate-design.ts';
 import { applyMutant } from '../../teaching/authoring/mutant.ts';
 import type { Mutant } from '../../grading/workbook/mutant-types.ts';
 import { loadMistakes } from '../../grading/diagnosis/load-mistakes.ts';
 import { REFERENCE } from '../../grading/workbook/designs-in.ts';
-import { referenceIn } from '../../grading/workbook/reference-in.ts';
+import type { Variant } from '../../testing/harness/variants.ts';
+import { correctDesigns } from './designs.ts';
 import { drawSample, type MeasurementContext } from './measurement.ts';
 
-export interface FaultyProgram {
-  readonly design: string;
+export interface FaultyProgram extends Variant {
   readonly mistakes: readonly string[];
-  readonly code: string;
 }
 
 type TaskInWorkbook = Pick<MeasurementContext, 'root' | 'task'>;
@@ -44,9 +42,8 @@ export async function buildPrograms(
   count: number,
 ): Promise<readonly FaultyProgram[]> {
   const unfinished = (await checkpointSources(root, task)).slice(0, -1);
-  const referenceFile = referenceIn(root, task.id);
-  if (referenceFile === null) throw new Error(`${task.id} has no reference.`);
-  const reference = readFileSync(referenceFile, 'utf8');
+  const [reference] = correctDesigns(root, task.id);
+  if (!reference) throw new Error(`${task.id} has no reference.`);
   const programs: FaultyProgram[] = [];
   for (const group of groups) {
     if (programs.length === count) break;
@@ -54,10 +51,11 @@ export async function buildPrograms(
     const checkpoint = unfinished[step];
     const edits = group.map((mutant) => (checkpoint && mutant.checkpointEdits) || mutant.edits);
     if (edits.some(({ length }) => length === 0)) continue;
-    const mutated = await applyMutant(checkpoint ?? reference, { about: 'a sample', edits: edits.flat() });
+    const mutated = await applyMutant(checkpoint ?? reference.code, { about: 'a sample', edits: edits.flat() });
     if (!('code' in mutated) || !(await fits(mutated))) continue;
-    const design = checkpoint ? `checkpoint ${step}` : REFERENCE;
-    programs.push({ design, mistakes: group.map(({ mistake }) => mistake), code: mutated.code });
+    const mistakes = group.map(({ mistake }) => mistake);
+    const name = `${mistakes.join(' and ')} in ${checkpoint ? `checkpoint ${step}` : REFERENCE}`;
+    programs.push({ name, task: task.id, mistakes, code: mutated.code });
   }
   return programs;
 }

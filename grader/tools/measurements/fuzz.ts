@@ -5,7 +5,6 @@ import { toolkitIn } from '../../grading/runner/toolkit.ts';
 import { realBundle } from '../../testing/workbook.ts';
 import { designsIn } from '../../grading/workbook/designs-in.ts';
 import { hasFuzzTargets, withFuzzTest } from '../../grading/workbook/fuzz-targets.ts';
-import type { FalseFailureCount } from './designs.ts';
 import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
 
 const FUZZ_SECONDS = 10;
@@ -13,7 +12,7 @@ const FUZZ_SECONDS = 10;
 const SEEDS = { first: 700_000_000, perDesign: 10_000_000 } as const;
 
 /** Fuzzes the correct designs of a task, each on one core. The sample has one design. */
-export async function measureFuzzing({ root, task, isSample }: MeasurementContext): Promise<Tally<FalseFailureCount>> {
+export async function measureFuzzing({ root, task, isSample }: MeasurementContext): Promise<Tally> {
   const { id } = task;
   const all = hasFuzzTargets(root, id) ? [...(designsIn(root, id) ?? [])] : [];
   const designs = isSample ? drawSample(all, 1, `fuzz ${id}`) : all;
@@ -22,19 +21,15 @@ export async function measureFuzzing({ root, task, isSample }: MeasurementContex
   let runs = 0;
   await mapInBatches([...designs.entries()], availableParallelism(), async ([i, [name, submission]]) => {
     const endsAt = performance.now() + 1000 * FUZZ_SECONDS;
-    const request = {
+    const { cases, failingSeed, discardedSeeds, result } = await searchForFailure({
       root,
       toolkit,
       task: withFuzzTest({ ...task, submission }),
       workers: 1,
       firstSeed: SEEDS.first + i * SEEDS.perDesign,
       savedSeeds: [],
-    };
-    const isTimeUp = (): boolean => performance.now() >= endsAt;
-    const { cases, failingSeed, discardedSeeds, result } = await searchForFailure({
-      ...request,
       seeds: null,
-      isTimeUp,
+      isTimeUp: () => performance.now() >= endsAt,
     });
     if (failingSeed !== undefined) failed.push(`${name}: seed ${failingSeed}`);
     else if (cases === 0) throw new Error(`${name} of ${id} could not be fuzzed. ${result.graderError ?? ''}`);

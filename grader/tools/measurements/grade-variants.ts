@@ -1,30 +1,27 @@
 import { diagnose } from '../../grading/diagnosis/diagnose.ts';
 import { loadMistakes } from '../../grading/diagnosis/load-mistakes.ts';
-import type { RunResult, TaskResult } from '../../grading/results/model.ts';
+import type { TaskResult } from '../../grading/results/model.ts';
 import { runVariants, type Variant, type VariantOptions } from '../../testing/harness/variants.ts';
 
-/** Returns each variant's result. Throws if the grader itself fails. */
-export async function gradeVariants(
-  root: string,
-  variants: readonly Variant[],
-  options?: VariantOptions,
-): Promise<readonly TaskResult[]> {
-  const { result, cleanUp } = await runVariants(root, variants, options);
-  cleanUp();
-  return requireGraded(result).tasks;
-}
+export type Graded<V extends Variant = Variant> = TaskResult & { readonly variant: V };
 
-/** Returns each variant's result with its diagnoses. Throws if the grader itself fails. */
-export async function gradeAndDiagnose(root: string, variants: readonly Variant[]): Promise<readonly TaskResult[]> {
-  const { result, cleanUp } = await runVariants(root, variants);
+/** Returns each variant's result, in their order. Throws if the grader itself fails. */
+export async function gradeVariants<V extends Variant>(
+  root: string,
+  variants: readonly V[],
+  { withDiagnoses, ...options }: VariantOptions & { readonly withDiagnoses?: true } = {},
+): Promise<readonly Graded<V>[]> {
+  if (variants.length === 0) return [];
+  const { result, cleanUp } = await runVariants(root, variants, options);
   try {
-    return (await diagnose(requireGraded(result), { root, mistakes: await loadMistakes(root) })).tasks;
+    if (result.graderError !== undefined) throw new Error(result.graderError);
+    const { tasks } = withDiagnoses ? await diagnose(result, { root, mistakes: await loadMistakes(root) }) : result;
+    return tasks.map((task, i) => ({ ...task, variant: variants[i] as V }));
   } finally {
     cleanUp();
   }
 }
 
-function requireGraded(result: RunResult): RunResult {
-  if (result.graderError !== undefined) throw new Error(result.graderError);
-  return result;
+export function isKilled({ tests, problem }: TaskResult): boolean {
+  return problem !== undefined || tests.some(({ verdict }) => verdict !== 'pass');
 }

@@ -1,11 +1,9 @@
 import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoint-sources.ts';
-import { randomFor, shuffled } from '../../harness/kernel/random.ts';
 import { isFailed } from '../../grading/results/current-step.ts';
-import type { Task, TestResult } from '../../grading/results/model.ts';
-import type { Sample } from './diagnoses.ts';
+import type { TestResult } from '../../grading/results/model.ts';
 import { gradeVariants } from './grade-variants.ts';
-import { humanErrorMutations } from './semantic-mutations.ts';
-import type { Tally } from './measurement.ts';
+import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
+import { semanticMutations } from './semantic-mutations.ts';
 import { strykerMutations, type Mutation } from './mutations.ts';
 
 /** A bug that a learner writes in one step, and keeps to the end. `code` is that step's checkpoint with the bug. */
@@ -19,17 +17,15 @@ export interface StepMutation extends Mutation {
  * Grades a sample of mutants of a task's checkpoints, and lists the `late` ones: those that pass every test up to their
  * step, but fail in the finished file. A learner meets such a bug while working on other code.
  */
-export async function findLateFailures(
-  root: string,
-  task: Task,
-  { seed, limit }: Sample,
-): Promise<Tally<'mutants' | 'inStep' | 'late' | 'never'>> {
+export async function findLateFailures(context: MeasurementContext): Promise<Tally> {
+  const { root, task } = context;
+  const { seed, limit } = context.sample;
   const all = await mutateSteps(await checkpointSources(root, task));
-  const sample = shuffled(all, randomFor(seed, `late failures ${task.id}`)).slice(0, limit);
-  const inStep = await firstFailures(root, task, sample);
+  const sample = drawSample(all, limit, `late failures ${task.id}`, seed);
+  const inStep = await firstFailures(context, sample);
   const passing = sample.filter((_, i) => !inStep[i]);
   const finished = passing.map(({ finishedCode }) => ({ code: finishedCode, step: Infinity }));
-  const later = await firstFailures(root, task, finished);
+  const later = await firstFailures(context, finished);
   const findings = passing.flatMap((mutation, i) => (later[i] ? describeLateFailure(mutation, later[i]) : []));
   return {
     counts: {
@@ -57,7 +53,7 @@ export async function mutateSteps(sources: readonly string[]): Promise<readonly 
 
 /** A key identifies the same edit in other checkpoints. It includes the number of equal edits, which could be confused. */
 async function mutationsByKey(source: string): Promise<ReadonlyMap<string, Mutation>> {
-  const mutations = [...(await strykerMutations('checkpoint.ts', source)), ...humanErrorMutations(source)];
+  const mutations = [...(await strykerMutations(source)), ...semanticMutations(source)];
   const editOf = (mutation: Mutation): string => [mutation.in, mutation.at, mutation.change].join('\n');
   const byEdit = Map.groupBy(mutations, editOf);
   return new Map(
@@ -70,11 +66,9 @@ async function mutationsByKey(source: string): Promise<ReadonlyMap<string, Mutat
 
 /** Grades each program with the tests up to its step, and returns the test that stopped it. */
 async function firstFailures(
-  root: string,
-  { id, manifest }: Task,
+  { root, task: { id, manifest } }: MeasurementContext,
   programs: readonly Pick<StepMutation, 'code' | 'step'>[],
 ): Promise<readonly (TestResult | undefined)[]> {
-  if (programs.length === 0) return [];
   const variants = programs.map(({ code, step }, i) => ({
     name: `${id} ${i}`,
     task: id,

@@ -3,13 +3,11 @@ import type { Task } from '../../grading/results/model.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { shortId } from '../../grading/workbook/task-id.ts';
 import { printCommandCosts } from '../bench/commands.ts';
-import { parseArguments, USAGE, type Step } from './arguments.ts';
-import { listDiagnoses } from './diagnoses.ts';
-import { EXEMPTIONS_FILE, findStaleExemptions } from './exemptions.ts';
-import { findLateFailures } from './late-failures.ts';
+import { parseArguments, USAGE } from './arguments.ts';
+import { EXEMPTIONS_FILE } from './exemptions.ts';
 import { drawSample, sumCounts, type MeasurementContext, type Tally } from './measurement.ts';
-import { measurements } from './measurements.ts';
-import { gradeSemanticMutations, gradeStrykerMutations } from './suites.ts';
+import { STEPS } from './steps.ts';
+import { staleExemptionsOf } from './suites.ts';
 
 async function main(root: string, args: readonly string[]): Promise<void> {
   const { tasks } = await discover(root);
@@ -19,15 +17,14 @@ async function main(root: string, args: readonly string[]): Promise<void> {
   );
   const isSample = chosen.length === 0;
   const selected = tasks.filter(({ id }) => isSample || chosen.includes(id));
-  const contextOf = (task: Task): MeasurementContext => ({ root, task, isSample, log: console.error });
+  const contextOf = (task: Task): MeasurementContext => ({ root, task, isSample, sample, log: console.error });
 
-  if (steps.includes('diagnoses'))
-    for (const { id } of selected) console.log((await listDiagnoses(root, id, sample)).join('\n'));
-  if (steps.includes('late-failures'))
-    for (const task of selected) printTally(shortId(task.id), await findLateFailures(root, task, sample));
-
-  for (const [name, { step, sampleTasks, measure }] of Object.entries(measurements)) {
-    if (!steps.includes(step)) continue;
+  const measurements = Object.entries(STEPS)
+    .filter(([step]) => steps.includes(step))
+    .flatMap(([, { measures, sampleTasks }]) =>
+      Object.entries(measures).map(([name, measure]) => ({ name, measure, sampleTasks })),
+    );
+  for (const { name, measure, sampleTasks } of measurements) {
     const tallies: Tally[] = [];
     // One task at a time, because each measurement uses the whole machine.
     for (const task of isSample && sampleTasks ? drawSample(selected, sampleTasks, name) : selected) {
@@ -38,9 +35,7 @@ async function main(root: string, args: readonly string[]): Promise<void> {
     if (tallies.length > 1) printTally(`Total, ${name}`, { counts: sumCounts(tallies), findings: [] });
   }
 
-  // An exemption may cover either kind of mutation, so finding stale ones needs all survivors of both.
-  const mutationSteps: readonly Step[] = ['suites', 'semantic-mutations'];
-  if (!isSample && mutationSteps.every((step) => steps.includes(step)))
+  if (!isSample && steps.includes('suites') && steps.includes('semantic-mutations'))
     for (const task of selected) await printStaleExemptions(contextOf(task));
 
   if (steps.includes('speed') && isSample) await printCommandCosts();
@@ -52,12 +47,9 @@ function printTally(label: string, { counts, findings }: Tally): void {
 }
 
 async function printStaleExemptions(context: MeasurementContext): Promise<void> {
-  const { root, task } = context;
-  const results = [await gradeStrykerMutations(context), await gradeSemanticMutations(context)];
-  const survivors = results.flatMap((result) => result.survivors);
-  for (const exemption of findStaleExemptions(root, task.id, survivors))
+  for (const exemption of await staleExemptionsOf(context))
     console.log(
-      `${shortId(task.id)}: no passing mutation matches this entry of ${EXEMPTIONS_FILE}, so remove it: ${JSON.stringify(exemption)}`,
+      `${shortId(context.task.id)}: no passing mutation matches this entry of ${EXEMPTIONS_FILE}, so remove it: ${JSON.stringify(exemption)}`,
     );
 }
 

@@ -6,12 +6,14 @@ export interface MeasurementContext {
   readonly task: Task;
   /** True to measure the sample that MEASUREMENTS.md reports; false to measure the task in depth. */
   readonly isSample: boolean;
+  /** The values of `--seed` and `--limit`. */
+  readonly sample: { readonly seed: number; readonly limit: number };
   readonly log: (text: string) => void;
 }
 
 /** A measurement's result. The counts of several tasks can be added up. */
-export interface Tally<Count extends string = string> {
-  readonly counts: Readonly<Record<Count, number>>;
+export interface Tally {
+  readonly counts: Readonly<Record<string, number>>;
   /** The cases that need an author's attention, one sentence each. */
   readonly findings: readonly string[];
 }
@@ -23,14 +25,10 @@ export function sumCounts(tallies: readonly Tally[]): Tally['counts'] {
   return sums;
 }
 
-const SAMPLE_SEED = 1;
-
-/** Draws at most `size` items. The same `purpose` gives the same sample. */
-export function drawSample<T>(items: readonly T[], size: number, purpose: string): readonly T[] {
-  return shuffled(items, randomFor(SAMPLE_SEED, purpose)).slice(0, size);
+/** Draws at most `size` items. The same `purpose` and `seed` give the same sample. */
+export function drawSample<T>(items: readonly T[], size: number, purpose: string, seed = 1): readonly T[] {
+  return shuffled(items, randomFor(seed, purpose)).slice(0, size);
 }
-
-export type AccuracyCount = 'right' | 'wrong' | 'silent';
 
 /** An injected bug, and the mistake or function that the grader reported for it. */
 export interface DiagnosedBug {
@@ -41,7 +39,7 @@ export interface DiagnosedBug {
   readonly reported: string | undefined;
 }
 
-export function tallyAccuracy(bugs: readonly DiagnosedBug[]): Tally<AccuracyCount> {
+export function tallyAccuracy(bugs: readonly DiagnosedBug[]): Tally {
   const missed = bugs.filter(({ expected, reported }) => reported === undefined || !expected.includes(reported));
   const silent = missed.filter(({ reported }) => reported === undefined).length;
   return {

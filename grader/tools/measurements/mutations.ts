@@ -1,5 +1,6 @@
 import { Instrumenter } from '@stryker-mutator/instrumenter';
 import { ts } from 'ts-morph';
+import { applySplices, type Splice } from '../../teaching/authoring/splice.ts';
 
 /** A program with one small, automatically generated edit. */
 export interface Mutation {
@@ -14,6 +15,9 @@ export interface Mutation {
   /** The whole mutated program. */
   readonly code: string;
 }
+
+/** Returns the mutations of a program, which is the source of the correct solution `design`. */
+export type Mutator = (program: string, design: string) => readonly Mutation[] | Promise<readonly Mutation[]>;
 
 const noop = (): void => undefined;
 const isOff = (): boolean => false;
@@ -43,7 +47,8 @@ const throwIgnorer = {
 };
 
 /** Returns every mutation that Stryker generates for a program. Types are not mutated. */
-export async function strykerMutations(name: string, program: string): Promise<readonly Mutation[]> {
+export async function strykerMutations(program: string): Promise<readonly Mutation[]> {
+  const name = 'program.ts';
   const instrumenter = new Instrumenter(silentLogger);
   const { mutants } = await instrumenter.instrument([{ name, content: program, mutate: true }], {
     plugins: null,
@@ -56,28 +61,24 @@ export async function strykerMutations(name: string, program: string): Promise<r
     file.getPositionOfLineAndCharacter(line, column);
   return mutants
     .filter(({ status }) => status !== 'Ignored')
-    .map(({ location: { start, end }, mutatorName, replacement }) => {
-      const original = program.slice(offset(start), offset(end));
+    .map(({ location, mutatorName, replacement }) => {
+      const [start, end] = [offset(location.start), offset(location.end)];
       // Without parentheses, swapping && and || inside a chain would change the grouping.
-      const inserted = mutatorName === 'LogicalOperator' ? `(${replacement})` : replacement;
-      return mutationAt(
-        file,
-        offset(start),
-        `${abbreviateCode(original)} → ${abbreviateCode(replacement)}`,
-        program.slice(0, offset(start)) + inserted + program.slice(offset(end)),
-      );
+      const text = mutatorName === 'LogicalOperator' ? `(${replacement})` : replacement;
+      const change = `${abbreviateCode(program.slice(start, end))} → ${abbreviateCode(replacement)}`;
+      return mutationAt(file, start, change, [{ start, end, text }]);
     });
 }
 
 /** Describes a change that starts at a character offset of the original file. */
-export function mutationAt(file: ts.SourceFile, offset: number, change: string, code: string): Mutation {
+export function mutationAt(file: ts.SourceFile, offset: number, change: string, edits: readonly Splice[]): Mutation {
   const { line } = file.getLineAndCharacterOfPosition(offset);
   return {
     line: line + 1,
     in: topLevelNameAt(file, offset),
     at: file.text.split('\n')[line]?.trim() ?? '',
     change,
-    code,
+    code: applySplices(file.text, edits),
   };
 }
 

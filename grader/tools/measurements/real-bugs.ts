@@ -36,18 +36,17 @@ export async function readRealBugs(
 }
 
 /** Grades the bugs, and their designs, which must pass. */
-export async function measureRealBugs({ root, task }: MeasurementContext): Promise<Tally<'bugs' | 'found'>> {
+export async function measureRealBugs({ root, task }: MeasurementContext): Promise<Tally> {
   const { designs, bugs } = await readRealBugs(root, task.id);
-  const results = designs.length > 0 ? await gradeVariants(root, [...designs, ...bugs], { untilFailure: true }) : [];
-  const failureOf = (result: TaskResult | undefined): string | undefined =>
-    result?.problem?.message ?? result?.tests.find(({ failure }) => failure)?.failure?.summary;
-  for (const [i, { name }] of designs.entries()) {
-    const failure = failureOf(results[i]);
-    if (failure !== undefined) throw new Error(`The design ${name} of ${task.id} fails without a bug: ${failure}`);
-  }
-  const survivors = bugs.filter((_, i) => failureOf(results[designs.length + i]) === undefined);
+  const results = await gradeVariants(root, [...designs, ...bugs], { untilFailure: true });
+  const failureOf = ({ problem, tests }: TaskResult): string | undefined =>
+    problem?.message ?? tests.find(({ failure }) => failure)?.failure?.summary;
+  const broken = results.slice(0, designs.length).find((result) => failureOf(result) !== undefined);
+  if (broken)
+    throw new Error(`The design ${broken.variant.name} of ${task.id} fails without a bug: ${failureOf(broken)}`);
+  const survivors = results.slice(designs.length).filter((result) => failureOf(result) === undefined);
   return {
     counts: { bugs: bugs.length, found: bugs.length - survivors.length },
-    findings: survivors.map(({ name }) => name),
+    findings: survivors.map(({ variant }) => variant.name),
   };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { humanErrorMutations } from './semantic-mutations.ts';
+import { semanticMutations } from './semantic-mutations.ts';
 
 const program = `export async function onVote(state: State, vote: Vote, ctx: Context): Promise<void> {
   state.votes = [...state.votes, vote.from].sort((a, b) => a - b);
@@ -9,7 +9,7 @@ const program = `export async function onVote(state: State, vote: Vote, ctx: Con
 }
 `;
 
-const codes = humanErrorMutations(program).map(({ code }) => code);
+const codes = semanticMutations(program).map(({ code }) => code);
 const hasMutation = (...lines: readonly string[]): boolean =>
   codes.some((code) => lines.every((line) => code.includes(line)));
 
@@ -32,18 +32,18 @@ test('drops an await, and sorts and compares numbers as strings', () => {
 
 test('inserts an await before a state change in a handler, but not in a helper', () => {
   const helper = 'function onAsk(state, n, ctx) { if (n === state.last) return; note(state.last); state.last = n; }';
-  expect(humanErrorMutations(`export ${helper}`).map(({ code }) => code)).toEqual([
+  expect(semanticMutations(`export ${helper}`).map(({ code }) => code)).toEqual([
     `export async ${helper.replace('state.last = n', 'await ctx.persist(); $&')}`,
   ]);
-  expect(humanErrorMutations('export function onAsk(state, n, ctx) { adopt(state, n); }')[0]?.code).toContain(
+  expect(semanticMutations('export function onAsk(state, n, ctx) { adopt(state, n); }')[0]?.code).toContain(
     'await ctx.persist(); adopt(state, n);',
   );
-  expect(humanErrorMutations(helper)).toEqual([]);
+  expect(semanticMutations(helper)).toEqual([]);
   expect(hasMutation('export async function', 'await ctx.persist(); state.votes =')).toBe(true);
 });
 
 test('gives each mutation a line, a function and a description, without duplicates', () => {
-  expect(humanErrorMutations(program)).toContainEqual(
+  expect(semanticMutations(program)).toContainEqual(
     expect.objectContaining({
       line: 4,
       in: 'onVote',
@@ -61,5 +61,5 @@ test('generates no mutation where it could have no effect', () => {
   for (const { request } of state.waiting) ctx.reply(last, request);
 }
 `;
-  expect(humanErrorMutations(harmless)).toEqual([]);
+  expect(semanticMutations(harmless)).toEqual([]);
 });

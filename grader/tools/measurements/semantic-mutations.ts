@@ -1,53 +1,43 @@
 import { ts } from 'ts-morph';
+import { isAssignment } from '../../grading/diagnosis/syntax/value-sources.ts';
+import type { Splice } from '../../teaching/authoring/splice.ts';
 import { mutationAt, abbreviateCode, type Mutation } from './mutations.ts';
 
-/** Replaces the characters from `from` up to, but not including, `to`. */
-interface Edit {
-  readonly from: number;
-  readonly to: number;
-  readonly text: string;
-}
-
-interface HumanError {
+interface Change {
   /** The node at which the mutation is reported. */
   readonly at: ts.Node;
-  readonly edits: readonly Edit[];
+  readonly edits: readonly Splice[];
   readonly description: string;
 }
 
 /**
- * Generates mutations that imitate human errors which Stryker doesn't cover: swapped statements, a stale value read
- * before an `await` or a loop, a missing or extra `await`, and numbers sorted or compared as strings.
+ * Generates the typical bugs that Stryker doesn't cover: swapped statements, a stale value read before an `await` or a
+ * loop, a missing or extra `await`, and numbers sorted or compared as strings.
  */
-export function humanErrorMutations(program: string): readonly Mutation[] {
+export function semanticMutations(program: string): readonly Mutation[] {
   const file = ts.createSourceFile('program.ts', program, ts.ScriptTarget.Latest, true);
-  const errors: HumanError[] = [];
+  const changes: Change[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isTypeNode(node) || ts.isInterfaceDeclaration(node)) return;
-    if (ts.isBlock(node)) errors.push(...swaps(node), ...staleReads(node), ...extraAwaits(node));
-    errors.push(...forgottenAwait(node), ...sortedAsText(node), ...comparedAsText(node));
+    if (ts.isBlock(node)) changes.push(...swaps(node), ...staleReads(node), ...extraAwaits(node));
+    changes.push(...forgottenAwait(node), ...sortedAsText(node), ...comparedAsText(node));
     ts.forEachChild(node, visit);
   };
   visit(file);
-  const mutations = errors.map(({ at, edits, description }) =>
-    mutationAt(file, at.getStart(), abbreviateCode(description), applyEdits(program, edits)),
+  const mutations = changes.map(({ at, edits, description }) =>
+    mutationAt(file, at.getStart(), abbreviateCode(description), edits),
   );
   return [...new Map(mutations.map((mutation) => [mutation.code, mutation])).values()];
 }
 
-function applyEdits(program: string, edits: readonly Edit[]): string {
-  const sorted = [...edits].sort((a, b) => b.from - a.from);
-  return sorted.reduce((code, { from, to, text }) => code.slice(0, from) + text + code.slice(to), program);
-}
-
-function replaceNode(node: ts.Node, text: string): Edit {
-  return { from: node.getStart(), to: node.end, text };
+function replaceNode(node: ts.Node, text: string): Splice {
+  return { start: node.getStart(), end: node.end, text };
 }
 
 // Swapped statements.
 
-function swaps({ statements }: ts.Block): readonly HumanError[] {
-  return statements.slice(1).flatMap((second, i): HumanError[] => {
+function swaps({ statements }: ts.Block): readonly Change[] {
+  return statements.slice(1).flatMap((second, i): Change[] => {
     const first = statements[i] as ts.Statement;
     if (
       [first, second].some((candidate) => isExitOrFunction(candidate) || isPureDeclaration(candidate)) ||
@@ -115,8 +105,8 @@ function uses(node: ts.Node, names: ReadonlySet<string>): boolean {
 
 // Stale reads.
 
-function staleReads({ statements }: ts.Block): readonly HumanError[] {
-  return statements.flatMap((statement, i): HumanError[] => {
+function staleReads({ statements }: ts.Block): readonly Change[] {
+  return statements.flatMap((statement, i): Change[] => {
     const isLoop = ts.isIterationStatement(statement, false);
     if (!isLoop && !awaitsAndContinues(statement)) return [];
     // The value goes stale between iterations of a loop, or otherwise during the `await`.
@@ -128,7 +118,7 @@ function staleReads({ statements }: ts.Block): readonly HumanError[] {
       return {
         at: fieldReads[0] as ts.Node,
         edits: [
-          { from: statement.getStart(), to: statement.getStart(), text: `const ${name} = ${field}; ` },
+          { start: statement.getStart(), end: statement.getStart(), text: `const ${name} = ${field}; ` },
           ...fieldReads.map((read) => replaceNode(read, name)),
         ],
         description: `${field} as it was before ${isLoop ? 'the loop' : 'the wait'}`,
@@ -173,12 +163,7 @@ function isWritten(field: ts.Node): boolean {
   const { parent } = field;
   if (ts.isPropertyAccessExpression(parent) || ts.isElementAccessExpression(parent))
     return parent.expression === field && isWritten(parent);
-  if (ts.isBinaryExpression(parent))
-    return (
-      parent.left === field &&
-      parent.operatorToken.kind >= ts.SyntaxKind.FirstAssignment &&
-      parent.operatorToken.kind <= ts.SyntaxKind.LastAssignment
-    );
+  if (isAssignment(parent)) return parent.left === field;
   return (
     ts.isDeleteExpression(parent) ||
     ts.isPostfixUnaryExpression(parent) ||
@@ -194,7 +179,7 @@ function isWritten(field: ts.Node): boolean {
  * Inserts an `await` before a state change, so that earlier checks may be out of date. This is the only mutation about
  * waiting that applies to a synchronous handler.
  */
-function extraAwaits(block: ts.Block): readonly HumanError[] {
+function extraAwaits(block: ts.Block): readonly Change[] {
   const handler = ts.findAncestor(block, ts.isFunctionLike);
   if (
     !handler ||
@@ -231,7 +216,7 @@ function changesState(statement: ts.Statement): boolean {
 
 // Mutations of a single expression.
 
-function forgottenAwait(node: ts.Node): readonly HumanError[] {
+function forgottenAwait(node: ts.Node): readonly Change[] {
   if (!ts.isAwaitExpression(node)) return [];
   return [
     {
@@ -242,7 +227,7 @@ function forgottenAwait(node: ts.Node): readonly HumanError[] {
   ];
 }
 
-function sortedAsText(node: ts.Node): readonly HumanError[] {
+function sortedAsText(node: ts.Node): readonly Change[] {
   if (
     !ts.isCallExpression(node) ||
     !ts.isPropertyAccessExpression(node.expression) ||
@@ -262,7 +247,7 @@ const relationalOperators = [
   ts.SyntaxKind.GreaterThanEqualsToken,
 ];
 
-function comparedAsText(node: ts.Node): readonly HumanError[] {
+function comparedAsText(node: ts.Node): readonly Change[] {
   // People are unlikely to compare strings by accident when one side is a numeric literal.
   if (
     !ts.isBinaryExpression(node) ||

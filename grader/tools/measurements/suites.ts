@@ -1,118 +1,62 @@
-import { readFileSync } from 'node:fs';
-import type { TaskResult } from '../../grading/results/model.ts';
-import { designsIn, REFERENCE } from '../../grading/workbook/designs-in.ts';
-import { gradeVariants } from './grade-variants.ts';
-import { drawSample, type MeasurementContext } from './measurement.ts';
-import { strykerMutations, type Mutation } from './mutations.ts';
-import { humanErrorMutations } from './semantic-mutations.ts';
 import { solutionFolder } from '../../grading/workbook/task-folders.ts';
+import type { Variant } from '../../testing/harness/variants.ts';
+import { correctDesigns } from './designs.ts';
+import { findStaleExemptions, tallyMutations, type Exemption, type MutationResults } from './exemptions.ts';
+import { generateMutants, strykerMutationsOfReference } from './generate-mutants.ts';
+import { gradeVariants, isKilled } from './grade-variants.ts';
+import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
+import { semanticMutations } from './semantic-mutations.ts';
 
-/** A mutation, without the mutated source. `design` names the correct solution that it applies to. */
-export interface DesignMutation extends Omit<Mutation, 'code'> {
-  readonly design: string;
-}
+/** `sampleSize` is the number of mutants per task in the sample. */
+const KINDS = {
+  stryker: { mutator: strykerMutationsOfReference, sampleSize: 10 },
+  semantic: { mutator: semanticMutations, sampleSize: 5 },
+} as const;
 
-export interface MutationResults {
-  /** Mutations that fail at least one hidden test. */
-  readonly killed: readonly DesignMutation[];
-  /** Mutations that pass all hidden tests. */
-  readonly survivors: readonly DesignMutation[];
-}
+type Kind = keyof typeof KINDS;
 
 /** Progress is reported after each batch. */
 const BATCH_SIZE = 60;
 
-/** A correct solution of a task: the reference solution or an alternative. `program` is its source code. */
-export interface Design {
-  readonly name: string;
-  readonly file: string;
-  readonly program: string;
+/** Measures how many of a task's generated mutants its hidden suites kill. */
+export async function measureSuites(context: MeasurementContext, kind: Kind): Promise<Tally> {
+  return tallyMutations(context.root, context.task.id, await gradeOnce(context, kind));
 }
 
-/** Mutations per task in the sample. */
-const MUTATION_SAMPLE = { stryker: 10, semantic: 5 } as const;
+/** An exemption may cover either kind of mutation, so finding stale ones needs all survivors of both. */
+export async function staleExemptionsOf(context: MeasurementContext): Promise<readonly Exemption[]> {
+  const results = [await gradeOnce(context, 'stryker'), await gradeOnce(context, 'semantic')];
+  return findStaleExemptions(
+    context.root,
+    context.task.id,
+    results.flatMap(({ survivors }) => survivors),
+  );
+}
 
-/** Runs a task's hidden suites against the Stryker mutations of its reference. */
-export const gradeStrykerMutations: GradeMutations = oncePerTask(mutateReference, MUTATION_SAMPLE.stryker);
-
-/** Runs a task's hidden suites against the semantic mutations, which imitate human errors, of all its designs. */
-export const gradeSemanticMutations: GradeMutations = oncePerTask(
-  ({ program }) => humanErrorMutations(program),
-  MUTATION_SAMPLE.semantic,
-);
-
-type GradeMutations = (context: MeasurementContext) => Promise<MutationResults>;
+const gradings = new Map<string, Promise<MutationResults>>();
 
 /** The tally and the search for stale exemptions share one grading. */
-function oncePerTask(mutate: Mutator, sampleSize: number): GradeMutations {
-  const byTask = new Map<string, Promise<MutationResults>>();
-  return (context) => byTask.getOrInsertComputed(context.task.id, () => gradeMutationsOf(context, mutate, sampleSize));
+function gradeOnce(context: MeasurementContext, kind: Kind): Promise<MutationResults> {
+  return gradings.getOrInsertComputed(`${kind} ${context.task.id}`, () => gradeMutants(context, kind));
 }
 
-export function mutateReference({ name, file, program }: Design): readonly Mutation[] | Promise<readonly Mutation[]> {
-  return name === REFERENCE ? strykerMutations(file, program) : [];
-}
-
-type Mutator = (design: Design) => readonly Mutation[] | Promise<readonly Mutation[]>;
-
-/** The reference, and all other correct designs of a task. */
-export function readDesigns(root: string, task: string): readonly Design[] {
-  return [...(designsIn(root, task) ?? [])].map(([name, file]) => ({
-    name,
-    file,
-    program: readFileSync(file, 'utf8'),
-  }));
-}
-
-export async function mutateDesigns(
-  designs: readonly Design[],
-  mutate: Mutator,
-): Promise<readonly (Mutation & Pick<DesignMutation, 'design'>)[]> {
-  const mutations = designs.map(async (design) =>
-    (await mutate(design)).map((mutation) => ({ ...mutation, design: design.name })),
-  );
-  return (await Promise.all(mutations)).flat();
-}
-
-async function gradeMutationsOf(
+/** Also grades the reference in each batch, and throws if that fails. */
+async function gradeMutants(
   { root, task: { id }, isSample, log }: MeasurementContext,
-  mutate: Mutator,
-  sampleSize: number,
+  kind: Kind,
 ): Promise<MutationResults> {
-  const designs = readDesigns(root, id);
-  const reference = designs.find(({ name }) => name === REFERENCE);
+  const [reference] = correctDesigns(root, id);
   if (!reference) throw new Error(`${solutionFolder(id)} has no reference.`);
-  const all = await mutateDesigns(designs, mutate);
-  const mutations = isSample ? drawSample(all, sampleSize, `mutations ${id}`) : all;
-  const killed: DesignMutation[] = [];
-  const survivors: DesignMutation[] = [];
-  for (let from = 0; from < mutations.length; from += BATCH_SIZE) {
-    const batch = mutations.slice(from, from + BATCH_SIZE);
-    log(`${id}: grading mutants ${from + 1} to ${from + batch.length} of ${mutations.length}`);
-    const isKilled = await gradeMutations(root, id, reference.program, batch);
-    for (const [i, { code: _code, ...mutation }] of batch.entries()) (isKilled[i] ? killed : survivors).push(mutation);
+  const all = await generateMutants(root, id, [KINDS[kind].mutator]);
+  const mutants = isSample ? drawSample(all, KINDS[kind].sampleSize, `mutations ${id}`) : all;
+  const killed = new Set<Variant>();
+  for (let from = 0; from < mutants.length; from += BATCH_SIZE) {
+    const batch = mutants.slice(from, from + BATCH_SIZE);
+    log(`${id}: grading mutants ${from + 1} to ${from + batch.length} of ${mutants.length}`);
+    const results = await gradeVariants(root, [reference, ...batch], { untilFailure: true });
+    for (const { variant } of results.filter(isKilled)) killed.add(variant);
+    if (killed.has(reference))
+      throw new Error(`The reference of ${id} fails its own suites: there is nothing to measure.`);
   }
-  return { killed, survivors };
-}
-
-/** Returns whether each mutation is killed. Also grades the unmodified reference, and throws if that fails. */
-async function gradeMutations(
-  root: string,
-  task: string,
-  reference: string,
-  mutations: readonly Mutation[],
-): Promise<readonly boolean[]> {
-  const variants = [reference, ...mutations.map(({ code }) => code)].map((code, i) => ({
-    name: `${task} ${i}`,
-    task,
-    code,
-  }));
-  const results = await gradeVariants(root, variants, { untilFailure: true });
-  const [referenceFailed, ...killed] = results.map(isFailed);
-  if (referenceFailed) throw new Error(`The reference of ${task} fails its own suites: there is nothing to measure.`);
-  return killed;
-}
-
-export function isFailed({ tests, problem }: TaskResult): boolean {
-  return problem !== undefined || tests.some(({ verdict }) => verdict !== 'pass');
+  return { killed: mutants.filter((one) => killed.has(one)), survivors: mutants.filter((one) => !killed.has(one)) };
 }

@@ -5,7 +5,7 @@ import { randomFor } from '../../harness/kernel/random.ts';
 import { initialSchedule, openManualRun, playRandomSteps } from '../../harness/protocol/manual-run.ts';
 import { sample, sampleSize, WIDE_STRIDE } from '../../testing/sample.ts';
 import { discover } from '../../grading/workbook/discover.ts';
-import { gradeDesigns } from '../measurements/designs.ts';
+import { gradeVariants } from '../measurements/grade-variants.ts';
 import { applyChange } from './apply-change.ts';
 import { catalogues } from './catalogue/index.ts';
 import { playChange } from './play-change.ts';
@@ -24,7 +24,8 @@ const [SEEDS, STEPS_PER_SEED, STALLED_TIMEOUTS] = [sampleSize(200), 200, 300];
 describe('the keys of the code changes', () => {
   test.for(casesThatBreak('nothing'))('%s passes all suites of its task', async ([name, plan]) => {
     const { changed } = await applyChange(root, plan);
-    const results = await gradeDesigns(root, [{ name, task: plan.task, code: changed }], { children: 1 });
+    const graded = await gradeVariants(root, [{ name, task: plan.task, code: changed }], { children: 1 });
+    const results = graded.flatMap(({ tests }) => tests);
     expect(results).not.toEqual([]);
     const failed = results.filter(({ verdict }) => verdict !== 'pass');
     expect(failed.map((result) => `${result.name}: ${result.failure?.summary}`)).toEqual([]);
