@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { TaskResult } from '../../grading/results/model.ts';
-import { openTaskStore, toSaveFailure } from './task-store.ts';
+import { openTaskStore, updateOrWarn } from './task-store.ts';
 import {
   isLessonPractice,
   withDiagnosedMistakes,
@@ -36,19 +36,8 @@ export function saveForgottenCard(root: string, lesson: string, card: string, no
   return updatePractice(root, (records) => withForgottenCard(records, lesson, card, now));
 }
 
-async function updatePractice(
-  root: string,
-  change: (records: PracticeRecords) => PracticeRecords,
-): Promise<string | null> {
-  const file = practiceFile(root);
-  try {
-    const backup = await openTaskStore(file, isLessonPractice).update(change);
-    return backup === null
-      ? null
-      : `${file} could not be read. It was moved to ${backup}, and a new practice history was started.`;
-  } catch (error) {
-    return toSaveFailure('The practice history was not saved', file, error).sentence;
-  }
+function updatePractice(root: string, change: (records: PracticeRecords) => PracticeRecords): Promise<string | null> {
+  return updateOrWarn(practiceFile(root), isLessonPractice, change, 'practice history');
 }
 
 function practiceFile(root: string): string {

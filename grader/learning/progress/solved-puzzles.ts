@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { openTaskStore, toSaveFailure } from './task-store.ts';
+import { openTaskStore, updateOrWarn } from './task-store.ts';
 import { isPuzzleScores, withSolved } from './puzzle-scores.ts';
 import type { Puzzle } from '../../grading/workbook/puzzle.ts';
 
@@ -12,16 +12,14 @@ export async function readSolved(root: string): Promise<BestStepsLookup> {
 }
 
 /** Saves the step count unless a better one is stored. Returns a warning if the file was damaged or unwritable. */
-export async function saveSolved(root: string, { task, name }: Puzzle, steps: number): Promise<string | null> {
-  const file = puzzlesFile(root);
-  try {
-    const backup = await openTaskStore(file, isPuzzleScores).update((solved) =>
-      withSolved(solved, { task, name }, steps),
-    );
-    return backup === null ? null : `${file} could not be read. It was moved to ${backup}, and a new list was started.`;
-  } catch (error) {
-    return toSaveFailure('The solved puzzle was not recorded', file, error).sentence;
-  }
+export function saveSolved(root: string, puzzle: Puzzle, steps: number): Promise<string | null> {
+  return updateOrWarn(
+    puzzlesFile(root),
+    isPuzzleScores,
+    (solved) => withSolved(solved, puzzle, steps),
+    'list',
+    'The solved puzzle was not recorded',
+  );
 }
 
 function puzzlesFile(root: string): string {

@@ -104,3 +104,22 @@ export function toSaveFailure(consequence: string, file: string, error: unknown)
     : `${file} can't be written (${code ?? message}).`;
   return { sentence: `${consequence}: ${why}`, isDiskFull };
 }
+
+/**
+ * Changes a store of `contents`, such as `review schedule`. Returns a warning if its file was damaged or could not be
+ * written, and otherwise null.
+ */
+export async function updateOrWarn<T>(
+  file: string,
+  isEntry: (value: unknown) => value is T,
+  change: (entries: ByTask<T>) => ByTask<T>,
+  contents: string,
+  consequence = `The ${contents} was not saved`,
+): Promise<string | null> {
+  try {
+    const backup = await openTaskStore(file, isEntry).update(change);
+    return backup && `${file} could not be read. It was moved to ${backup}, and a new ${contents} was started.`;
+  } catch (error) {
+    return toSaveFailure(consequence, file, error).sentence;
+  }
+}

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { getOwn } from '../progress/task-records.ts';
-import { openTaskStore, toSaveFailure } from '../progress/task-store.ts';
+import { openTaskStore, updateOrWarn } from '../progress/task-store.ts';
 import type { Question } from './questions.ts';
 import { isReviewsOfTask, type Review } from './review.ts';
 
@@ -26,19 +26,13 @@ export async function readReviews(root: string): Promise<StoredReviews> {
 /**
  * Saves one review. Returns a warning if saving failed or an unreadable file was moved to a backup, and null otherwise.
  */
-export async function writeReview(root: string, { lesson, slug }: Question, review: Review): Promise<string | null> {
-  const file = reviewsPath(root);
-  try {
-    const backup = await openTaskStore(file, isReviewsOfTask).update((reviews) => ({
-      ...reviews,
-      [lesson.id]: { ...getOwn(reviews, lesson.id), [slug]: review },
-    }));
-    return backup === null
-      ? null
-      : `${file} could not be read. It was moved to ${backup}, and a new review schedule was started.`;
-  } catch (error) {
-    return toSaveFailure('The review schedule was not saved', file, error).sentence;
-  }
+export function writeReview(root: string, { lesson, slug }: Question, review: Review): Promise<string | null> {
+  return updateOrWarn(
+    reviewsPath(root),
+    isReviewsOfTask,
+    (reviews) => ({ ...reviews, [lesson.id]: { ...getOwn(reviews, lesson.id), [slug]: review } }),
+    'review schedule',
+  );
 }
 
 function reviewsPath(root: string): string {

@@ -12,7 +12,10 @@ export class MissingFeatureError extends Error {}
 
 export function missingFeatureError({ name, file = 'your code', line }: MissingFeature): MissingFeatureError {
   const usedBy = line === undefined ? file : `line ${line} of ${file}`;
-  return new MissingFeatureError(
-    `This browser lacks ${name}, which ${usedBy} uses. That is no mistake in your code. Use a newer or different browser, grade in the terminal, or write the code without it.`,
-  );
+  const advice = 'Use a newer or different browser, grade in the terminal, or write the code without it.';
+  return browserLacks(`${name}, which ${usedBy} uses`, advice);
+}
+
+export function browserLacks(feature: string, advice: string): MissingFeatureError {
+  return new MissingFeatureError(`This browser lacks ${feature}. That is no mistake in your code. ${advice}`);
 }

@@ -1,5 +1,5 @@
 import { hasBuiltIn, membersOf } from './built-in-slot.ts';
-import { MissingFeatureError } from './missing-feature.ts';
+import { browserLacks, type MissingFeatureError } from './missing-feature.ts';
 
 // This module and its imports must run in browsers that are too old for the rest.
 
@@ -25,7 +25,6 @@ export const REQUIRED_BUILT_INS: readonly string[] = [
 export function checkBrowser(): MissingFeatureError | undefined {
   const name = REQUIRED_BUILT_INS.find((path) => !hasBuiltIn(path));
   if (name === undefined) return undefined;
-  return new MissingFeatureError(
-    `This browser lacks ${name}, which the grader needs. That is no mistake in your code. Use Chrome or Edge 145, Firefox 144, Safari 26.2 or a later version, or grade in the terminal.`,
-  );
+  const advice = 'Use Chrome or Edge 145, Firefox 144, Safari 26.2 or a later version, or grade in the terminal.';
+  return browserLacks(`${name}, which the grader needs`, advice);
 }

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { notesOf, type PathView } from '../../../learning/report/views/path-view.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import type { Playback } from '../cluster/playback.ts';
 import { RecentEvents } from '../cluster/recent-events.tsx';
 import type { CodeMarks } from '../cluster/code-marks.ts';
@@ -44,7 +45,7 @@ export function PathPanel({ playback, marks, path }: PathPanelProps): JSX.Elemen
             ))}
           </div>
         ))}
-        {path?.isShortened && <p>Many lines ran, so those in the middle are left out.</p>}
+        {path?.isShortened && <p>{TEXT.middleOmitted}</p>}
       </section>
       {!isMoving && <RecentEvents index={index} marks={marks} beforeRow={cursor.row} />}
     </div>

@@ -10,6 +10,7 @@ import type { EngineCommand, EngineResults, StartedStep } from './engine.ts';
 import type { EngineThread } from './engine-thread.ts';
 import type { StepRange } from '../../../explain/diagram/row-steps.ts';
 import type { ActiveStep, CallPath } from '../../../explain/recorder/call-path.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { CodeRecorder, type CodeSource } from './code-recorder.ts';
 
 // The simulator takes a step only when the picture reaches its time, so an action needs no rollback. The past is
@@ -103,8 +104,7 @@ export class PlaySession implements LiveSource, CodeSource {
       // The steps before one that hung can still be shown.
       if (!update && this.#schedule.length > 0 && this.#schedule.length < schedule.length)
         update = await this.#send({ do: 'update' }, this.#schedule.length);
-      if (!update)
-        return this.#report(this.problem ?? { kind: 'load', message: 'it hangs. Is there an infinite loop?' });
+      if (!update) return this.#report(this.problem ?? { kind: 'load', message: `it hangs. ${TEXT.infiniteLoop}` });
       this.#apply(update);
       const { index } = playback;
       playback.firstRow = Math.max(0, this.rowAfter(fixedStepCount));

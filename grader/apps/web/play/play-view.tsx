@@ -10,6 +10,7 @@ import { ClusterView } from '../cluster/cluster-view.tsx';
 import { useChanges } from '../cluster/hooks.ts';
 import type { PlaySession } from './play-session.ts';
 import type { PathView } from '../../../learning/report/views/path-view.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { PathPanel } from './path-panel.tsx';
 import { useCodeMarks } from './use-code-marks.ts';
 import { useEventPath } from './use-event-path.ts';
@@ -101,7 +102,7 @@ export function PlayView({
     return (
       <div class="cluster-view">
         <div class="cluster-notice" role="status">
-          {shownNotice || <p>Starting the cluster…</p>}
+          {shownNotice || <p>{TEXT.startingCluster}</p>}
         </div>
       </div>
     );
@@ -138,7 +139,7 @@ export function PlayView({
           )}
           <span>Click a server, link or message.</span>
           <button type="button" class="cluster-link" onClick={onStartOver}>
-            Start over
+            {TEXT.startOver}
           </button>
           {canCompare && (
             <button

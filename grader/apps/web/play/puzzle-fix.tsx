@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { PuzzleView } from '../../../grading/workbook/puzzle.ts';
+import { introduceFixDiff } from '../../../learning/report/views/shared-texts.ts';
 import { DiffListing } from './diff-listing.tsx';
 
 /** Explains a solved puzzle's bug. The code is folded until the learner has solved the task. */
@@ -13,7 +14,7 @@ export function PuzzleFix({ puzzle }: { readonly puzzle: PuzzleView }): JSX.Elem
       {diff && (
         <details open={isTaskSolved}>
           <summary>
-            The bug (−) and its fix (+) in code
+            {introduceFixDiff('−')}
             {!isTaskSolved && ". This shows part of the reference solution of a task that you haven't solved."}
           </summary>
           <DiffListing hunks={diff} label="The bug and its fix" />

@@ -4,6 +4,7 @@ import type { Choice } from '../../../harness/cluster/schedule.ts';
 import { leaderIn, nodeAt } from '../cluster/frame-node.ts';
 import type { PlaySession } from './play-session.ts';
 import type { Action } from '../../../learning/play/offered-actions.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 
 /** The most common actions, which need no selection and don't stop the run. */
 export function QuickActions({ session }: { readonly session: PlaySession }): JSX.Element {
@@ -57,7 +58,7 @@ export function QuickActions({ session }: { readonly session: PlaySession }): JS
               choose(canHitLeader ? [{ do: canCrash ? 'crash' : 'cut', node: leader.id }] : []),
             )}
         {button('Repair', choose(repairs))}
-        {canRequest && button('Send a write', { do: 'request' })}
+        {canRequest && button(TEXT.sendWrite, { do: 'request' })}
       </div>
       <div class="quick-toggles">
         {canRequest && toggle('Clients write', 'hasRequests')}

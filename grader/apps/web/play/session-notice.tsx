@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import type { PlaySession, SessionProblem } from './play-session.ts';
 import { explainStandstill } from '../../../learning/play/explain-standstill.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import type { PlayHost } from './play-host.ts';
 
 /** In simulated milliseconds. */
@@ -48,7 +49,7 @@ export function standstillNotice(
   const { standstill, abilities } = status;
   if (!standstill)
     return playback.hasNext ? undefined : (
-      <p>No message or timer is left. Press {abilities.canRequest ? 'Send a write' : 'Start over'}.</p>
+      <p>No message or timer is left. Press {abilities.canRequest ? TEXT.sendWrite : TEXT.startOver}.</p>
     );
   const obstacle = standstill.precedesFaults ? undefined : standstill.obstacle;
   // Random faults are repaired before anyone could read about them.
@@ -67,5 +68,5 @@ function describeProblem(problem: SessionProblem): string {
       ? `Your file can't be loaded: ${problem.message}`
       : `The simulator failed: ${problem.message}. Reload the page.`;
   const { step } = problem;
-  return `${step ? `${step.node ?? 'A server'}'s code hangs in the next step` : 'Your file hangs while it loads'}. Is there an infinite loop?`;
+  return `${step ? `${step.node ?? 'A server'}'s code hangs in the next step` : 'Your file hangs while it loads'}. ${TEXT.infiniteLoop}`;
 }

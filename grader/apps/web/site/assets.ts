@@ -1,5 +1,6 @@
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
 import type { Book } from './book.ts';
+import { describeLoadFailure } from './load-failure.ts';
 
 /**
  * Every script is directly in `assets/<version>/`. A page therefore never mixes the files of two deployments, and the
@@ -40,7 +41,7 @@ export async function fetchPackedJson<T>(name: string): Promise<T> {
 
 /** A host may also answer with a page of its own, such as a login form. */
 function failToLoad(name: string): never {
-  throw new Error(`${name} could not be loaded. Check your connection, then reload the page.`);
+  throw new Error(describeLoadFailure(name));
 }
 
 let book: Promise<Book> | undefined;

@@ -1,5 +1,6 @@
 import { html } from '../viewer/elements.ts';
 import { assetUrl } from './assets.ts';
+import { describeLoadFailure } from './load-failure.ts';
 
 const loaded = new Set<string>();
 
@@ -9,7 +10,7 @@ export async function loadStyleSheet(asset: string): Promise<void> {
   const link = html('link', { rel: 'stylesheet', href: assetUrl(asset).href });
   await new Promise((resolve, reject) => {
     link.addEventListener('load', resolve);
-    link.addEventListener('error', () => reject(new Error(`${asset} could not be loaded.`)));
+    link.addEventListener('error', () => reject(new Error(describeLoadFailure(asset, ''))));
     document.head.append(link);
   });
   loaded.add(asset);

@@ -1,4 +1,5 @@
 import { wrap, type Remote } from 'comlink';
+import { describeLoadFailure } from './load-failure.ts';
 
 /** An answer usually takes a second at most. The limit doubles whenever it is reached, since the device may be slow. */
 const FIRST_LIMIT_MS = 10_000;
@@ -75,10 +76,10 @@ export class ReplaceableWorker<Api> {
     this.#instance = instance;
     // A worker remembers a failed import, so the next call needs a new one.
     const fail = (): void => {
-      const problem = instance.isLoaded
-        ? 'crashed. Close other tabs, then try again'
-        : 'could not be loaded. Check your connection, then try again';
-      if (instance === this.#instance) this.#abandon([...this.#calls], `The ${name} ${problem}.`);
+      const message = instance.isLoaded
+        ? `The ${name} crashed. Close other tabs, then try again.`
+        : describeLoadFailure(`The ${name}`, 'Check your connection, then try again.');
+      if (instance === this.#instance) this.#abandon([...this.#calls], message);
     };
     worker.addEventListener('error', fail);
     load(instance.api).then(() => {

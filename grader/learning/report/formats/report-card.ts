@@ -14,6 +14,7 @@ import type { Points } from '../../../grading/results/total-points.ts';
 import { taskView, titleOfTask } from '../views/view.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
+import { TEXT } from '../views/shared-texts.ts';
 
 /**
  * A format-neutral summary of a grading, for export to other systems. Each test earns all of its points or none. Plain
@@ -99,7 +100,7 @@ function reasonToWithhold({ graderError, interrupted }: Results, tests: readonly
   const unjudged = tests.find(({ outcome }) => outcome === 'unjudged');
   if (interrupted) return 'Grading was interrupted.';
   if (graderError === undefined && !unjudged) return null;
-  return `Internal grader error, not a problem in your code. ${escapeText(graderError ?? unjudged?.headline ?? '')}`.trimEnd();
+  return `${TEXT.graderError} ${escapeText(graderError ?? unjudged?.headline ?? '')}`.trimEnd();
 }
 
 /** Returns the terminal report without the individual tests. */
@@ -180,11 +181,10 @@ type FailureTexts = Pick<CardTest, 'headline' | 'reason' | 'message' | 'output'>
 const emptyTexts: FailureTexts = { headline: '', reason: '', message: '', output: '' };
 
 function describeFailure({ failure }: TestResult, { file, problem }: TaskResult, root: string): FailureTexts {
-  if (problem) {
-    const text = escapeText(`Not run: ${file} can't be loaded.`);
+  if (problem || !failure) {
+    const text = problem ? escapeText(`${TEXT.notRun}: ${file} can't be loaded.`) : `${TEXT.notRun}.`;
     return { headline: text, reason: text, message: text, output: '' };
   }
-  if (!failure) return { ...emptyTexts, headline: 'Not run.', reason: 'Not run.', message: 'Not run.' };
   const view = failureView(failure, root);
   const withoutOutput = { ...view, output: [] };
   return {

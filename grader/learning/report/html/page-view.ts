@@ -10,6 +10,7 @@ import type { EndingView } from '../views/ending-view.ts';
 import { lessonAddress } from '../views/lesson-address.ts';
 import type { TaskGroup, TaskRow } from '../views/map-view.ts';
 import { overviewOf, type Focus, type Overview } from '../views/overview.ts';
+import { STEP_MARKS, type StandingStep } from '../views/standing.ts';
 import { runView, type RunView } from '../views/view.ts';
 import { withLinks, type LinkedCommand } from './file-links.ts';
 import { outcomeView, type OutcomeView, type PageContext } from './outcome-view.ts';
@@ -25,6 +26,8 @@ export interface PageView extends Omit<Overview, 'groups' | 'focus' | 'ending'> 
   readonly groups: readonly TaskGroup<TaskRow & RowContents>[];
   readonly focus: (Focus & RowContents) | null;
   readonly ending: (EndingView & { readonly commands: readonly LinkedCommand[] }) | null;
+  /** Explains the marks of the steps. */
+  readonly stepKey: readonly Pick<StandingStep, 'mark' | 'status'>[];
   /** Error messages for workbook files that failed to load. */
   readonly broken: readonly string[];
   /** Null if the page has only results. */
@@ -67,6 +70,7 @@ export function pageView(result: Results, workbook: Workbook, root: string, cont
     groups: groups.map((group) => ({ ...group, rows: group.rows.map(withContents) })),
     focus: focus && withContents(withLinks(focus, context.linkTo)),
     ending: ending && withLinks(ending, context.linkTo),
+    stepKey: Object.entries(STEP_MARKS).map(([state, look]) => ({ state, ...look })),
     broken: workbook.broken.map(({ message }) => escapeText(message)),
     study: map && studyView(workbook),
   };

@@ -22,6 +22,7 @@ import { notesOf, type PathRow } from '../views/path-view.ts';
 import { overviewOf } from '../views/overview.ts';
 import { runView } from '../views/view.ts';
 import { version } from '../../../../package.json';
+import { TEXT } from '../views/shared-texts.ts';
 
 export type PageFormat = 'html' | 'markdown';
 
@@ -183,7 +184,11 @@ export async function renderTemplate({ template, partials, helpers, view }: Page
     compiled.set(text, render);
     return render;
   };
-  const options = { partials: {} as Record<string, TemplateDelegate>, helpers: {} as Record<string, HelperDelegate> };
+  const options = {
+    data: { text: TEXT },
+    partials: {} as Record<string, TemplateDelegate>,
+    helpers: {} as Record<string, HelperDelegate>,
+  };
   for (const [name, path] of Object.entries(partials)) options.partials[name] = await load(path);
   for (const [name, write] of Object.entries(helpers))
     options.helpers[name] = ((value: never) => new handlebars.SafeString(write(value))) as HelperDelegate;

@@ -1,5 +1,6 @@
 import { logLines } from '../../../explain/transcript/event-log.ts';
 import type { Fact, FailureView } from '../views/failure-view.ts';
+import { TEXT } from '../views/shared-texts.ts';
 import { historyLines } from './history-lines.ts';
 import { plain } from './paint.ts';
 import { wrapHanging } from './wrap.ts';
@@ -19,7 +20,7 @@ export function failureLines(failure: FailureView, width: number, replayCommand?
     append(schedule.length > 0 && replayCommand === undefined ? `${circumstances}:` : circumstances);
   if (replayCommand === undefined) for (const line of logLines(schedule)) append(`  ${line}`);
   else append(`Step by step: ${replayCommand}`);
-  if (output.length > 0) append('It printed:');
+  if (output.length > 0) append(`${TEXT.itPrinted}:`);
   for (const line of output) append(`  ${line}`);
   return lines;
 }

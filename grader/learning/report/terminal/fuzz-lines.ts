@@ -3,6 +3,7 @@ import type { TaskResult } from '../../../grading/results/model.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { plural } from '../../../base/text/plural.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
+import { TEXT } from '../views/shared-texts.ts';
 import { taskView } from '../views/view.ts';
 import type { ReportOptions } from './paint.ts';
 import { explanationLines } from './screen-lines.ts';
@@ -32,7 +33,7 @@ export function fuzzFailureLines(
   const id = shortId(result.task);
   const next = isRepeatable
     ? {
-        sentence: 'Your points are unchanged.',
+        sentence: TEXT.pointsUnchanged,
         commands: [
           { command: `npx grade hint ${id} --fuzz`, does: 'a hint' },
           { command: `npx grade replay ${id} --fuzz --seed ${seed}`, does: 'this case in full' },

@@ -14,6 +14,7 @@ import type { ReportOptions } from './paint.ts';
 import { proseLines } from './prose-lines.ts';
 import { wrap, wrapAfter } from './wrap.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
+import { pointToStep, walkthroughTitle } from '../views/shared-texts.ts';
 
 type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'counterexample' }>;
 
@@ -78,17 +79,14 @@ export function unwrittenStepLines(
 ): readonly string[] {
   if (level !== 'all' && level > 1)
     return walkthroughLines(result, walkthrough, `Write it, then ${howToRetry(result, isWatchMode)}`, options);
-  const { number, title } = walkthrough.step;
+  const { number } = walkthrough.step;
   const pointer = [
     formatHeading(
       result,
       `step ${number} is not ${typeErrorsOf(result).length > 0 ? 'finished' : 'written'} yet`,
       options,
     ),
-    ...paragraphs(
-      [...formatTypeErrors(result), `Read “Step ${number}: ${title}” in the lesson:\n${lessonOf(result)}`],
-      options,
-    ),
+    ...paragraphs([...formatTypeErrors(result), `${pointToStep(walkthrough.step)}:\n${lessonOf(result)}`], options),
   ];
   return level === 'all'
     ? [...pointer, ...walkthroughSection(result, walkthrough, options)]
@@ -167,7 +165,7 @@ function lessonOf({ task }: TaskResult): string {
 
 /** The command has a line of its own, so that it is never wrapped. */
 function offerWalkthrough({ step }: Walkthrough, ask: string): string {
-  return `Ask again to see the walkthrough of step ${step.number}:\n${ask}`;
+  return `Ask again to see ${walkthroughTitle(step.number)}:\n${ask}`;
 }
 
 function offerSolution({ task }: TaskResult, { step, hasSolution }: Walkthrough): readonly string[] {
@@ -182,7 +180,7 @@ function walkthroughLines(
   options: ReportOptions,
 ): readonly string[] {
   return [
-    formatHeading(result, `the walkthrough of step ${walkthrough.step.number}`, options),
+    formatHeading(result, walkthroughTitle(walkthrough.step.number), options),
     ...walkthroughBody(result, walkthrough, options),
     ...paragraphs([ending, ...offerSolution(result, walkthrough)], options),
   ];
@@ -191,7 +189,7 @@ function walkthroughLines(
 function walkthroughSection(result: TaskResult, walkthrough: Walkthrough, options: ReportOptions): readonly string[] {
   return [
     '',
-    `  ${options.paint.strong(`The walkthrough of step ${walkthrough.step.number}`)}`,
+    `  ${options.paint.strong(capitalize(walkthroughTitle(walkthrough.step.number)))}`,
     ...walkthroughBody(result, walkthrough, options),
   ];
 }

@@ -14,6 +14,7 @@ import { electiveLines } from './elective-lines.ts';
 import type { Paint, ReportOptions } from './paint.ts';
 import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
+import { TEXT } from '../views/shared-texts.ts';
 
 export interface TaskMap {
   readonly lines: readonly string[];
@@ -53,7 +54,7 @@ export function taskMap(
   if (electives.length > 0)
     lines.push(
       '',
-      `${paint.strong('Electives')} (not counted in the total)`,
+      `${paint.strong('Electives')} (${TEXT.notCounted})`,
       ...electives.flatMap((row) => taskLines(row, electives)),
     );
   for (const { message } of broken) lines.push('', ...wrap(message, width).map(paint.bad));
@@ -97,7 +98,7 @@ function standingLines(
   const indented = (text: string): readonly string[] => (text === '' ? [] : wrapAfter('      ', text, width));
   return [
     ...indented(step === '' && state === 'failing' ? 'It fails. Grade it to see why.' : step).map(paint.dim),
-    ...indented(mistake && `Most likely: ${mistake}`),
+    ...indented(mistake && `${TEXT.mostLikely}: ${mistake}`),
     ...indented(question && `A planned failure: ${question}`),
   ];
 }

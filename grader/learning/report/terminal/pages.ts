@@ -9,6 +9,8 @@ export interface WindowSize {
   readonly rows: number;
 }
 
+export const SHOWS_MORE = 'Key m shows more.';
+
 /** A later page repeats the headline only if this many rows remain for its own text. */
 const BODY_ROWS_MIN = 8;
 
@@ -91,7 +93,7 @@ function noticeLines(sections: readonly string[], shown: readonly Block[], colum
   const notices = names.map(
     (_, i) => `Key m shows ${names.slice(0, i + 1).join(', ')}${i + 1 < names.length ? ', …' : '.'}`,
   );
-  return [notices.findLast((notice) => widthOf(notice) <= columns) ?? 'Key m shows more.'];
+  return [notices.findLast((notice) => widthOf(notice) <= columns) ?? SHOWS_MORE];
 }
 
 function laterPages(

@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import { plural } from '../../../base/text/plural.ts';
 import { textOfOrigin } from '../views/origin-view.ts';
 import type { PathRow, PathView } from '../views/path-view.ts';
+import { TEXT } from '../views/shared-texts.ts';
 import { linesOf, type Block } from './blocks.ts';
 import type { Layout } from './paint.ts';
 import { wrapCode } from './wrap-code.ts';
@@ -55,7 +56,7 @@ export function pathBlocks(
 export function pathLines(path: PathView, file: string, layout: Layout): readonly string[] {
   return [
     ...linesOf(pathBlocks(path, path.isDeciding ? file : undefined, layout)),
-    ...(path.isShortened ? [layout.paint.dim('    Many lines ran, so those in the middle are left out.')] : []),
+    ...(path.isShortened ? [layout.paint.dim(`    ${TEXT.middleOmitted}`)] : []),
     ...path.prints.flatMap((line) => wrapAfter('    prints: ', line, layout.width)),
   ];
 }

@@ -10,14 +10,14 @@ export function printedLines(
 ): readonly string[] {
   if (printed.length === 0) return [];
   if (results.length === 0)
-    return wrapAfter(
-      '  ',
-      `Your code printed in ${plural(printed.length, 'test')}. To see it: npx grade ${rerunArguments} --details`,
-      width,
-    );
+    return wrapAfter('  ', `${countPrints(printed)} To see it: npx grade ${rerunArguments} --details`, width);
   return printed.flatMap(({ heading, lines }) => [
     '',
     ...wrapAfter('  ', `${heading}:`, width),
     ...lines.flatMap((line) => wrapAfter('    ', line, width)),
   ]);
+}
+
+export function countPrints(printed: TaskView['printed']): string {
+  return `Your code printed in ${plural(printed.length, 'test')}.`;
 }

@@ -4,6 +4,7 @@ import { shortId } from '../../../grading/workbook/task-id.ts';
 import { hunkLines } from './hunk-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { plural } from '../../../base/text/plural.ts';
+import { introduceFixDiff, TEXT } from '../views/shared-texts.ts';
 import { readingWidth, wrap } from './wrap.ts';
 
 /**
@@ -24,7 +25,7 @@ export function puzzleListLines(
     ];
   });
   return [
-    `${plural(entries.length, 'puzzle')}, ${solved} solved. Par is the length of the shortest known solution.`,
+    `${plural(entries.length, 'puzzle')}, ${solved} solved. ${TEXT.par}`,
     ...(entries[0]?.isSuggested ? ['A suggested puzzle matches a mistake in your code or a wrong quiz answer.'] : []),
     '',
     ...lines,
@@ -43,12 +44,7 @@ export function puzzleFixLines(
   const words = [`The bug: ${wrong}`, fix === undefined ? symptom : `The fix: ${fix}`].flatMap(paragraph);
   if (!diff) return words;
   if (isTaskSolved)
-    return [
-      ...words,
-      '',
-      'The bug (-) and its fix (+) in code:',
-      ...diff.flatMap((hunk) => ['', ...hunkLines(hunk, paint)]),
-    ];
+    return [...words, '', `${introduceFixDiff('-')}:`, ...diff.flatMap((hunk) => ['', ...hunkLines(hunk, paint)])];
   const warning = `The code is part of the reference for ${shortId(task)}, which you haven't solved. To see it anyway, unfold it on the solved puzzle's page.`;
   return [...words, ...paragraph(warning)];
 }

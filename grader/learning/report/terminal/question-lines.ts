@@ -10,6 +10,7 @@ import { plural } from '../../../base/text/plural.ts';
 import { proseLines } from './prose-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { describeAnswers, describeCounts, describeReason, describeState } from '../views/review-texts.ts';
+import { TEXT } from '../views/shared-texts.ts';
 import { formatTimeUntil } from '../views/time-until.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
 
@@ -102,7 +103,7 @@ export function drillSummaryLines(
   now: Date,
   { width }: ReportOptions,
 ): readonly string[] {
-  const remaining = left > 0 ? `${left} more to go: run the same command to continue.` : 'That is all for now.';
+  const remaining = left > 0 ? `${left} more to go: run the same command to continue.` : `${TEXT.drillFinished}.`;
   const later = left === 0 && next !== null ? ` The next is due in ${formatTimeUntil(next, now)}.` : '';
   const more =
     left === 0 && deferred > 0

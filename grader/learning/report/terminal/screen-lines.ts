@@ -1,5 +1,4 @@
 import type { TaskResult } from '../../../grading/results/model.ts';
-import { plural } from '../../../base/text/plural.ts';
 import { foldListings } from '../views/fold-listings.ts';
 import { unabridgedPointers, watchPointers } from '../views/pointers.ts';
 import { taskView, type TaskView, type TestView } from '../views/view.ts';
@@ -7,7 +6,7 @@ import { blankLine, linesOf, paragraphBlocks, type Block, type PagedReport } fro
 import { counterexampleBlocks } from './counterexample-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { CODE_SECTION } from './path-lines.ts';
-import { printedLines } from './printed-lines.ts';
+import { countPrints, printedLines } from './printed-lines.ts';
 import { stepSummaryLines } from './step-lines.ts';
 import { taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
@@ -79,7 +78,7 @@ function unfoldedBlocks(task: TaskView, options: ReportOptions, hasKeys: boolean
 
 function outputNoticeBlocks({ printed }: TaskView, { width }: ReportOptions): readonly Block[] {
   if (printed.length === 0) return [];
-  const lines = wrapAfter('  ', `Your code printed in ${plural(printed.length, 'test')}.`, width);
+  const lines = wrapAfter('  ', countPrints(printed), width);
   return [{ kind: 'paragraph', section: OUTPUT_SECTION, lines }];
 }
 

@@ -6,6 +6,7 @@ import type { BookEntry } from '../../study/search/search-entry.ts';
 import { wordsOf } from '../../study/words.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { noAnswerText } from '../views/no-answer-text.ts';
+import { TEXT } from '../views/shared-texts.ts';
 import type { ReportOptions } from './paint.ts';
 import { proseLines } from './prose-lines.ts';
 import { firstLines, readingWidth, wrap, wrapAfter } from './wrap.ts';
@@ -32,7 +33,7 @@ export function bestAnswersLines(found: BestAnswers, options: ReportOptions, bes
   const noAnswer = noAnswerText(answers[0], found.unknownWords);
   const blocks = [
     ...(best.length > 0 ? [['The best matches in the workbook:'], ...best.map(blockOf)] : []),
-    ...(partial.length > 0 ? [['These match only in part:'], ...partial.map(blockOf)] : []),
+    ...(partial.length > 0 ? [[`${TEXT.partialMatches}:`], ...partial.map(blockOf)] : []),
     ...(noAnswer === null ? [] : [wrap(noAnswer, readingWidth(options.width))]),
   ];
   return blocks.flatMap((lines, i) => (i === 0 ? lines : ['', ...lines]));

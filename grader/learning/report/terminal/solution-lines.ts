@@ -2,6 +2,7 @@ import { hunksOf, type DiffLine, type Hunk } from '../../../base/text/line-diff.
 import { escapeText } from '../../../base/text/escape.ts';
 import { plural } from '../../../base/text/plural.ts';
 import type { FunctionComparison } from '../../study/compare-functions.ts';
+import { introduceStepDiff, TEXT } from '../views/shared-texts.ts';
 import { functionPairLines } from './function-pair-lines.ts';
 import { hunkLines } from './hunk-lines.ts';
 import type { ReportOptions } from './paint.ts';
@@ -46,10 +47,7 @@ export function stepSolutionLines(
 ): readonly string[] {
   return [
     ...wrap(escapeText(`${task}, step ${step}: ${stepTitle}`), width).map(paint.strong),
-    ...wrap(
-      'This step removes (-) and adds (+) these lines in the reference. Your own code may look different.',
-      width,
-    ),
+    ...wrap(introduceStepDiff('-'), width),
     ...differences.flatMap((hunk) => ['', paint.dim(`${INDENT}line ${hunk.second}`), ...hunkLines(hunk, paint)]),
   ];
 }
@@ -84,7 +82,7 @@ function diffLines({ own, name }: Solution, { paint, width }: ReportOptions): re
   const count = (side: DiffLine['of']): number => own.diff.filter(({ of }) => of === side).length;
   const summary = `${plural(count('first'), 'line')} of yours (-) against ${count('second')} of ${name} (+):`;
   return [
-    paint.strong('Differences from your file'),
+    paint.strong(TEXT.differencesFromFile),
     paint.dim(own.file),
     ...wrap(summary, width),
     ...hunks.flatMap((hunk) => [

@@ -1,4 +1,5 @@
 import { logLines } from '../../../explain/transcript/event-log.ts';
+import { capitalize } from '../../../base/text/capitalize.ts';
 import { fitFrame } from './fit-frame.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { causeLines } from './cause-lines.ts';
@@ -9,6 +10,7 @@ import { isRun } from '../views/failure-view.ts';
 import { paintMark, type Paint, type ReportOptions } from './paint.ts';
 import type { NextView } from '../views/next-view.ts';
 import { plural } from '../../../base/text/plural.ts';
+import { TEXT } from '../views/shared-texts.ts';
 import { taskView, type DiagnosisView, type ProblemView, type TaskView, type TestView } from '../views/view.ts';
 import { pathLines } from './path-lines.ts';
 import { printedLines } from './printed-lines.ts';
@@ -156,7 +158,7 @@ function labelOf({ name, note }: TestView): string {
 
 function detailLines({ failure, sameAs }: TestView, width: number, replayCommand?: string): readonly string[] {
   if (failure) return failureLines(failure, width, replayCommand);
-  return sameAs ? wrap(`The same as in “${sameAs.name}” above.`, width) : [];
+  return sameAs ? wrap(`${capitalize(TEXT.sameAs)} “${sameAs.name}” above.`, width) : [];
 }
 
 /** Formats each likely mistake with the evidence for it (`signs`). */

@@ -7,7 +7,7 @@ import { CRASH_OR_LIMIT_VERDICTS } from '../../../grading/results/stop-reason.ts
 import { escapeText } from '../../../base/text/escape.ts';
 import { plural } from '../../../base/text/plural.ts';
 import { paragraphBlocks } from './blocks.ts';
-import { paginate, rowsOf, type WindowSize } from './pages.ts';
+import { paginate, rowsOf, SHOWS_MORE, type WindowSize } from './pages.ts';
 import type { Paint, ReportOptions } from './paint.ts';
 import { runView } from '../views/view.ts';
 import { withheldPointsText } from '../views/withheld-text.ts';
@@ -202,7 +202,7 @@ export function listPages(
   );
   return [...pages.slice(first), ...pages.slice(0, first)].map((lines, i) => {
     const place = `Page ${((first + i) % pages.length) + 1} of ${pages.length}.`;
-    const next = i + 1 < pages.length ? 'Key m shows more.' : 'Key m goes back.';
+    const next = i + 1 < pages.length ? SHOWS_MORE : 'Key m goes back.';
     return [...title, ...lines, ...footer, paint.warn(`${place} ${next}`)];
   });
 }

@@ -14,6 +14,7 @@ import { citationOf } from './headline.ts';
 import type { Hint, HintSequence } from './hints.ts';
 import { withoutAnswer } from './planned-view.ts';
 import { terminalPointers, type PointersFor } from './pointers.ts';
+import { TEXT, walkthroughTitle } from './shared-texts.ts';
 import { hintsForSlip } from './slip-hints.ts';
 import { hintForTypeError } from './type-error-hint.ts';
 import { withLine } from './with-line.ts';
@@ -74,7 +75,7 @@ function hintsForMistake(
   // An example's screen has the mistake's name, the rule, and the reason for the expected value.
   const isExplained = !isWithheld && test?.failure.kind === 'row' && citationOf(test) !== undefined;
   const explanation = [
-    isWithheld && `Most likely: ${title}.`,
+    isWithheld && `${TEXT.mostLikely}: ${title}.`,
     test && describeComparison(test.failure, result.isPlannedFailure),
     !isExplained && rule,
   ].filter((text) => typeof text === 'string');
@@ -126,7 +127,7 @@ function hintsWithoutMistake(
 }
 
 function walkthroughHint(step: number): Hint {
-  return { title: `the walkthrough of step ${step}`, paragraphs: [], hasWalkthrough: true };
+  return { title: walkthroughTitle(step), paragraphs: [], hasWalkthrough: true };
 }
 
 function describeCorrectSolution(result: TaskResult, test: FailedTestResult): readonly string[] {

@@ -26,6 +26,7 @@ import {
   scoreNotes,
   totalScore,
 } from './progress-text.ts';
+import { TEXT } from './shared-texts.ts';
 import { currentResult, standingOf, standingOfResult, type Standing } from './standing.ts';
 
 /** The view model of a learner's progress, for the reports and the site's home. */
@@ -111,7 +112,7 @@ export function mapView(statuses: readonly TaskStatus[], results: readonly TaskR
   ]);
   const groups = Array.from(byTrack, ([track, members]) => ({
     title: escapeText(track),
-    note: members.some((status) => counted.includes(status)) ? '' : 'not counted in the total',
+    note: members.some((status) => counted.includes(status)) ? '' : TEXT.notCounted,
     rows: members.map(rowOf),
   }));
   const tracks = groups.filter(({ note }) => note === '');

@@ -1,5 +1,6 @@
 import type { NumberedQuestion } from '../../study/quiz/question.ts';
 import type { Quiz } from '../../study/quiz/quiz.ts';
+import { TEXT } from './shared-texts.ts';
 
 /** Returns the command that repeats the quiz. */
 export function quizCommand({ words, seed, count }: Quiz): string {
@@ -36,7 +37,7 @@ export function sameAssumptions(number: number): string {
 /** `results` has an entry for each answered question. */
 export function describeScore(results: readonly boolean[]): string {
   return results.length === 0
-    ? 'No questions answered.'
+    ? TEXT.nothingAnswered
     : `Correct answers: ${results.filter(Boolean).length} of ${results.length}.`;
 }
 

@@ -5,6 +5,7 @@ import { grades, type Grade } from '../../study/review.ts';
 import { plural } from '../../../base/text/plural.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
+import { TEXT } from './shared-texts.ts';
 import { formatTimeUntil } from './time-until.ts';
 
 /** Such as `2 due, 5 new`. */
@@ -37,6 +38,6 @@ export function describeAnswers(answers: readonly Grade[]): string {
     .map((grade) => [grade, answers.filter((one) => one === grade).length] as const)
     .filter(([, count]) => count > 0);
   return answers.length === 0
-    ? 'No questions answered.'
+    ? TEXT.nothingAnswered
     : `${plural(answers.length, 'answer')}: ${counts.map(([grade, count]) => `${count} ${grade}`).join(', ')}.`;
 }

@@ -45,7 +45,7 @@ const STEP_STATES: Readonly<Record<StepStatus, StepState>> = {
   unwritten: 'open',
 };
 
-const STEP_MARKS: Readonly<Record<StepState, Pick<StandingStep, 'mark' | 'status'>>> = {
+export const STEP_MARKS: Readonly<Record<StepState, Pick<StandingStep, 'mark' | 'status'>>> = {
   passed: { mark: '✓', status: 'passed' },
   failing: { mark: '✗', status: 'failing' },
   planned: { mark: '!', status: plannedStatus({}) },

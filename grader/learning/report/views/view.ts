@@ -29,6 +29,7 @@ import { withLine } from './with-line.ts';
 import { withheldNotice } from './withheld-text.ts';
 import { testsSoFar } from '../../../grading/results/current-step.ts';
 import { plannedView, withoutAnswer, type PlannedView } from './planned-view.ts';
+import { TEXT } from './shared-texts.ts';
 
 /**
  * The view model shared by the terminal, HTML and Markdown reports. Plain JSON whose strings have passed through
@@ -130,7 +131,7 @@ export interface TestView {
 }
 
 export interface DiagnosisView {
-  readonly lead: 'Most likely' | 'Or';
+  readonly lead: string;
   readonly title: string;
   /** Descriptions of the evidence for this mistake. */
   readonly signs: readonly string[];
@@ -161,8 +162,7 @@ export function runView(result: Results, root: string): RunView {
     hasManyTasks: tasks.length > 1,
     tasks: tasks.map((task) => taskView(task, root)),
     interrupted: interrupted ? 'Interrupted: these results are incomplete.' : '',
-    graderError:
-      graderError === undefined ? '' : `Internal grader error, not a problem in your code. ${escapeText(graderError)}`,
+    graderError: graderError === undefined ? '' : `${TEXT.graderError} ${escapeText(graderError)}`,
     referencesNotice: gradesReferences(result) ? describeReferences(tests) : '',
   };
 }
@@ -352,7 +352,7 @@ function failureKey({ summary, rule, finding, got, expected, location }: NonNull
 
 function diagnosisView({ title, signs }: NamedMistake, index: number): DiagnosisView {
   return {
-    lead: index === 0 ? 'Most likely' : 'Or',
+    lead: index === 0 ? TEXT.mostLikely : 'Or',
     title: escapeText(title),
     signs: signs.map(({ says, line }) => escapeText(withLine(says, line))),
   };

@@ -1,6 +1,7 @@
 import type { MarkdownIt, Token } from 'markdown-it';
 import { createHeadingAnchors, memberAnchor } from '../../../../base/markdown/anchors.ts';
 import { createParser } from '../../../../base/markdown/markdown.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { highlightTypeScript } from './highlight.ts';
 import { practiceLink, type PracticeContext } from './practice-link.ts';
 
@@ -67,7 +68,7 @@ function createSiteParser(): MarkdownIt {
     const { runAsset } = (tokens[i]?.meta ?? {}) as { readonly runAsset?: string };
     if (runAsset === undefined) return image;
     const button = `<button type="button" data-figure-run="${markdown.utils.escapeHtml(runAsset)}" aria-haspopup="dialog">`;
-    return `<span class="watchable">${image}${button}Watch it run</button></span>`;
+    return `<span class="watchable">${image}${button}${TEXT.watchItRun}</button></span>`;
   };
   rules['fence'] = (tokens, i) => {
     const { info = '', content = '' } = tokens[i] ?? {};

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { renderTemplate } from '../../../../learning/report/html/page.ts';
 import { linkFrom } from '../../../../base/system/links.ts';
 import { PAGES_FOLDER } from '../../../../grading/workbook/pages-folder.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { articleView } from '../markdown/article-view.ts';
 import { readPages, type LinkedPages } from './read-pages.ts';
 
@@ -29,7 +30,7 @@ const STYLE_SHEET = `${PAGES_FOLDER}/style.css`;
 const NAVIGATION = {
   'tasks/README.md': 'Introduction',
   'tasks/glossary.md': 'Glossary',
-  'tasks/ctx.md': 'What your code can call',
+  'tasks/ctx.md': TEXT.ctxReference,
   'grader/docs/GUIDE.md': 'Guide',
 };
 

@@ -1,3 +1,4 @@
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { COMPARISONS } from './read-documents.ts';
 import { linkBetween } from './site-paths.ts';
 
@@ -65,7 +66,7 @@ export const SECTIONS: readonly Section[] = [
       { path: 'glossary/', title: 'Glossary', description: 'Look up a term, or a rule that the grader names.' },
       {
         path: 'ctx/',
-        title: 'What your code can call',
+        title: TEXT.ctxReference,
         description: 'The network, disk and clock, which your functions reach through their parameter ctx.',
       },
       { path: COMPARISONS, title: 'Comparisons', description: 'Concepts that are easy to confuse, side by side.' },

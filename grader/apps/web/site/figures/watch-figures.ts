@@ -1,8 +1,9 @@
 import type { NamedDiagram } from '../../../../explain/diagram/diagram.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
+import { RELOAD_ADVICE } from '../load-failure.ts';
 
-export const LOAD_FAILED = 'This run could not be shown. Check your connection, then reload the page.';
+export const LOAD_FAILED = `This run could not be shown. ${RELOAD_ADVICE}`;
 
 /** Makes the figures' “Watch it run” buttons work. The view and the run load on the first click. */
 export function watchFigures(): void {

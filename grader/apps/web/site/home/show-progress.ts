@@ -5,6 +5,7 @@ import nextTask from '../../../../../templates/site/home-next-task.html.hbs';
 import taskList from '../../../../../templates/site/home-task-list.html.hbs';
 import { taskStatuses } from '../../../../learning/progress/task-status.ts';
 import { counterexampleOf } from '../../../../grading/results/counterexample.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { loadBook } from '../assets.ts';
 import { tasksOf } from '../book.ts';
 import { homeView } from './home-view.ts';
@@ -22,7 +23,7 @@ export async function showProgress(workspace: Workspace): Promise<void> {
     Object.keys(workspace.sources()),
     gradings.flatMap((grading) => grading?.result ?? []),
   );
-  const options = { partials: { standing, strip, taskRow } };
+  const options = { data: { text: TEXT }, partials: { standing, strip, taskRow } };
   replaceContent('next-task', nextTask(view, options));
   replaceContent('tasks', taskList(view, options));
   // A learner who has begun comes back for the tasks, so they move above the cluster.

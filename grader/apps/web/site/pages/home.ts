@@ -1,3 +1,4 @@
+import { describeLoadFailure } from '../load-failure.ts';
 import { loadCluster } from '../scenes/load-cluster.ts';
 import { openWorkspace } from '../storage/workspace.ts';
 
@@ -9,9 +10,7 @@ async function showCluster(container: HTMLElement): Promise<void> {
     ]);
     await showHomeCluster(container, engineScript);
   } catch {
-    container.firstElementChild?.replaceChildren(
-      'The cluster could not be loaded. Check your connection, then reload the page.',
-    );
+    container.firstElementChild?.replaceChildren(describeLoadFailure('The cluster'));
   }
 }
 

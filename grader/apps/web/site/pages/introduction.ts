@@ -1,3 +1,4 @@
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { loadCluster } from '../scenes/load-cluster.ts';
 
@@ -8,7 +9,7 @@ let engineScript: Promise<string> | undefined;
 
 /** Shows a scene in place of its element's still content, which stays if the scene can't be loaded. */
 async function loadScene(element: HTMLElement): Promise<void> {
-  const stage = html('div', { class: 'scene-stage' }, html('p', { class: 'scene-loading' }, 'Starting the cluster…'));
+  const stage = html('div', { class: 'scene-stage' }, html('p', { class: 'scene-loading' }, TEXT.startingCluster));
   element.append(stage);
   try {
     const [{ showScene }, script] = await Promise.all([

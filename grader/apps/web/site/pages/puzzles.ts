@@ -2,6 +2,7 @@ import { isPuzzleSuggested } from '../../../../learning/progress/weak-spots.ts';
 import { plural } from '../../../../base/text/plural.ts';
 import { nextPuzzle, orderPuzzles, type PuzzleEntry } from '../../../../grading/workbook/puzzle-order.ts';
 import { taskTitle } from '../../../../grading/workbook/task-title.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
 import { PLAY_INDEX_ASSET, type ListedPuzzle, type PlayIndex } from '../play/play-data.ts';
@@ -41,7 +42,7 @@ function renderPuzzles(page: AppPage, puzzles: readonly ListedPuzzle[]): readonl
     html(
       'p',
       { class: 'lead' },
-      "Each puzzle is a cluster with a deliberate bug. You control the network, the timers and the crashes, and you win by making the cluster violate a rule. You don't need to write any code. Par is the length of the shortest known solution.",
+      `Each puzzle is a cluster with a deliberate bug. You control the network, the timers and the crashes, and you win by making the cluster violate a rule. You don't need to write any code. ${TEXT.par}`,
     ),
     html('p', { class: 'actions puzzle-tally' }, [
       html('strong', {}, `${plural(puzzles.length, 'puzzle')}, ${solvedCount} solved.`),

@@ -1,13 +1,14 @@
 import { checkBrowser } from '../../features/required-features.ts';
 import { html } from '../../viewer/elements.ts';
 import { loadBook } from '../assets.ts';
+import { describeLoadFailure, PANE_ADVICE, WORK_IS_SAFE } from '../load-failure.ts';
 import { addDividers } from '../task/dividers.ts';
 import { keepScrollPosition } from '../task/keep-scroll-position.ts';
 import { Panes } from '../task/panes.ts';
 import { retryNotice } from '../task/retry-notice.ts';
 
-const LOAD_FAILED = 'The editor could not be loaded. Check your connection. Your saved work is not affected.';
-const TOO_OLD = 'The editor needs a newer browser. Your saved work is not affected.';
+const LOAD_FAILED = describeLoadFailure('The editor', PANE_ADVICE);
+const TOO_OLD = `The editor needs a newer browser. ${WORK_IS_SAFE}`;
 
 const panes = new Panes();
 addDividers();

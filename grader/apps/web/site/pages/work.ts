@@ -1,3 +1,4 @@
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
 import { createDownloadButton } from '../storage/transfer/download-work.ts';
@@ -43,7 +44,7 @@ async function showWeakestTopics(): Promise<void> {
   practice.hidden = sentence === null;
   practice.replaceChildren(
     html('h2', { id: 'practice' }, 'What to practise'),
-    html('p', {}, [sentence ?? '', ' ', link('Practise interview questions', pageUrl('interview'))]),
+    html('p', {}, [sentence ?? '', ' ', link(TEXT.practiseInterview, pageUrl('interview'))]),
   );
 }
 

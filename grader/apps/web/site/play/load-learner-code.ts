@@ -1,5 +1,6 @@
 import type { LearnerCode } from '../../../../learning/play/play-setup.ts';
 import type { LoadProblem, Task } from '../../../../grading/results/model.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { backToTask, button, notice, progressNote, type AppPage } from '../study/app-page.ts';
 import { compileLearnerCode } from './learner-scripts.ts';
@@ -11,7 +12,7 @@ import { compileLearnerCode } from './learner-scripts.ts';
 export async function loadLearnerCode(page: AppPage, task: Task): Promise<LearnerCode | null> {
   const { app, book, workspace } = page;
   const sources = workspace.sources();
-  app.replaceChildren(progressNote('Compiling your code…'));
+  app.replaceChildren(progressNote(TEXT.compilingCode));
   const code = await compileLearnerCode(book, task, sources);
   if ('message' in code) {
     app.replaceChildren(problemNotice(task, code));

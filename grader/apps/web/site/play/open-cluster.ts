@@ -16,10 +16,11 @@ import { loadLearnerCode } from './load-learner-code.ts';
 import { puzzlesAsset } from './play-data.ts';
 import { showCluster } from './show-cluster.tsx';
 import '../../../../protocols/index.ts';
+import { describeLoadFailure } from '../load-failure.ts';
 
 export async function openPuzzle(page: AppPage, task: Task, name: string): Promise<void> {
   const stored = (await fetchPackedJson<readonly Puzzle[]>(puzzlesAsset(task.id))).find((one) => one.name === name);
-  if (!stored) throw new Error(`The puzzle ${name} could not be loaded.`);
+  if (!stored) throw new Error(describeLoadFailure(`The puzzle ${name}`, ''));
   const puzzle = toLearnerPuzzle(stored, {
     isTaskSolved: solvedTaskIds(page).has(task.id),
     allowsReveal: page.book.allowsReveal === true,

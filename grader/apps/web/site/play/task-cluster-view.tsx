@@ -4,6 +4,7 @@ import { historyView } from '../../../../learning/report/views/history-view.ts';
 import type { TestResult } from '../../../../grading/results/model.ts';
 import { titleOf } from '../../../../grading/results/test-title.ts';
 import { lineOfFunction } from '../../../../base/source/line-of-function.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { useChanges } from '../../cluster/hooks.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';
 import { downloadRun, savedRunOf } from '../../play/open-run.ts';
@@ -37,7 +38,7 @@ function TaskClusterView({ cluster }: { readonly cluster: TaskCluster }): JSX.El
         <Live cluster={cluster} live={content} />
       ) : (
         <div class="task-cluster-start" role="status">
-          {content.kind === 'compiling' && <p>Compiling your code…</p>}
+          {content.kind === 'compiling' && <p>{TEXT.compilingCode}</p>}
           {!cluster.isPlayable && <p>There is no failing run to show.</p>}
           {content.kind === 'waiting' && cluster.isPlayable && (
             <p>

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import type { Feedback } from '../../../../learning/study/quiz/answer.ts';
 import type { Witness } from '../../../../learning/study/quiz/question.ts';
 import { LOAD_FAILED } from '../figures/watch-figures.ts';
@@ -57,7 +58,7 @@ function WatchButton({
   return (
     <>
       <button type="button" class="action" aria-disabled={state === 'busy'} onClick={() => void watch()}>
-        Watch it run
+        {TEXT.watchItRun}
       </button>
       {state === 'failed' && <span role="alert"> {LOAD_FAILED}</span>}
     </>

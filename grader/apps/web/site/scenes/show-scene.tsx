@@ -1,5 +1,6 @@
 import { render, type JSX } from 'preact';
 import { useRef } from 'preact/hooks';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { ClusterView } from '../../cluster/cluster-view.tsx';
 import { useChanges } from '../../cluster/hooks.ts';
 import type { Playback } from '../../cluster/playback.ts';
@@ -87,7 +88,7 @@ function GuidePanel({ guide }: SceneProps): JSX.Element {
         )}
         {(phase === 'away' || (beatNumber > 1 && beat.next)) && (
           <button type="button" class="cluster-link" onClick={() => returnTo(1)}>
-            Start over
+            {TEXT.startOver}
           </button>
         )}
       </div>
@@ -101,7 +102,7 @@ function mainButtonOf(guide: SceneGuide): readonly [label: string, action?: () =
   const proceed = (): void => void guide.proceed();
   if (phase === 'returning') return ['Going back…'];
   if (phase === 'away') return [`Back to step ${beatNumber}`, () => void guide.returnTo(beatNumber)];
-  if (!beat.next) return ['Start over', () => void guide.returnTo(1)];
+  if (!beat.next) return [TEXT.startOver, () => void guide.returnTo(1)];
   if (phase === 'paused') return [beat.next.label, proceed];
   return session.playback.isPaused ? ['Continue', proceed] : ['Running…'];
 }

@@ -1,6 +1,7 @@
 import { html } from '../../viewer/elements.ts';
+import { describeLoadFailure } from '../load-failure.ts';
 
-const LOAD_FAILED = 'The search could not be loaded. Check your connection, then reload the page.';
+const LOAD_FAILED = describeLoadFailure('The search');
 
 /** Opens the search on a click or the key `/`. Its script, styles and entries load only then. */
 export function offerSearch(button: HTMLElement): void {

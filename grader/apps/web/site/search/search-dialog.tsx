@@ -11,6 +11,7 @@ import type { GlossaryNames } from '../../../../learning/study/search/search-ent
 import { termsOf } from '../../../../learning/study/search/terms.ts';
 import { noAnswerText } from '../../../../learning/report/views/no-answer-text.ts';
 import { plural } from '../../../../base/text/plural.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson, siteUrl } from '../assets.ts';
 import { loadStyleSheet } from '../load-style-sheet.ts';
@@ -131,7 +132,7 @@ function describeResult(query: string, { hits, unknownWords }: SearchResult<Site
   if (hits.length === 0) return `Nothing mentions “${query}”. Try other words.`;
   const count = `${hits.length > HITS_MAX ? `The first ${HITS_MAX} of ` : ''}${plural(hits.length, 'result')}`;
   const noAnswer = noAnswerText(hits[0], unknownWords);
-  if (noAnswer !== null) return `${noAnswer} These match only in part.`;
+  if (noAnswer !== null) return `${noAnswer} ${TEXT.partialMatches}.`;
   return hits[0]?.coverage === 0 ? `${count} with a similar spelling` : count;
 }
 

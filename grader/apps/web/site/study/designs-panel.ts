@@ -1,6 +1,7 @@
 import type { Task } from '../../../../grading/results/model.ts';
 import { hunksOf, lineDiff, type DiffLine } from '../../../../base/text/line-diff.ts';
 import { plural } from '../../../../base/text/plural.ts';
+import { introduceStepDiff, TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { backToTask, keepInUrl, labelledSelect, notice, type AppPage } from './app-page.ts';
 import { highlightLines } from '../../viewer/highlight-lines.ts';
@@ -10,7 +11,7 @@ import { DIFF_SIGNS } from '../../play/diff-signs.ts';
 
 const VIEWS = [
   ['', 'Solution'],
-  ['diff', 'Differences from your file'],
+  ['diff', TEXT.differencesFromFile],
 ] as const;
 
 /** Shows one of the task's designs at a time, as source or as a diff against the learner's file. */
@@ -68,9 +69,8 @@ function renderDiff(own: string | undefined, text: string): readonly HTMLElement
 
 /** Shows what one step changes in the reference. */
 export function renderStep(task: Task, before: string, after: string): readonly HTMLElement[] {
-  const lead = 'This step removes (−) and adds (+) these lines in the reference. Your own code may look different. ';
   return [
-    html('p', { class: 'lead' }, [lead, backToTask(task)]),
+    html('p', { class: 'lead' }, [`${introduceStepDiff('−')} `, backToTask(task)]),
     html('div', { class: 'prose' }, diffListing(before, after, lineDiff(before, after))),
   ];
 }

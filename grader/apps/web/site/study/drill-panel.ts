@@ -7,6 +7,7 @@ import { lessonTitle, type Lesson } from '../../../../learning/study/lesson.ts';
 import type { DrillPlan } from '../../../../learning/study/plan-drill.ts';
 import { grades, reviewsByGrade, type Grade } from '../../../../learning/study/review.ts';
 import { plural } from '../../../../base/text/plural.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { taskPageUrl } from '../assets.ts';
 import { button, link, pageUrl } from './app-page.ts';
@@ -112,13 +113,13 @@ export class DrillPanel {
   #showSummary(): HTMLElement {
     const now = new Date();
     const { answers, deferred, next } = this.#queue.summary(now);
-    const heading = html('h2', { tabindex: -1 }, answers.length > 0 ? 'That is all for now' : 'Nothing is due');
+    const heading = html('h2', { tabindex: -1 }, answers.length > 0 ? TEXT.drillFinished : 'Nothing is due');
     const sentences = [
       answers.length > 0 && describeAnswers(answers),
       next && `The next question is due in ${formatTimeUntil(next, now)}.`,
       deferred > 0
         ? `New questions left for another day: ${deferred}.`
-        : 'To practise anyway, choose “Ask all, due or not”.',
+        : `To practise anyway, choose “${TEXT.askAll}”.`,
     ];
     const weakestTopics = this.#store.weakestTopics();
     const restart = (): void => {

@@ -5,6 +5,7 @@ import type { CardSelection } from '../../../../learning/study/search/find-cards
 import type { GlossaryNames } from '../../../../learning/study/search/search-entry.ts';
 import { searchQuestions } from '../../../../learning/study/search-questions.ts';
 import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { keepInUrl, labelledSelect } from './app-page.ts';
 import type { SiteQuestion } from './load-questions.ts';
@@ -52,7 +53,7 @@ export class QuestionFilter {
       }),
       html('div', { class: 'field' }, [html('label', { for: 'search' }, 'Search'), this.#search]),
       html('div', { class: 'field' }, [this.#shuffle, html('label', { for: 'shuffle' }, 'Random order')]),
-      html('div', { class: 'field' }, [this.#all, html('label', { for: 'all' }, 'Ask all, due or not')]),
+      html('div', { class: 'field' }, [this.#all, html('label', { for: 'all' }, TEXT.askAll)]),
     ]);
   }
 

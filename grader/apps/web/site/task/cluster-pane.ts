@@ -1,9 +1,10 @@
 import { html } from '../../viewer/elements.ts';
+import { describeLoadFailure, PANE_ADVICE } from '../load-failure.ts';
 import type { TaskCluster, TaskClusterOptions } from '../play/task-cluster.ts';
 import type { Grading } from '../storage/workspace.ts';
 import { retryNotice } from './retry-notice.ts';
 
-const LOAD_FAILED = 'The cluster could not be loaded. Check your connection. Your saved work is not affected.';
+const LOAD_FAILED = describeLoadFailure('The cluster', PANE_ADVICE);
 
 export interface ClusterPane {
   readonly element: HTMLElement;

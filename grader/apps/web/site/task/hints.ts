@@ -12,6 +12,7 @@ import { retryNotice } from './retry-notice.ts';
 import { sitePointers } from './site-pointers.ts';
 import { walkthroughId } from '../../../../grading/workbook/step-anchors.ts';
 import { messageOf } from '../../../../base/text/message-of.ts';
+import { pointToStep, walkthroughTitle } from '../../../../learning/report/views/shared-texts.ts';
 import { withCodeSpans } from '../code-spans.ts';
 
 /** Returns the step that the result's hints are about, if the lesson on this page has its walkthrough. */
@@ -92,14 +93,13 @@ function copyWalkthrough({ number }: HintedStep): HTMLElement {
 }
 
 function showUnwrittenStep(parent: HTMLElement, step: HintedStep, furtherHelp: readonly HTMLElement[]): void {
-  const { number, title } = step;
-  const text = `Read “Step ${number}: ${title}” in the lesson. If that is not enough, its walkthrough tells you how to write the code.`;
-  show(parent, [hintElement({ title: `Step ${number} is not written yet`, paragraphs: [text] })], furtherHelp);
+  const text = `${pointToStep(step)}. If that is not enough, its walkthrough tells you how to write the code.`;
+  show(parent, [hintElement({ title: `Step ${step.number} is not written yet`, paragraphs: [text] })], furtherHelp);
 }
 
 /** Following the link opens the fold in the lesson. */
 function walkthroughLink({ number }: HintedStep): HTMLElement {
-  return html('a', { href: `#${walkthroughId(number)}` }, `Open the walkthrough of step ${number}`);
+  return html('a', { href: `#${walkthroughId(number)}` }, `Open ${walkthroughTitle(number)}`);
 }
 
 function solutionLink({ id, manifest }: Task, step: HintedStep | undefined): HTMLElement {

@@ -13,6 +13,7 @@ import lineLink from '../../../../../templates/site/result-line-link.html.hbs';
 import noResult from '../../../../../templates/site/result-none.html.hbs';
 import steps from '../../../../../templates/site/result-steps.html.hbs';
 import result from '../../../../../templates/site/result.html.hbs';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { drawHistories } from '../../viewer/history.ts';
 import { withCodeSpans } from '../code-spans.ts';
 
@@ -35,7 +36,7 @@ const PARTIALS = {
 
 /** Replaces an element's content. The templates escape every value, so a learner's text never becomes markup. */
 export function render(parent: HTMLElement, template: keyof typeof TEMPLATES, view: object): void {
-  parent.innerHTML = TEMPLATES[template](view, { partials: PARTIALS });
+  parent.innerHTML = TEMPLATES[template](view, { data: { text: TEXT }, partials: PARTIALS });
   drawHistories(parent);
   for (const message of parent.querySelectorAll('.type-error'))
     message.replaceChildren(...withCodeSpans(message.textContent));

@@ -2,6 +2,7 @@ import type { PathView } from '../../../../learning/report/views/path-view.ts';
 import { stepsView } from '../../../../learning/report/views/steps-view.ts';
 import { anchorOf } from '../../../../learning/report/views/view.ts';
 import type { Task, TaskResult } from '../../../../grading/results/model.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import type { Excerpt } from '../editor/shown-values.ts';
 import { render } from './render.ts';
@@ -21,7 +22,7 @@ export interface ResultActions {
   readonly watchCode: () => void;
 }
 
-const OUTDATED = 'You have changed the code since this result. Grade again to update it.';
+const OUTDATED = `You have changed the code since this result. ${TEXT.gradeAgain}`;
 
 /** Fills the Result pane. Its `data-state` is `idle`, `running`, `stopped` or `done`. */
 export class ResultPanel {

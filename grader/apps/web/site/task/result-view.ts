@@ -16,6 +16,7 @@ import type { Task, TaskResult } from '../../../../grading/results/model.ts';
 import { causingTypeErrorOf } from '../../../../grading/results/type-errors.ts';
 import { withWithheldPoints } from '../../../../grading/results/withheld-points.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import type { Excerpt } from '../editor/shown-values.ts';
 import type { LineMark } from '../editor/suspect-lines.ts';
 import { sitePointers } from './site-pointers.ts';
@@ -161,7 +162,7 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
   if (typeError) return [{ line: typeError.line, message: escapeText(typeError.message) }];
   const [line, slip] = [markedLineOf(failure.place), explainingSlipOf(result)];
   if (line === undefined) return [];
-  return [{ line, message: slip ? escapeText(`Most likely: ${nameOfSlip(slip)}.`) : counterexample.headline }];
+  return [{ line, message: slip ? escapeText(`${TEXT.mostLikely}: ${nameOfSlip(slip)}.`) : counterexample.headline }];
 }
 
 function excerptOf({ counterexample }: TaskView): Excerpt | null {

@@ -3,6 +3,7 @@ import { describeTestProgress } from '../../../../learning/report/views/test-pro
 import type { Task, TaskResult } from '../../../../grading/results/model.ts';
 import { titleNamed } from '../../../../grading/results/test-title.ts';
 import { plural } from '../../../../base/text/plural.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { render } from './render.ts';
 import { showRequirement } from './requirement.ts';
@@ -66,7 +67,7 @@ export class RunStatus {
     this.#endStart();
     const during = this.#currentTest === undefined ? '' : `The test “${this.#currentTest}” was running. `;
     this.#heading.textContent = 'Stopped';
-    this.#activity.textContent = `${during}Your points are unchanged.`;
+    this.#activity.textContent = `${during}${TEXT.pointsUnchanged}`;
     this.#bar.remove();
     this.#stop.remove();
     return `Stopped. ${this.#activity.textContent}`;
