@@ -25,7 +25,7 @@ const VALUE = '…';
 function textsOfScript(file: string, source: string): readonly string[] {
   const texts: string[] = [];
   new Visitor({
-    Literal: ({ value }) => void (typeof value === 'string' && texts.push(value)),
+    Literal: ({ value }) => void texts.push(typeof value === 'string' ? value : ''),
     TemplateLiteral: ({ quasis }) => void texts.push(quasis.map(({ value }) => value.cooked).join(VALUE)),
     JSXText: ({ value }) => void texts.push(value.replaceAll(/\s+/g, ' ')),
   }).visit(parseSync(file, source).program);
