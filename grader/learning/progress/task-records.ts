@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../base/try-parse-json.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 
 const VERSION = 1;
@@ -7,16 +8,12 @@ export type ByTask<T> = Readonly<Record<string, T>>;
 
 /** Parses a document of `.grade/` that has an entry for each task. Returns null if it is damaged. */
 export function parseTaskRecords<T>(text: string, isEntry: (value: unknown) => value is T): ByTask<T> | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    if (!isRecord(value) || value['version'] !== VERSION) return null;
-    const { tasks } = value;
-    return typeof tasks === 'object' && tasks !== null && Object.values(tasks).every(isEntry)
-      ? (tasks as ByTask<T>)
-      : null;
-  } catch {
-    return null;
-  }
+  const value = tryParseJson(text);
+  if (!isRecord(value) || value['version'] !== VERSION) return null;
+  const { tasks } = value;
+  return typeof tasks === 'object' && tasks !== null && Object.values(tasks).every(isEntry)
+    ? (tasks as ByTask<T>)
+    : null;
 }
 
 export function formatTaskRecords<T>(tasks: ByTask<T>): string {

@@ -1,6 +1,7 @@
 import { missingFeatureError, type MissingFeatureError } from '../features/missing-feature.ts';
 import { checkBrowser } from '../features/required-features.ts';
 import type { EngineMessage, EngineRequest, StartedStep } from './engine.ts';
+import { blobUrlOf } from './script-url.ts';
 
 /** After this time the user is warned about a step. The code may be in an infinite loop or paused in a debugger. */
 const STEP_TIMEOUT_MS = 4000;
@@ -21,7 +22,7 @@ export class EngineThread {
 
   constructor(script: string) {
     this.#script = script;
-    this.#scriptUrl = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
+    this.#scriptUrl = blobUrlOf(script);
   }
 
   /** Returns another thread with the same code. It starts with its first request. */
@@ -36,9 +37,11 @@ export class EngineThread {
     this.#cancel?.();
   }
 
-  /** Ends the outstanding request, if there is one. */
-  abortIfBusy(): void {
+  /** Sends a request whose result is optional. A later one, a hang or an error ends it without a result. */
+  async sendOptional<Result>(request: EngineRequest): Promise<Result | undefined> {
     if (this.#cancel) this.abort();
+    const response = await this.send(request, () => this.abort()).catch(() => ({ aborted: undefined }));
+    return 'result' in response ? (response.result as Result) : undefined;
   }
 
   close(): void {

@@ -262,15 +262,12 @@ export class PlaySession implements LiveSource, CodeSource {
   }
 
   /** Runs an optional and possibly slow command in a second worker. A later one, or a hang, ends it without a result. */
-  async #sendAside<Command extends EngineCommand>(
+  #sendAside<Command extends EngineCommand>(
     command: Command,
     replay: Schedule,
   ): Promise<ResultOf<Command> | undefined> {
     const engine = (this.#sideEngine ??= this.#engine.fork());
-    engine.abortIfBusy();
-    const request = { setup: this.#setup, replay, workload: this.#workload, command };
-    const response = await engine.send(request, () => engine.abort()).catch(() => ({ aborted: undefined }));
-    return 'result' in response ? (response.result as ResultOf<Command>) : undefined;
+    return engine.sendOptional({ setup: this.#setup, replay, workload: this.#workload, command });
   }
 
   #report(problem: SessionProblem | undefined): void {

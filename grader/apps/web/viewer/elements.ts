@@ -20,3 +20,9 @@ export function html<Name extends keyof HTMLElementTagNameMap>(
   element.append(...(typeof content === 'string' || content instanceof Node ? [content] : content));
   return element;
 }
+
+export function htmlButton(content: Content, onClick: () => void, attributes: Attributes = {}): HTMLButtonElement {
+  const button = html('button', { type: 'button', ...attributes }, content);
+  button.addEventListener('click', onClick);
+  return button;
+}

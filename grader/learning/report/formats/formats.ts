@@ -1,5 +1,5 @@
 import type { Discovery, Results } from '../../../grading/results/model.ts';
-import type { PageFormat } from '../html/page.ts';
+import type { PageFormat, PageOptions } from '../html/page.ts';
 import { jsonReport } from '../json.ts';
 import { withClassMark, type ClassMark } from './class-mark.ts';
 import { classroom50, type ClassroomSubmission } from './classroom50.ts';
@@ -14,22 +14,12 @@ import { reportCard, type ReportCard } from './report-card.ts';
 import { readTestCode } from './test-code.ts';
 
 /** The input to every output format. */
-export interface FormatInput {
+export interface FormatInput extends Omit<PageOptions, 'hintRecords'> {
   readonly result: Results;
   /** The workbook's folder. */
   readonly root: string;
-  /** The output path, if any. A page's links are relative to it. */
-  readonly file?: string;
-  /** Paths of the interactive `grade play` pages for failing runs, keyed by the test's anchor in the report. */
-  readonly playPages?: ReadonlyMap<string, string>;
-  /** The rendered page of each Markdown file, both relative to the workbook. */
-  readonly lessonPages?: ReadonlyMap<string, string>;
-  /** Set if a page may be read away from this workbook. It then links to no file. */
-  readonly isStandalone?: boolean;
   /** The tasks to list in a page, with the learner's progress. Without them, the page shows only the result. */
   readonly discovery?: Discovery;
-  /** The date that a page shows. */
-  readonly date?: Date;
   /** Duration of the grading, if known. */
   readonly seconds?: number;
   /** Used only by Gradescope: by task id, the suites that students see before grades are published. By default all. */

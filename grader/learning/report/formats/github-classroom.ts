@@ -1,6 +1,5 @@
-import { sum } from '../../../base/sum.ts';
 import { escapeWorkflowCommands } from './github.ts';
-import type { CardTest, ReportCard } from './report-card.ts';
+import { totalOf, type CardTest, type ReportCard } from './report-card.ts';
 import { shrinkToFit, truncateText } from './truncate.ts';
 
 /*
@@ -43,10 +42,11 @@ export function githubClassroom(card: ReportCard): string {
 
 /** Whether the total is that of the tests, which it isn't after a penalty. */
 function addsUp({ tests, points, maxPoints }: ReportCard): boolean {
+  const total = totalOf(tests);
   return (
     maxPoints > 0 &&
-    sum(tests.map((test) => test.points)) === points &&
-    sum(tests.map((test) => test.maxPoints)) === maxPoints &&
+    total.points === points &&
+    total.maxPoints === maxPoints &&
     tests.every((test) => Number.isInteger(test.maxPoints) && [0, test.maxPoints].includes(test.points))
   );
 }

@@ -1,6 +1,6 @@
 import { plural } from '../../../base/text/plural.ts';
 import { withheldPointsText } from '../views/withheld-text.ts';
-import type { CardTask, CardTest, ReportCard } from './report-card.ts';
+import { totalOf, type CardTask, type CardTest, type ReportCard } from './report-card.ts';
 
 /**
  * Builds Gradescope's `results.json`. Returns null if the grade is withheld after a grader error or interruption,
@@ -33,11 +33,10 @@ export function gradescope(
 /** Replaces the usual summary, whose points, diagnosis and commands also come from the hidden tests. */
 function publicSummary({ id, title, problem, tests }: CardTask, hidden: ReadonlySet<CardTest>): string {
   const [shown, others] = [tests.filter((test) => !hidden.has(test)), tests.filter((test) => hidden.has(test))];
-  const sum = (list: readonly CardTest[], field: 'points' | 'maxPoints'): number =>
-    list.reduce((total, test) => total + test[field], 0);
+  const [total, withheld] = [totalOf(shown), totalOf(others)];
   const passed = shown.filter(({ outcome }) => outcome === 'passed').length;
-  const points = `${sum(shown, 'points')} of ${plural(sum(shown, 'maxPoints'), 'point')}`;
-  const rest = `${withheldPointsText(sum(others, 'maxPoints'))} You will see their results when grades are published.`;
+  const points = `${total.points} of ${plural(total.maxPoints, 'point')}`;
+  const rest = `${withheldPointsText(withheld.maxPoints)} You will see their results when grades are published.`;
   return [
     `${id} ${title}: ${passed} of ${plural(shown.length, 'public test')} passed, ${points}.`,
     ...(problem ? [problem.message] : []),

@@ -1,4 +1,4 @@
-import type { CardTask, CardTest, ReportCard } from './report-card.ts';
+import { totalOf, type CardTask, type CardTest, type ReportCard } from './report-card.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
@@ -23,10 +23,10 @@ export function junit({ noGradeReason, tasks, tests }: ReportCard, seconds: numb
 }
 
 function suiteOf({ id, title, tests }: CardTask): string {
-  const sum = (field: 'points' | 'maxPoints'): number => tests.reduce((total, test) => total + test[field], 0);
+  const total = totalOf(tests);
   const points = element('properties', {}, [
-    element('property', { name: 'points', value: sum('points') }),
-    element('property', { name: 'max-points', value: sum('maxPoints') }),
+    element('property', { name: 'points', value: total.points }),
+    element('property', { name: 'max-points', value: total.maxPoints }),
   ]);
   return element(
     'testsuite',

@@ -1,3 +1,4 @@
+import { sum } from '../../../base/sum.ts';
 import { gradesReferences } from '../../../grading/results/grades-references.ts';
 import { namedMistakes } from '../views/slip-hints.ts';
 import { isNotWritten } from '../../../grading/results/is-not-written.ts';
@@ -82,8 +83,7 @@ export function reportCard(result: Results, root: string): ReportCard {
   const tests = tasks.flatMap((task) => task.tests);
   const noGradeReason = reasonToWithhold(result, tests);
   return {
-    points: tests.reduce((sum, { points }) => sum + points, 0),
-    maxPoints: tests.reduce((sum, { maxPoints }) => sum + maxPoints, 0),
+    ...totalOf(tests),
     noGradeReason,
     summary:
       noGradeReason === null
@@ -94,6 +94,10 @@ export function reportCard(result: Results, root: string): ReportCard {
     tasks,
     tests,
   };
+}
+
+export function totalOf(tests: readonly CardTest[]): Points {
+  return { points: sum(tests.map(({ points }) => points)), maxPoints: sum(tests.map(({ maxPoints }) => maxPoints)) };
 }
 
 function reasonToWithhold({ graderError, interrupted }: Results, tests: readonly CardTest[]): string | null {

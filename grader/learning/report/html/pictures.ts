@@ -4,10 +4,9 @@ import type { NamedDiagram } from '../../../explain/diagram/diagram.ts';
 import { diagramOf } from '../diagram/diagram-of.ts';
 import { shownDiagram } from '../diagram/shown-diagram.ts';
 import type { RunResult, TestResult } from '../../../grading/results/model.ts';
-import { BROWSER_TARGET } from '../../../base/browser-target.ts';
-import { JSX_OPTIONS } from '../../../base/jsx-options.ts';
 import { historyView } from '../views/history-view.ts';
 import { anchorOf } from '../views/view.ts';
+import { bundleInline } from './inline-bundle.ts';
 
 /** The trace viewer's inline script and style, and the script's Content Security Policy hash. */
 export interface Viewer {
@@ -36,21 +35,8 @@ export function loadViewer(root: string): Promise<Viewer> {
 }
 
 async function compileViewer(root: string): Promise<Viewer> {
-  const { build } = await import('esbuild');
-  const compile = async (file: string): Promise<string> => {
-    const { outputFiles } = await build({
-      entryPoints: [join(root, 'grader/apps/web/viewer', file)],
-      bundle: true,
-      write: false,
-      format: 'iife',
-      target: BROWSER_TARGET,
-      minify: true,
-      charset: 'utf8',
-      logLevel: 'silent',
-      ...JSX_OPTIONS,
-    });
-    return outputFiles[0]?.text.trim() ?? '';
-  };
+  const compile = (file: string): Promise<string> =>
+    bundleInline({ entryPoints: [join(root, 'grader/apps/web/viewer', file)] });
   const [script, style] = await Promise.all([compile('main.ts'), compile('viewer.css')]);
   return { script, style, hash: policyHash(script) };
 }

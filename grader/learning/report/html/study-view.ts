@@ -55,7 +55,6 @@ export interface MistakeView {
 
 /** A table that compares easily confused concepts, with the text before and after it. */
 export interface ComparisonView {
-  readonly name: string;
   readonly title: string;
   readonly columns: readonly string[];
   readonly rows: readonly {
@@ -147,7 +146,6 @@ function mistakeView({ title, symptom = '', hints, why = '', source = '' }: Load
 function comparisonView({ name, title, columns, rows, before, after }: Comparison): ComparisonView {
   const prose = (markdown: string): Prose => ({ markdown, file: `tasks/comparisons/${name}.md` });
   return {
-    name,
     title,
     columns,
     rows: rows.map(({ aspect, cells }) => ({

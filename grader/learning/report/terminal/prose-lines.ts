@@ -1,8 +1,9 @@
 import { escapeText } from '../../../base/text/escape.ts';
 import { inlineText } from '../../../base/markdown/inline-text.ts';
 import { parseMarkdown, tableRows, type Block } from '../../../base/markdown/markdown.ts';
+import { alignColumns } from './align-columns.ts';
 import type { Layout, ReportOptions } from './paint.ts';
-import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
+import { readingWidth, widthOf, wrap } from './wrap.ts';
 
 /**
  * Renders Markdown for a terminal: wraps paragraphs and lists, preserves code blocks, and reduces links to their text.
@@ -55,13 +56,8 @@ function renderBlock(block: Block, width: number, paint: ReportOptions['paint'])
 function renderTable(table: Block, width: number): readonly string[] {
   const rows = tableRows(table).map(({ children }) => children.map(({ text }) => text));
   const [header = [], ...body] = rows;
-  const widths = header.map((_, i) => Math.max(...rows.map((row) => widthOf(inlineText(row[i] ?? '')))));
-  const aligned = rows.map((row) =>
-    row
-      .map((cell, i) => padTo(inlineText(cell), widths[i] ?? 0))
-      .join(' | ')
-      .trimEnd(),
-  );
+  const cells = rows.map((row) => row.map((cell) => inlineText(cell)));
+  const aligned = alignColumns(cells, ' | ');
   if (aligned.every((line) => widthOf(line) <= width)) return aligned;
   return body.flatMap((row) =>
     row

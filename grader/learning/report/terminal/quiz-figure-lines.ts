@@ -1,6 +1,7 @@
 import type { Figure, HistoryFigure, LogsFigure } from '../../study/quiz/question.ts';
 import { serverName } from '../../study/quiz/raft/model.ts';
 import { range } from '../../study/quiz/sampling.ts';
+import { alignColumns } from './align-columns.ts';
 import { padTo, widthOf } from './wrap.ts';
 
 const COLUMNS_PER_TICK_MAX = 3;
@@ -33,15 +34,5 @@ function historyLines({ operations }: HistoryFigure, width: number): readonly st
   return operations.map(
     ({ start, end }, i) =>
       `${padTo(labels[i] ?? '', labelWidth + (start - 1) * scale)}├${'─'.repeat((end - start) * scale - 1)}┤`,
-  );
-}
-
-function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
-  const columnWidth = (column: number): number => Math.max(...rows.map((row) => widthOf(row[column] ?? '')));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => padTo(cell, columnWidth(column)))
-      .join('  ')
-      .trimEnd(),
   );
 }

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { capitalize } from '../../../base/text/capitalize.ts';
 import { isEndlessLoop } from '../../../harness/cluster/code-error.ts';
 import { isSolved } from '../../../grading/results/is-conclusive.ts';
 import { isNotWritten } from '../../../grading/results/is-not-written.ts';
@@ -117,7 +118,7 @@ export function watchFooterLines(
     ...(broken > 0 ? [`${plural(broken, 'test')} broken`] : []),
   ];
   const sentences = [
-    ...(changes.length > 0 ? [sentenceOf(changes.join(', '))] : []),
+    ...(changes.length > 0 ? [`${capitalize(changes.join(', '))}.`] : []),
     ...(stopped.length > 0
       ? [
           `${stopped.length === 1 ? 'One test' : `${stopped.length} tests`} did not finish, so the process was killed. Your next save uses a new process.`,
@@ -128,10 +129,6 @@ export function watchFooterLines(
   return sentences.flatMap((sentence) =>
     wrap(escapeText(sentence), width).map(broken > 0 || stopped.length > 0 ? paint.warn : paint.good),
   );
-}
-
-function sentenceOf(words: string): string {
-  return `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
 }
 
 /** `open` means that the task is unsolved, but only because some functions are not written yet. */

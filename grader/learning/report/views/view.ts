@@ -55,7 +55,6 @@ export interface TaskView {
   /** The arguments that grade the same code again. */
   readonly rerunArguments: string;
   readonly title: string;
-  readonly file: string;
   readonly tests: string;
   readonly points: string;
   readonly isComplete: boolean;
@@ -185,7 +184,6 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     id: shortId(task.task),
     rerunArguments: rerunArgumentsOf(task),
     title: titleOfTask(task),
-    file: escapeText(task.file),
     tests: `${tests.filter(isPassed).length} of ${plural(tests.length, 'test')}`,
     points: isUngraded(task) ? NO_SCORE : pointsOf(task),
     isComplete: points === maxPoints,

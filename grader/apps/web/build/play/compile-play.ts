@@ -1,12 +1,11 @@
 import { join } from 'node:path';
-import { build, transform } from 'esbuild';
+import { transform } from 'esbuild';
 import { packedSources } from '../../../../bin/packed-sources.js';
 import { referencesFor } from '../../../../harness/suite/realm-code-host.ts';
 import type { LoadProblem, Task } from '../../../../grading/results/model.ts';
 import { referencesIn } from '../../../../grading/workbook/reference-in.ts';
 import type { Toolkit } from '../../../../grading/runner/toolkit.ts';
 import { BROWSER_TARGET } from '../../../../base/browser-target.ts';
-import { JSX_OPTIONS } from '../../../../base/jsx-options.ts';
 import { archivePlugin } from '../../../../grading/workbook/archive.ts';
 import { browserAliases } from '../browser-aliases.ts';
 import { compileLearnerFiles } from '../../../../learning/play/compile-learner-files.ts';
@@ -20,6 +19,7 @@ import {
   type PlayOptions,
   type PlaySetup,
 } from '../../../../learning/play/play-setup.ts';
+import { bundleInline } from '../../../../learning/report/html/inline-bundle.ts';
 
 export interface PlayScripts {
   /** The web worker's script: the learner's code and the simulator. */
@@ -79,19 +79,10 @@ function browserSourceLiteral(root: string, file: string): string {
   return JSON.stringify(join(root, 'grader/apps/web', file));
 }
 
-async function bundleForBrowser(root: string, lines: readonly string[]): Promise<string> {
-  const { outputFiles } = await build({
+function bundleForBrowser(root: string, lines: readonly string[]): Promise<string> {
+  return bundleInline({
     stdin: { contents: lines.join('\n'), resolveDir: root, loader: 'js' },
-    bundle: true,
-    write: false,
-    format: 'iife',
-    target: BROWSER_TARGET,
-    minify: true,
-    charset: 'utf8',
     legalComments: 'none',
-    logLevel: 'silent',
-    ...JSX_OPTIONS,
     plugins: [browserAliases(root), archivePlugin(root), packedSources],
   });
-  return outputFiles[0]?.text.trim() ?? '';
 }

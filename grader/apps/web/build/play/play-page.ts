@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { build } from 'esbuild';
 import type { LoadProblem, Task } from '../../../../grading/results/model.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
 import { renderTemplate } from '../../../../learning/report/html/page.ts';
@@ -7,6 +6,7 @@ import { policyHash, scriptData } from '../../../../learning/report/html/picture
 import type { Toolkit } from '../../../../grading/runner/toolkit.ts';
 import { compilePlay } from './compile-play.ts';
 import type { PlayOptions } from '../../../../learning/play/play-setup.ts';
+import { bundleInline } from '../../../../learning/report/html/inline-bundle.ts';
 
 /**
  * Renders the `grade play` page, in which the user schedules a cluster's events by hand. Returns a problem if the
@@ -21,17 +21,10 @@ export async function renderPlay(
   const scripts = await compilePlay(root, task, toolkit, options);
   if ('message' in scripts) return scripts;
   const { engine, page, introduction } = scripts;
-  const { outputFiles } = await build({
-    entryPoints: [join(root, 'grader/apps/web/play/play.css')],
-    bundle: true,
-    write: false,
-    minify: true,
-    logLevel: 'silent',
-  });
   const view = {
     title: escapeText(task.manifest.title),
     who: escapeText(introduction),
-    css: outputFiles[0]?.text ?? '',
+    css: await bundleInline({ entryPoints: [join(root, 'grader/apps/web/play/play.css')] }),
     engine: scriptData(engine),
     page,
     hash: policyHash(page),

@@ -1,11 +1,10 @@
 import { join, relative } from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { browserAliases } from '../browser-aliases.ts';
-import { BROWSER_TARGET } from '../../../../base/browser-target.ts';
-import { JSX_OPTIONS } from '../../../../base/jsx-options.ts';
 import { archivePlugin } from '../../../../grading/workbook/archive.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { rewordedTestsOf } from '../../../../grading/workbook/reworded-tests.ts';
+import { BROWSER_BUILD } from '../../../../learning/report/html/inline-bundle.ts';
 import { handlebarsPlugin } from './handlebars-plugin.ts';
 import type { SiteSource } from './site-source.ts';
 
@@ -18,13 +17,8 @@ export async function bundleForSite(
   const { outputFiles } = await build({
     absWorkingDir: root,
     outdir,
-    bundle: true,
+    ...BROWSER_BUILD,
     format: 'esm',
-    target: BROWSER_TARGET,
-    minify: true,
-    charset: 'utf8',
-    logLevel: 'silent',
-    ...JSX_OPTIONS,
     ...options,
     write: false,
     plugins: [...plugins, handlebarsPlugin, browserAliases(root), archivePlugin(workbook), publishedNamesPlugin(tasks)],

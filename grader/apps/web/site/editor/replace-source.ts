@@ -1,5 +1,6 @@
 import { isolateHistory } from '@codemirror/commands';
 import { Annotation, type EditorState, type Transaction, type TransactionSpec } from '@codemirror/state';
+import { changedParts } from '../storage/changed-parts.ts';
 
 const replacement = Annotation.define<true>();
 
@@ -8,19 +9,14 @@ export function replaceSource(state: EditorState, source: string): TransactionSp
   const doc = state.toText(source);
   const [before, after] = [state.doc.toString(), doc.toString()];
   if (before === after) return {};
-  const shorter = Math.min(before.length, after.length);
-  let from = 0;
-  while (from < shorter && before[from] === after[from]) from++;
-  let suffix = 0;
-  while (from + suffix < shorter && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix++;
-  const to = before.length - suffix;
-
+  const { start: from, removed, inserted } = changedParts(before, after);
+  const to = from + removed.length;
   const { head } = state.selection.main;
   const oldLine = state.doc.lineAt(head);
   const newLine = doc.line(Math.min(oldLine.number, doc.lines));
   const anchor = Math.min(newLine.from + head - oldLine.from, newLine.to);
   return {
-    changes: { from, to, insert: after.slice(from, after.length - suffix) },
+    changes: { from, to, insert: inserted },
     ...(from < head && head < to && { selection: { anchor } }),
     annotations: [replacement.of(true), isolateHistory.of('full')],
   };

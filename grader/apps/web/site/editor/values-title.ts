@@ -2,7 +2,7 @@ import type { EditorState } from '@codemirror/state';
 import { EditorView, type Panel } from '@codemirror/view';
 import { spansLine } from '../../../../explain/recorder/statements.ts';
 import type { PathView } from '../../../../learning/report/views/path-view.ts';
-import { html } from '../../viewer/elements.ts';
+import { html, htmlButton } from '../../viewer/elements.ts';
 import { lineAt } from './line-at.ts';
 import { labelParts } from './path-parts.ts';
 import {
@@ -87,7 +87,5 @@ function titleOf({ excerpt, shown }: ShownValues): string {
 }
 
 function button(label: string, onClick: () => void): HTMLButtonElement {
-  const element = html('button', { type: 'button', class: 'cm-path-action' }, label);
-  element.addEventListener('click', onClick);
-  return element;
+  return htmlButton(label, onClick, { class: 'cm-path-action' });
 }

@@ -5,6 +5,7 @@ import {
   type SourceMap,
   type SourcePosition,
 } from '../../../../grading/runner/compile/source-map.ts';
+import { blobUrlOf } from '../../play/script-url.ts';
 
 /** The global through which generated modules reach objects of this bundle. */
 const PROVIDED_KEY = 'the-consensus: provided modules';
@@ -82,8 +83,4 @@ export class ModuleLoader {
       .get(blobUrl)?.()
       .find(Number(line), Number(column) - 1);
   }
-}
-
-export function blobUrlOf(script: string): string {
-  return URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
 }

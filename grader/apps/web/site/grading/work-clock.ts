@@ -1,4 +1,4 @@
-import { blobUrlOf } from './module-loader.ts';
+import { blobUrlOf } from '../../play/script-url.ts';
 
 /** What one unit of work counts for. It takes about 85 ms on a slow server core. */
 const UNIT_MS = 100;

@@ -3,12 +3,12 @@ import type { Task } from '../../../../grading/results/model.ts';
 import type { Backend } from '../../../../grading/runner/backend.ts';
 import { prepareUnits } from '../../../../grading/runner/parent/prepare-job.ts';
 import { MissingFeatureError } from '../../features/missing-feature.ts';
+import { blobUrlOf } from '../../play/script-url.ts';
 import { fetchAsset, fetchJson } from '../assets.ts';
 import type { Book, Sources } from '../book.ts';
 import { MODULE_FOLDER, moduleUrl, SUITE_WORKER, suitesAsset, suiteUrl } from './asset-names.ts';
 import { loadSharedModules, startCompiler } from './compiler-client.ts';
 import { memoryCompiler } from './memory-compiler.ts';
-import { blobUrlOf } from './module-loader.ts';
 import { launchWorker } from './suite-worker-process.ts';
 
 export interface BackendRequest {

@@ -1,4 +1,4 @@
-import { html } from '../../viewer/elements.ts';
+import { htmlButton } from '../../viewer/elements.ts';
 import { assetUrl, siteUrl } from '../assets.ts';
 import { SERVICE_WORKER, type OfflineStatus } from './deployment.ts';
 
@@ -17,7 +17,11 @@ export function keepOffline(status: HTMLElement): void {
 
   serviceWorker.addEventListener('controllerchange', () => {
     firstController ??= ownController();
-    if (isOutdated()) status.replaceChildren('The site was updated. ', reloadButton());
+    if (isOutdated())
+      status.replaceChildren(
+        'The site was updated. ',
+        htmlButton('Reload', () => location.reload()),
+      );
     else firstController?.postMessage(null);
   });
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineStatus>) => {
@@ -45,10 +49,4 @@ export function keepOffline(status: HTMLElement): void {
 function holdAssets(): void {
   const hidden = new Promise((release) => addEventListener('pagehide', release, { once: true }));
   navigator.locks.request(assetUrl('./').href, { mode: 'shared' }, () => hidden).catch(() => {});
-}
-
-function reloadButton(): HTMLElement {
-  const button = html('button', { type: 'button' }, 'Reload');
-  button.addEventListener('click', () => location.reload());
-  return button;
 }

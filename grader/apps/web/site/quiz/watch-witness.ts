@@ -1,6 +1,7 @@
 import type { NamedDiagram } from '../../../../explain/diagram/diagram.ts';
 import type { Witness } from '../../../../learning/study/quiz/question.ts';
 import type { RaftScript } from '../../../../learning/study/quiz/raft/model.ts';
+import { blobUrlOf } from '../../play/script-url.ts';
 import { fetchJson, fetchPacked } from '../assets.ts';
 import { showRunDialog } from '../figures/run-dialog.tsx';
 import { changeRunAsset } from '../play/play-data.ts';
@@ -15,7 +16,7 @@ export async function watchWitness({ text, script }: Witness, change = ''): Prom
 }
 
 async function recordScript(script: RaftScript): Promise<ScriptRecording> {
-  const url = URL.createObjectURL(new Blob([await fetchPacked(SCRIPT_ENGINE_ASSET)], { type: 'text/javascript' }));
+  const url = blobUrlOf(await fetchPacked(SCRIPT_ENGINE_ASSET));
   const worker = new Worker(url);
   try {
     return await new Promise((resolve, reject) => {

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../grading/results/model.ts';
-import { html } from '../../viewer/elements.ts';
+import { html, htmlButton } from '../../viewer/elements.ts';
 import type { Version, Workspace } from './workspace-types.ts';
 
 const REASONS: Readonly<Record<Version['reason'], string>> = {
@@ -70,11 +70,10 @@ function createRow(restore: (version: Version) => void): VersionRow {
   let shown: Version | undefined;
   const summary = html('summary');
   const preview = html('pre', { tabindex: 0, role: 'group', 'aria-label': 'Code of this version' });
-  const button = html('button', { type: 'button', class: 'storage-button' }, 'Restore this version');
+  const button = htmlButton('Restore this version', () => shown && restore(shown), { class: 'storage-button' });
   const details = html('details', {}, [summary, button, preview]);
   // A task may have hundreds of versions, so a text enters the page only when its row is opened.
   details.addEventListener('toggle', () => (preview.textContent = details.open ? (shown?.text ?? '') : ''));
-  button.addEventListener('click', () => shown && restore(shown));
   return {
     element: html('li', {}, details),
     show: (version) => {

@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../../../base/try-parse-json.ts';
 import { isRecord } from '../../../../harness/kernel/plain.ts';
 import type { TaskProgress } from '../../../../grading/results/model.ts';
 import type { Records } from '../../../../learning/study/records.ts';
@@ -55,10 +56,6 @@ export function isVersion(value: unknown): value is Version {
 
 /** Returns the value of a JSON text if it passes the check; otherwise null. */
 export function parseChecked<T>(text: string, isValid: (value: unknown) => value is T): T | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isValid(value) ? value : null;
-  } catch {
-    return null;
-  }
+  const value = tryParseJson(text);
+  return isValid(value) ? value : null;
 }

@@ -1,7 +1,7 @@
 import type { Task } from '../../../../grading/results/model.ts';
 import { shortId } from '../../../../grading/workbook/task-id.ts';
 import { taskTitle } from '../../../../grading/workbook/task-title.ts';
-import { html } from '../../viewer/elements.ts';
+import { html, htmlButton } from '../../viewer/elements.ts';
 import { loadBook, siteUrl, taskPageUrl } from '../assets.ts';
 import { tasksOf, type Book } from '../book.ts';
 import { openWorkspace, type Workspace } from '../storage/workspace.ts';
@@ -66,9 +66,7 @@ export function button(
   onClick: () => void,
   kind = '',
 ): HTMLButtonElement {
-  const element = html('button', { type: 'button', class: `action ${kind}` }, content);
-  element.addEventListener('click', onClick);
-  return element;
+  return htmlButton(content, onClick, { class: `action ${kind}` });
 }
 
 /** Renders a message and the ways to continue. */

@@ -4,7 +4,7 @@ import { hintHeading, type Hint, type HintSequence } from '../../../../learning/
 import { hintedStep, type HintedStep } from '../../../../learning/report/views/hinted-step.ts';
 import type { Task, TaskResult } from '../../../../grading/results/model.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
-import { html } from '../../viewer/elements.ts';
+import { html, htmlButton } from '../../viewer/elements.ts';
 import { siteUrl } from '../assets.ts';
 import { catalogueOf } from '../language/client.ts';
 import type { Workspace } from '../storage/workspace.ts';
@@ -77,9 +77,8 @@ function showUpTo(
   });
   const next = sequence.hints[level];
   if (!next) return show(parent, shown, furtherHelp);
-  const button = html('button', { type: 'button' }, `Next hint: ${next.title}`);
-  button.addEventListener('click', () => showUpTo(advance(), parent, sequence, step, advance, furtherHelp));
-  show(parent, shown, [button]);
+  const showNext = (): void => showUpTo(advance(), parent, sequence, step, advance, furtherHelp);
+  show(parent, shown, [htmlButton(`Next hint: ${next.title}`, showNext)]);
 }
 
 function copyWalkthrough({ number }: HintedStep): HTMLElement {

@@ -1,8 +1,7 @@
-import { html } from '../../viewer/elements.ts';
+import { html, htmlButton } from '../../viewer/elements.ts';
 
 /** Returns an error message with a button that calls `retry`. */
 export function retryNotice(message: string, retry: () => void): HTMLElement {
-  const button = html('button', { type: 'button' }, 'Try again');
-  button.addEventListener('click', retry);
+  const button = htmlButton('Try again', retry);
   return html('div', { class: 'notice bad retry' }, [html('p', { class: 'text' }, message), button]);
 }

@@ -1,4 +1,4 @@
-import { html } from '../../viewer/elements.ts';
+import { html, htmlButton } from '../../viewer/elements.ts';
 
 export const GRADE_SHORTCUT = navigator.userAgent.includes('Mac') ? '⌘ Enter' : 'Ctrl-Enter';
 
@@ -10,11 +10,8 @@ export class Toolbar {
   readonly #undoOffer = html('div', { class: 'undo-offer', role: 'status' });
 
   constructor(file: string, saveStatus: HTMLElement, commands: Readonly<Record<Command, () => void>>) {
-    const button = (command: Command, label: string): HTMLButtonElement => {
-      const element = html('button', { type: 'button', 'data-command': command }, label);
-      element.addEventListener('click', commands[command]);
-      return element;
-    };
+    const button = (command: Command, label: string): HTMLButtonElement =>
+      htmlButton(label, commands[command], { 'data-command': command });
     const grade = button('grade', 'Grade');
     grade.setAttribute('aria-keyshortcuts', 'Control+Enter Meta+Enter');
     grade.append(html('kbd', { 'aria-hidden': 'true' }, GRADE_SHORTCUT));
@@ -32,8 +29,7 @@ export class Toolbar {
   }
 
   offerUndo(undo: () => void): void {
-    const button = html('button', { type: 'button', class: 'line-link' }, 'Undo');
-    button.addEventListener('click', undo);
+    const button = htmlButton('Undo', undo, { class: 'line-link' });
     this.#undoOffer.replaceChildren('The starter is back. Your code is kept under Versions. ', button);
   }
 }

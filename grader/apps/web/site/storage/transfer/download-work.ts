@@ -1,4 +1,4 @@
-import { html } from '../../../viewer/elements.ts';
+import { html, htmlButton } from '../../../viewer/elements.ts';
 import type { Workspace } from '../workspace-types.ts';
 // Not loaded lazily, because the download must work when the site can't be reached any more.
 import { writeDownload } from './write-download.ts';
@@ -6,9 +6,7 @@ import { writeDownload } from './write-download.ts';
 const URL_LIFETIME_MS = 60_000;
 
 export function createDownloadButton(workspace: Workspace): HTMLButtonElement {
-  const button = html('button', { type: 'button', class: 'storage-button is-primary' }, 'Download your work');
-  button.addEventListener('click', () => void downloadWork(workspace));
-  return button;
+  return htmlButton('Download your work', () => void downloadWork(workspace), { class: 'storage-button is-primary' });
 }
 
 async function downloadWork(workspace: Workspace): Promise<void> {

@@ -1,6 +1,6 @@
 import { formatList } from '../../../../../base/text/format-list.ts';
 import { plural } from '../../../../../base/text/plural.ts';
-import { html } from '../../../viewer/elements.ts';
+import { html, htmlButton } from '../../../viewer/elements.ts';
 import { loadBook, taskPageUrl } from '../../assets.ts';
 import type { Book } from '../../book.ts';
 import { readImport, type Import } from '../transfer/read-import.ts';
@@ -21,7 +21,7 @@ const RECORD_LABELS: Readonly<Record<RecordName, string>> = {
 
 export function createImportSection(workspace: Workspace): HTMLElement {
   const input = html('input', { type: 'file', accept: '.zip,.ts', multiple: '', hidden: '' });
-  const button = html('button', { type: 'button', class: 'storage-button' }, 'Choose files to import');
+  const button = htmlButton('Choose files to import', () => input.click(), { class: 'storage-button' });
   const outcome = html('div', { class: 'import-outcome', role: 'status' });
   const refusal = html('div', { class: 'import-outcome is-refusal', role: 'alert' });
 
@@ -52,7 +52,6 @@ export function createImportSection(workspace: Workspace): HTMLElement {
     }
   };
 
-  button.addEventListener('click', () => input.click());
   input.addEventListener('change', () => {
     void importFiles([...(input.files ?? [])]);
     // Choosing the same file again must count as a change.
