@@ -1,5 +1,15 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { basename, join, relative, sep } from 'node:path';
@@ -110,6 +120,7 @@ async function build(grader, cache, folder) {
         harness: join(grader, 'api/harness.ts'),
         suite: join(grader, 'api/suite-runtime.ts'),
       },
+      plugins: [commandsTogether(join(grader, 'apps/cli')), ...common.plugins],
       outdir: draft,
       splitting: true,
       sourcemap: 'linked',
@@ -171,6 +182,24 @@ const packagesByUrl = {
     }));
   },
 };
+
+/**
+ * Makes each command that is imported on demand import all the others. Otherwise every subset of commands that shares
+ * some code would get its own chunk, and a grading would have to load a quarter more files.
+ */
+function commandsTogether(cli) {
+  const setup = (build) => {
+    build.onResolve({ filter: /^\.\/commands\// }, ({ path, kind }) =>
+      kind === 'dynamic-import' ? { path, namespace: 'command' } : undefined,
+    );
+    build.onLoad({ filter: /.*/, namespace: 'command' }, ({ path }) => {
+      const listed = readFileSync(join(cli, 'command-table.ts'), 'utf8').match(/'\.\/commands\/.*?'/g);
+      const imports = ["'./commands/grade.ts'", ...listed].map((quoted) => `import ${quoted};`);
+      return { contents: `${imports.join('')} export * from '${path}';`, resolveDir: cli };
+    });
+  };
+  return { name: 'commands-together', setup };
+}
 
 /** The grader itself may be in `node_modules`, so that name in a path doesn't identify a dependency. */
 function isDependency(file, namespace) {

@@ -1,5 +1,5 @@
 import type { Discovery } from '../../grading/results/model.ts';
-import { isCommand, type CommandWord } from '../../grading/workbook/command-words.ts';
+import { commands, commandWords, isCommand, type CommandWord } from './command-table.ts';
 import { slugOf } from '../../grading/workbook/task-id.ts';
 
 /* The words that people guess before they have read the help. Unlike a command, an alias yields to a task's name. */
@@ -7,12 +7,9 @@ import { slugOf } from '../../grading/workbook/task-id.ts';
 const GRADING_ALIASES = ['task', 'test', 'run', 'check'];
 const PROGRESS_ALIASES = ['list', 'ls', 'tasks', 'status', 'progress'];
 
-const COMMAND_ALIASES: ReadonlyMap<string, CommandWord> = new Map([
-  ['start', 'next'],
-  ['ask', 'concepts'],
-  ['explain', 'concepts'],
-  ['answer', 'solution'],
-]);
+const COMMAND_ALIASES: ReadonlyMap<string, CommandWord> = new Map(
+  commandWords.flatMap((word) => commands[word].aliases?.map((alias) => [alias, word] as const) ?? []),
+);
 
 export const aliases: readonly string[] = [
   'help',
@@ -20,23 +17,6 @@ export const aliases: readonly string[] = [
   ...GRADING_ALIASES,
   ...PROGRESS_ALIASES,
   ...COMMAND_ALIASES.keys(),
-];
-
-/** The commands in which `task 3` means `3`. In the others, `task` may begin a question or name a folder. */
-const COMMANDS_WITH_TASK: readonly CommandWord[] = [
-  'next',
-  'hint',
-  'watch',
-  'fuzz',
-  'play',
-  'replay',
-  'debug',
-  'report',
-  'reset',
-  'restore',
-  'solution',
-  'node',
-  'cluster',
 ];
 
 /** Rewrites a command line that begins with an alias. Aliases for grading are left to `resolveTasksToGrade`. */
@@ -49,7 +29,8 @@ export async function expandAliases(
     // Help must work in a damaged workbook too.
     !namesTask(word, await loadTasks().catch(() => ({ tasks: [], broken: [] })));
   if (first === '-v' || first === '-V') return ['--version'];
-  if (COMMANDS_WITH_TASK.some((command) => command === first) && rest[0] === 'task' && (await isAlias('task')))
+  // In other commands, `task` may begin a question or name a folder.
+  if (isCommand(first) && commands[first].tasks === 'first' && rest[0] === 'task' && (await isAlias('task')))
     return [first, ...rest.slice(1)];
   if (!aliases.includes(first) || GRADING_ALIASES.includes(first) || !(await isAlias(first))) return argv;
   const command = COMMAND_ALIASES.get(first);

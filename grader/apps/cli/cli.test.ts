@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
-import { commandWords } from '../../grading/workbook/command-words.ts';
+import { commandWords } from './command-table.ts';
 
 const marker = join(scratchFolder(), 'running');
 const book = fixtureWorkbook([

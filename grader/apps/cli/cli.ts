@@ -1,6 +1,6 @@
 import { describeMissing } from '../../bin/describe-missing.js';
 import { missingPathsOf, requireFolders } from '../../grading/workbook/missing-folders.ts';
-import { COMPLETE_FLAG, isCommand } from '../../grading/workbook/command-words.ts';
+import { COMPLETE_FLAG, isCommand } from './command-table.ts';
 import { installStarters } from '../../learning/progress/install-starters.ts';
 import { exitCodes, type ExitCode } from '../../grading/results/exit-code.ts';
 import { jsonError } from '../../learning/report/json.ts';

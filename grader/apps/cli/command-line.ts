@@ -1,92 +1,77 @@
 import { resolve } from 'node:path';
 import yargs, { type Argv } from 'yargs';
-import type { ExitCode } from '../../grading/results/exit-code.ts';
-import { exitCodes } from '../../grading/results/exit-code.ts';
-import { availableCommands, COMPLETE_FLAG, isCommand, type CommandWord } from '../../grading/workbook/command-words.ts';
+import { Parser } from 'yargs/helpers';
+import { exitCodes, type ExitCode } from '../../grading/results/exit-code.ts';
+import { availableCommands, commands, COMPLETE_FLAG, isCommand } from './command-table.ts';
 import { formats } from '../../learning/report/formats/formats.ts';
 import { hasArchive } from '../../grading/workbook/archive.ts';
 import { UsageError } from '../../base/usage-error.ts';
-import { addClass } from './commands/class/class.ts';
-import { addCluster } from './commands/cluster.ts';
-import { addCompare } from './commands/compare.ts';
-import { addCompletion, completionsOf } from './commands/completion.ts';
-import { addConcepts } from './commands/concepts.ts';
-import { addDebug } from './commands/debug.ts';
-import { addDev } from './commands/dev/dev.ts';
-import { addFuzz } from './commands/fuzz.ts';
-import { addGrade } from './commands/grade.ts';
-import { addHandout } from './commands/handout.ts';
-import { addHint } from './commands/hint.ts';
-import { addImport } from './commands/import.ts';
-import { addInit } from './commands/init.ts';
-import { addInterview } from './commands/interview.ts';
-import { addNext } from './commands/next.ts';
-import { addNode } from './commands/node.ts';
-import { addPlay } from './commands/play.ts';
-import { addQuiz } from './commands/quiz.ts';
-import { addReplay } from './commands/replay.ts';
-import { addReport } from './commands/report.ts';
-import { addReset } from './commands/reset.ts';
-import { addRestore } from './commands/restore.ts';
-import { withGroupedCommands } from './help/grouped-commands.ts';
+import { helpHeaderLines } from './help/help-header.ts';
 import { collectHelpFooter } from './help/help-footer.ts';
 import { suggestName } from './suggest-name.ts';
-import type { AddCommand, Session } from './session.ts';
-import { addSite } from './commands/site.ts';
-import { addSolution } from './commands/solution.ts';
-import { addWatch } from './commands/watch.ts';
+import type { Session } from './session.ts';
 import { version } from '../../../package.json';
-
-/** The implementation of each name in `commandWords`. A missing or extra entry is a type error. */
-const commands: Readonly<Record<CommandWord, AddCommand>> = {
-  next: addNext,
-  hint: addHint,
-  interview: addInterview,
-  quiz: addQuiz,
-  concepts: addConcepts,
-  compare: addCompare,
-  fuzz: addFuzz,
-  play: addPlay,
-  replay: addReplay,
-  debug: addDebug,
-  report: addReport,
-  reset: addReset,
-  restore: addRestore,
-  solution: addSolution,
-  watch: addWatch,
-  import: addImport,
-  node: addNode,
-  cluster: addCluster,
-  completion: addCompletion,
-  init: addInit,
-  class: addClass,
-  handout: addHandout,
-  site: addSite,
-  dev: addDev,
-};
 
 /** Parses the arguments with yargs and runs the command. */
 export async function runCommandLine(session: Session, argv: readonly string[]): Promise<ExitCode> {
   const [word = ''] = argv;
-  // Only the learners' edition has an archive of packed tests, and it offers fewer commands.
-  const available = availableCommands(hasArchive(session.root));
-  if (isCommand(word) && !available.includes(word)) {
+  if (isCommand(word) && commands[word].needsSources && hasArchive(session.root)) {
     throw new UsageError(
       word === 'site'
         ? `\`grade site\` is not available in the edition for learners. In the full workbook, or where its package is installed, run: npx grade site <folder> --from "${resolve(session.root)}"`
         : `\`grade ${word}\` is not available in the edition for learners, because it needs the test sources. Run it in a clone of the workbook's repository${word === 'dev' ? '' : ', or outside this folder, where its package is installed'}.`,
     );
   }
+  if (word === COMPLETE_FLAG) {
+    const { completionsOf } = await import('./commands/completion.ts');
+    const helpOf = async (words: readonly string[]): Promise<string> => {
+      const line = [...words, '--help'];
+      return (await parse(session, createParser(session, line), line)).output;
+    };
+    session.terminal.print(await completionsOf(session, helpOf, argv.slice(1)));
+    return exitCodes.passed;
+  }
+  const parser = createParser(session, argv);
+  const asksForHelp = argv.some((one) => ['--help', '-h', 'help'].includes(one));
+  const footer = asksForHelp ? await collectHelpFooter(session, parser) : null;
+  const { code, output } = await parse(session, parser, argv);
+  if (output !== '') session.terminal.print([output, ...(footer?.lines(helpWidthOf(session)) ?? [])]);
+  return code;
+}
+
+/** Registers and runs only the command in `argv`, or else grading. `output` is the help or the version, if requested. */
+async function parse(
+  session: Session,
+  parser: Argv,
+  argv: readonly string[],
+): Promise<{ readonly code: ExitCode; readonly output: string }> {
+  // Only the learners' edition has an archive of packed tests, and it offers fewer commands.
+  const available = availableCommands(hasArchive(session.root));
+  // Options may precede the command.
+  const [first] = Parser([...argv], {
+    boolean: ['color', 'help', 'h', 'version'],
+    configuration: { 'populate--': true },
+  })._;
+  const word = available.find((one) => one === first);
+  const { addCommand } = await (word ? commands[word].load() : import('./commands/grade.ts'));
   let code: ExitCode = exitCodes.passed;
-  const finish = (one: ExitCode): void => {
-    code = one;
-  };
-  const helpWidth = Math.min(100, session.terminal.width);
+  let output = '';
+  addCommand(parser, session, (one) => (code = one));
+  await parser.parseAsync([...argv], {}, (_error, _args, text) => (output = text));
+  const isMainHelp = !word && output !== '' && output !== version;
+  return { code, output: [...(isMainHelp ? helpHeaderLines(available, helpWidthOf(session)) : []), output].join('\n') };
+}
+
+function helpWidthOf({ terminal }: Session): number {
+  return Math.min(100, terminal.width);
+}
+
+function createParser(session: Session, argv: readonly string[]): Argv {
   const parser: Argv = yargs()
     .scriptName('npx grade')
     .locale('en')
     .exitProcess(false)
-    .wrap(helpWidth)
+    .wrap(helpWidthOf(session))
     .option('color', { type: 'boolean', describe: 'Force coloured output; --no-color disables it' })
     .strict()
     .version(version)
@@ -96,19 +81,7 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
       if (error && error.name !== 'YError') throw error;
       throw new UsageError(explainParseError(message ?? 'Could not parse the command line.', optionsOf(parser), argv));
     });
-  const asksForHelp = argv.some((one) => ['--help', '-h', 'help'].includes(one));
-  const footer = asksForHelp ? await collectHelpFooter(session, parser) : null;
-  addGrade(parser, session, finish);
-  for (const name of available) commands[name](parser, session, finish);
-  if (argv[0] === COMPLETE_FLAG) {
-    session.terminal.print(await completionsOf(session, parser, argv.slice(1)));
-    return code;
-  }
-  await parser.parseAsync([...argv], {}, (_error, _args, output) => {
-    if (output !== '')
-      session.terminal.print([withGroupedCommands(output, available, helpWidth), ...(footer?.lines(helpWidth) ?? [])]);
-  });
-  return code;
+  return parser;
 }
 
 /** Rewrites a yargs error message, suggesting the closest known option for an unknown one. */

@@ -1,22 +1,24 @@
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
+import { commandWords } from './command-table.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** Returns `entry` and all files and packages that it imports statically, directly or not. */
-function staticImportsOf(entry: string): readonly string[] {
-  const { metafile } = buildSync({
-    absWorkingDir: root,
-    entryPoints: [entry],
-    bundle: true,
-    platform: 'node',
-    format: 'esm',
-    packages: 'external',
-    write: false,
-    metafile: true,
-  });
-  const loaded = new Set([entry]);
+const { metafile } = buildSync({
+  absWorkingDir: root,
+  entryPoints: ['grader/apps/cli/cli.ts'],
+  bundle: true,
+  platform: 'node',
+  format: 'esm',
+  packages: 'external',
+  write: false,
+  metafile: true,
+});
+
+/** Returns `entries` and all files and packages that they import statically, directly or not. */
+function staticImportsOf(...entries: readonly string[]): readonly string[] {
+  const loaded = new Set(entries);
   for (const file of loaded)
     for (const { kind, path } of metafile.inputs[file]?.imports ?? [])
       if (kind === 'import-statement') loaded.add(path);
@@ -29,9 +31,16 @@ const slowPackages = ['esbuild', 'ts-morph', 'handlebars', 'markdown-it', 'yaml'
 test.each([
   ['cli.ts', [...slowPackages, 'yargs', 'grader/protocols/index.ts']],
   ['actions/grade-tasks.ts', [...slowPackages, 'yargs']],
-  ['command-line.ts', slowPackages],
 ])('%s does not statically import slow modules', (file, slow) => {
   const loaded = staticImportsOf(`grader/apps/cli/${file}`);
   expect(loaded).toContain('grader/learning/progress/progress.ts');
   expect(loaded.filter((path) => slow.includes(path))).toEqual([]);
+});
+
+test('neither the parser nor a command statically imports slow packages', () => {
+  const commands = metafile.inputs['grader/apps/cli/command-table.ts']?.imports.map(({ path }) => path) ?? [];
+  expect(commands).toHaveLength(commandWords.length);
+  const loaded = staticImportsOf('grader/apps/cli/command-line.ts', 'grader/apps/cli/commands/grade.ts', ...commands);
+  expect(loaded).toContain('grader/learning/progress/progress.ts');
+  expect(loaded.filter((path) => slowPackages.includes(path))).toEqual([]);
 });

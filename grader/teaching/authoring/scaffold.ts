@@ -5,7 +5,6 @@ import type { HelperOptions } from 'handlebars';
 import { capitalize } from '../../base/text/capitalize.ts';
 import type { TaskManifest } from '../../grading/results/model.ts';
 import { slugOf, shortId, taskNumber } from '../../grading/workbook/task-id.ts';
-import { isCommand } from '../../grading/workbook/command-words.ts';
 import {
   ELECTIVES,
   SOLUTION_FOLDERS,
@@ -34,6 +33,8 @@ const RESERVED_NAMES = [
 
 export interface NewTask {
   readonly slug: string;
+  /** The command line would take a task of such a name for the command. */
+  readonly commandWords?: readonly string[];
   readonly elective?: boolean;
   /** Defaults to the lowest unused number. */
   readonly number?: number;
@@ -106,7 +107,7 @@ async function takenIds(root: string): Promise<readonly string[]> {
 }
 
 function resolveTemplateValues(
-  { slug, elective = false, number, part, title }: NewTask,
+  { slug, commandWords = [], elective = false, number, part, title }: NewTask,
   taken: readonly string[],
 ): TemplateValues | { readonly problem: string } {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(slug) || /^(task-?\d*|all)(-|$)/.test(slug)) {
@@ -114,7 +115,8 @@ function resolveTemplateValues(
       problem: `\`${slug}\` can't be the name of a task. Use lower-case words joined by hyphens, such as apply-channel.`,
     };
   }
-  if (isCommand(slug)) return { problem: `\`${slug}\` is the name of a command. Choose another name for the task.` };
+  if (commandWords.includes(slug))
+    return { problem: `\`${slug}\` is the name of a command. Choose another name for the task.` };
   if (elective && RESERVED_NAMES.includes(slug))
     return { problem: `\`${slug}\` is reserved. Choose another name for the elective.` };
   if (elective && number !== undefined) return { problem: 'An elective has no number. Omit --number.' };

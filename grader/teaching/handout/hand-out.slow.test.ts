@@ -29,7 +29,7 @@ import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { findFileLinks } from '../authoring/contents.ts';
 import { ARCHIVE_PATH } from '../../grading/workbook/archive.ts';
-import { availableCommands } from '../../grading/workbook/command-words.ts';
+import { availableCommands } from '../../apps/cli/command-table.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { TASK_FOLDERS } from '../../grading/workbook/task-folders.ts';

@@ -61,11 +61,8 @@ const CLASS_FILES = [
 
 const OMITTED_FILES = [...MAINTAINER_FILES, ...SITE_FILES, ...CLASS_FILES];
 
-/** The omitted modules that the command line imports, and their exports. A hand-out has a stub for each. */
-const OMITTED_COMMANDS = {
-  'grader/apps/cli/commands/class/class.ts': 'addClass',
-  'grader/apps/cli/commands/site.ts': 'addSite',
-};
+/** The omitted modules that the table of commands imports. A hand-out has a stub for each. */
+const OMITTED_COMMANDS = ['grader/apps/cli/commands/class/class.ts', 'grader/apps/cli/commands/site.ts'];
 
 /**
  * Files copied to the hand-out, the learners' edition of the workbook. Anything not listed, such as an instructor's
@@ -191,9 +188,9 @@ async function collectPlainFiles(
   const edit = async (path: string, change: (text: string) => string): Promise<unknown> =>
     files.set(path, change(await readFile(join(root, path), 'utf8')));
   const stub = await readFile(join(root, 'templates/hand-out/omitted-command.ts.hbs'), 'utf8');
-  for (const [path, name] of Object.entries(OMITTED_COMMANDS)) {
+  for (const path of OMITTED_COMMANDS) {
     const session = posix.relative(posix.dirname(path), 'grader/apps/cli/session.ts');
-    files.set(path, stub.replace('{{session}}', session).replace('{{name}}', name));
+    files.set(path, stub.replace('{{session}}', session));
   }
   const sources = [...files].flatMap(([path, contents]) => (path.startsWith('grader/') ? [contents.toString()] : []));
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'), sources);

@@ -6,7 +6,7 @@ import { wordsOf } from '../../../learning/study/words.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { shellQuote } from '../../../base/text/shell-quote.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
-import { availableCommands, isCommand } from '../../../grading/workbook/command-words.ts';
+import { availableCommands, isCommand } from '../command-table.ts';
 import { taskFolder, taskIdOf } from '../../../grading/workbook/task-folders.ts';
 import { isCopyOf, shortId, slugOf } from '../../../grading/workbook/task-id.ts';
 import { aliases } from '../aliases.ts';

@@ -7,7 +7,7 @@ import {
   editionLacksCommand,
 } from '../../../bin/locate.js';
 import { UsageError } from '../../../base/usage-error.ts';
-import { isCommand } from '../../../grading/workbook/command-words.ts';
+import { commands, isCommand } from '../command-table.ts';
 import type { Environment } from '../session.ts';
 
 /** Throws unless this grader is the right one for the command and the working directory. */
@@ -25,10 +25,10 @@ export function requireMatchingWorkbook(environment: Environment, argv: readonly
   terminal.note(`Using the tasks and tests of the installed package, not those in ${current}.`);
 }
 
-/** Outside a workbook, an installed package runs only the commands that need no learner's files and change no tasks. */
+/** Throws unless an installed package runs the command outside a workbook. */
 function requirePackageCommand(cwd: string, argv: readonly string[]): void {
   const [command = ''] = argv;
-  if (['class', 'handout', 'site'].includes(command) || (!isCommand(command) && argv.includes('--reference'))) return;
+  if (isCommand(command) ? commands[command].runsInPackage : argv.includes('--reference')) return;
   throw new UsageError(
     command === 'dev'
       ? "`grade dev` works on the sources of tasks, so it needs a clone of the workbook's repository. To check the installed references, run: npx grade all --reference"

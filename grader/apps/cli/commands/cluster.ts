@@ -91,7 +91,7 @@ const clusterOptions = {
 
 type ClusterArguments = InferredOptionTypes<typeof clusterOptions> & { readonly task: string | undefined };
 
-export const addCluster: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'cluster [task]',
     'Run your store as real processes: use it at a prompt, or test it under faults',

@@ -9,7 +9,7 @@ import { reportOptions } from '../terminal/terminal.ts';
 import { readGlossaryNames } from '../../../learning/study/glossary.ts';
 import { lookUp, withClosestAnswers } from '../actions/look-up.ts';
 
-export const addCompare: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'compare [topic..]',
     'Compare protocols and guarantees, or list the comparisons',

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { commandWords, COMPLETE_FLAG } from '../../../grading/workbook/command-words.ts';
+import { commandWords, COMPLETE_FLAG } from '../command-table.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';

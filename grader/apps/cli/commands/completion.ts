@@ -1,7 +1,6 @@
 import { basename, join } from 'node:path';
-import type { Argv } from 'yargs';
 import { playableTasks } from '../../../protocols/index.ts';
-import { availableCommands, COMPLETE_FLAG } from '../../../grading/workbook/command-words.ts';
+import { availableCommands, commands, COMPLETE_FLAG, isCommand } from '../command-table.ts';
 import { formats } from '../../../learning/report/formats/formats.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
@@ -11,14 +10,11 @@ import { taskNumber } from '../../../grading/workbook/task-id.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shellQuote } from '../../../base/text/shell-quote.ts';
 
-/** Commands whose positional arguments are not tasks. */
-const commandsWithoutTasks = new Set(['class', 'compare', 'concepts', 'import', 'init', 'site']);
-
 const shells = ['bash', 'zsh', 'fish'] as const;
 const argumentWords: Readonly<Record<string, readonly string[]>> = { completion: shells, quiz: OFFERED_WORDS };
 type Shell = (typeof shells)[number];
 
-export const addCompletion: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'completion [shell]',
     'Print a shell script that defines `grade` and enables tab completion',
@@ -45,7 +41,7 @@ export const addCompletion: AddCommand = (yargs, session, finish) =>
  */
 export async function completionsOf(
   session: Session,
-  parser: Argv,
+  helpOf: (command: readonly string[]) => Promise<string>,
   [, ...line]: readonly string[],
 ): Promise<readonly string[]> {
   const { root } = session;
@@ -61,7 +57,7 @@ export async function completionsOf(
   // Only the learners' edition has an archive of packed tests, and it offers fewer commands.
   const words = availableCommands(hasArchive(root));
   const command = words.find((word) => word === first);
-  const help = await helpOf(parser, [
+  const help = await helpOf([
     ...(command ? [command] : []),
     ...(command === 'dev' && second !== undefined ? [second] : []),
   ]);
@@ -75,7 +71,7 @@ export async function completionsOf(
         ? []
         : ((command && argumentWords[command]) ?? [
             ...(first === '' ? words : []),
-            ...(commandsWithoutTasks.has(first) ? [] : await taskCompletions(session, current)),
+            ...(isCommand(first) && !commands[first].tasks ? [] : await taskCompletions(session, current)),
           ]);
   return [...new Set(candidates)].filter((word) => word.startsWith(current));
 }
@@ -85,14 +81,6 @@ function optionsIn(help: string): readonly string[] {
   const listed = [...help.matchAll(/^ +(?:-\w, )?(--[\w-]+)/gm)].map(([, option = '']) => option);
   const mentioned = new Set(help.match(/--no-[\w-]+/g));
   return [...listed, ...listed.map((option) => option.replace('--', '--no-')).filter((one) => mentioned.has(one))];
-}
-
-async function helpOf(parser: Argv, command: readonly string[]): Promise<string> {
-  let help = '';
-  await parser.parseAsync([...command, '--help'], {}, (_error, _args, output) => {
-    help = output;
-  });
-  return help;
 }
 
 /** Returns task numbers if the word starts with a digit, otherwise folder names and `all`. */

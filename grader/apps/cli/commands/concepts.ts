@@ -8,7 +8,7 @@ import { lookUp, withClosestAnswers } from '../actions/look-up.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
-export const addConcepts: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'concepts [word..]',
     'Look up a term in the glossary, or list all terms',

@@ -40,7 +40,7 @@ import { titleOf } from '../../../grading/results/test-title.ts';
 
 const PORT_MAX = 65_535;
 
-export const addDebug: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'debug [task]',
     'Pause in a debugger just before the call that causes a failure',

@@ -7,7 +7,7 @@ import type { AddCommand } from '../session.ts';
 const SECONDS_DEFAULT = 60;
 const SECONDS_MAX = 86_400;
 
-export const addFuzz: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'fuzz [task]',
     'Search for bugs with generated clusters and inputs; changes no points',

@@ -5,12 +5,14 @@ import { showMap } from './map.ts';
 import { formatOptions, pageOptions, runOptions, tasksArgument } from '../options.ts';
 import type { AddCommand } from '../session.ts';
 
-export const addGrade: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     '$0 [tasks..]',
     'Grade tasks, or show your progress if none are given',
     (command) =>
       command
+        // `helpHeaderLines` replaces the usage. yargs' type declarations lack this form.
+        .usage(null as never)
         .positional('tasks', tasksArgument)
         .options(runOptions)
         .option('details', {

@@ -11,7 +11,7 @@ import { publishedTasksOption, walkthroughsOption } from '../options.ts';
 import { plural } from '../../../base/text/plural.ts';
 import type { AddCommand, Session } from '../session.ts';
 
-export const addHandout: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'handout <folder>',
     'Build the edition for learners, with solutions and hidden tests packed into an archive',

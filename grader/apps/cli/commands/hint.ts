@@ -27,7 +27,7 @@ import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
 
-export const addHint: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'hint [task]',
     'Show the next hint for the last failure',

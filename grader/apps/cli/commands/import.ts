@@ -23,7 +23,7 @@ import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { importRecords } from '../../../learning/study/import-records.ts';
 
-export const addImport: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'import <folder>',
     'Import your files and points from an older copy of the workbook or from the site',

@@ -7,7 +7,7 @@ import { UsageError } from '../../../base/usage-error.ts';
 import { resolveTasksOrEverything } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 
-export const addInit: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'init [folder]',
     'Create a workbook that is ready to grade',

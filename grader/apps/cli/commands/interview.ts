@@ -19,7 +19,7 @@ import { openPrompt } from '../terminal/prompt.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
-export const addInterview: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'interview [topic..]',
     'Practise interview questions with spaced repetition',

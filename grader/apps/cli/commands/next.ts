@@ -21,7 +21,7 @@ import { resolveTask } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
-export const addNext: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'next [task]',
     'Show the next task, or choose the task to continue from',

@@ -11,7 +11,7 @@ import { describeReplacedSolutions } from '../../../learning/report/views/view.t
 const help =
   'Maelstrom is Jepsen\'s tool for testing servers under faults. The node uses its protocol: one JSON message per line, with logs on standard error. With Maelstrom unpacked beside the workbook, and Java installed:\n\n  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10\n\n`npx grade cluster` runs a similar test without Maelstrom or Java. To try the node manually, type:\n\n  {"src":"c1","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}\n  {"src":"c1","dest":"n1","body":{"type":"write","msg_id":2,"key":0,"value":7}}';
 
-export const addNode: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'node [task]',
     "Run a task's node as a Maelstrom process on standard input and output",

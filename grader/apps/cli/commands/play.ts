@@ -20,7 +20,7 @@ import { shownPath } from '../terminal/shown-path.ts';
 
 const EXAMPLE = 'npx grade play task-05';
 
-export const addPlay: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'play [task]',
     'Watch your cluster run in the browser, and break it by hand',

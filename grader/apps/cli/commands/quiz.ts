@@ -14,7 +14,7 @@ import { parseSeed, requireInteger } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { openPrompt } from '../terminal/prompt.ts';
 
-export const addQuiz: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'quiz [topic..]',
     'Answer generated questions, and have your answers checked',

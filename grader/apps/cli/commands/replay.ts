@@ -50,7 +50,7 @@ import { writeDocument } from '../actions/write-documents.ts';
 const DEFAULT_PAGE = '.grade/replay.html';
 const EVENT_MAX = 1_000_000;
 
-export const addReplay: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'replay [task]',
     'Rerun one seed of a task and print its events',

@@ -16,7 +16,7 @@ import { readProgress } from '../../../learning/progress/progress.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { writeDocuments } from '../actions/write-documents.ts';
 
-export const addReport: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'report [tasks..]',
     'Export the last results as HTML or another format, without grading again',

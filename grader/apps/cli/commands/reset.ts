@@ -18,7 +18,7 @@ import { shortId } from '../../../grading/workbook/task-id.ts';
 
 const EXAMPLE = 'npx grade reset task-03';
 
-export const addReset: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'reset [tasks..]',
     "Restore a task's starter, after backing up your file to .grade/backup",

@@ -24,7 +24,7 @@ import type { AddCommand, Session } from '../session.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
-export const addRestore: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'restore [tasks..]',
     'Get back your code after it was overwritten, deleted or reset',

@@ -13,7 +13,7 @@ import { publishedTasksOption, walkthroughsOption } from '../options.ts';
 import { createSession, type AddCommand, type Session } from '../session.ts';
 import { shutdownSignals } from '../terminal/interruptible.ts';
 
-// Hand-outs get `templates/hand-out/site-command.ts.hbs` in place of this file, so no other file may import from `site`.
+// Hand-outs get `templates/hand-out/omitted-command.ts.hbs` in place of this file, so no other file may import from `site`.
 
 /** An uncommon port, because the site's service worker would also answer for the next program that uses it. */
 const DEFAULT_PORT = 8317;
@@ -30,7 +30,7 @@ interface SourceOptions {
   readonly publicSource: boolean | undefined;
 }
 
-export const addSite: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'site <folder>',
     'Build the workbook as a static website, with an editor and the grader',

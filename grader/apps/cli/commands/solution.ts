@@ -25,7 +25,7 @@ import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { stepSolution } from '../actions/step-solution.ts';
 
-export const addSolution: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'solution [task]',
     'Show the reference for a solved task, function by function with your code',

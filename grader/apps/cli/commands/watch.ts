@@ -15,7 +15,7 @@ import { suchAs } from '../actions/edition-examples.ts';
 
 const SUMMARY = 'Grade a task again whenever you save it';
 
-export const addWatch: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(
     // A shell's wildcard may expand to several files of one task.
     'watch [task] [files..]',

@@ -12,7 +12,7 @@ function requireTemporal(): void {
     );
 }
 
-export const addClass: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command('class', "Grade a class's submissions in a sandbox", (command) => {
     addClassMerge(command, session, finish);
     return command.command(

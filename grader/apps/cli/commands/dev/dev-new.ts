@@ -2,6 +2,7 @@ import { scaffold } from '../../../../teaching/authoring/scaffold.ts';
 import { exitCodes } from '../../../../grading/results/exit-code.ts';
 import { shortId } from '../../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
+import { commandWords } from '../../command-table.ts';
 import type { AddCommand } from '../../session.ts';
 import { solutionFolder, taskFolder } from '../../../../grading/workbook/task-folders.ts';
 
@@ -25,6 +26,7 @@ export const addDevNew: AddCommand = (yargs, session, finish) =>
     async ({ slug, elective, number, part, title }) => {
       const created = await scaffold(session.root, {
         slug,
+        commandWords,
         elective,
         ...(number !== undefined && { number }),
         ...(part !== undefined && { part }),

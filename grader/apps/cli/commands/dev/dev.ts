@@ -16,7 +16,7 @@ const commands: readonly AddCommand[] = [
   addDevNew,
 ];
 
-export const addDev: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command('dev', 'Tools for workbook authors', (dev) => {
     for (const add of commands) add(dev, session, finish);
     return dev.demandCommand(1, 'Name a command, such as `npx grade dev check`.').strictCommands().recommendCommands();
