@@ -19,3 +19,9 @@ export function nullIfInvalid<T>(read: () => T): T | null {
     throw error;
   }
 }
+
+export function requireInteger(name: string, value: unknown, min: number, max: number): number {
+  if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
+  if (Array.isArray(value)) throw new UsageError(`${name} can be given only once.`);
+  throw new UsageError(`${name} needs a whole number from ${min} to ${max}, such as ${name} ${Math.min(7, max)}.`);
+}

@@ -57,7 +57,9 @@ async function parse(
   let code: ExitCode = exitCodes.passed;
   let output = '';
   addCommand(parser, session, (one) => (code = one));
-  await parser.parseAsync([...argv], {}, (_error, _args, text) => (output = text));
+  await parser.parseAsync([...argv], {}, (_error, _args, text) => {
+    output = text;
+  });
   const isMainHelp = !word && output !== '' && output !== version;
   return { code, output: [...(isMainHelp ? helpHeaderLines(available, helpWidthOf(session)) : []), output].join('\n') };
 }

@@ -1,11 +1,9 @@
-import { randomInt } from 'node:crypto';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { formats } from '../../learning/report/formats/formats.ts';
-import { isSeed, SEED_MAX, shortSeed } from '../../base/seed.ts';
 import { UsageError } from '../../base/usage-error.ts';
+import { parseSeed, type SeedArguments } from '../../grading/pipeline/suite-options.ts';
 
 export const JOBS_MAX = 256;
-const SEEDS_MAX = 1_000_000;
 
 /** The yargs options shared by commands that run suites. */
 export const runOptions = {
@@ -68,11 +66,8 @@ export const pageOptions = {
   markdown: { type: 'string', describe: 'Short for --format markdown --out <file> (default: .grade/report.md)' },
 } as const;
 
-export interface RunArguments {
+export interface RunArguments extends SeedArguments {
   readonly json?: boolean | undefined;
-  readonly seeds?: number | undefined;
-  readonly seed?: number | undefined;
-  readonly fresh?: boolean | undefined;
   readonly isolated?: boolean | undefined;
   readonly unsafe?: boolean | undefined;
 }
@@ -81,15 +76,6 @@ export interface RunArguments {
 export interface ReportedRun {
   readonly seed?: number | undefined;
   readonly scenario?: string | undefined;
-}
-
-export function suiteOptions({ seeds, seed, fresh }: RunArguments): SuiteOptions {
-  if (fresh && seed !== undefined)
-    throw new UsageError('--fresh and --seed both set the first seed. Use only one of them.');
-  return {
-    seeds: seeds === undefined ? null : requireInteger('--seeds', seeds, 1, SEEDS_MAX),
-    firstSeed: fresh ? randomInt(1, 2 ** 31) : (parseSeed(seed) ?? 1),
-  };
 }
 
 /**
@@ -108,18 +94,6 @@ export function suiteOptionsForReplay({ seed = 1, scenario }: ReportedRun = {}, 
 export function parseReportedRun({ seed, scenario }: ReportedRun): ReportedRun {
   if (Array.isArray(scenario)) throw new UsageError('--scenario can be given only once.');
   return { seed: parseSeed(seed), scenario };
-}
-
-/** Validates `--seed`, if it is given. */
-export function parseSeed(value: unknown): number | undefined {
-  if (value === undefined) return undefined;
-  return requireInteger('--seed', isSeed(value) ? shortSeed(value) : value, 0, SEED_MAX);
-}
-
-export function requireInteger(name: string, value: unknown, min: number, max: number): number {
-  if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
-  if (Array.isArray(value)) throw new UsageError(`${name} can be given only once.`);
-  throw new UsageError(`${name} needs a whole number from ${min} to ${max}, such as ${name} ${Math.min(7, max)}.`);
 }
 
 export const walkthroughsOption = {

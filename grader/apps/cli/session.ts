@@ -3,7 +3,7 @@ import type { DiagnosisWorker } from '../../grading/diagnosis/diagnosis-worker.t
 import type { ExitCode } from '../../grading/results/exit-code.ts';
 import type { Discovery } from '../../grading/results/model.ts';
 import type { Toolkit } from '../../grading/runner/toolkit.ts';
-import { discover } from '../../grading/workbook/discover.ts';
+import { discover, type Workbook } from '../../grading/workbook/discover.ts';
 import type { Terminal } from './terminal/terminal.ts';
 
 /** Where a command runs and prints. */
@@ -19,10 +19,7 @@ export interface Environment {
 }
 
 /** The context that every command receives. */
-export interface Session extends Environment {
-  /** Returns the workbook's tasks. They are read on first use and then cached, except in watch mode. */
-  readonly loadTasks: () => Promise<Discovery>;
-}
+export interface Session extends Environment, Workbook {}
 
 /** Creates the session for one command. Tasks load lazily, so `--help` works even if they are unreadable. */
 export function createSession(environment: Environment): Session {

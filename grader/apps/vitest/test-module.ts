@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ManifestTest, Task } from '../../grading/results/model.ts';
 import { titleOf } from '../../grading/results/test-title.ts';
-import { listFiles } from '../../grading/workbook/snapshot.ts';
+import { listFiles } from '../../grading/cache/snapshot.ts';
 import { findSuite } from './find-suite.ts';
 
 export interface TestModule {

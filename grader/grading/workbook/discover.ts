@@ -10,6 +10,13 @@ import { compareTaskIds, isCopyOf } from './task-id.ts';
 import { outcomesFile, TASK_AND_SIBLING_FOLDERS, TASK_FOLDERS, taskFolder, taskIdOf } from './task-folders.ts';
 import { withEarlierTasks } from './with-earlier-tasks.ts';
 
+export interface Workbook {
+  /** The workbook's folder. */
+  readonly root: string;
+  /** Returns the workbook's tasks. They are read on first use and then cached, except in watch mode. */
+  readonly loadTasks: () => Promise<Discovery>;
+}
+
 /** Finds the numbered tasks of a workbook and then its electives, each with the learner's own file as its submission. */
 export async function discover(root: string): Promise<Discovery> {
   const files = (

@@ -52,23 +52,23 @@ const SITE_FILES = [
 /** The sources of `grade class`, apart from those that read one upload for `grade import` and `--submission`. */
 const CLASS_FILES = [
   'grader/apps/cli/commands/class/**',
-  'grader/teaching/class/{deadlines,grading,output,roster,storage}/**',
+  'grader/teaching/class/{deadlines,grading,output,planning,roster,storage}/**',
   'grader/teaching/class/{compare-texts,file-name-key}.ts',
   'grader/teaching/class/marking/!(holds|total-change).ts',
   'grader/teaching/class/uploads/{download,system-records}.ts',
   'templates/class.{css,html.hbs}',
 ];
 
-const OMITTED_FILES = [...MAINTAINER_FILES, ...SITE_FILES, ...CLASS_FILES];
+export const OMITTED_FILES = [...MAINTAINER_FILES, ...SITE_FILES, ...CLASS_FILES];
 
 /** The omitted modules that the table of commands imports. A hand-out has a stub for each. */
-const OMITTED_COMMANDS = ['grader/apps/cli/commands/class/class.ts', 'grader/apps/cli/commands/site.ts'];
+export const OMITTED_COMMANDS = ['grader/apps/cli/commands/class/class.ts', 'grader/apps/cli/commands/site.ts'];
 
 /**
  * Files copied to the hand-out, the learners' edition of the workbook. Anything not listed, such as an instructor's
  * notes, is left out.
  */
-const LEARNER_FILES: FilePatterns = {
+export const LEARNER_FILES: FilePatterns = {
   required: ['tsconfig.json', 'grader/package.json', 'grader/*/**/*.{css,js,ts,tsx}', 'templates/**/*.{hbs,css,js}'],
   optional: [
     'LICENSE',

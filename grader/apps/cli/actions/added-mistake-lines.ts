@@ -1,25 +1,12 @@
-import type { FormVerdict } from '../../../teaching/authoring/add-mistake/judge-form.ts';
-import { mistakeFilesOf, type MistakeForm } from '../../../teaching/authoring/add-mistake/mistake-files.ts';
+import { mistakeFilesOf } from '../../../teaching/authoring/add-mistake/mistake-files.ts';
 import { formatList } from '../../../base/text/format-list.ts';
 import { wrap } from '../../../learning/report/terminal/wrap.ts';
 import { nameOfSlip } from '../../../learning/report/views/slip-hints.ts';
-import type { FailedTestResult } from '../../../grading/results/counterexample.ts';
-import type { Task, TaskResult } from '../../../grading/results/model.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { plural } from '../../../base/text/plural.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
-
-export interface AddedMistake extends MistakeForm {
-  readonly task: Task;
-  readonly result: TaskResult;
-  readonly shown: FailedTestResult;
-  /** False if the mistake had other forms. */
-  readonly isNew: boolean;
-  /** One of those fails as this one does, so nothing was written. */
-  readonly isKnownForm: boolean;
-  readonly verdict: FormVerdict;
-}
+import type { AddedMistake } from '../../../teaching/authoring/add-mistake/add-mistake.ts';
 
 /** Says what `grade dev mistake` has recorded, and what the wrong file's report now shows. */
 export function addedMistakeLines(added: AddedMistake, width: number): readonly string[] {

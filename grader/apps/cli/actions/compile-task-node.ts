@@ -5,7 +5,7 @@ import { hasKeyValueNode } from '../../../grading/workbook/key-value-node.ts';
 import { shortId, taskWord } from '../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { resolveTask } from './resolve-tasks.ts';
-import { withReference } from './with-reference.ts';
+import { withReference } from '../../../grading/workbook/with-reference.ts';
 import type { Session } from '../session.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { formatList } from '../../../base/text/format-list.ts';

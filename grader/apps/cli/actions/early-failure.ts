@@ -6,11 +6,12 @@ import type { ByTask } from '../../../learning/progress/task-records.ts';
 import { screenBlocks } from '../../../learning/report/terminal/screen-lines.ts';
 import { watchPointers } from '../../../learning/report/views/pointers.ts';
 import { taskView } from '../../../learning/report/views/view.ts';
-import type { RunResult, TaskResult } from '../../../grading/results/model.ts';
+import type { RunResult } from '../../../grading/results/model.ts';
 import type { Session } from '../session.ts';
 import type { Block } from '../../../learning/report/terminal/blocks.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { withPlaceInLesson } from './place-in-lesson.ts';
+import { withPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
+import { diagnoseQuickly } from '../../../grading/pipeline/add-diagnoses.ts';
 
 /**
  * Explains a grading's counterexample before its later tests and its type check have finished. The final report may add
@@ -51,20 +52,8 @@ async function explain(session: Session, run: RunResult, { worker, hashes, show 
   const { root, terminal } = session;
   const failed = run.tasks.find(failureToDiagnose);
   if (!failed) return;
-  const alone = { ...run, tasks: [failed] };
-  const reply = worker?.isWarm() ? await worker.diagnose(alone) : null;
-  const diagnosed =
-    reply && 'diagnosed' in reply ? reply.diagnosed : { ...run, tasks: [await diagnoseWithoutCompiler(root, failed)] };
+  const diagnosed = await diagnoseQuickly(root, run, failed, worker);
   const [result = failed] = (hashes ? await withPlaceInLesson(session, diagnosed, hashes) : diagnosed).tasks;
   if (hashes && isPlannedUndecided(result, (await readProgress(root))[result.task])) return;
   show(() => screenBlocks(taskView(result, root, watchPointers), reportOptions(root, terminal), true));
-}
-
-async function diagnoseWithoutCompiler(root: string, result: TaskResult): Promise<TaskResult> {
-  // Imported lazily, so that passing runs don't load them.
-  const [{ diagnoseTask }, mistakes] = await Promise.all([
-    import('../../../grading/diagnosis/diagnose-task.ts'),
-    import('../../../grading/diagnosis/load-mistakes.ts').then(({ loadMistakes }) => loadMistakes(root, [result.task])),
-  ]);
-  return diagnoseTask(result, { mistakes });
 }

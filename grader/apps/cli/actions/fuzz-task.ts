@@ -15,9 +15,9 @@ import type { Session } from '../session.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { addDiagnoses } from './add-diagnoses.ts';
+import { addDiagnoses } from '../../../grading/pipeline/add-diagnoses.ts';
 import { reportLoadError } from './report-load-error.ts';
-import { runWithStatus } from './run-with-status.ts';
+import { testRunnerOf } from './run-with-status.ts';
 
 const STATUS_INTERVAL_MS = 200;
 
@@ -100,13 +100,13 @@ async function reportFailure(
   }
   // Saved first, because the rerun may be interrupted.
   const seedNotSaved = await saveFailingSeed(root, task.id, seed);
-  const rerun = await runWithStatus(session, [task], suiteOptionsForReplay({ seed }), {
+  const rerun = await testRunnerOf(session)([task], suiteOptionsForReplay({ seed }), {
     wanted: (name) => name === FUZZ_TEST.name,
   });
   if (rerun.interrupted) return exitCodes.interrupted;
   const alone = { ...rerun, tasks: [fuzzResultOf(rerun)] };
   const isRepeatable = exitCodeOf(alone) === exitCodes.failed;
-  const result = isRepeatable ? fuzzResultOf(await addDiagnoses(session, alone)) : found;
+  const result = isRepeatable ? fuzzResultOf(await addDiagnoses(alone, { root, onProblem: terminal.note })) : found;
   terminal.print(fuzzFailureLines(result, { seed, isKnown, isRepeatable }, reportOptions(root, terminal)));
   const notSaved = seedNotSaved ?? (await saveFuzzFailure(root, await withDiagrams(result), seed));
   if (notSaved) terminal.note(notSaved.sentence);

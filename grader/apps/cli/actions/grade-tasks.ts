@@ -8,8 +8,6 @@ import { screenLines } from '../../../learning/report/terminal/screen-lines.ts';
 import { taskViewLines } from '../../../learning/report/terminal/task-lines.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { withCache, type Grade } from '../cache/with-cache.ts';
-import { confirmFailures } from './check-tests.ts';
 import { keepGradedFiles } from './keep-graded-files.ts';
 import { offerLostWork } from './lost-work.ts';
 import { reportFooter } from './report-footer.ts';
@@ -17,14 +15,16 @@ import { resolveTasksToGrade } from './resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from './documents.ts';
 import { saveResult } from './save-result.ts';
 import { resolveIsolation } from './isolation.ts';
-import { suiteOptions, type RunArguments } from '../options.ts';
-import { runAndDiagnose } from './run-and-diagnose.ts';
+import type { RunArguments } from '../options.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { warnOfUnlistedSuites } from './warn-of-unlisted-suites.ts';
-import { withReference } from './with-reference.ts';
+import { withReference } from '../../../grading/workbook/with-reference.ts';
 import { exitCodeForDocuments, withGradePlaceholders, writeDocuments } from './write-documents.ts';
-import { withPlaceInLesson } from './place-in-lesson.ts';
+import { withPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
+import { createGradingDisplay } from './grading-display.ts';
+import { gradeFiles } from '../../../grading/pipeline/grade-files.ts';
+import { suiteOptions } from '../../../grading/pipeline/suite-options.ts';
 
 export interface GradeArguments extends RunArguments, DocumentArguments {
   readonly tasks: readonly string[];
@@ -59,14 +59,20 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
     const { contents, hashes } = isOwnWork ? await readSubmissions(tasks) : {};
     const startedAt = performance.now();
-    const grade: Grade = (selected, listener) =>
-      runAndDiagnose(session, { tasks: selected, options, ...listener, ...(host && { host }) }, hashes);
-    // A learner can edit the cache, so a course's grade never comes from it.
-    const isForCourse = host !== undefined || documents.some(({ format }) => format.kind === 'grade');
-    const usesCache = args.cache !== false && !args.fresh && !isForCourse && !args.reference;
-    const unconfirmed = await (usesCache ? withCache({ root, toolkit, tasks, options }, grade) : grade(tasks));
-    const needsConfirmation = isForCourse && !args.reference;
-    const run = needsConfirmation ? await confirmFailures(session, unconfirmed, { tasks, options, host }) : unconfirmed;
+    const run = await gradeFiles(
+      {
+        root,
+        toolkit,
+        tasks,
+        options,
+        host,
+        author: isOwnWork ? 'learner' : args.reference ? 'reference' : 'other',
+        isForPlatform: documents.some(({ format }) => format.kind === 'grade'),
+        allowsCache: args.cache !== false && !args.fresh,
+        diagnosisWorker: session.diagnosisWorker,
+      },
+      createGradingDisplay(session, hashes),
+    );
     const result = hashes ? await withPlaceInLesson(session, run, hashes) : run;
     const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
     // A report written to stdout (`file` is null) must be the only output there.
@@ -104,6 +110,6 @@ async function resolveFiles(session: Session, args: GradeArguments): Promise<rea
   if (reference) throw new UsageError('--submission and --reference both choose the files. Use only one of them.');
   if (!isolated) throw new UsageError("--submission grades somebody else's code. Add --isolated.");
   // Imported on demand, because it loads the compiler.
-  const { withSubmittedFiles } = await import('./find-submitted-files.ts');
+  const { withSubmittedFiles } = await import('../../../teaching/class/uploads/find-submitted-files.ts');
   return withSubmittedFiles(session.root, (await session.loadTasks()).tasks, tasks, resolve(session.cwd, submission));
 }

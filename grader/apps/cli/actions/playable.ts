@@ -6,8 +6,7 @@ import type { Task } from '../../../grading/results/model.ts';
 import { NODES_MAX } from '../../../learning/progress/played-run.ts';
 import { shortId, taskWord } from '../../../grading/workbook/task-id.ts';
 import { formatList } from '../../../base/text/format-list.ts';
-import { UsageError } from '../../../base/usage-error.ts';
-import { requireInteger } from '../options.ts';
+import { UsageError, requireInteger } from '../../../base/usage-error.ts';
 import type { Session } from '../session.ts';
 
 /** Whether the task supports `grade play`. That requires its module (`part`) to run within a single server. */

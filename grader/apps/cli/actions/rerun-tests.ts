@@ -2,7 +2,7 @@ import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { Task, TestResult } from '../../../grading/results/model.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { reportLoadError } from './report-load-error.ts';
-import { runWithStatus } from './run-with-status.ts';
+import { testRunnerOf } from './run-with-status.ts';
 import type { Session } from '../session.ts';
 
 /**
@@ -15,7 +15,7 @@ export async function rerunTests(
   tests: readonly string[],
   options: SuiteOptions,
 ): Promise<readonly TestResult[] | ExitCode> {
-  const result = await runWithStatus(session, [task], options, { wanted: (test) => tests.includes(test) });
+  const result = await testRunnerOf(session)([task], options, { wanted: (test) => tests.includes(test) });
   if (result.interrupted) return exitCodes.interrupted;
   if (result.graderError !== undefined) throw new Error(result.graderError);
   const [graded] = result.tasks;

@@ -7,7 +7,7 @@ import { saveProgress } from '../../../learning/progress/progress.ts';
 import type { ByTask } from '../../../learning/progress/task-records.ts';
 import type { SaveFailure } from '../../../learning/progress/task-store.ts';
 import { standingOfResult } from '../../../learning/report/views/standing.ts';
-import { cacheStanding } from '../cache/standing-cache.ts';
+import { cacheStanding } from '../../../learning/report/standing-cache.ts';
 import type { Session } from '../session.ts';
 
 /**

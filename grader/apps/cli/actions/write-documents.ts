@@ -11,12 +11,12 @@ import { escapeText } from '../../../base/text/escape.ts';
 import { messageOf } from '../../../base/text/message-of.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { publicSuitesOf } from '../../../grading/workbook/manifest.ts';
-import { classroomSubmission } from './classroom-submission.ts';
+import { classroomSubmission } from '../../../learning/report/formats/classroom-submission.ts';
 import type { OutputDocument } from './documents.ts';
 import type { Session } from '../session.ts';
 import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
-import { withoutPlaceInLesson } from './place-in-lesson.ts';
+import { withoutPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
 
 interface Grading extends Pick<FormatInput, 'result' | 'seconds' | 'discovery' | 'isStandalone'> {
   /** Gradescope shows the tests that aren't public even before grades are published. */

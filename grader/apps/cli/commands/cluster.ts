@@ -11,10 +11,10 @@ import { realTime, type SlowClock } from '../../processes/real-time.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { platform } from '../../../base/system/platform.ts';
 import { hashSubmission } from '../../../learning/progress/changed-files.ts';
-import { UsageError } from '../../../base/usage-error.ts';
+import { UsageError, requireInteger } from '../../../base/usage-error.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { SEED_MAX } from '../../../base/seed.ts';
-import { parseSeed, requireInteger, taskArgument } from '../options.ts';
+import { taskArgument } from '../options.ts';
 import { compileTaskNode, describeOwnCode, requireWrittenServer, type TaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand, Session } from '../session.ts';
 import type { InferredOptionTypes } from 'yargs';
@@ -23,6 +23,7 @@ import { DEFAULT_SERVER_COUNT, openStoreFolder } from '../../processes/interacti
 import { describeReplacedSolutions } from '../../../learning/report/views/view.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { useStore } from '../actions/use-store.ts';
+import { parseSeed } from '../../../grading/pipeline/suite-options.ts';
 
 const NON_TTY_STATUS_INTERVAL_MS = 5000;
 /** Heap limit of each node process. */

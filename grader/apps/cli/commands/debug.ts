@@ -12,7 +12,7 @@ import { testLines } from '../../../learning/report/terminal/replay-lines.ts';
 import type { Limits } from '../../../grading/runner/limits.ts';
 import { simulatedTestNames } from '../../../grading/workbook/manifest.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
-import { UsageError } from '../../../base/usage-error.ts';
+import { UsageError, requireInteger } from '../../../base/usage-error.ts';
 import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
@@ -23,7 +23,6 @@ import {
   runOptions,
   scenarioOption,
   suiteOptionsForReplay,
-  requireInteger,
   taskArgument,
   type ReportedRun,
 } from '../options.ts';

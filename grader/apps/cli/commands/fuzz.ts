@@ -1,8 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { fuzzTask } from '../actions/fuzz-task.ts';
 import { resolveTask, withFuzzing } from '../actions/resolve-tasks.ts';
-import { JOBS_MAX, requireInteger, runOptions, suiteOptions, taskArgument } from '../options.ts';
+import { JOBS_MAX, runOptions, taskArgument } from '../options.ts';
 import type { AddCommand } from '../session.ts';
+import { requireInteger } from '../../../base/usage-error.ts';
+import { suiteOptions } from '../../../grading/pipeline/suite-options.ts';
 
 const SECONDS_DEFAULT = 60;
 const SECONDS_MAX = 86_400;

@@ -17,7 +17,7 @@ import { withoutOutdatedLines } from '../../../grading/results/other-version.ts'
 import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { hintsFor } from '../../../learning/report/views/hint-sequence.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
-import { readWalkthrough } from '../actions/read-walkthrough.ts';
+import { readWalkthrough } from '../../../learning/report/read-walkthrough.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged, wasSavedAfter } from '../../../learning/progress/changed-files.ts';
 import { readProgress } from '../../../learning/progress/progress.ts';

@@ -61,7 +61,7 @@ async function importFrom(session: Session, folder: string, overwrite: boolean):
   const { tasks } = await session.loadTasks();
   await using copy = await mkdtempDisposable(join(tmpdir(), 'grade-import-'));
   // Imported on demand because it loads the zip library.
-  const { openImport } = await import('../actions/open-import.ts');
+  const { openImport } = await import('../../../learning/import/open-import.ts');
   const source = await openImport({ path: oldRoot, isFile, tasks, scratch: copy.path }).catch((error: unknown) => {
     throw error instanceof UsageError
       ? new UsageError(`${folder} was not imported. ${escapeText(error.message)}`)

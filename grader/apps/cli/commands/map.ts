@@ -6,7 +6,7 @@ import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { introductionLines } from '../actions/introduction-lines.ts';
 import { restoreOffer } from '../actions/lost-work.ts';
-import { readStandings } from '../actions/read-standings.ts';
+import { readStandings } from '../../../learning/report/read-standings.ts';
 import { routeLines } from '../actions/route-lines.ts';
 
 /** `grade` without arguments: prints the task map, with the learner's progress and the next task. */

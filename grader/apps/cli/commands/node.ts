@@ -3,10 +3,11 @@ import { resolve } from 'node:path';
 import { nodeFolder, runTaskNode } from '../../processes/run-node.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { SEED_MAX } from '../../../base/seed.ts';
-import { parseSeed, taskArgument } from '../options.ts';
+import { taskArgument } from '../options.ts';
 import { compileTaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand } from '../session.ts';
 import { describeReplacedSolutions } from '../../../learning/report/views/view.ts';
+import { parseSeed } from '../../../grading/pipeline/suite-options.ts';
 
 const help =
   'Maelstrom is Jepsen\'s tool for testing servers under faults. The node uses its protocol: one JSON message per line, with logs on standard error. With Maelstrom unpacked beside the workbook, and Java installed:\n\n  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10\n\n`npx grade cluster` runs a similar test without Maelstrom or Java. To try the node manually, type:\n\n  {"src":"c1","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}\n  {"src":"c1","dest":"n1","body":{"type":"write","msg_id":2,"key":0,"value":7}}';

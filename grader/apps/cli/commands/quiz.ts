@@ -6,13 +6,13 @@ import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts'
 import { chooseSeed, familiarTopics, FRESH_SEED_LIMIT } from '../../../learning/study/quiz/choose-seed.ts';
 import { OFFERED_WORDS, selectTopics } from '../../../learning/study/quiz/quiz-topics.ts';
 import { createQuiz, QUESTION_COUNT_MAX } from '../../../learning/study/quiz/quiz.ts';
-import { UsageError } from '../../../base/usage-error.ts';
+import { UsageError, requireInteger } from '../../../base/usage-error.ts';
 import { loadCodeChanges } from '../../../grading/workbook/load-code-changes.ts';
 import { practiseQuiz } from '../actions/practise-quiz.ts';
 import { writeQuiz } from '../actions/write-quiz.ts';
-import { parseSeed, requireInteger } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { openPrompt } from '../terminal/prompt.ts';
+import { parseSeed } from '../../../grading/pipeline/suite-options.ts';
 
 export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(

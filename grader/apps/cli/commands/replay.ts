@@ -12,7 +12,7 @@ import { parOf, type Puzzle } from '../../../grading/workbook/puzzle.ts';
 import { saveSolved } from '../../../learning/progress/solved-puzzles.ts';
 import { withReplayTask } from '../../../learning/play/with-replay-task.ts';
 import { withPuzzle } from '../../../learning/play/with-puzzle.ts';
-import { withReference } from '../actions/with-reference.ts';
+import { withReference } from '../../../grading/workbook/with-reference.ts';
 import { divergenceLines } from '../../../learning/report/terminal/divergence-lines.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
@@ -22,22 +22,21 @@ import { replayLines, type ReplayOptions } from '../../../learning/report/termin
 import { renderReplay } from '../../../learning/report/html/replay-page.ts';
 import { isComparableWithReference } from '../../../protocols/index.ts';
 import { readSource } from '../../../grading/runner/source/read-source.ts';
-import { UsageError } from '../../../base/usage-error.ts';
+import { UsageError, requireInteger } from '../../../base/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
 import {
   fuzzOption,
   parseReportedRun,
-  requireInteger,
   scenarioOption,
   suiteOptionsForReplay,
   runOptions,
-  type RunArguments,
   taskArgument,
+  type RunArguments,
 } from '../options.ts';
 import { requireScenario } from '../actions/require-scenario.ts';
-import { runWithStatus } from '../actions/run-with-status.ts';
+import { testRunnerOf } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
 import { puzzleForLearner } from './puzzle.ts';
@@ -235,7 +234,7 @@ async function replay(
   } as const;
   const host = await resolveIsolation(session, args);
   const replayed = async (one: Task): Promise<RunResult> => {
-    const result = await runWithStatus(session, [one], options, {
+    const result = await testRunnerOf(session)([one], options, {
       wanted: (test) => tests.includes(test),
       ...(host && { host }),
     });

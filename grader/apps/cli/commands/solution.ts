@@ -23,7 +23,7 @@ import { taskArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { stepSolution } from '../actions/step-solution.ts';
+import { stepSolution } from '../../../teaching/authoring/checkpoints/step-solution.ts';
 
 export const addCommand: AddCommand = (yargs, session, finish) =>
   yargs.command(

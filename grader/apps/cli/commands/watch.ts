@@ -8,10 +8,11 @@ import { UsageError } from '../../../base/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
 import { offerLostWork } from '../actions/lost-work.ts';
-import { runOptions, suiteOptions, tasksArgument } from '../options.ts';
+import { runOptions, tasksArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
 import { suchAs } from '../actions/edition-examples.ts';
+import { suiteOptions } from '../../../grading/pipeline/suite-options.ts';
 
 const SUMMARY = 'Grade a task again whenever you save it';
 

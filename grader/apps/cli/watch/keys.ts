@@ -12,7 +12,7 @@ import { escapeText } from '../../../base/text/escape.ts';
 import { withheldPointsOf } from '../../../grading/results/withheld-points.ts';
 import { nextTask, taskStatuses } from '../../../learning/progress/task-status.ts';
 import type { Confirmation } from '../terminal/ask.ts';
-import { addDiagnoses } from '../actions/add-diagnoses.ts';
+import { addDiagnoses } from '../../../grading/pipeline/add-diagnoses.ts';
 import { keepGradedFiles } from '../actions/keep-graded-files.ts';
 import { restoreOffer } from '../actions/lost-work.ts';
 import { nextHint } from '../commands/hint.ts';
@@ -31,7 +31,7 @@ import { resolveTask } from '../actions/resolve-tasks.ts';
 import { BACK_HELP, message, question } from './watch-screen.ts';
 import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
 import { countedTasks } from '../../../grading/workbook/task-id.ts';
-import { withPlaceInLesson } from '../actions/place-in-lesson.ts';
+import { withPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
 
 const BACKSPACE = '\u007f';
 
@@ -152,7 +152,7 @@ async function gradeAll(
   terminal.status(null);
   if (!host) await keepGradedFiles(session, tasks, contents, result.tasks);
   if (result.interrupted) return null;
-  const withDiagnoses = await addDiagnoses(session, result);
+  const withDiagnoses = await addDiagnoses(result, { root, onProblem: terminal.note });
   const body = overviewLines(withDiagnoses, reportOptions(root, terminal));
   const currentRow = body[result.tasks.findIndex((graded) => graded.task === task.id)];
   await screen.showList({ title: host ? [] : await restoreOffer(session), body: [...body, BACK_HELP], currentRow });

@@ -25,10 +25,10 @@ import { openRunner } from '../../../grading/runner/node-runner.ts';
 import { keepGradedFiles } from '../actions/keep-graded-files.ts';
 import { restoreOffer } from '../actions/lost-work.ts';
 import { reportFooter } from '../actions/report-footer.ts';
-import { addDiagnoses, addTypeErrorsOfSolved } from '../actions/add-diagnoses.ts';
+import { addDiagnoses } from '../../../grading/pipeline/add-diagnoses.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
 import { designsIn } from '../../../grading/workbook/designs-in.ts';
-import { readWalkthrough } from '../actions/read-walkthrough.ts';
+import { readWalkthrough } from '../../../learning/report/read-walkthrough.ts';
 import { saveResult } from '../actions/save-result.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { createDeferredKey } from './deferred-key.ts';
@@ -36,7 +36,7 @@ import { createLiveReport } from './live-report.ts';
 import { isUrgent, type WatchContext, type WatchEvent } from './watch-context.ts';
 import { watchFile, type FileWatch } from './watch-file.ts';
 import { createWatchScreen, message, type WatchScreen } from './watch-screen.ts';
-import { withPlaceInLesson } from '../actions/place-in-lesson.ts';
+import { withPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
 
 /** Once a run has taken this long, preload the next one, since another save may interrupt it. */
 const LONG_RUN_MS = 3000;
@@ -146,8 +146,13 @@ export async function openWatchSession(
           clearTimeout(preloadTimer);
           await live.early?.finish(result);
           if (result.interrupted) return null;
-          const diagnosed = await addDiagnoses(session, result, diagnosisWorker);
-          return withPlaceInLesson(session, await addTypeErrorsOfSolved(diagnosed, diagnosisWorker), hashes);
+          const diagnosed = await addDiagnoses(result, {
+            root,
+            onProblem: terminal.note,
+            worker: diagnosisWorker,
+            isOwnWork: true,
+          });
+          return withPlaceInLesson(session, diagnosed, hashes);
         },
         (event) => {
           if (event.kind === 'resized') live.onResize?.();

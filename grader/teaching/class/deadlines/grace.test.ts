@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { resolveDeadline, resolveIndividualDeadline } from '../../../apps/cli/commands/class/class-settings.ts';
+import { resolveDeadline, resolveIndividualDeadline } from '../planning/resolve-settings.ts';
 import type { Deadline } from './deadline.ts';
 import { appealOptions, describeSettings } from '../output/describe-settings.ts';
 import { mergeShards } from '../storage/merge.ts';

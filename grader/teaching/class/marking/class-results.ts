@@ -13,6 +13,7 @@ import { findSameCode, type SameCode } from './same-code.ts';
 import type { ClassSettings, Member } from '../storage/settings.ts';
 import { selectShard } from '../../../base/shard.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
+import { groupUnnamedFailures, type UnnamedGroup } from './unnamed-failures.ts';
 
 /** The input for the class page, the tables and the feedback. */
 export interface ClassResults {
@@ -27,6 +28,7 @@ export interface ClassResults {
   readonly countedTasks: readonly Task[];
   readonly workbookTasks: readonly Task[];
   readonly sameCode: readonly SameCode[];
+  readonly unnamedFailures: readonly UnnamedGroup[];
   /** Null if the roster is not a gradebook. */
   readonly gradebook: ScaledColumn | GradebookProblem | null;
   /** The decision for each student. */
@@ -79,6 +81,7 @@ export async function classResults(
     countedTasks: workbookTasks.filter(({ id }) => isAssignmentKnown && id in counted),
     workbookTasks,
     sameCode: await findSameCode(root, tasks, submissions),
+    unnamedFailures: groupUnnamedFailures({ submissions, tasks }),
     gradebook,
     rows,
     warnings: collectWarnings(settings, rows),

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { resolveManualMarks } from '../../../apps/cli/commands/class/class-marks.ts';
+import { resolveManualMarks } from '../planning/resolve-marks.ts';
 import { readOutputFiles } from '../testing/fake-class.ts';
 import { runClass } from '../testing/run-class.ts';
 

@@ -7,7 +7,6 @@ import type { Task, TaskResult } from '../../../grading/results/model.ts';
 import { mutantOutcomeOf } from '../../../grading/results/mutant-outcome.ts';
 import { compareTexts } from '../compare-texts.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
-import type { ClassResults } from './class-results.ts';
 
 /** Submissions that fail one step of a task alike, for a reason that no mistake names. */
 export interface UnnamedGroup {
@@ -32,7 +31,10 @@ export function unnamedFailureOf(result: TaskResult): FailedTestResult | undefin
 export function groupUnnamedFailures({
   submissions,
   tasks,
-}: Pick<ClassResults, 'submissions' | 'tasks'>): readonly UnnamedGroup[] {
+}: {
+  readonly submissions: readonly StoredSubmission[];
+  readonly tasks: readonly Task[];
+}): readonly UnnamedGroup[] {
   const groups = tasks.flatMap((task) => {
     const failures = submissions.flatMap((submission) => {
       const stored = submission.tasks.find(({ result }) => result.task === task.id);

@@ -18,7 +18,7 @@ import { latenessNotes } from './feedback.ts';
 import { fillGradebook } from './gradebook.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { groupHolds, groupWarnings } from '../marking/notices.ts';
-import { groupUnnamedFailures, type UnnamedGroup } from '../marking/unnamed-failures.ts';
+import type { UnnamedGroup } from '../marking/unnamed-failures.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 import { FAULT_LEAD } from '../../../learning/report/views/fault-wording.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
@@ -140,7 +140,7 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[], o
   const { settings, submissions, tasks, pendingIds } = results;
   const classRules = describeSettings(withoutOthersOverrides(settings, []));
   const mistakeViews = groupByMistake(results, mistakes).map((one) => mistakeView(one, results));
-  const unnamedViews = groupUnnamedFailures(results).map((one) => unnamedView(one, results, out));
+  const unnamedViews = results.unnamedFailures.map((one) => unnamedView(one, results, out));
   const shardNotice = settings.shard && `This is part ${settings.shard.index} of ${settings.shard.of} of the class.`;
   return {
     title: plural(submissions.length, 'submission'),

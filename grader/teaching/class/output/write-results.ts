@@ -5,7 +5,6 @@ import type { Format } from '../../../learning/report/formats/formats.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { renderClassPage } from './class-page.ts';
 import { classResults, type ClassResults } from '../marking/class-results.ts';
-import { groupUnnamedFailures } from '../marking/unnamed-failures.ts';
 import { writeFeedback } from './feedback.ts';
 import { fillGradebook, GRADEBOOK_FILE, type Gradebook } from './gradebook.ts';
 import { putFile } from '../storage/put-file.ts';
@@ -52,7 +51,7 @@ export async function writeResults({
   await writeFeedback(root, out, results, formats);
   await putFile(join(out, 'scores.csv'), BYTE_ORDER_MARK + scoresTable(results));
   await putFile(join(out, GRADEBOOK_FILE), gradebook?.csv ?? null);
-  await writeWrongFiles(out, groupUnnamedFailures(results));
+  await writeWrongFiles(out, results.unnamedFailures);
   await putFile(join(out, 'index.html'), await renderClassPage(results, mistakes, root, shownOut));
   return { results, gradebook };
 }

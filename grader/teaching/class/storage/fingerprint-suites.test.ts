@@ -59,6 +59,8 @@ test.each([
   ['grader/a-new-folder/a.ts', ALL],
   ['grader/learning/report/views/a.ts', ALL],
   ['grader/learning/report/terminal/a.ts', []],
+  ['grader/grading/pipeline/a.ts', ALL],
+  ['grader/grading/cache/a.ts', []],
   ['grader/apps/cli/a.ts', []],
   ['tasks/task-first/part.ts', []],
   ['solutions/task-first/mutants.ts', []],

@@ -4,8 +4,8 @@ import type { Task } from '../../../grading/results/model.ts';
 import { findFiles, type FilePatterns } from '../../../base/system/find-files.ts';
 import type { Entrant } from '../uploads/download.ts';
 import type { Findings } from '../uploads/find-copies.ts';
-import { snapshotSharedInputs, snapshotTaskInputs } from '../../../grading/workbook/result-inputs.ts';
-import { takeSnapshot } from '../../../grading/workbook/snapshot.ts';
+import { snapshotSharedInputs, snapshotTaskInputs } from '../../../grading/cache/result-inputs.ts';
+import { takeSnapshot } from '../../../grading/cache/snapshot.ts';
 
 /**
  * The grader's sources that affect results. The list names what is left out, so a new or moved folder counts by default.
@@ -15,7 +15,8 @@ const GRADER_FILES: FilePatterns = {
   required: ['grader/**/*.ts'],
   ignore: [
     'grader/{apps,bin,teaching,tools}/**',
-    'grader/learning/{play,progress,study}/**',
+    'grader/grading/cache/**',
+    'grader/learning/{import,play,progress,study}/**',
     'grader/learning/report/{formats,html,terminal}/**',
     '**/{node_modules,testing}/**',
     '**/*.test.ts',

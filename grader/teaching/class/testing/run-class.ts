@@ -1,9 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { ClassArguments } from '../../../apps/cli/commands/class/class-options.ts';
 import { parseFormats } from '../../../apps/cli/commands/class/class-output.ts';
-import { resolveDeadline } from '../../../apps/cli/commands/class/class-settings.ts';
+import { resolveDeadline } from '../planning/resolve-settings.ts';
 import { fakeTask } from '../../../testing/fake-task.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { readDownload } from '../uploads/download.ts';
@@ -15,6 +14,7 @@ import { parseRosterTable } from '../roster/roster-table.ts';
 import type { ClassSettings } from '../storage/settings.ts';
 import { writeResults } from '../output/write-results.ts';
 import { codeFor, readScores, requestFor } from './fake-class.ts';
+import type { ClassArguments } from '../planning/class-arguments.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 export const tasks = [

@@ -9,7 +9,7 @@ import { inspectCode, type CodeFacts } from './inspect-code.ts';
 import type { KnownSolution } from './known-solutions.ts';
 import { listFiles, type ListedFile } from './list-files.ts';
 import { sortAndTruncate } from '../list-names.ts';
-import { isClutter } from './tree.ts';
+import { isClutter } from '../../../base/system/is-clutter.ts';
 
 /** What a search must know about the workbook. */
 export interface SearchScope {

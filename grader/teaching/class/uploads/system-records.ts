@@ -5,7 +5,7 @@ import { decodeText } from '../../../base/text/decode-text.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { folderTree } from './folder-tree.ts';
 import type { Sender } from '../roster/identify.ts';
-import { isClutter } from './tree.ts';
+import { isClutter } from '../../../base/system/is-clutter.ts';
 
 /** A submission's authors (`senders`) and times as written, from a course system's metadata files. */
 export interface SystemRecord {

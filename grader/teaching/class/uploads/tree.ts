@@ -17,10 +17,3 @@ export interface SubmissionTree {
   readonly openZip: (path: readonly string[]) => Promise<SubmissionTree>;
   readonly close: () => void;
 }
-
-/** Files that operating systems and tools add. */
-const CLUTTER = /^(?:\.|__MACOSX$|node_modules$|Thumbs\.db$|desktop\.ini$|timestamp\.txt$)/i;
-
-export function isClutter(name: string): boolean {
-  return CLUTTER.test(name);
-}

@@ -1,6 +1,3 @@
-import type { ClassRequest, OpenClass } from '../../../../teaching/class/grading/grade-class.ts';
-import { findUncheckedTasks } from '../../../../teaching/class/storage/earlier-results.ts';
-import { readStored } from '../../../../teaching/class/storage/stored.ts';
 import type { HostCommand } from '../../../../grading/isolate/sandbox.ts';
 import { failureLines } from '../../../../learning/report/terminal/failure-lines.ts';
 import { wrap } from '../../../../learning/report/terminal/wrap.ts';
@@ -12,21 +9,15 @@ import { titleNamed } from '../../../../grading/results/test-title.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
 import { plural } from '../../../../base/text/plural.ts';
 import { shortId } from '../../../../grading/workbook/task-id.ts';
-import { describeFault, gradeReferences, referenceCommand } from '../../actions/check-tests.ts';
+import { describeFault, gradeReferences, referenceCommand } from '../../../../grading/pipeline/check-references.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 import { printNotices } from './class-output.ts';
+import { testRunnerOf } from '../../actions/run-with-status.ts';
+import { findTasksToCheck, judgeFaults, type ClassRun } from '../../../../teaching/class/planning/class-run.ts';
 
 /** Further faults are only named. */
 const DETAILED_MAX = 3;
-
-interface CheckContext {
-  readonly host: HostCommand;
-  /** The folder that the settings come from. */
-  readonly source: string;
-  /** The run sets a mark, for which a stored report may be given up. */
-  readonly setsMark: boolean;
-}
 
 /** Either the run has to stop, or it continues without the tests that have `faults`. */
 type CheckOutcome = { readonly exitCode: ExitCode } | { readonly faults: readonly ReferenceFault[] };
@@ -34,18 +25,13 @@ type CheckOutcome = { readonly exitCode: ExitCode } | { readonly faults: readonl
 /** Grades the references of the tasks whose tests are about to run for the first time, and reports any faults. */
 export async function checkClassTests(
   session: Session,
-  request: ClassRequest,
-  { ungraded }: OpenClass,
-  { host, source, setsMark }: CheckContext,
+  classRun: ClassRun,
+  source: string,
+  host: HostCommand,
 ): Promise<CheckOutcome> {
-  const { out, suiteFingerprints, options } = request;
-  const unchecked = await findUncheckedTasks(
-    [out, source],
-    ungraded.flatMap(({ tasks }) => tasks),
-    suiteFingerprints,
-  );
-  const tasks = request.tasks.filter(({ id }) => unchecked.has(id));
-  const checked = await gradeReferences(session, tasks, options, host);
+  const { root, out, options } = classRun.request;
+  const tasks = await findTasksToCheck(classRun, source);
+  const checked = await gradeReferences(root, testRunnerOf(session), tasks, options, host);
   if (checked.interrupted) {
     session.terminal.note('Interrupted while the tests were being checked. Nothing was changed.');
     return { exitCode: exitCodes.interrupted };
@@ -59,16 +45,7 @@ export async function checkClassTests(
   if (faults.length === 0) return { faults };
 
   printFaults(session, faults);
-  let [mustStop, hasReports] = [false, false];
-  for (const { id, tasks: needed } of ungraded) {
-    const own = faults.filter(({ task }) => needed.includes(task));
-    if (own.length === 0) continue;
-    const hasReport = Boolean((await readStored(out, id))?.tasks.length);
-    hasReports ||= hasReport;
-    // A manual mark needs no tests. Tests that give no verdict can't cause a wrong mark, but would remove a stored one.
-    if (request.hasManualMark?.(id)) mustStop ||= hasReport && !setsMark;
-    else mustStop ||= hasReport || own.some(({ isGraderError }) => !isGraderError);
-  }
+  const { mustStop, hasReports } = await judgeFaults(classRun, faults);
   const advice = [
     ...(mustStop ? ['No mark was written or changed.'] : []),
     ...(mustStop && hasReports

@@ -1,39 +1,35 @@
-import { readdir } from 'node:fs/promises';
-import { resolve } from 'node:path';
 import { describeSettings, withoutOthersOverrides } from '../../../../teaching/class/output/describe-settings.ts';
-import {
-  createEarlierReader,
-  createFingerprintsFor,
-  withStoredFingerprints,
-} from '../../../../teaching/class/storage/earlier-results.ts';
-import { fingerprintSuites } from '../../../../teaching/class/storage/fingerprint.ts';
-import { gradeClass, openClass, type ClassRequest } from '../../../../teaching/class/grading/grade-class.ts';
+import { gradeClass } from '../../../../teaching/class/grading/grade-class.ts';
 import { sortAndTruncate } from '../../../../teaching/class/list-names.ts';
 import { manualMarksOf } from '../../../../teaching/class/marking/manual-marks.ts';
-import { nextMergeBase, writeMergeBase } from '../../../../teaching/class/storage/merge-base.ts';
-import { removeDrafts } from '../../../../teaching/class/storage/put-file.ts';
-import { readSettings, formatSeedOptions, writeSettings } from '../../../../teaching/class/storage/settings.ts';
-import { readStored } from '../../../../teaching/class/storage/stored.ts';
+import { readSettings, formatSeedOptions } from '../../../../teaching/class/storage/settings.ts';
 import { mergeTimes } from '../../../../teaching/class/grading/stopwatch.ts';
 import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
 import { plural } from '../../../../base/text/plural.ts';
 import { wrap } from '../../../../learning/report/terminal/wrap.ts';
-import { run } from '../../../../grading/runner/run-once.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { checkClassTests } from './class-check.ts';
-import type { ClassArguments } from './class-options.ts';
 import { parseFormats, tryLoadMistakes, reportAppeal, reportClassResults } from './class-output.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
-import { describeFault } from '../../actions/check-tests.ts';
 import { warnOfUnlistedSuites } from '../../actions/warn-of-unlisted-suites.ts';
-import { resolveIsolation } from '../../actions/isolation.ts';
+import { requireIsolation } from '../../actions/isolation.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 import { withResultsLock } from './class-lock.ts';
-import { makePlan, resolveFolders, type ClassFolders } from './class-plan.ts';
+import { makePlan } from '../../../../teaching/class/planning/make-plan.ts';
 import { progressReporter } from './class-progress.ts';
 import { reportChangedCode, reportOutdatedResults } from './class-warnings.ts';
+import { resolveTasks } from '../../actions/resolve-tasks.ts';
+import { shortId } from '../../../../grading/workbook/task-id.ts';
+import type { ClassArguments } from '../../../../teaching/class/planning/class-arguments.ts';
+import {
+  openClassRun,
+  findSubmissionsToRun,
+  withoutFaultyTasks,
+  storePlan,
+} from '../../../../teaching/class/planning/class-run.ts';
+import { resolveFolders, type ClassFolders } from '../../../../teaching/class/planning/folders.ts';
 
 /** `grade class`: grades a folder of submissions and writes the scores and reports. */
 export async function gradeSubmissions(session: Session, args: ClassArguments): Promise<ExitCode> {
@@ -42,60 +38,33 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
 }
 
 async function gradeIntoFolder(session: Session, args: ClassArguments, folders: ClassFolders): Promise<ExitCode> {
-  const { root, cwd, terminal, toolkit } = session;
-  const { out } = folders;
+  const { cwd, terminal } = session;
   const formats = parseFormats(args.format);
-  const { tasks } = await session.loadTasks();
-  const { settings, entrants, isCopy, isAppeal } = await makePlan(session, args, folders, tasks);
+  const plan = await makePlan(
+    {
+      ...session,
+      resolveTasks: (selectors) => resolveTasks(session, selectors),
+      onStoredTasks: (ids) => terminal.note(`Using the stored --tasks ${ids.map(shortId).join(',')}.`),
+    },
+    args,
+    folders,
+  );
+  const { out, source, settings, entrants, isAppeal } = plan;
   await warnOfUnlistedSuites(session, settings.tasks);
-  const host = await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }).catch((error: unknown) => {
+  const host = await requireIsolation(session, args.unsafe).catch((error: unknown) => {
     if (error instanceof UsageError) return error;
     throw error;
   });
-  if (!host) throw new Error('A class is always graded in isolation.');
   const lacksSandbox = host instanceof UsageError;
 
-  const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
-  const source = args.settings === undefined ? out : resolve(cwd, args.settings);
-  const [rootEntries, suiteFingerprints, mistakes, readEarlier, readHistory] = await Promise.all([
-    readdir(root),
-    fingerprintSuites(root, tasks),
-    tryLoadMistakes(session),
-    // A late file moves submissions to other shards, which find their results in the merged folder.
-    createEarlierReader(settings.shard && !isAppeal ? [out, source] : [out], settings.submissions),
-    // An appeal doesn't depend on earlier appeals.
-    source === out ? undefined : createEarlierReader(isAppeal ? [source] : [source, out], settings.submissions),
-  ]);
-  const fingerprintsFor = createFingerprintsFor(root, tasks);
-  const hasManualMark = (id: string): boolean => manualMarksOf(settings, id).some(Boolean);
-  const request: ClassRequest = {
-    root,
-    out,
-    run: (submitted, listener) =>
-      lacksSandbox
-        ? Promise.resolve({ ...options, tasks: [], graderError: 'There is no sandbox here.' })
-        : run({ root, tasks: submitted, options, toolkit, host, children: 1, ...listener }),
-    entrants,
-    tasks,
-    chosen: settings.tasks,
-    // An installed package lacks these two files of a clone.
-    rootNames: [...rootEntries, 'package-lock.json', 'vitest.config.ts'],
-    suiteFingerprints,
-    options,
-    mistakes,
-    readEarlier,
-    ...(readHistory && { readHistory }),
-    hasManualMark,
-    acceptsTime: args.acceptTime === true,
-    ...(lacksSandbox && { keptFingerprints: fingerprintsFor }),
-    ...(args.mark !== undefined && { keptFingerprints: withStoredFingerprints(fingerprintsFor, tasks) }),
-  };
-  const opened = await openClass(request);
-  const toGrade = (request.keptFingerprints ? opened.ungraded : entrants).map(({ id }) => id);
-  const mustRun: string[] = [];
-  // A manual mark needs no tests, but a stored report is given up only to set one.
-  for (const id of lacksSandbox ? toGrade : [])
-    if (!hasManualMark(id) || (args.mark === undefined && (await readStored(out, id))?.tasks.length)) mustRun.push(id);
+  const classRun = await openClassRun(
+    { ...session, host: lacksSandbox ? null : host, loadMistakes: () => tryLoadMistakes(session) },
+    args,
+    plan,
+  );
+  const { request, opened, toGrade } = classRun;
+  const { tasks, mistakes, suiteFingerprints } = request;
+  const mustRun = lacksSandbox ? await findSubmissionsToRun(classRun) : [];
   if (lacksSandbox && mustRun.length > 0) {
     if (await readSettings(out))
       terminal.note(
@@ -106,20 +75,9 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
     throw host;
   }
   if (lacksSandbox) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
-  const check = lacksSandbox
-    ? { faults: [] }
-    : await checkClassTests(session, request, opened, { host, source, setsMark: args.mark !== undefined });
+  const check = lacksSandbox ? { faults: [] } : await checkClassTests(session, classRun, source, host);
   if ('exitCode' in check) return check.exitCode;
-  const runUnlessFaulty: ClassRequest['run'] = (submitted, listener) => {
-    const fault = check.faults.find(({ task }) => submitted.some(({ id }) => id === task));
-    return fault
-      ? Promise.resolve({ ...options, tasks: [], graderError: describeFault(fault) })
-      : request.run(submitted, listener);
-  };
-  const base = await nextMergeBase(out, source, { isCopy, isShard: settings.shard !== null });
-  await removeDrafts(out);
-  await writeSettings(out, settings);
-  await writeMergeBase(out, base);
+  await storePlan(plan);
   terminal.note(
     `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${formatSeedOptions(settings)}).`,
   );
@@ -131,7 +89,7 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
   await reportOutdatedResults(session, source, toGrade, suiteFingerprints);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
     graderErrors: await gradeClass(
-      { ...request, run: runUnlessFaulty },
+      withoutFaultyTasks(request, check.faults),
       { signal, onDone: progressReporter(session, entrants.length) },
       opened,
     ),

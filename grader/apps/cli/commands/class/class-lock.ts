@@ -7,8 +7,7 @@ import { escapeText } from '../../../../base/text/escape.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
-
-export const LOCK_NAME = '.lock';
+import { LOCK_NAME } from '../../../../teaching/class/planning/folders.ts';
 
 /** The lock of a killed command expires after this time. */
 const STALE_MS = 20_000;

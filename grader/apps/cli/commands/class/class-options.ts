@@ -1,4 +1,4 @@
-import { runOptions, type RunArguments } from '../../options.ts';
+import { runOptions } from '../../options.ts';
 
 /** Options shared by `grade class` and `grade class merge`. */
 export const outputOptions = {
@@ -104,26 +104,3 @@ export const classOptions = {
   seed: { ...seed, describe: 'First seed (default: random, and printed)' },
   unsafe: { ...unsafe, describe: 'Run the submissions without the sandbox' },
 } as const;
-
-export interface ClassArguments extends Pick<RunArguments, 'seed' | 'seeds' | 'unsafe'> {
-  readonly folder: string;
-  readonly out: string;
-  readonly format?: string | undefined;
-  readonly tasks?: string | undefined;
-  readonly people?: string | undefined;
-  readonly due?: string | undefined;
-  readonly teams?: boolean | undefined;
-  readonly column?: string | undefined;
-  readonly zone?: string | undefined;
-  readonly latePenalty?: string | undefined;
-  readonly grace?: string | undefined;
-  readonly allLate?: boolean | undefined;
-  readonly settings?: string | undefined;
-  readonly only?: string | undefined;
-  readonly takeBest?: boolean | undefined;
-  readonly choose?: string | undefined;
-  readonly acceptTime?: boolean | undefined;
-  readonly mark?: string | undefined;
-  readonly reason?: string | undefined;
-  readonly shard?: string | undefined;
-}

@@ -1,5 +1,4 @@
-import { readdir, realpath, stat } from 'node:fs/promises';
-import { isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { join, resolve } from 'node:path';
 import { groupByMistake, type ClassResults } from '../../../../teaching/class/marking/class-results.ts';
 import type { ClassRow } from '../../../../teaching/class/marking/class-rows.ts';
 import {
@@ -11,8 +10,6 @@ import { FEEDBACK_ZIP, feedbackUploads, REPORT } from '../../../../teaching/clas
 import { describeHold } from '../../../../teaching/class/marking/holds.ts';
 import { describeMarkChanges, readScoreRows } from '../../../../teaching/class/output/mark-changes.ts';
 import { groupHolds, groupWarnings } from '../../../../teaching/class/marking/notices.ts';
-import { groupUnnamedFailures } from '../../../../teaching/class/marking/unnamed-failures.ts';
-import { readSettings, type ClassSettings } from '../../../../teaching/class/storage/settings.ts';
 import { writeResults, type WriteRequest } from '../../../../teaching/class/output/write-results.ts';
 import { loadMistakes, type LoadedMistake } from '../../../../grading/diagnosis/load-mistakes.ts';
 import type { Format } from '../../../../learning/report/formats/formats.ts';
@@ -21,11 +18,9 @@ import { plural } from '../../../../base/text/plural.ts';
 import { wrap } from '../../../../learning/report/terminal/wrap.ts';
 import { messageOf } from '../../../../base/text/message-of.ts';
 import { shortId } from '../../../../grading/workbook/task-id.ts';
-import { resolveSymlinks } from '../../../../base/system/resolve-symlinks.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { requireFormat } from '../../actions/documents.ts';
-import { readGradedTasks } from './class-assignment.ts';
-import { LOCK_NAME } from './class-lock.ts';
+import { readGradedTasks } from '../../../../teaching/class/planning/same-assignment.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 
@@ -34,44 +29,12 @@ const MISTAKES_SHOWN_MAX = 3;
 const NOTICES_MAX = 10;
 const NAMES_MAX = 8;
 
-/** Reads the settings stored in a results folder. Throws a UsageError if it has none. */
-export async function requireSettings({ cwd }: Session, argument: string): Promise<ClassSettings> {
-  const folder = resolve(cwd, argument);
-  const settings = (await stat(folder).catch(() => null))?.isDirectory() ? await readSettings(folder) : null;
-  if (settings) return settings;
-  throw new UsageError(`${argument} contains no class results. Pass the --out folder of an earlier run.`);
-}
-
 /** Parses `--format`. Drops HTML, because every submission gets an HTML report anyway. */
 export function parseFormats(argument: string | undefined): readonly Format[] {
   const chosen = (argument?.split(',') ?? []).map(requireFormat).filter(({ name }) => name !== 'html');
   if (chosen.some(({ name }) => name === 'classroom50'))
     throw new UsageError('Classroom 50 takes results only from its own runner, one submission at a time.');
   return chosen;
-}
-
-/**
- * Resolves `--out`. To protect other files, the folder must lie outside the inputs and be new, empty or a class's
- * results folder.
- */
-export async function resolveOutputFolder(
-  { cwd }: Session,
-  argument: string,
-  inputs: readonly string[],
-): Promise<string> {
-  const out = resolveSymlinks(resolve(cwd, argument));
-  for (const input of inputs) {
-    const relativePath = relative(await realpath(input), out);
-    if (relativePath !== '..' && !relativePath.startsWith(`..${sep}`) && !isAbsolute(relativePath))
-      throw new UsageError(`--out ${argument} is inside an input folder. Choose a folder outside it.`);
-  }
-  // A grader that was killed during its first write leaves only its lock and a draft.
-  const names = (await readdir(out).catch(() => [])).filter(
-    (name) => name !== LOCK_NAME && !/^\.?class\.json\..*draft$/.test(name),
-  );
-  if ((await readSettings(out)) === null && names.length > 0)
-    throw new UsageError(`--out ${argument} contains other files. Choose a new folder.`);
-  return out;
 }
 
 /**
@@ -132,7 +95,7 @@ export async function reportClassResults(
   const { results, gradebook } = await writeResults({ ...request, root, shownOut: out });
   const { rows, sameCode, settings } = results;
   const topMistakes = groupByMistake(results, request.mistakes).slice(0, MISTAKES_SHOWN_MAX);
-  const unnamed = groupUnnamedFailures(results).filter(({ submissions }) => submissions.length > 1);
+  const unnamed = results.unnamedFailures.filter(({ submissions }) => submissions.length > 1);
   const uploads = shard ? 0 : feedbackUploads(results).size;
   const scores = await readScoreRows(request.out);
   const wrapAll = (notices: readonly string[]): readonly string[] =>

@@ -15,25 +15,19 @@ import type { HostCommand } from '../../../../grading/isolate/sandbox.ts';
 import type { RunResult, Task } from '../../../../grading/results/model.ts';
 import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
 import { parseShard } from '../../../../base/shard.ts';
-import { UsageError } from '../../../../base/usage-error.ts';
+import { UsageError, requireInteger } from '../../../../base/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { createCheckProgress, type CheckProgress } from './dev-check-progress.ts';
 import { checkJson, checkLines, problemLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
-import {
-  devTasksArgument,
-  JOBS_MAX,
-  requireInteger,
-  runOptions,
-  suiteOptions,
-  type RunArguments,
-} from '../../options.ts';
+import { devTasksArgument, JOBS_MAX, runOptions, type RunArguments } from '../../options.ts';
 import { runnableVariants } from '../../actions/runnable-variants.ts';
-import { runWithStatus } from '../../actions/run-with-status.ts';
+import { testRunnerOf } from '../../actions/run-with-status.ts';
 import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
 import { modeOf, optionsByMode } from '../../../../teaching/authoring/grading-modes.ts';
 import type { GradedVariant, Variant } from '../../../../teaching/authoring/variant.ts';
+import { suiteOptions } from '../../../../grading/pipeline/suite-options.ts';
 
 const { isolated: _isolated, ...checkOptions } = runOptions;
 
@@ -257,8 +251,7 @@ function runVariants(
     .map(({ task }) => task.submission);
   // A variant that is graded in full takes longer than the start of a process.
   const children = jobs ?? (options.untilFailure ? undefined : availableParallelism());
-  return runWithStatus(
-    session,
+  return testRunnerOf(session)(
     variants.map(({ task }) => task),
     { ...options, validateWith, checkSituationsWith },
     {

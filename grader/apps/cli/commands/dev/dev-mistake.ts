@@ -1,7 +1,11 @@
 import { exitCodes } from '../../../../grading/results/exit-code.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
-import { Interrupted } from '../../actions/grade-for-record.ts';
+import { Interrupted } from '../../../../teaching/authoring/grade-for-record.ts';
 import type { AddCommand } from '../../session.ts';
+import { addedMistakeLines } from '../../actions/added-mistake-lines.ts';
+import { requireIsolation } from '../../actions/isolation.ts';
+import { resolveTask } from '../../actions/resolve-tasks.ts';
+import { testRunnerOf } from '../../actions/run-with-status.ts';
 
 /** `grade dev mistake`: makes a course's own hint from a wrong file and a sentence. */
 export const addDevMistake: AddCommand = (yargs, session, finish) =>
@@ -28,9 +32,17 @@ export const addDevMistake: AddCommand = (yargs, session, finish) =>
       const repeated = ['fix', 'id', 'sentence', 'file', 'task'].find((name) => Array.isArray(args[name]));
       if (repeated !== undefined) throw new UsageError(`--${repeated} can be given only once.`);
       // Imported on demand, because it loads the compiler.
-      const { addMistake } = await import('../../actions/add-mistake.ts');
+      const { addMistake } = await import('../../../../teaching/authoring/add-mistake/add-mistake.ts');
       try {
-        await addMistake(session, args);
+        const added = await addMistake({
+          ...args,
+          root: session.root,
+          cwd: session.cwd,
+          task: await resolveTask(session, args.task, 'task-03'),
+          isolate: () => requireIsolation(session, args.unsafe),
+          runTests: testRunnerOf(session),
+        });
+        session.terminal.print(addedMistakeLines(added, session.terminal.width));
         finish(exitCodes.passed);
       } catch (error) {
         if (!(error instanceof Interrupted)) throw error;

@@ -5,11 +5,12 @@ import type { Variant } from '../../../../teaching/authoring/variant.ts';
 import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
-import { gradeForRecord, Interrupted } from '../../actions/grade-for-record.ts';
+import { gradeForRecord, Interrupted } from '../../../../teaching/authoring/grade-for-record.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { runnableVariants } from '../../actions/runnable-variants.ts';
 import { devTasksArgument } from '../../options.ts';
 import type { AddCommand, Session } from '../../session.ts';
+import { testRunnerOf } from '../../actions/run-with-status.ts';
 
 /**
  * `grade dev outcomes`: records how each checkpoint fares in the next step, to recognize planned failures. With
@@ -66,7 +67,7 @@ async function recordCheckpoints({ session, tasks, folder }: Recording): Promise
   if (variants.length === 0) return reportNothing(session, 'no step with a checkpoint extends a function');
   const { pairVariants } = await import('../../../../teaching/authoring/diagnose-variants.ts');
   const results = await gradeForRecord(
-    session,
+    testRunnerOf(session),
     'checkpoints',
     variants.map(({ task }) => task),
   );
@@ -88,7 +89,7 @@ async function recordMistakes({ session, tasks, folder }: Recording, ids?: reado
   if (variants.length === 0) return reportNothing(session, 'no task has mutants of its own mistakes');
   // One task at a time, so that an interruption loses little.
   for (const own of Map.groupBy(await runnableVariants(session, variants), ({ task }) => task.id).values()) {
-    const recorded = await recordMutants(own, (some) => gradeForRecord(session, 'mutants', some));
+    const recorded = await recordMutants(own, (some) => gradeForRecord(testRunnerOf(session), 'mutants', some));
     const files = await writeMutantOutcomes(root, recorded, ids !== undefined);
     const { describeVariant } = await import('../../../../teaching/authoring/check.ts');
     const survivors = recorded.filter(({ outcome }) => !outcome).map(({ variant }) => describeVariant(variant));

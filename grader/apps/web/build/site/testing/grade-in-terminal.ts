@@ -6,7 +6,7 @@ import type { TaskResult } from '../../../../../grading/results/model.ts';
 import { emptyWorkbook } from '../../../../../testing/workbook.ts';
 import { discover } from '../../../../../grading/workbook/discover.ts';
 import type { Sources } from '../../../site/book.ts';
-import { withoutPlaceInLesson } from '../../../../cli/actions/place-in-lesson.ts';
+import { withoutPlaceInLesson } from '../../../../../learning/study/place-in-lesson.ts';
 
 /** Grades tasks in one command, and returns their stored results. `seeds` is as in `--seeds`. */
 export type GradeTasks = (ids: readonly string[], sources: Sources, seeds?: number) => Promise<readonly TaskResult[]>;
