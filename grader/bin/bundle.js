@@ -120,7 +120,7 @@ async function build(grader, cache, folder) {
         harness: join(grader, 'api/harness.ts'),
         suite: join(grader, 'api/suite-runtime.ts'),
       },
-      plugins: [commandsTogether(join(grader, 'apps/cli')), ...common.plugins],
+      plugins: [commandsTogether(join(grader, 'apps/cli/command-table.ts')), ...common.plugins],
       outdir: draft,
       splitting: true,
       sourcemap: 'linked',
@@ -187,15 +187,17 @@ const packagesByUrl = {
  * Makes each command that is imported on demand import all the others. Otherwise every subset of commands that shares
  * some code would get its own chunk, and a grading would have to load a quarter more files.
  */
-function commandsTogether(cli) {
+function commandsTogether(table) {
   const setup = (build) => {
+    // The importing modules take the table's path, so that an error names the right folder.
     build.onResolve({ filter: /^\.\/commands\// }, ({ path, kind }) =>
-      kind === 'dynamic-import' ? { path, namespace: 'command' } : undefined,
+      kind === 'dynamic-import' ? { path: table, suffix: `?${basename(path)}`, pluginData: path } : undefined,
     );
-    build.onLoad({ filter: /.*/, namespace: 'command' }, ({ path }) => {
-      const listed = readFileSync(join(cli, 'command-table.ts'), 'utf8').match(/'\.\/commands\/.*?'/g);
+    build.onLoad({ filter: /command-table\.ts$/ }, ({ suffix, pluginData: path }) => {
+      if (suffix === '') return undefined;
+      const listed = readFileSync(table, 'utf8').match(/'\.\/commands\/.*?'/g);
       const imports = ["'./commands/grade.ts'", ...listed].map((quoted) => `import ${quoted};`);
-      return { contents: `${imports.join('')} export * from '${path}';`, resolveDir: cli };
+      return { contents: `${imports.join('')} export * from '${path}';` };
     });
   };
   return { name: 'commands-together', setup };
