@@ -2,7 +2,6 @@ import { exitCodes } from '../../../../grading/results/exit-code.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { Interrupted } from '../../../../teaching/authoring/grade-for-record.ts';
 import type { AddCommand } from '../../session.ts';
-import { addedMistakeLines } from '../../actions/added-mistake-lines.ts';
 import { requireIsolation } from '../../actions/isolation.ts';
 import { resolveTask } from '../../actions/resolve-tasks.ts';
 import { testRunnerOf } from '../../actions/run-with-status.ts';
@@ -31,8 +30,9 @@ export const addDevMistake: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const repeated = ['fix', 'id', 'sentence', 'file', 'task'].find((name) => Array.isArray(args[name]));
       if (repeated !== undefined) throw new UsageError(`--${repeated} can be given only once.`);
-      // Imported on demand, because it loads the compiler.
+      // Imported on demand, because they load the compiler.
       const { addMistake } = await import('../../../../teaching/authoring/add-mistake/add-mistake.ts');
+      const { addedMistakeLines } = await import('../../actions/added-mistake-lines.ts');
       try {
         const added = await addMistake({
           ...args,
