@@ -10,7 +10,7 @@ import { UsageError } from '../../base/usage-error.ts';
 import { expandAliases } from './aliases.ts';
 import { showMap } from './commands/map.ts';
 import { requireMatchingWorkbook } from './actions/own-workbook.ts';
-import { createSession, type Environment, type Session } from './session.ts';
+import { createCommandContext, type Environment, type CommandContext } from './command-context.ts';
 import { createTerminal } from './terminal/terminal.ts';
 
 export interface Invocation {
@@ -31,17 +31,17 @@ export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode
   return namesOnlyTasks(argv) ? withSpareChild(toolkit.child, run) : run();
 }
 
-/** Runs one command line in a session and returns its exit code. Errors are printed, never thrown. */
+/** Runs one command line and returns its exit code. Errors are printed, never thrown. */
 export async function runCommand(environment: Environment, argv: readonly string[]): Promise<ExitCode> {
   const { root, terminal } = environment;
   try {
-    const session = createSession(environment);
-    const expanded = await expandAliases(argv, session.loadTasks);
+    const context = createCommandContext(environment);
+    const expanded = await expandAliases(argv, context.loadTasks);
     requireMatchingWorkbook(environment, expanded);
-    if (needsWorkbook(expanded)) await requireFolders(root, session.loadTasks);
+    if (needsWorkbook(expanded)) await requireFolders(root, context.loadTasks);
     const starterProblem = await installStarters(root);
     if (starterProblem !== null) terminal.note(starterProblem);
-    return await dispatch(session, expanded);
+    return await dispatch(context, expanded);
   } catch (error) {
     const isUsage = error instanceof UsageError;
     const code = isUsage ? exitCodes.usage : exitCodes.graderError;
@@ -56,11 +56,11 @@ export async function runCommand(environment: Environment, argv: readonly string
  * Imports yargs and the grading code on demand, because loading them takes longer than printing the progress overview
  * (`showMap`).
  */
-async function dispatch(session: Session, argv: readonly string[]): Promise<ExitCode> {
-  if (argv.length === 0) return showMap(session);
-  if (namesOnlyTasks(argv)) return (await import('./actions/grade-tasks.ts')).gradeTasks(session, { tasks: argv });
+async function dispatch(context: CommandContext, argv: readonly string[]): Promise<ExitCode> {
+  if (argv.length === 0) return showMap(context);
+  if (namesOnlyTasks(argv)) return (await import('./actions/grade-tasks.ts')).gradeTasks(context, { tasks: argv });
   const { runCommandLine } = await import('./command-line.ts');
-  return runCommandLine(session, argv);
+  return runCommandLine(context, argv);
 }
 
 function namesOnlyTasks(argv: readonly string[]): boolean {

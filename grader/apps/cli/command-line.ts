@@ -9,16 +9,16 @@ import { UsageError } from '../../base/usage-error.ts';
 import { helpHeaderLines } from './help/help-header.ts';
 import { collectHelpFooter } from './help/help-footer.ts';
 import { suggestName } from './suggest-name.ts';
-import type { Session } from './session.ts';
+import type { CommandContext } from './command-context.ts';
 import { version } from '../../../package.json';
 
 /** Parses the arguments with yargs and runs the command. */
-export async function runCommandLine(session: Session, argv: readonly string[]): Promise<ExitCode> {
+export async function runCommandLine(context: CommandContext, argv: readonly string[]): Promise<ExitCode> {
   const [word = ''] = argv;
-  if (isCommand(word) && commands[word].needsSources && hasArchive(session.root)) {
+  if (isCommand(word) && commands[word].needsSources && hasArchive(context.root)) {
     throw new UsageError(
       word === 'site'
-        ? `\`grade site\` is not available in the edition for learners. In the full workbook, or where its package is installed, run: npx grade site <folder> --from "${resolve(session.root)}"`
+        ? `\`grade site\` is not available in the edition for learners. In the full workbook, or where its package is installed, run: npx grade site <folder> --from "${resolve(context.root)}"`
         : `\`grade ${word}\` is not available in the edition for learners, because it needs the test sources. Run it in a clone of the workbook's repository${word === 'dev' ? '' : ', or outside this folder, where its package is installed'}.`,
     );
   }
@@ -26,27 +26,27 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
     const { completionsOf } = await import('./commands/completion.ts');
     const helpOf = async (words: readonly string[]): Promise<string> => {
       const line = [...words, '--help'];
-      return (await parse(session, createParser(session, line), line)).output;
+      return (await parse(context, createParser(context, line), line)).output;
     };
-    session.terminal.print(await completionsOf(session, helpOf, argv.slice(1)));
+    context.terminal.print(await completionsOf(context, helpOf, argv.slice(1)));
     return exitCodes.passed;
   }
-  const parser = createParser(session, argv);
+  const parser = createParser(context, argv);
   const asksForHelp = argv.some((one) => ['--help', '-h', 'help'].includes(one));
-  const footer = asksForHelp ? await collectHelpFooter(session, parser) : null;
-  const { code, output } = await parse(session, parser, argv);
-  if (output !== '') session.terminal.print([output, ...(footer?.lines(helpWidthOf(session)) ?? [])]);
+  const footer = asksForHelp ? await collectHelpFooter(context, parser) : null;
+  const { code, output } = await parse(context, parser, argv);
+  if (output !== '') context.terminal.print([output, ...(footer?.lines(helpWidthOf(context)) ?? [])]);
   return code;
 }
 
 /** Registers and runs only the command in `argv`, or else grading. `output` is the help or the version, if requested. */
 async function parse(
-  session: Session,
+  context: CommandContext,
   parser: Argv,
   argv: readonly string[],
 ): Promise<{ readonly code: ExitCode; readonly output: string }> {
   // Only the learners' edition has an archive of packed tests, and it offers fewer commands.
-  const available = availableCommands(hasArchive(session.root));
+  const available = availableCommands(hasArchive(context.root));
   // Options may precede the command.
   const [first] = Parser([...argv], {
     boolean: ['color', 'help', 'h', 'version'],
@@ -56,24 +56,24 @@ async function parse(
   const { addCommand } = await (word ? commands[word].load() : import('./commands/grade.ts'));
   let code: ExitCode = exitCodes.passed;
   let output = '';
-  addCommand(parser, session, (one) => (code = one));
+  addCommand(parser, context, (one) => (code = one));
   await parser.parseAsync([...argv], {}, (_error, _args, text) => {
     output = text;
   });
   const isMainHelp = !word && output !== '' && output !== version;
-  return { code, output: [...(isMainHelp ? helpHeaderLines(available, helpWidthOf(session)) : []), output].join('\n') };
+  return { code, output: [...(isMainHelp ? helpHeaderLines(available, helpWidthOf(context)) : []), output].join('\n') };
 }
 
-function helpWidthOf({ terminal }: Session): number {
+function helpWidthOf({ terminal }: CommandContext): number {
   return Math.min(100, terminal.width);
 }
 
-function createParser(session: Session, argv: readonly string[]): Argv {
+function createParser(context: CommandContext, argv: readonly string[]): Argv {
   const parser: Argv = yargs()
     .scriptName('npx grade')
     .locale('en')
     .exitProcess(false)
-    .wrap(helpWidthOf(session))
+    .wrap(helpWidthOf(context))
     .option('color', { type: 'boolean', describe: 'Force coloured output; --no-color disables it' })
     .strict()
     .version(version)

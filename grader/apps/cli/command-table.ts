@@ -1,4 +1,4 @@
-import type { AddCommand } from './session.ts';
+import type { AddCommand } from './command-context.ts';
 
 // This module imports no code, so the CLI can distinguish a command from a task name without loading any command.
 

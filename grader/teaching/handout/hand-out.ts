@@ -189,8 +189,8 @@ async function collectPlainFiles(
     files.set(path, change(await readFile(join(root, path), 'utf8')));
   const stub = await readFile(join(root, 'templates/hand-out/omitted-command.ts.hbs'), 'utf8');
   for (const path of OMITTED_COMMANDS) {
-    const session = posix.relative(posix.dirname(path), 'grader/apps/cli/session.ts');
-    files.set(path, stub.replace('{{session}}', session));
+    const context = posix.relative(posix.dirname(path), 'grader/apps/cli/command-context.ts');
+    files.set(path, stub.replace('{{context}}', context));
   }
   const sources = [...files].flatMap(([path, contents]) => (path.startsWith('grader/') ? [contents.toString()] : []));
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'), sources);

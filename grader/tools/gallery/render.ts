@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nextHint } from '../../apps/cli/commands/hint.ts';
-import { createSession } from '../../apps/cli/session.ts';
+import { createCommandContext } from '../../apps/cli/command-context.ts';
 import { createTerminal, reportOptions } from '../../apps/cli/terminal/terminal.ts';
 import { saveLastRun } from '../../learning/progress/last-run.ts';
 import { runLines } from '../../learning/report/terminal/run-lines.ts';
@@ -31,7 +31,7 @@ export async function render(task: Task, result: TaskResult): Promise<Outputs> {
   let printed = '';
   const stream = { columns: COLUMNS, write: (text: string): string => (printed += text) };
   const terminal = createTerminal([], { stdout: stream, stderr: stream, env: {} });
-  const session = createSession({ root, cwd: root, toolkit: toolkitIn(root), terminal });
+  const context = createCommandContext({ root, cwd: root, toolkit: toolkitIn(root), terminal });
   const options = reportOptions(root, terminal);
   const print = (lines: readonly string[]): string => {
     terminal.print(lines);
@@ -45,6 +45,6 @@ export async function render(task: Task, result: TaskResult): Promise<Outputs> {
   await saveLastRun(root, run);
   const hints: string[] = [];
   while (hints.length === 0 || hints.at(-1)?.includes('The next hint:'))
-    hints.push(print((await nextHint(session, task, false))(options)));
+    hints.push(print((await nextHint(context, task, false))(options)));
   return { screen, hints };
 }

@@ -6,7 +6,7 @@ import { shortId, taskWord } from '../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { resolveTask } from './resolve-tasks.ts';
 import { withReference } from '../../../grading/workbook/with-reference.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { formatList } from '../../../base/text/format-list.ts';
 
@@ -16,16 +16,16 @@ export interface TaskNode extends PreparedNode {
 
 /** Compiles the task's node to run as a real process. If the code does not load, prints the error and returns null. */
 export async function compileTaskNode(
-  session: Session,
+  context: CommandContext,
   command: 'node' | 'cluster',
   args: { readonly task?: string | undefined; readonly reference?: boolean | undefined },
 ): Promise<TaskNode | null> {
-  const { root, toolkit, terminal } = session;
-  const ownTask = await resolveTask(session, args.task, `npx grade ${command} task-10`);
+  const { root, toolkit, terminal } = context;
+  const ownTask = await resolveTask(context, args.task, `npx grade ${command} task-10`);
   const task = args.reference ? withReference(root, ownTask) : ownTask;
   if (!hasKeyValueNode(task))
     throw new UsageError(
-      `${shortId(task.id)} has no node that serves client requests. ${await suggestTasksWithNode(session)}`,
+      `${shortId(task.id)} has no node that serves client requests. ${await suggestTasksWithNode(context)}`,
     );
   const prepared = await prepareNode(root, task, toolkit);
   if ('kind' in prepared) {
@@ -61,8 +61,8 @@ export function describeOwnCode({ task, compiledCode: { own = {} }, standIns }: 
   ];
 }
 
-async function suggestTasksWithNode(session: Session): Promise<string> {
-  const serving = (await session.loadTasks()).tasks.filter(hasKeyValueNode);
+async function suggestTasksWithNode(context: CommandContext): Promise<string> {
+  const serving = (await context.loadTasks()).tasks.filter(hasKeyValueNode);
   return serving.length > 0
     ? `Try ${serving.map(({ id }) => shortId(id)).join(' or ')}.`
     : 'No task in this workbook has one.';

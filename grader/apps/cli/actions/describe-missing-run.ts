@@ -2,18 +2,18 @@ import { dirname } from 'node:path';
 import type { MissingRun } from '../../../learning/progress/last-run.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
 /** Says why a task has no saved result, and what to do about it. `command` would save a new one. */
 export function describeMissingRun(
-  session: Session,
+  context: CommandContext,
   task: string,
   { reason, file, code }: MissingRun,
   command = `npx grade ${shortId(task)}`,
 ): string {
   const name = shortId(task);
-  const shown = (path: string): string => escapeText(shownPath(session, path));
+  const shown = (path: string): string => escapeText(shownPath(context, path));
   switch (reason) {
     case 'not-graded':
       return `${name} has not been graded yet. Grade it first: ${command}`;

@@ -10,7 +10,7 @@ import { availableCommands, isCommand } from '../command-table.ts';
 import { taskFolder, taskIdOf } from '../../../grading/workbook/task-folders.ts';
 import { isCopyOf, shortId, slugOf } from '../../../grading/workbook/task-id.ts';
 import { aliases } from '../aliases.ts';
-import type { Environment } from '../session.ts';
+import type { Environment } from '../command-context.ts';
 import { suggestName } from '../suggest-name.ts';
 
 type Folders = Pick<Environment, 'root' | 'cwd'>;

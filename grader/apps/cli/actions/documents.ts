@@ -3,7 +3,7 @@ import { isInstalledPackage } from '../../../bin/locate.js';
 import { formatNamed, formats, type Format } from '../../../learning/report/formats/formats.ts';
 import { nearest } from '../../../base/text/nearest.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /** The output options: `--format` and `--out`, and the shorthands `--html`, `--markdown` and `--json`. */
 export interface DocumentArguments {
@@ -25,23 +25,28 @@ export interface OutputDocument {
 
 /** Returns the reports that the options request. Throws a UsageError for invalid options, so call it before grading. */
 export function resolveDocuments(
-  session: Session,
+  context: CommandContext,
   { format, out, html, markdown, json }: DocumentArguments,
 ): readonly OutputDocument[] {
   if (out !== undefined && format === undefined)
     throw new UsageError('--out requires --format, such as --format junit.');
   const documents = [
-    ...(json ? [resolveDocument(session, 'json', '-', '--json')] : []),
-    ...(html === undefined ? [] : [resolveDocument(session, 'html', html, '--html')]),
-    ...(markdown === undefined ? [] : [resolveDocument(session, 'markdown', markdown, '--markdown')]),
-    ...(format === undefined ? [] : [resolveDocument(session, format, out ?? '', '--out')]),
+    ...(json ? [resolveDocument(context, 'json', '-', '--json')] : []),
+    ...(html === undefined ? [] : [resolveDocument(context, 'html', html, '--html')]),
+    ...(markdown === undefined ? [] : [resolveDocument(context, 'markdown', markdown, '--markdown')]),
+    ...(format === undefined ? [] : [resolveDocument(context, format, out ?? '', '--out')]),
   ];
   if (documents.filter(({ file }) => file === null).length > 1)
     throw new UsageError('Only one format can go to standard output. Write the other to a file with --out.');
   return documents;
 }
 
-function resolveDocument({ root, cwd }: Session, name: unknown, destination: unknown, option: string): OutputDocument {
+function resolveDocument(
+  { root, cwd }: CommandContext,
+  name: unknown,
+  destination: unknown,
+  option: string,
+): OutputDocument {
   if (typeof name !== 'string')
     throw new UsageError(
       '--format can be given only once. Use npx grade report to write the same result in another format.',

@@ -7,7 +7,7 @@ import { screenBlocks } from '../../../learning/report/terminal/screen-lines.ts'
 import { watchPointers } from '../../../learning/report/views/pointers.ts';
 import { taskView } from '../../../learning/report/views/view.ts';
 import type { RunResult } from '../../../grading/results/model.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import type { Block } from '../../../learning/report/terminal/blocks.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { withPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
@@ -32,11 +32,11 @@ export interface EarlyFailureOptions {
   readonly show: (report: () => readonly Block[]) => void;
 }
 
-export function createEarlyFailure(session: Session, options: EarlyFailureOptions): EarlyFailure {
+export function createEarlyFailure(context: CommandContext, options: EarlyFailureOptions): EarlyFailure {
   let showing: Promise<void> | undefined;
   const offer: EarlyFailure['offer'] = (run) => {
     // The final diagnosis reports any error.
-    showing ??= explain(session, run, options).catch(() => undefined);
+    showing ??= explain(context, run, options).catch(() => undefined);
   };
   return {
     offer,
@@ -48,12 +48,16 @@ export function createEarlyFailure(session: Session, options: EarlyFailureOption
   };
 }
 
-async function explain(session: Session, run: RunResult, { worker, hashes, show }: EarlyFailureOptions): Promise<void> {
-  const { root, terminal } = session;
+async function explain(
+  context: CommandContext,
+  run: RunResult,
+  { worker, hashes, show }: EarlyFailureOptions,
+): Promise<void> {
+  const { root, terminal } = context;
   const failed = run.tasks.find(failureToDiagnose);
   if (!failed) return;
   const diagnosed = await diagnoseQuickly(root, run, failed, worker);
-  const [result = failed] = (hashes ? await withPlaceInLesson(session, diagnosed, hashes) : diagnosed).tasks;
+  const [result = failed] = (hashes ? await withPlaceInLesson(context, diagnosed, hashes) : diagnosed).tasks;
   if (hashes && isPlannedUndecided(result, (await readProgress(root))[result.task])) return;
   show(() => screenBlocks(taskView(result, root, watchPointers), reportOptions(root, terminal), true));
 }

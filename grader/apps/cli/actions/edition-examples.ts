@@ -1,14 +1,14 @@
 import type { CommandAdapter } from '../../../teaching/handout/adapt-commands.ts';
 import { loadArchive } from '../../../grading/workbook/archive.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /** Returns the clause ", such as `example`" with a task of this edition, or nothing if none can run the example. */
-export async function suchAs(session: Session, example: string): Promise<string> {
-  const adapted = (await loadCommandAdapter(session))(example);
+export async function suchAs(context: CommandContext, example: string): Promise<string> {
+  const adapted = (await loadCommandAdapter(context))(example);
   return adapted === null ? '' : `, such as \`${adapted}\``;
 }
 
-export async function loadCommandAdapter({ root, loadTasks }: Session): Promise<CommandAdapter> {
+export async function loadCommandAdapter({ root, loadTasks }: CommandContext): Promise<CommandAdapter> {
   const archive = loadArchive(root);
   if (!archive) return (command) => command;
   const { adaptExample, featuresOfArchive, readEditionContents } =

@@ -9,7 +9,7 @@ import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts'
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { suiteOptionsForReplay } from '../options.ts';
 import { printMessage } from '../terminal/print-message.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { describeMissingRun } from './describe-missing-run.ts';
 import { rerunTests } from './rerun-tests.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
@@ -20,9 +20,9 @@ import { testsSoFar } from '../../../grading/results/current-step.ts';
  * Reproduces a failing run from the task's last grading, for `grade play`. If there is none, prints the reason and
  * returns an exit code.
  */
-export async function reproduceFailedRun(session: Session, task: Task): Promise<PlayOptions | ExitCode> {
+export async function reproduceFailedRun(context: CommandContext, task: Task): Promise<PlayOptions | ExitCode> {
   const taskName = shortId(task.id);
-  const saved = await readLastRunOf(session.root, task);
+  const saved = await readLastRunOf(context.root, task);
   const last = saved.result;
   const runs = (last?.tests ?? []).filter(
     (test) =>
@@ -38,18 +38,18 @@ export async function reproduceFailedRun(session: Session, task: Task): Promise<
   if (!failed) {
     const reason = saved.result
       ? `No run failed when ${taskName} was last graded. Grade it first: npx grade ${taskName}`
-      : describeMissingRun(session, task.id, saved);
-    printMessage(session, `${reason}. Or play it from the start: npx grade play ${taskName}`);
+      : describeMissingRun(context, task.id, saved);
+    printMessage(context, `${reason}. Or play it from the start: npx grade play ${taskName}`);
     return exitCodes.failed;
   }
-  const results = await rerunTests(session, task, [failed.name], suiteOptionsForReplay(failed.failure));
+  const results = await rerunTests(context, task, [failed.name], suiteOptionsForReplay(failed.failure));
   if (typeof results === 'number') return results;
   const [rerun] = results;
   // `playable` holds the data needed to step through the run in the browser.
   const { playable, summary = '' } = rerun?.failure ?? {};
   if (playable) return { failed: [{ name: '', summary, ...playable }] };
   printMessage(
-    session,
+    context,
     `“${titleOf(failed)}” ${rerun?.verdict === 'pass' ? 'passes now' : 'has no run that can be played'}. To play from the start: npx grade play ${taskName}`,
   );
   return exitCodes.failed;

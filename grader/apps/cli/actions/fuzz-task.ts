@@ -11,7 +11,7 @@ import { readSource } from '../../../grading/runner/source/read-source.ts';
 import { plural } from '../../../base/text/plural.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { suiteOptionsForReplay } from '../options.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -27,19 +27,19 @@ export interface FuzzSettings extends Pick<FuzzRequest, 'workers' | 'firstSeed' 
 }
 
 /** `grade fuzz`: searches for a failing case, and explains and saves it. */
-export async function fuzzTask(session: Session, task: Task, settings: FuzzSettings): Promise<ExitCode> {
-  const { root, terminal } = session;
+export async function fuzzTask(context: CommandContext, task: Task, settings: FuzzSettings): Promise<ExitCode> {
+  const { root, terminal } = context;
   const savedSeeds = settings.retriesFailures ? await readFailingSeeds(root, task.id) : [];
   const source = await readSource(task.submission, task.submission);
-  const { isInterrupted, ...outcome } = await searchWithStatus(session, task, settings, savedSeeds);
+  const { isInterrupted, ...outcome } = await searchWithStatus(context, task, settings, savedSeeds);
   const result = fuzzResultOf(outcome.result);
-  if (result.problem) return reportLoadError(session, result.problem);
+  if (result.problem) return reportLoadError(context, result.problem);
   const seed = outcome.failingSeed;
   if (seed !== undefined && !isInterrupted) {
     if (source === (await readSource(task.submission, task.submission)))
-      return reportFailure(session, task, result, { seed, isKnown: savedSeeds.includes(seed) });
+      return reportFailure(context, task, result, { seed, isKnown: savedSeeds.includes(seed) });
     const command = `npx grade fuzz ${shortId(task.id)} --seed ${seed}`;
-    printMessage(session, `Seed ${seed} failed, but your file changed during the search. To retry it: ${command}`);
+    printMessage(context, `Seed ${seed} failed, but your file changed during the search. To retry it: ${command}`);
     return exitCodes.failed;
   }
   if (outcome.savedCases > 0) await removeFuzzFailure(root, task.id);
@@ -51,7 +51,7 @@ export async function fuzzTask(session: Session, task: Task, settings: FuzzSetti
 }
 
 async function searchWithStatus(
-  { root, toolkit, terminal }: Session,
+  { root, toolkit, terminal }: CommandContext,
   task: Task,
   { seconds, workers, firstSeed, seeds }: FuzzSettings,
   savedSeeds: readonly number[],
@@ -87,20 +87,20 @@ async function searchWithStatus(
 
 /** Reruns the failing case in a new process, which shrinks it and locates the bug, and prints the result. */
 async function reportFailure(
-  session: Session,
+  context: CommandContext,
   task: Task,
   found: TaskResult,
   { seed, isKnown }: { readonly seed: number; readonly isKnown: boolean },
 ): Promise<ExitCode> {
-  const { root, terminal } = session;
+  const { root, terminal } = context;
   if (found.tests.some(isNotWritten)) {
     const id = shortId(task.id);
-    printMessage(session, `${id} is not fully written yet. To see what is missing: npx grade ${id}`);
+    printMessage(context, `${id} is not fully written yet. To see what is missing: npx grade ${id}`);
     return exitCodes.failed;
   }
   // Saved first, because the rerun may be interrupted.
   const seedNotSaved = await saveFailingSeed(root, task.id, seed);
-  const rerun = await testRunnerOf(session)([task], suiteOptionsForReplay({ seed }), {
+  const rerun = await testRunnerOf(context)([task], suiteOptionsForReplay({ seed }), {
     wanted: (name) => name === FUZZ_TEST.name,
   });
   if (rerun.interrupted) return exitCodes.interrupted;

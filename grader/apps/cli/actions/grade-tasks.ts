@@ -16,7 +16,7 @@ import { resolveDocuments, type DocumentArguments } from './documents.ts';
 import { saveResult } from './save-result.ts';
 import { resolveIsolation } from './isolation.ts';
 import type { RunArguments } from '../options.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { warnOfUnlistedSuites } from './warn-of-unlisted-suites.ts';
 import { withReference } from '../../../grading/workbook/with-reference.ts';
@@ -36,25 +36,25 @@ export interface GradeArguments extends RunArguments, DocumentArguments {
 }
 
 /** `grade <task...>`: grades the learner's own files or, without saving, the references or a submission. */
-export async function gradeTasks(session: Session, args: GradeArguments): Promise<ExitCode> {
-  const { root, toolkit, terminal } = session;
+export async function gradeTasks(context: CommandContext, args: GradeArguments): Promise<ExitCode> {
+  const { root, toolkit, terminal } = context;
   const requested = suiteOptions(args);
-  const documents = resolveDocuments(session, args);
+  const documents = resolveDocuments(context, args);
   const options: SuiteOptions =
     args.details || documents.length > 0 ? requested : { ...requested, explainsOneStep: true };
   if (args.publicFeedback && !documents.some(({ format }) => format.name === 'gradescope'))
     throw new UsageError('--public-feedback needs --format gradescope. No other format can hide tests.');
   const isOwnWork = !args.reference && args.submission === undefined;
-  return withGradePlaceholders(session, documents, async () => {
-    const tasks = await resolveFiles(session, args);
+  return withGradePlaceholders(context, documents, async () => {
+    const tasks = await resolveFiles(context, args);
     await warnOfUnlistedSuites(
-      session,
+      context,
       tasks.map(({ id }) => id),
     );
     // The command that starts a separate process for the learner's code; undefined without `--isolated`.
-    const host = await resolveIsolation(session, args);
+    const host = await resolveIsolation(context, args);
     if (tasks[0] && tasks.length === 1 && isOwnWork)
-      await selectTaskIfNoneInProgress(root, (await session.loadTasks()).tasks, tasks[0]);
+      await selectTaskIfNoneInProgress(root, (await context.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
     const { contents, hashes } = isOwnWork ? await readSubmissions(tasks) : {};
@@ -69,11 +69,11 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
         author: isOwnWork ? 'learner' : args.reference ? 'reference' : 'other',
         isForPlatform: documents.some(({ format }) => format.kind === 'grade'),
         allowsCache: args.cache !== false && !args.fresh,
-        diagnosisWorker: session.diagnosisWorker,
+        diagnosisWorker: context.diagnosisWorker,
       },
-      createGradingDisplay(session, hashes),
+      createGradingDisplay(context, hashes),
     );
-    const result = hashes ? await withPlaceInLesson(session, run, hashes) : run;
+    const result = hashes ? await withPlaceInLesson(context, run, hashes) : run;
     const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
     // A report written to stdout (`file` is null) must be the only output there.
     if (documents.every(({ file }) => file !== null)) {
@@ -83,17 +83,17 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
           reportOptions(root, terminal),
           args.details ? taskViewLines : screenLines,
         ),
-        ...(isOwnWork ? await reportFooter(session, result) : []),
+        ...(isOwnWork ? await reportFooter(context, result) : []),
       ]);
     }
     // Isolated code may be somebody else's.
     if (contents && !host) {
-      await keepGradedFiles(session, tasks, contents, result.tasks);
-      await offerLostWork(session);
+      await keepGradedFiles(context, tasks, contents, result.tasks);
+      await offerLostWork(context);
     }
-    const isDiskFull = hashes !== undefined && !(await saveResult(session, result, hashes));
+    const isDiskFull = hashes !== undefined && !(await saveResult(context, result, hashes));
     const graded = { result, seconds, isStandalone: !isOwnWork, showsAllTests: args.publicFeedback === false };
-    const areWritten = await writeDocuments(session, documents, graded);
+    const areWritten = await writeDocuments(context, documents, graded);
     const code = isDiskFull ? exitCodes.graderError : exitCodeOf(result);
     // A failing reference is not a grade to record, so it fails the command in every format.
     return args.reference && code === exitCodes.failed ? code : exitCodeForDocuments(documents, areWritten, code);
@@ -101,15 +101,15 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
 }
 
 /** Returns the named tasks, each with the file to grade. */
-async function resolveFiles(session: Session, args: GradeArguments): Promise<readonly Task[]> {
+async function resolveFiles(context: CommandContext, args: GradeArguments): Promise<readonly Task[]> {
   const { submission, reference, isolated } = args;
-  const tasks = await resolveTasksToGrade(session, args.tasks);
-  if (submission === undefined) return reference ? tasks.map((task) => withReference(session.root, task)) : tasks;
+  const tasks = await resolveTasksToGrade(context, args.tasks);
+  if (submission === undefined) return reference ? tasks.map((task) => withReference(context.root, task)) : tasks;
   if (typeof submission !== 'string' || submission === '')
     throw new UsageError('Give --submission once, with a folder.');
   if (reference) throw new UsageError('--submission and --reference both choose the files. Use only one of them.');
   if (!isolated) throw new UsageError("--submission grades somebody else's code. Add --isolated.");
   // Imported on demand, because it loads the compiler.
   const { withSubmittedFiles } = await import('../../../teaching/class/uploads/find-submitted-files.ts');
-  return withSubmittedFiles(session.root, (await session.loadTasks()).tasks, tasks, resolve(session.cwd, submission));
+  return withSubmittedFiles(context.root, (await context.loadTasks()).tasks, tasks, resolve(context.cwd, submission));
 }

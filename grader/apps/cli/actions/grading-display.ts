@@ -1,5 +1,5 @@
 import type { ByTask } from '../../../learning/progress/task-records.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { createRunStatus } from '../terminal/run-status.ts';
 import { createEarlyFailure } from './early-failure.ts';
 import { testRunnerOf, runUntilInterrupted } from './run-with-status.ts';
@@ -9,12 +9,12 @@ import type { GradingDisplay } from '../../../grading/pipeline/grade-files.ts';
  * Shows a grading's progress and its explained failure until the result is complete. `hashes` are those of the files,
  * if they are the learner's own.
  */
-export function createGradingDisplay(session: Session, hashes: ByTask<string> | undefined): GradingDisplay {
-  const { terminal } = session;
+export function createGradingDisplay(context: CommandContext, hashes: ByTask<string> | undefined): GradingDisplay {
+  const { terminal } = context;
   const open: GradingDisplay['open'] = (tasks, worker) => {
     const status = createRunStatus(terminal, tasks);
     const early = terminal.hasStatusLine
-      ? createEarlyFailure(session, { worker, hashes, show: (report) => status.showAbove(report()) })
+      ? createEarlyFailure(context, { worker, hashes, show: (report) => status.showAbove(report()) })
       : undefined;
     return {
       run: async (request) => {
@@ -28,5 +28,5 @@ export function createGradingDisplay(session: Session, hashes: ByTask<string> | 
       [Symbol.dispose]: () => terminal.status(null),
     };
   };
-  return { open, runTests: testRunnerOf(session), onProblem: terminal.note };
+  return { open, runTests: testRunnerOf(context), onProblem: terminal.note };
 }

@@ -2,19 +2,19 @@ import { sandboxedHost, unsandboxedHost, type HostCommand } from '../../../gradi
 import { platform } from '../../../base/system/platform.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import type { RunArguments } from '../options.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /** Returns the command that runs the learner's code in a separate process, or undefined without `--isolated`. */
 export async function resolveIsolation(
-  session: Session,
+  context: CommandContext,
   { isolated = false, unsafe = false }: Pick<RunArguments, 'isolated' | 'unsafe'>,
 ): Promise<HostCommand | undefined> {
   if (unsafe && !isolated) throw new UsageError('--unsafe requires --isolated.');
-  return isolated ? requireIsolation(session, unsafe) : undefined;
+  return isolated ? requireIsolation(context, unsafe) : undefined;
 }
 
 /** Returns the command that isolates code. Throws a UsageError if the sandbox is unavailable, unless `--unsafe` is set. */
-export async function requireIsolation({ toolkit, terminal }: Session, unsafe = false): Promise<HostCommand> {
+export async function requireIsolation({ toolkit, terminal }: CommandContext, unsafe = false): Promise<HostCommand> {
   if (unsafe) {
     terminal.note(
       "No sandbox (--unsafe): the code runs in hardened JavaScript in a separate process, under Node's permission model. If it escapes, it may reach your network, files and programs." +

@@ -4,12 +4,12 @@ import type { ByTask } from '../../../learning/progress/task-records.ts';
 import { toSaveFailure } from '../../../learning/progress/task-store.ts';
 import { isConclusive, isInterruptedPass } from '../../../grading/results/is-conclusive.ts';
 import type { Task, TaskResult } from '../../../grading/results/model.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { workFileOf } from './work-file.ts';
 
 /** Backs up the files' `contents`, as they were read before the grading. Prints a note if that fails. */
 export async function keepGradedFiles(
-  { root, terminal }: Session,
+  { root, terminal }: CommandContext,
   tasks: readonly Task[],
   contents: ByTask<Buffer>,
   results: readonly TaskResult[],

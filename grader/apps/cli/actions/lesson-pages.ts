@@ -12,7 +12,7 @@ import { tryStat } from '../../../base/system/try-stat.ts';
 import type { PagesRequest } from '../../web/build/pages/render-pages.ts';
 import { PAGES_FOLDER } from '../../../grading/workbook/pages-folder.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 const REPORT = '.grade/report.html';
 const INDEX = `${PAGES_FOLDER}/index.json`;
@@ -32,7 +32,7 @@ const indexSchema = v.object({
  * Markdown file's page, both relative to the workbook. If writing fails, the map is empty.
  */
 export async function writeLessonPages(
-  { root, toolkit }: Pick<Session, 'root' | 'toolkit'>,
+  { root, toolkit }: Pick<CommandContext, 'root' | 'toolkit'>,
   tasks: readonly Task[],
   reportFile: string,
 ): Promise<ReadonlyMap<string, string>> {

@@ -9,7 +9,7 @@ import { isQuestion } from '../../../learning/study/search/is-question.ts';
 import { readSearch } from '../../../learning/study/search/read-search.ts';
 import type { BookEntry } from '../../../learning/study/search/search-entry.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
 interface LookUp {
@@ -21,13 +21,16 @@ interface LookUp {
 }
 
 /** Prints the best answers of any kind to a query in free words. Returns the cards among them. Throws if there is no answer. */
-export async function lookUp(session: Session, { query, notFound, reveals }: LookUp): Promise<readonly Question[]> {
-  const { root, terminal, loadTasks } = session;
-  const found = await findAnswers(session, query);
+export async function lookUp(
+  context: CommandContext,
+  { query, notFound, reveals }: LookUp,
+): Promise<readonly Question[]> {
+  const { root, terminal, loadTasks } = context;
+  const found = await findAnswers(context, query);
   if (found.close.length === 0) {
     // `notFound` treats the query as a name, so it is omitted if the look-up explains a whole question.
     const isExplained = isQuestion(query) && noAnswerText(found.answers[0], found.unknownWords) !== null;
-    throw new UsageError(afterAnswers(session, found, isExplained ? undefined : notFound));
+    throw new UsageError(afterAnswers(context, found, isExplained ? undefined : notFound));
   }
   const questions = await readAllQuestions(root, (await loadTasks()).tasks);
   const cardOf = ({ file, anchor }: BookEntry): Question | undefined =>
@@ -43,18 +46,18 @@ export async function lookUp(session: Session, { query, notFound, reveals }: Loo
 }
 
 /** Returns an error message, after the closest matches if there are any. */
-export async function withClosestAnswers(session: Session, query: string, message: string): Promise<string> {
-  return afterAnswers(session, await findAnswers(session, query), message);
+export async function withClosestAnswers(context: CommandContext, query: string, message: string): Promise<string> {
+  return afterAnswers(context, await findAnswers(context, query), message);
 }
 
-async function findAnswers({ root, loadTasks }: Session, query: string): Promise<BestAnswers> {
+async function findAnswers({ root, loadTasks }: CommandContext, query: string): Promise<BestAnswers> {
   // As a word, a number would match unrelated text.
   if (!/\p{L}/u.test(query)) return bestAnswers({ hits: [], unknownWords: [] });
   const search = await readSearch(root, (await loadTasks()).tasks);
   return bestAnswers(search(query));
 }
 
-function afterAnswers({ root, terminal }: Session, found: BestAnswers, message: string | undefined): string {
+function afterAnswers({ root, terminal }: CommandContext, found: BestAnswers, message: string | undefined): string {
   const lines = bestAnswersLines(found, { ...reportOptions(root, terminal), paint: plain });
   return [lines.join('\n'), message].filter(Boolean).join('\n\n');
 }

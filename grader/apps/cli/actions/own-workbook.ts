@@ -8,7 +8,7 @@ import {
 } from '../../../bin/locate.js';
 import { UsageError } from '../../../base/usage-error.ts';
 import { commands, isCommand } from '../command-table.ts';
-import type { Environment } from '../session.ts';
+import type { Environment } from '../command-context.ts';
 
 /** Throws unless this grader is the right one for the command and the working directory. */
 export function requireMatchingWorkbook(environment: Environment, argv: readonly string[]): void {

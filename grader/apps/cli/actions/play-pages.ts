@@ -5,28 +5,28 @@ import { isStarter, readSource } from '../../../grading/runner/source/read-sourc
 import { removeFile, writeFileWithParents } from '../../../base/system/replace-file.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { isPlayable } from './playable.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /**
  * Writes an interactive page per task for stepping through its failing runs. Returns a map from each run's anchor in
  * the HTML report to its page's path.
  */
 export async function writePlayPages(
-  session: Session,
+  context: CommandContext,
   { tasks: results }: Results,
 ): Promise<ReadonlyMap<string, string>> {
-  const { tasks } = await session.loadTasks();
+  const { tasks } = await context.loadTasks();
   const pages = await Promise.all(
     results.map(async (result) => {
       const task = tasks.find(({ id }) => id === result.task);
-      return task ? writePlayPage(session, task, result) : [];
+      return task ? writePlayPage(context, task, result) : [];
     }),
   );
   return new Map(pages.flat());
 }
 
 async function writePlayPage(
-  { root, toolkit }: Session,
+  { root, toolkit }: CommandContext,
   task: Task,
   result: TaskResult,
 ): Promise<readonly (readonly [string, string])[]> {

@@ -7,25 +7,25 @@ import { NODES_MAX } from '../../../learning/progress/played-run.ts';
 import { shortId, taskWord } from '../../../grading/workbook/task-id.ts';
 import { formatList } from '../../../base/text/format-list.ts';
 import { UsageError, requireInteger } from '../../../base/usage-error.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /** Whether the task supports `grade play`. That requires its module (`part`) to run within a single server. */
 export function isPlayable({ manifest }: Pick<Task, 'manifest'>): boolean {
   return Boolean(manualRunNodes(manifest.part));
 }
 
-export async function explainUnplayable(session: Session, { id }: Pick<Task, 'id'>): Promise<string> {
-  const others = await formatAvailableTasks(session, playableTasks());
+export async function explainUnplayable(context: CommandContext, { id }: Pick<Task, 'id'>): Promise<string> {
+  const others = await formatAvailableTasks(context, playableTasks());
   return `${shortId(id)} can't be played, because its code does not run inside a single server. Playable tasks: ${others}.`;
 }
 
-export async function requirePlayable(session: Session, task: Pick<Task, 'id' | 'manifest'>): Promise<void> {
-  if (!isPlayable(task)) throw new UsageError(await explainUnplayable(session, task));
+export async function requirePlayable(context: CommandContext, task: Pick<Task, 'id' | 'manifest'>): Promise<void> {
+  if (!isPlayable(task)) throw new UsageError(await explainUnplayable(context, task));
 }
 
 /** Lists those of the tasks that this edition has. */
-async function formatAvailableTasks(session: Session, ids: readonly string[]): Promise<string> {
-  const available = (await session.loadTasks()).tasks.filter(({ id }) => ids.includes(id));
+async function formatAvailableTasks(context: CommandContext, ids: readonly string[]): Promise<string> {
+  const available = (await context.loadTasks()).tasks.filter(({ id }) => ids.includes(id));
   if (available.length === 0) return 'none in this workbook';
   return formatList(available.map(({ id }) => taskWord(id)));
 }
@@ -37,14 +37,14 @@ interface StageArguments {
 
 /** Returns the cluster setup (stage) for `--servers` and `--byzantine`, or undefined for the protocol's default. */
 export async function resolveStage(
-  session: Session,
+  context: CommandContext,
   task: Pick<Task, 'id' | 'manifest'>,
   { servers: count, byzantine }: StageArguments,
 ): Promise<RunSetup | undefined> {
   const { part } = task.manifest;
   const size: RunSetup | undefined =
     count === undefined ? undefined : { servers: requireInteger('--servers', count, serversMinOf(part), NODES_MAX) };
-  return byzantine === undefined ? size : { ...size, ...(await byzantineStage(session, task, byzantine, size)) };
+  return byzantine === undefined ? size : { ...size, ...(await byzantineStage(context, task, byzantine, size)) };
 }
 
 /**
@@ -52,14 +52,14 @@ export async function resolveStage(
  * UsageError if the protocol does not support that.
  */
 async function byzantineStage(
-  session: Session,
+  context: CommandContext,
   { id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>,
   byzantineServer: string,
   size: RunSetup | undefined,
 ): Promise<RunSetup> {
   if (!supportsByzantine(nodeFactoryOf(part)))
     throw new UsageError(
-      `${shortId(id)} has no Byzantine servers, only crashes. Tasks that support --byzantine: ${await formatAvailableTasks(session, playableTasks(supportsByzantine))}.`,
+      `${shortId(id)} has no Byzantine servers, only crashes. Tasks that support --byzantine: ${await formatAvailableTasks(context, playableTasks(supportsByzantine))}.`,
     );
   const { servers = [] } = manualRunNodes(part, size) ?? {};
   if (!servers.includes(byzantineServer))

@@ -6,7 +6,7 @@ import { scratchFolder } from '../../../testing/scratch.ts';
 import { ARCHIVE_PATH, packArchive } from '../../../grading/workbook/archive.ts';
 import { discover } from '../../../grading/workbook/discover.ts';
 import { loadCodeChanges } from '../../../grading/workbook/load-code-changes.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { createFakeTerminal } from '../testing/fake-terminal.ts';
 import { practiseQuiz } from './practise-quiz.ts';
 
@@ -16,10 +16,10 @@ const changes = (await loadCodeChanges(repository, ['task-03-commitment'])).filt
 /** Asks for the code of an unsolved task, and then answers wrongly. */
 async function practiseIn(root: string): Promise<string> {
   const { terminal, screen } = createFakeTerminal();
-  const session = { root, terminal, loadTasks: () => discover(repository) } as Session;
+  const context = { root, terminal, loadTasks: () => discover(repository) } as CommandContext;
   const typed = ['code', 'y', 'nothing'];
   const quiz = createQuiz({ topics: ['changes'], seed: 1, count: 1 }, changes);
-  await practiseQuiz(session, quiz, changes, async () => ({ kind: 'line', text: typed.shift() ?? 'q' }));
+  await practiseQuiz(context, quiz, changes, async () => ({ kind: 'line', text: typed.shift() ?? 'q' }));
   return screen();
 }
 

@@ -7,7 +7,7 @@ import { lessonOf, PRODUCTION_LESSON } from '../../../learning/study/lesson.ts';
 import type { Quiz } from '../../../learning/study/quiz/quiz.ts';
 import { readWeakestTopics } from '../../../learning/study/read-history.ts';
 import type { CodeChange } from '../../../grading/workbook/code-change.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { Prompt } from '../terminal/prompt.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -16,13 +16,13 @@ import { askQuiz } from './ask-quiz.ts';
 
 /** Asks the quiz, records each answer in the workbook, and prints a summary. */
 export async function practiseQuiz(
-  session: Session,
+  context: CommandContext,
   quiz: Quiz,
   changes: readonly CodeChange[],
   ask: Prompt['ask'],
 ): Promise<ExitCode> {
-  const { root, terminal } = session;
-  const { tasks } = await session.loadTasks();
+  const { root, terminal } = context;
+  const { tasks } = await context.loadTasks();
   const statuses = taskStatuses(tasks, await readProgress(root));
   const lessons = [PRODUCTION_LESSON, ...tasks.map(lessonOf)];
   // A hand-out shows a solution only once its task is solved.
@@ -42,9 +42,9 @@ export async function practiseQuiz(
     },
   });
   const weakest = await readWeakestTopics(root, tasks);
-  printMessage(session, describeScore(results));
+  printMessage(context, describeScore(results));
   if (weakest !== null) {
-    printMessage(session, weakest);
+    printMessage(context, weakest);
     terminal.print(['To practise: npx grade interview, or npx grade play --puzzle']);
   }
   terminal.print([`To repeat this quiz: ${quizCommand(quiz)}`]);

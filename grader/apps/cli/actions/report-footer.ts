@@ -11,7 +11,7 @@ import { proseLines } from '../../../learning/report/terminal/prose-lines.ts';
 import { solvedLines } from '../../../learning/report/terminal/solved-lines.ts';
 import { solvedView } from '../../../learning/report/views/solved-view.ts';
 import { nextTask, taskStatuses } from '../../../learning/progress/task-status.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { introductionLines } from './introduction-lines.ts';
 
@@ -20,7 +20,7 @@ import { introductionLines } from './introduction-lines.ts';
  * next if it is solved. `hasKeys` is true if watch mode's keyboard shortcuts are available.
  */
 export async function reportFooter(
-  { root, terminal, loadTasks }: Session,
+  { root, terminal, loadTasks }: CommandContext,
   { tasks: [result, ...others] }: RunResult,
   hasKeys = false,
 ): Promise<readonly string[]> {

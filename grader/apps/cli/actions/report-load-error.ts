@@ -1,11 +1,11 @@
 import { escapeText } from '../../../base/text/escape.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { wrap } from '../../../learning/report/terminal/wrap.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /** Prints why the learner's file failed to load and returns the matching exit code. */
 export function reportLoadError(
-  { terminal }: Session,
+  { terminal }: CommandContext,
   { message, frame }: { readonly message: string; readonly frame?: string },
 ): ExitCode {
   terminal.print([

@@ -12,25 +12,25 @@ import { UsageError } from '../../../base/usage-error.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { describeMissingRun } from './describe-missing-run.ts';
 import { isGradingAlias } from '../aliases.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { suchAs } from './edition-examples.ts';
 
 /** Resolves command-line arguments to tasks. A task that fails to load is an error only if it is selected. */
-export async function resolveTasks(session: Session, selectors: readonly string[]): Promise<readonly Task[]> {
-  const { root, cwd, loadTasks } = session;
+export async function resolveTasks(context: CommandContext, selectors: readonly string[]): Promise<readonly Task[]> {
+  const { root, cwd, loadTasks } = context;
   const { tasks, broken, withdrawn = [] } = await loadTasks();
   const ids = [...tasks, ...broken].map(({ id }) => id).sort();
   const { ids: chosen, unknown } = selectTasks(selectors, ids, { root, cwd });
   if (unknown.length > 0) {
-    requireTaskFolders(session, unknown);
-    const absent = describeAbsentTasks(session, unknown, withdrawn);
+    requireTaskFolders(context, unknown);
+    const absent = describeAbsentTasks(context, unknown, withdrawn);
     // This module and `look-up.ts` are imported lazily, so that gradings don't load the search.
     const { describeUnknownTasks } = await import('./describe-unknown-task.ts');
     const message =
-      absent.length > 0 ? absent.join('\n') : describeUnknownTasks(session, { selectors, unknown }, tasks);
+      absent.length > 0 ? absent.join('\n') : describeUnknownTasks(context, { selectors, unknown }, tasks);
     if (!selectors.some((word) => /^mistakes?$/i.test(word))) throw new UsageError(message);
     const { withClosestAnswers } = await import('./look-up.ts');
-    throw new UsageError(await withClosestAnswers(session, 'common mistakes', message));
+    throw new UsageError(await withClosestAnswers(context, 'common mistakes', message));
   }
   if (chosen.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
   const unusable = broken.filter(({ id }) => chosen.includes(id));
@@ -39,7 +39,7 @@ export async function resolveTasks(session: Session, selectors: readonly string[
 }
 
 /** Throws if an argument names a task of which the full workbook has only the solutions. */
-function requireTaskFolders({ root, cwd }: Session, unmatched: readonly string[]): void {
+function requireTaskFolders({ root, cwd }: CommandContext, unmatched: readonly string[]): void {
   if (hasArchive(root)) return;
   const { ids } = selectTasks(unmatched, [...referencesIn(root).keys()], { root, cwd });
   const missing = ids.map(taskFolder).filter((folder) => !existsSync(join(root, folder)));
@@ -48,7 +48,7 @@ function requireTaskFolders({ root, cwd }: Session, unmatched: readonly string[]
 
 /** Explains the arguments that name a task which this hand-out leaves out. Its archive has every task's reference. */
 function describeAbsentTasks(
-  { root, cwd }: Session,
+  { root, cwd }: CommandContext,
   unmatched: readonly string[],
   withdrawn: readonly Task[],
 ): readonly string[] {
@@ -63,64 +63,68 @@ function describeAbsentTasks(
 }
 
 /** Like `resolveTasks`, but skips leading aliases such as `test`. If no task follows, selects the task graded last. */
-export async function resolveTasksToGrade(session: Session, words: readonly string[]): Promise<readonly Task[]> {
-  const discovery = await session.loadTasks();
+export async function resolveTasksToGrade(context: CommandContext, words: readonly string[]): Promise<readonly Task[]> {
+  const discovery = await context.loadTasks();
   const start = words.findIndex((word) => !isGradingAlias(word, discovery));
   return start === -1
-    ? [await resolveTask(session, undefined, 'npx grade task-01')]
-    : resolveTasks(session, words.slice(start));
+    ? [await resolveTask(context, undefined, 'npx grade task-01')]
+    : resolveTasks(context, words.slice(start));
 }
 
 /** Resolves the option `--tasks`, such as `3,4,membership`. Without it, selects every task and every elective. */
-export async function resolveTaskList(session: Session, list: unknown): Promise<readonly Task[]> {
-  if (list === undefined) return resolveTasksOrEverything(session);
+export async function resolveTaskList(context: CommandContext, list: unknown): Promise<readonly Task[]> {
+  if (list === undefined) return resolveTasksOrEverything(context);
   const selectors = typeof list === 'string' ? list.split(',').map((word) => word.trim()) : [''];
   if (selectors.includes(''))
     throw new UsageError('Give --tasks once, with the tasks separated by commas, such as --tasks 3,4,membership.');
-  return resolveTasks(session, selectors);
+  return resolveTasks(context, selectors);
 }
 
 /** Like `resolveTasks`, but no arguments select every task and every elective. */
 export async function resolveTasksOrEverything(
-  session: Session,
+  context: CommandContext,
   selectors: readonly string[] = [],
 ): Promise<readonly Task[]> {
-  const { tasks, broken } = await session.loadTasks();
-  return resolveTasks(session, selectors.length > 0 ? selectors : [...tasks, ...broken].map(({ id }) => id));
+  const { tasks, broken } = await context.loadTasks();
+  return resolveTasks(context, selectors.length > 0 ? selectors : [...tasks, ...broken].map(({ id }) => id));
 }
 
 /**
  * Resolves an argument to exactly one task, by default the one graded last. `example` is a valid command to show in the
  * error message.
  */
-export async function resolveTask(session: Session, selector: string | undefined, example: string): Promise<Task> {
+export async function resolveTask(
+  context: CommandContext,
+  selector: string | undefined,
+  example: string,
+): Promise<Task> {
   const [task, ...more] =
-    selector === undefined ? await findLastGraded(session) : await resolveTasks(session, [selector]);
+    selector === undefined ? await findLastGraded(context) : await resolveTasks(context, [selector]);
   if (task && more.length === 0) return task;
   const reason = task ? '' : 'No task has been graded yet. ';
-  throw new UsageError(`${reason}Name one task${await suchAs(session, example)}.`);
+  throw new UsageError(`${reason}Name one task${await suchAs(context, example)}.`);
 }
 
 /** Like `resolveTask`, for a command that examines the failure of a grading or, with `--fuzz`, of a generated case. */
 export async function resolveFailedTask(
-  session: Session,
+  context: CommandContext,
   args: { readonly task?: string | undefined; readonly fuzz?: boolean | undefined; readonly seed?: number | undefined },
   example: string,
 ): Promise<Task> {
-  const task = await resolveTask(session, args.task, example);
+  const task = await resolveTask(context, args.task, example);
   if (!args.fuzz) return task;
-  const [fuzzed, id] = [withFuzzing(session, task), shortId(task.id)];
-  const last = await readLastRunOf(session.root, fuzzed);
+  const [fuzzed, id] = [withFuzzing(context, task), shortId(task.id)];
+  const last = await readLastRunOf(context.root, fuzzed);
   if (args.seed !== undefined || last.result) return fuzzed;
   throw new UsageError(
     last.reason === 'not-graded'
       ? `${id} has no failure from fuzzing. To search for one: npx grade fuzz ${id}`
-      : describeMissingRun(session, task.id, last, `npx grade fuzz ${id}`),
+      : describeMissingRun(context, task.id, last, `npx grade fuzz ${id}`),
   );
 }
 
 /** Adds the fuzz test to a task, or throws if the task has no targets. */
-export function withFuzzing({ root }: Session, task: Task): Task {
+export function withFuzzing({ root }: CommandContext, task: Task): Task {
   if (hasFuzzTargets(root, task.id)) return withFuzzTest(task);
   const id = shortId(task.id);
   throw new UsageError(`This workbook has no fuzz targets for ${id}. To try more schedules: npx grade ${id} --fresh`);
@@ -132,14 +136,14 @@ export function withFuzzing({ root }: Session, task: Task): Task {
  */
 const SAME_GRADING_MS = 1000;
 
-async function findLastGraded(session: Session): Promise<readonly Task[]> {
-  const { root, loadTasks } = session;
+async function findLastGraded(context: CommandContext): Promise<readonly Task[]> {
+  const { root, loadTasks } = context;
   const { tasks } = await loadTasks();
   const runs = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
   const stored = runs.flatMap(({ task, last }) => (last.result ? [{ task, ...last }] : []));
   const unusable = runs.find(({ last }) => !last.result && last.reason !== 'not-graded');
   if (stored.length === 0 && unusable && !unusable.last.result)
-    throw new UsageError(describeMissingRun(session, unusable.task.id, unusable.last));
+    throw new UsageError(describeMissingRun(context, unusable.task.id, unusable.last));
   const latest = Math.max(...stored.map(({ savedAtMs }) => savedAtMs));
   const lastBatch = stored.filter(({ savedAtMs }) => latest - savedAtMs < SAME_GRADING_MS);
   return [lastBatch.find(({ result }) => result.points < result.maxPoints) ?? lastBatch[0]].flatMap((run) =>

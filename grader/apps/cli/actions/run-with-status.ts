@@ -2,17 +2,17 @@ import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { RunResult, Task } from '../../../grading/results/model.ts';
 import { run, type RunRequest } from '../../../grading/runner/run-once.ts';
 import { interruptible } from '../terminal/interruptible.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { createRunStatus, type RunStatusLine } from '../terminal/run-status.ts';
 import { withSandboxForUntrusted, type RunSettings, type RunTests } from '../../../grading/pipeline/run-tests.ts';
 
 /** Returns a function that runs tests with a live status line, until Ctrl-C. */
-export function testRunnerOf(session: Session): RunTests {
-  return withSandboxForUntrusted(session.toolkit, (...request) => runWithStatus(session, ...request));
+export function testRunnerOf(context: CommandContext): RunTests {
+  return withSandboxForUntrusted(context.toolkit, (...request) => runWithStatus(context, ...request));
 }
 
 async function runWithStatus(
-  { root, toolkit, terminal }: Session,
+  { root, toolkit, terminal }: CommandContext,
   tasks: readonly Task[],
   options: SuiteOptions,
   request: RunSettings = {},

@@ -1,10 +1,10 @@
 import type { Variant } from '../../../teaching/authoring/variant.ts';
 import { sandboxedHost } from '../../../grading/isolate/sandbox.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /** If this machine has no sandbox, leaves out the files of mutants that have untrusted code, and says so. */
 export async function runnableVariants(
-  { toolkit, terminal }: Session,
+  { toolkit, terminal }: CommandContext,
   variants: readonly Variant[],
 ): Promise<readonly Variant[]> {
   // Recording replaces the outcomes of a whole file, so a file's mutants are skipped together.

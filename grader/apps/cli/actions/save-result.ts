@@ -8,14 +8,14 @@ import type { ByTask } from '../../../learning/progress/task-records.ts';
 import type { SaveFailure } from '../../../learning/progress/task-store.ts';
 import { standingOfResult } from '../../../learning/report/views/standing.ts';
 import { cacheStanding } from '../../../learning/report/standing-cache.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /**
  * Saves the learner's progress, last run and diagnosed mistakes, and prints a note for each that can't be saved.
  * Returns false only if the disk is full.
  */
 export async function saveResult(
-  { root, terminal, loadTasks }: Session,
+  { root, terminal, loadTasks }: CommandContext,
   result: RunResult,
   hashes: ByTask<string>,
 ): Promise<boolean> {

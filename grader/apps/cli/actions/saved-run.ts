@@ -11,7 +11,7 @@ import { decodeText } from '../../../base/text/decode-text.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { requirePlayable } from './playable.ts';
 import { requirePuzzle } from '../commands/puzzle.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 interface SavedRun extends RunToReplay {
   /** Set if the run used a puzzle's deliberately buggy code instead of the learner's. */
@@ -30,18 +30,18 @@ interface SavedRunArguments {
  * cluster setup (`stage`).
  */
 export async function readSavedRun(
-  session: Session,
+  context: CommandContext,
   task: Task,
   { schedule: pathOrFragment, seed, test }: SavedRunArguments,
 ): Promise<SavedRun> {
-  await requirePlayable(session, task);
+  await requirePlayable(context, task);
   if (seed !== undefined || test !== undefined)
     throw new UsageError(
       "--schedule can't be combined with --seed or --test. The saved run already determines every step.",
     );
-  const [text, label] = await readRunText(session, pathOrFragment, task);
+  const [text, label] = await readRunText(context, pathOrFragment, task);
   const { puzzle: name, stage } = readRunSetup(text);
-  const puzzle = name === undefined ? undefined : await requirePuzzle(session, name, task);
+  const puzzle = name === undefined ? undefined : await requirePuzzle(context, name, task);
   const schedule = readPlayedRun(text, label, {
     task: task.id,
     nodes: manualRunNodeIds(task.manifest.part, stage),
@@ -54,12 +54,12 @@ export async function readSavedRun(
 
 /** Reads a run from a file or URL fragment. Returns its JSON text and a label for messages. */
 async function readRunText(
-  session: Session,
+  context: CommandContext,
   pathOrFragment: string,
   task: Task,
 ): Promise<readonly [text: string, called: string]> {
   try {
-    return [decodeText(await readFile(resolve(session.cwd, pathOrFragment))), pathOrFragment];
+    return [decodeText(await readFile(resolve(context.cwd, pathOrFragment))), pathOrFragment];
   } catch (error) {
     const text = decodeFragment(pathOrFragment);
     if (text !== null) return [text, 'This run'];

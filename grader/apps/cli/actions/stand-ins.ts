@@ -1,14 +1,14 @@
 import type { Task } from '../../../grading/results/model.ts';
 import { hasStubs, readSource } from '../../../grading/runner/source/read-source.ts';
 import { formatList } from '../../../base/text/format-list.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /**
  * Returns the functions that the reference supplies when the task's file is played, and names them in a note. Returns
  * null if the reference plays alone.
  */
 export async function resolveStandIns(
-  { root, toolkit, terminal }: Session,
+  { root, toolkit, terminal }: CommandContext,
   task: Task,
 ): Promise<readonly string[] | null> {
   if (!(await hasStubs(await readSource(task.submission, task.submission)))) return [];

@@ -12,7 +12,7 @@ import { escapeText } from '../../../base/text/escape.ts';
 import { formatList } from '../../../base/text/format-list.ts';
 import { plural } from '../../../base/text/plural.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { openCommandReader, type CommandReader } from '../terminal/command-reader.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -28,10 +28,10 @@ export interface StoreRun {
 }
 
 /** `grade cluster --interactive`: starts the servers, runs commands until the input ends, and checks the history. */
-export async function useStore(session: Session, run: StoreRun, signal: AbortSignal): Promise<ExitCode> {
-  const { terminal } = session;
+export async function useStore(context: CommandContext, run: StoreRun, signal: AbortSignal): Promise<ExitCode> {
+  const { terminal } = context;
   const { settings, store, task, introduction } = run;
-  const folder = shownPath(session, settings.folder) || '.';
+  const folder = shownPath(context, settings.folder) || '.';
   const earlierCount = store.history.operations().length;
   const reader = openCommandReader(terminal);
   const say = (lines: readonly string[]): void => reader.print(fitLines(lines, terminal));
@@ -50,7 +50,7 @@ export async function useStore(session: Session, run: StoreRun, signal: AbortSig
     say([...introduction, ...warningLines(store, live)]);
     if (store.copy !== null)
       say([
-        `Your code may have changed since the last session, so the store was copied to ${shownPath(session, store.copy)}.`,
+        `Your code may have changed since the last session, so the store was copied to ${shownPath(context, store.copy)}.`,
       ]);
     await cluster.start();
     const running = settings.nodes.filter((id) => !cluster.group.down.includes(id));

@@ -1,10 +1,10 @@
 import { escapeText } from '../../../base/text/escape.ts';
 import { unlistedSuiteProblems } from '../../../grading/workbook/unlisted-suites.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /** Warns of test files that somebody has added to these tasks without listing their tests. */
 export async function warnOfUnlistedSuites(
-  { terminal, loadTasks }: Session,
+  { terminal, loadTasks }: CommandContext,
   taskIds: readonly string[],
 ): Promise<void> {
   const tasks = (await loadTasks()).tasks.filter(({ id }) => taskIds.includes(id));

@@ -13,7 +13,7 @@ import { UsageError } from '../../../base/usage-error.ts';
 import { publicSuitesOf } from '../../../grading/workbook/manifest.ts';
 import { classroomSubmission } from '../../../learning/report/formats/classroom-submission.ts';
 import type { OutputDocument } from './documents.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { withoutPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
@@ -27,20 +27,20 @@ interface Grading extends Pick<FormatInput, 'result' | 'seconds' | 'discovery' |
  * Writes the requested reports and prints their paths, continuing after a failure. Returns whether all were written.
  */
 export async function writeDocuments(
-  session: Session,
+  context: CommandContext,
   documents: readonly OutputDocument[],
   graded: Grading,
 ): Promise<boolean> {
-  const { terminal } = session;
+  const { terminal } = context;
   const usesStdout = documents.some(({ file }) => file === null);
   let areWritten = true;
   for (const document of documents) {
-    const problem = await writeDocument(session, document, createRenderer(session, document, graded));
+    const problem = await writeDocument(context, document, createRenderer(context, document, graded));
     const line =
       problem ??
       (document.file === null || !existsSync(document.file)
         ? null
-        : `Report: ${escapeText(shownPath(session, document.file))}`);
+        : `Report: ${escapeText(shownPath(context, document.file))}`);
     if (problem !== null) areWritten = false;
     if (line !== null && (usesStdout || problem !== null)) terminal.note(line);
     else if (line !== null) terminal.print([line]);
@@ -50,29 +50,29 @@ export async function writeDocuments(
 
 /** Writes the pages that an HTML report of the learner's own work links to. Returns the options for its renderer. */
 async function prepareDestination(
-  session: Session,
+  context: CommandContext,
   { format, file }: OutputDocument,
   { result, isStandalone }: Grading,
 ): Promise<Partial<FormatInput>> {
   if (file === null) return { isStandalone: true };
   if (format.name !== 'html' || gradesReferences(result)) return { file };
-  const discovery = await session.loadTasks();
+  const discovery = await context.loadTasks();
   if (isStandalone) return { file, discovery };
   const { writeLessonPages } = await import('./lesson-pages.ts');
   const [playPages, lessonPages] = await Promise.all([
-    writePlayPages(session, result),
-    writeLessonPages(session, discovery.tasks, file),
+    writePlayPages(context, result),
+    writeLessonPages(context, discovery.tasks, file),
   ]);
   return { file, discovery, playPages, lessonPages };
 }
 
 /** Returns the public suites by task id, or null if the result has nothing else to hide. */
 async function findVisibleSuites(
-  session: Session,
+  context: CommandContext,
   { result, showsAllTests }: Grading,
 ): Promise<ReadonlyMap<string, readonly string[]> | null> {
   if (showsAllTests || result.tasks.length === 0 || gradesReferences(result)) return null;
-  const { tasks } = await session.loadTasks();
+  const { tasks } = await context.loadTasks();
   const suites = new Map(tasks.map(({ id, manifest }) => [id, publicSuitesOf(manifest)]));
   const isPublic = result.tasks.every(({ task, tests }) =>
     tests.every(({ suite }) => suites.get(task)?.includes(suite)),
@@ -80,13 +80,17 @@ async function findVisibleSuites(
   return isPublic ? null : suites;
 }
 
-function createRenderer(session: Session, document: OutputDocument, graded: Grading): () => Promise<string | null> {
+function createRenderer(
+  context: CommandContext,
+  document: OutputDocument,
+  graded: Grading,
+): () => Promise<string | null> {
   const { format } = document;
   return async () => {
     const date = new Date();
     const submission = classroomSubmission(process.env, date);
-    const destination = await prepareDestination(session, document, graded);
-    const visibleSuites = format.name === 'gradescope' ? await findVisibleSuites(session, graded) : null;
+    const destination = await prepareDestination(context, document, graded);
+    const visibleSuites = format.name === 'gradescope' ? await findVisibleSuites(context, graded) : null;
     const isForLearner = format.name === 'html' || format.name === 'markdown';
     const result = isForLearner
       ? { ...graded.result, tasks: graded.result.tasks.map(withoutOutdatedLines) }
@@ -94,7 +98,7 @@ function createRenderer(session: Session, document: OutputDocument, graded: Grad
     return format.write({
       ...graded,
       result,
-      root: session.root,
+      root: context.root,
       date,
       ...destination,
       ...(visibleSuites && { visibleSuites }),
@@ -108,7 +112,7 @@ function createRenderer(session: Session, document: OutputDocument, graded: Grad
  * error message, or null on success.
  */
 export async function writeDocument(
-  { cwd, terminal }: Session,
+  { cwd, terminal }: CommandContext,
   { format, file, option }: OutputDocument,
   render: () => Promise<string | null>,
 ): Promise<string | null> {
@@ -136,7 +140,7 @@ export async function writeDocument(
  * submission.
  */
 export async function withGradePlaceholders(
-  session: Session,
+  context: CommandContext,
   documents: readonly OutputDocument[],
   grade: () => Promise<ExitCode>,
 ): Promise<ExitCode> {
@@ -144,9 +148,9 @@ export async function withGradePlaceholders(
   const writePlaceholders = async (graderError: string): Promise<void> => {
     for (const document of gradeFiles) {
       const problem = await writeDocument(
-        session,
+        context,
         document,
-        createRenderer(session, document, { result: { tasks: [], graderError } }),
+        createRenderer(context, document, { result: { tasks: [], graderError } }),
       );
       if (problem !== null) throw new UsageError(problem);
     }

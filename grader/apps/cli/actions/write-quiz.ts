@@ -5,13 +5,17 @@ import { quizCommand } from '../../../learning/report/views/quiz-texts.ts';
 import type { Quiz } from '../../../learning/study/quiz/quiz.ts';
 import { writeFileWithParents } from '../../../base/system/replace-file.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
 const MARKDOWN_EXTENSION = /\.md$/i;
 
 /** Writes the sheet to `out`, and the key beside it. With `-`, prints only the sheet. */
-export async function writeQuiz({ root, cwd, terminal }: Session, quiz: Quiz, out: string | undefined): Promise<void> {
+export async function writeQuiz(
+  { root, cwd, terminal }: CommandContext,
+  quiz: Quiz,
+  out: string | undefined,
+): Promise<void> {
   if (out === '-') {
     terminal.printRaw(quizSheet(quiz));
     return terminal.note(`For the key: ${quizCommand(quiz)} --format markdown --out quiz-${quiz.seed}.md`);

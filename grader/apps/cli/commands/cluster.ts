@@ -16,7 +16,7 @@ import { interruptible } from '../terminal/interruptible.ts';
 import { SEED_MAX } from '../../../base/seed.ts';
 import { taskArgument } from '../options.ts';
 import { compileTaskNode, describeOwnCode, requireWrittenServer, type TaskNode } from '../actions/compile-task-node.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import type { InferredOptionTypes } from 'yargs';
 import { defaultClusterLimits } from '../../processes/cluster/process-cluster.ts';
 import { DEFAULT_SERVER_COUNT, openStoreFolder } from '../../processes/interactive/store-folder.ts';
@@ -92,7 +92,7 @@ const clusterOptions = {
 
 type ClusterArguments = InferredOptionTypes<typeof clusterOptions> & { readonly task: string | undefined };
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'cluster [task]',
     'Run your store as real processes: use it at a prompt, or test it under faults',
@@ -116,12 +116,12 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
       if (args.task !== undefined && args.bin !== undefined)
         throw new UsageError('Name a task or a program, not both. With --bin, no task is used.');
       validateOptions(args);
-      const node = args.bin === undefined ? await compileTaskNode(session, 'cluster', args) : undefined;
+      const node = args.bin === undefined ? await compileTaskNode(context, 'cluster', args) : undefined;
       if (node === null) return finish(exitCodes.notLoaded);
       try {
         const seed = parseSeed(args.seed) ?? randomInt(SEED_MAX);
-        const command = node ? taskCommand(session, node, seed) : programCommand(session, args.bin ?? '');
-        finish(await (args.interactive ? runInteractively : runWorkload)(session, args, { seed, command }, node));
+        const command = node ? taskCommand(context, node, seed) : programCommand(context, args.bin ?? '');
+        finish(await (args.interactive ? runInteractively : runWorkload)(context, args, { seed, command }, node));
       } finally {
         node?.remove();
       }
@@ -144,7 +144,7 @@ function validateOptions(args: ClusterArguments): void {
 type Program = Pick<ClusterSettings, 'command' | 'seed'>;
 
 function taskCommand(
-  { toolkit }: Session,
+  { toolkit }: CommandContext,
   { compiledCode }: TaskNode,
   seed: number,
   clock?: SlowClock,
@@ -159,20 +159,20 @@ function taskCommand(
   });
 }
 
-function programCommand({ cwd }: Session, bin: string): Program['command'] {
+function programCommand({ cwd }: CommandContext, bin: string): Program['command'] {
   const command = parseNodeCommand(bin, cwd);
   if (!command) throw new UsageError(`--bin '${bin}' has a quotation mark that isn't closed.`);
   return () => command;
 }
 
 async function runInteractively(
-  session: Session,
+  context: CommandContext,
   { data, nodes }: ClusterArguments,
   program: Program,
   node?: TaskNode,
 ): Promise<ExitCode> {
   if (node) requireWrittenServer(node);
-  const folder = data === undefined ? createRunFolder(session.root) : resolve(session.cwd, data);
+  const folder = data === undefined ? createRunFolder(context.root) : resolve(context.cwd, data);
   const isReference = node?.task.isReference === true;
   const task = node && `${shortId(node.task.id)}${isReference ? ' --reference' : ''}`;
   const store = openStoreFolder(
@@ -187,7 +187,7 @@ async function runInteractively(
     ...program,
     ...(node && {
       ...limits,
-      command: taskCommand(session, node, program.seed, { slowdown, originMs: realTime.now() }),
+      command: taskCommand(context, node, program.seed, { slowdown, originMs: realTime.now() }),
     }),
     folder,
     nodes: nodeNames(store.nodes),
@@ -195,14 +195,19 @@ async function runInteractively(
   const introduction = node ? describeOwnCode(node) : [];
   try {
     return await interruptible((signal) =>
-      useStore(session, { settings, store, task, isReference, introduction }, signal),
+      useStore(context, { settings, store, task, isReference, introduction }, signal),
     );
   } finally {
     store.close();
   }
 }
 
-function runWorkload(session: Session, args: ClusterArguments, program: Program, node?: TaskNode): Promise<ExitCode> {
+function runWorkload(
+  context: CommandContext,
+  args: ClusterArguments,
+  program: Program,
+  node?: TaskNode,
+): Promise<ExitCode> {
   const nodes = nodeNames(args.nodes ?? defaults.nodes);
   const forMs = requireInteger('--time', args.time ?? defaults.time, 1, 3600) * 1000;
   const settings = {
@@ -216,14 +221,14 @@ function runWorkload(session: Session, args: ClusterArguments, program: Program,
     operationsMax: requireInteger('--operations', args.operations ?? OPERATIONS_MAX, 1, OPERATIONS_MAX),
     plan: args.faults ? planFaults(program.seed, nodes, forMs) : [],
     testsDurability: args.faults,
-    folder: createRunFolder(session.root),
+    folder: createRunFolder(context.root),
   };
-  if (node?.task.isReference) for (const line of describeOwnCode(node)) session.terminal.note(line);
-  for (const notice of describeReplacedSolutions(node ?? {})) session.terminal.note(notice);
-  return runAndReport(session, settings);
+  if (node?.task.isReference) for (const line of describeOwnCode(node)) context.terminal.note(line);
+  for (const notice of describeReplacedSolutions(node ?? {})) context.terminal.note(notice);
+  return runAndReport(context, settings);
 }
 
-async function runAndReport({ root, terminal }: Session, settings: ClusterSettings): Promise<ExitCode> {
+async function runAndReport({ root, terminal }: CommandContext, settings: ClusterSettings): Promise<ExitCode> {
   const { nodes, clients, seed, forMs, folder } = settings;
   terminal.note(
     `${nodes.length} nodes, ${clients} clients, ${forMs / 1000} seconds, seed ${seed} (repeat these faults with --seed ${seed})`,

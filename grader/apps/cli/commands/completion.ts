@@ -7,14 +7,14 @@ import { hasArchive } from '../../../grading/workbook/archive.ts';
 import { OFFERED_WORDS } from '../../../learning/study/quiz/quiz-topics.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { taskNumber } from '../../../grading/workbook/task-id.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shellQuote } from '../../../base/text/shell-quote.ts';
 
 const shells = ['bash', 'zsh', 'fish'] as const;
 const argumentWords: Readonly<Record<string, readonly string[]>> = { completion: shells, quiz: OFFERED_WORDS };
 type Shell = (typeof shells)[number];
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'completion [shell]',
     'Print a shell script that defines `grade` and enables tab completion',
@@ -28,8 +28,8 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
       const shell = args.shell ?? shellOf(process.env);
       if (!isShell(shell))
         throw new UsageError(`Completion is not available for \`${shell}\`. Supported shells: ${shells.join(', ')}.`);
-      session.terminal.printRaw(
-        scripts[shell](shellQuote(process.execPath), shellQuote(join(session.root, 'grader', 'bin', 'grade.js'))),
+      context.terminal.printRaw(
+        scripts[shell](shellQuote(process.execPath), shellQuote(join(context.root, 'grader', 'bin', 'grade.js'))),
       );
       finish(exitCodes.passed);
     },
@@ -40,11 +40,11 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
  * tasks.
  */
 export async function completionsOf(
-  session: Session,
+  context: CommandContext,
   helpOf: (command: readonly string[]) => Promise<string>,
   [, ...line]: readonly string[],
 ): Promise<readonly string[]> {
-  const { root } = session;
+  const { root } = context;
   const current = line.at(-1) ?? '';
   if (line.at(-2) === '--format') return formats.map(({ name }) => name).filter((name) => name.startsWith(current));
   if (line.at(-2) === '--puzzle') {
@@ -71,7 +71,7 @@ export async function completionsOf(
         ? []
         : ((command && argumentWords[command]) ?? [
             ...(first === '' ? words : []),
-            ...(isCommand(first) && !commands[first].tasks ? [] : await taskCompletions(session, current)),
+            ...(isCommand(first) && !commands[first].tasks ? [] : await taskCompletions(context, current)),
           ]);
   return [...new Set(candidates)].filter((word) => word.startsWith(current));
 }
@@ -84,8 +84,8 @@ function optionsIn(help: string): readonly string[] {
 }
 
 /** Returns task numbers if the word starts with a digit, otherwise folder names and `all`. */
-async function taskCompletions(session: Session, current: string): Promise<readonly string[]> {
-  const { tasks } = await session.loadTasks();
+async function taskCompletions(context: CommandContext, current: string): Promise<readonly string[]> {
+  const { tasks } = await context.loadTasks();
   const folders = tasks.map(({ id }) => id);
   if (!/^\d/.test(current)) return [...folders, 'all'];
   return folders.flatMap((id) => {

@@ -5,10 +5,10 @@ import { glossaryLines, glossaryListLines } from '../../../learning/report/termi
 import { jsonConcepts } from '../../../learning/report/json-study.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { lookUp, withClosestAnswers } from '../actions/look-up.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'concepts [word..]',
     'Look up a term in the glossary, or list all terms',
@@ -28,13 +28,13 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ['$0 concepts why are timeouts random', 'Show the three best answers to a question'],
         ]),
     async (args) => {
-      await explain(session, args.word.map(String).join(' '), args.json);
+      await explain(context, args.word.map(String).join(' '), args.json);
       finish(exitCodes.passed);
     },
   );
 
-async function explain(session: Session, word: string, json: boolean): Promise<void> {
-  const { root, terminal } = session;
+async function explain(context: CommandContext, word: string, json: boolean): Promise<void> {
+  const { root, terminal } = context;
   const options = reportOptions(root, terminal);
   // The rules load every protocol, which would slow down the start of all other commands.
   const { allRules } = await import('../../../learning/study/rules.ts');
@@ -43,10 +43,10 @@ async function explain(session: Session, word: string, json: boolean): Promise<v
     throw new UsageError('This workbook has no glossary: tasks/glossary.md is missing, or empty.');
   const found = word === '' ? glossary : searchGlossary(word, glossary);
   if (!json && (typeof found === 'string' || isGlossaryGuess(word, found))) {
-    await lookUp(session, { query: word, notFound: typeof found === 'string' ? found : undefined, reveals: true });
+    await lookUp(context, { query: word, notFound: typeof found === 'string' ? found : undefined, reveals: true });
     return;
   }
-  if (typeof found === 'string') throw new UsageError(await withClosestAnswers(session, word, found));
+  if (typeof found === 'string') throw new UsageError(await withClosestAnswers(context, word, found));
   if (json) terminal.printRaw(jsonConcepts(found));
   else terminal.print(word === '' ? glossaryListLines(found, options) : glossaryLines(found, options));
 }

@@ -12,7 +12,7 @@ import { saveWithDiagrams } from '../actions/save-result.ts';
 import { run } from '../../../grading/runner/run-once.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { createSession } from '../session.ts';
+import { createCommandContext } from '../command-context.ts';
 import { debugTest } from './debug.ts';
 import { createFakeTerminal } from '../testing/fake-terminal.ts';
 import { gradeIn } from '../testing/grade-in.ts';
@@ -153,7 +153,7 @@ test('pauses before a call that never returns', async () => {
   const { terminal, screen, waitForText } = createFakeTerminal();
   const heartbeatTimeoutMs = 1500;
   const ended = debugTest(
-    createSession({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }),
+    createCommandContext({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }),
     found,
     { test: hanging, seed: 1 },
     0,

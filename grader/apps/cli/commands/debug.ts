@@ -30,7 +30,7 @@ import { requireScenario } from '../actions/require-scenario.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
 import { printMessage } from '../terminal/print-message.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { rerunTests } from '../actions/rerun-tests.ts';
@@ -39,7 +39,7 @@ import { titleOf } from '../../../grading/results/test-title.ts';
 
 const PORT_MAX = 65_535;
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'debug [task]',
     'Pause in a debugger just before the call that causes a failure',
@@ -73,11 +73,11 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const port = requireInteger('--port', args.port, 0, PORT_MAX);
-      const task = await resolveFailedTask(session, args, 'npx grade debug task-03');
+      const task = await resolveFailedTask(context, args, 'npx grade debug task-03');
       if (args.schedule !== undefined)
-        return finish(await debugSavedRun(session, task, { ...args, schedule: args.schedule }, port));
-      const target = await resolveTarget(session, task, args);
-      finish(typeof target === 'number' ? target : await debugTest(session, task, target, port));
+        return finish(await debugSavedRun(context, task, { ...args, schedule: args.schedule }, port));
+      const target = await resolveTarget(context, task, args);
+      finish(typeof target === 'number' ? target : await debugTest(context, task, target, port));
     },
   );
 
@@ -96,12 +96,16 @@ interface TargetArguments extends ReportedRun {
  * Picks the test and seed from the options or the last failure. If there is nothing to debug, prints the reason and
  * returns an exit code.
  */
-async function resolveTarget(session: Session, task: Task, args: TargetArguments): Promise<DebugTarget | ExitCode> {
+async function resolveTarget(
+  context: CommandContext,
+  task: Task,
+  args: TargetArguments,
+): Promise<DebugTarget | ExitCode> {
   const { test } = args;
   const { seed, scenario } = parseReportedRun(args);
   const tests = resolveTestNames(task, test);
   const [name = ''] = tests;
-  const saved = await readLastRunOf(session.root, task);
+  const saved = await readLastRunOf(context.root, task);
   const last = saved.result;
   const lastResults = last?.tests ?? [];
   const runOf = (failed: TestResult | undefined): ReportedRun =>
@@ -110,7 +114,7 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
       : { seed, scenario };
   if (test !== undefined || hasFuzzTest(task.manifest))
     return targetNamed(task, name, runOf(lastResults.find((one) => one.name === name)));
-  if (seed !== undefined) return findFirstFailing(session, task, { seed, scenario });
+  if (seed !== undefined) return findFirstFailing(context, task, { seed, scenario });
   const failed = (last && counterexampleOf(last)) ?? lastResults.find(isNotWritten);
   if (failed && task.manifest.tests.some((one) => one.name === failed.name))
     return targetNamed(task, failed.name, runOf(failed));
@@ -121,8 +125,8 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
       : `a seed or a test: npx grade debug ${taskName} --seed 7`;
   const reason = saved.result
     ? `Nothing failed when ${taskName} was last graded, so there is no failure to debug. Grade it first: npx grade ${taskName}`
-    : describeMissingRun(session, task.id, saved);
-  printMessage(session, `${reason}. Or name ${alternative}`);
+    : describeMissingRun(context, task.id, saved);
+  printMessage(context, `${reason}. Or name ${alternative}`);
   return exitCodes.failed;
 }
 
@@ -133,54 +137,58 @@ function targetNamed({ manifest }: Task, name: string, run: ReportedRun): DebugT
 }
 
 /** Finds the first simulated test that fails with this seed. */
-async function findFirstFailing(session: Session, task: Task, run: ReportedRun): Promise<DebugTarget | ExitCode> {
+async function findFirstFailing(
+  context: CommandContext,
+  task: Task,
+  run: ReportedRun,
+): Promise<DebugTarget | ExitCode> {
   // Skip exhaustive tests, which use no seed.
   const tests = simulatedTestNames(task.manifest);
   const withheld = describeWithheldTests(task);
   if (withheld !== null && tests.length === 0) throw new UsageError(withheld);
-  const results = await rerunTests(session, task, tests, suiteOptionsForReplay(run));
+  const results = await rerunTests(context, task, tests, suiteOptionsForReplay(run));
   if (typeof results === 'number') return results;
   requireScenario(run.scenario, results);
   const failing = results.find(({ verdict }) => verdict !== 'pass');
   if (failing) return targetNamed(task, failing.name, run);
   printMessage(
-    session,
+    context,
     `With seed ${run.seed}, all simulated tests of ${shortId(task.id)} pass, so there is nothing to debug. To debug a unit test, select it with --test.`,
   );
-  if (withheld !== null) session.terminal.note(withheld);
+  if (withheld !== null) context.terminal.note(withheld);
   return exitCodes.passed;
 }
 
 /** Debugs a run saved from the `grade play` page. If it violates no invariant, pauses at its last step. */
 async function debugSavedRun(
-  session: Session,
+  context: CommandContext,
   task: Task,
   args: TargetArguments & { readonly schedule: string },
   port: number,
 ): Promise<ExitCode> {
-  const { puzzle, ...run } = await readSavedRun(session, task, args);
+  const { puzzle, ...run } = await readSavedRun(context, task, args);
   if (puzzle)
     throw new UsageError(
       `This run belongs to the puzzle \`${puzzle.name}\` and does not use your code. To replay it: npx grade replay ${shortId(task.id)} --schedule ${args.schedule}`,
     );
   // A starter gets no stand-ins, so its run ends at the first stub.
-  const standIns = (await resolveStandIns(session, task)) ?? [];
+  const standIns = (await resolveStandIns(context, task)) ?? [];
   return withReplayTask(task, { ...run, standIns }, (singleTestTask) => {
     const [test] = singleTestTask.manifest.tests;
     if (!test) throw new Error('Expected one test for the saved run, but found none.');
-    return debugTest(session, singleTestTask, { test, seed: 1, pausesIfPassing: true }, port);
+    return debugTest(context, singleTestTask, { test, seed: 1, pausesIfPassing: true }, port);
   });
 }
 
 /** Runs the test twice: first to find the failing call, then under the debugger to pause before it. */
 export async function debugTest(
-  session: Session,
+  context: CommandContext,
   task: Task,
   { test, seed, scenario, pausesIfPassing = false }: DebugTarget,
   port: number,
   limits: Partial<Limits> = {},
 ): Promise<ExitCode> {
-  const { root, toolkit, terminal } = session;
+  const { root, toolkit, terminal } = context;
   const options = suiteOptionsForReplay({ seed, scenario });
   // A watchdog that kills the test processes if this process dies.
   const guardian = startGuardian();
@@ -199,13 +207,13 @@ export async function debugTest(
       const { problem, result, lastCall, exitOutput } = await debugRun({ ...common, signal });
       terminal.status(null);
       if (signal.aborted) return exitCodes.interrupted;
-      if (problem) return reportLoadError(session, problem);
+      if (problem) return reportLoadError(context, problem);
       if (!result)
         throw new Error(
           `The test could not be run.${exitOutput === undefined || exitOutput === '' ? '' : ` Output: ${exitOutput}`}`,
         );
       requireScenario(scenario, [result]);
-      const call = callToStopBefore(session, task, result, { seed, lastCall, pausesIfPassing });
+      const call = callToStopBefore(context, task, result, { seed, lastCall, pausesIfPassing });
       if (call === null) return result.verdict === 'pass' ? exitCodes.passed : exitCodes.failed;
       const outcome = { isPortTaken: false };
       const onWaiting = (url: string | null): void => {
@@ -213,7 +221,7 @@ export async function debugTest(
         else
           terminal.print(
             attachDebuggerLines(
-              { url, test: result, file: shownPath(session, task.submission) },
+              { url, test: result, file: shownPath(context, task.submission) },
               reportOptions(root, terminal),
             ),
           );
@@ -221,7 +229,7 @@ export async function debugTest(
       await debugRun({ ...common, stop: { call, port }, signal, onWaiting });
       if (isAborted(signal)) return exitCodes.interrupted;
       printMessage(
-        session,
+        context,
         outcome.isPortTaken
           ? `The debugger could not start: port ${port} is in use, perhaps by another debugger. Stop that process, or use --port 0 to pick a free port.`
           : 'The run has finished.',
@@ -244,26 +252,26 @@ function isAborted({ aborted }: AbortSignal): boolean {
  * and returns null.
  */
 function callToStopBefore(
-  session: Session,
+  context: CommandContext,
   { id, submission }: Task,
   result: TestResult,
   { seed = 1, lastCall, pausesIfPassing }: Omit<DebugTarget, 'test'> & { readonly lastCall: number | undefined },
 ): number | null {
-  const { root, terminal } = session;
+  const { root, terminal } = context;
   const { verdict, failure } = result;
   if (verdict === 'grader-error') throw new Error(failure?.summary ?? 'The test produced no verdict.');
   if (verdict === 'pass' && pausesIfPassing && lastCall !== undefined) return lastCall;
   if (verdict === 'pass') {
     printMessage(
-      session,
+      context,
       `“${titleOf(result)}” passes${result.suite === 'unit' ? '' : ` with seed ${seed}`}: there is nothing to debug.`,
     );
     return null;
   }
   if (isNotWritten(result)) {
     printMessage(
-      session,
-      `“${titleOf(result)}” needs code that is not written yet. Edit ${shownPath(session, submission)}, then run: npx grade ${shortId(id)}`,
+      context,
+      `“${titleOf(result)}” needs code that is not written yet. Edit ${shownPath(context, submission)}, then run: npx grade ${shortId(id)}`,
     );
     return null;
   }
@@ -271,6 +279,6 @@ function callToStopBefore(
   // For a run that was killed, only the last call it reached is known.
   const call = failure?.stopBefore?.call ?? lastCall;
   if (call === undefined)
-    printMessage(session, 'The test fails before it calls any of your functions, so there is no call to debug.');
+    printMessage(context, 'The test fails before it calls any of your functions, so there is no call to debug.');
   return call ?? null;
 }

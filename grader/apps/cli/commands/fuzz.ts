@@ -2,14 +2,14 @@ import { availableParallelism } from 'node:os';
 import { fuzzTask } from '../actions/fuzz-task.ts';
 import { resolveTask, withFuzzing } from '../actions/resolve-tasks.ts';
 import { JOBS_MAX, runOptions, taskArgument } from '../options.ts';
-import type { AddCommand } from '../session.ts';
+import type { AddCommand } from '../command-context.ts';
 import { requireInteger } from '../../../base/usage-error.ts';
 import { suiteOptions } from '../../../grading/pipeline/suite-options.ts';
 
 const SECONDS_DEFAULT = 60;
 const SECONDS_MAX = 86_400;
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'fuzz [task]',
     'Search for bugs with generated clusters and inputs; changes no points',
@@ -39,7 +39,7 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
         workers: jobs === undefined ? availableParallelism() : requireInteger('--jobs', jobs, 1, JOBS_MAX),
         retriesFailures: seed === undefined,
       };
-      const task = withFuzzing(session, await resolveTask(session, selector, 'npx grade fuzz task-03'));
-      finish(await fuzzTask(session, task, settings));
+      const task = withFuzzing(context, await resolveTask(context, selector, 'npx grade fuzz task-03'));
+      finish(await fuzzTask(context, task, settings));
     },
   );

@@ -3,9 +3,9 @@ import { resolveDocuments } from '../actions/documents.ts';
 import { gradeTasks } from '../actions/grade-tasks.ts';
 import { showMap } from './map.ts';
 import { formatOptions, pageOptions, runOptions, tasksArgument } from '../options.ts';
-import type { AddCommand } from '../session.ts';
+import type { AddCommand } from '../command-context.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     '$0 [tasks..]',
     'Grade tasks, or show your progress if none are given',
@@ -54,15 +54,15 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const tasks = args.tasks.map(String);
-      if (tasks.length > 0) return finish(await gradeTasks(session, { ...args, tasks }));
+      if (tasks.length > 0) return finish(await gradeTasks(context, { ...args, tasks }));
       if (args.reference) throw new UsageError('Name the tasks to check, as in: npx grade all --reference');
       if (args.submission !== undefined)
         throw new UsageError('Name the tasks to grade, as in: npx grade task-03 --isolated --submission upload');
-      if (resolveDocuments(session, args).length > 0) {
+      if (resolveDocuments(context, args).length > 0) {
         throw new UsageError(
           'No tasks were given for the report. Name some, as in `npx grade all --html`, or run `npx grade report` for the last results.',
         );
       }
-      finish(await showMap(session));
+      finish(await showMap(context));
     },
   );

@@ -9,9 +9,9 @@ import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
 import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
 import { plural } from '../../../base/text/plural.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'handout <folder>',
     'Build the edition for learners, with solutions and hidden tests packed into an archive',
@@ -47,18 +47,18 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ['$0 handout ../for-students --no-walkthroughs', 'Leave out how to write each step'],
         ]),
     async ({ folder, tasks: list, publicOnly, solutions, walkthroughs = true, package: isPackage }) => {
-      const { root, terminal } = session;
+      const { root, terminal } = context;
       if (folder === '')
         throw new UsageError('Name a zip or a folder, such as `npx grade handout ../for-students.zip`.');
-      const tasks = await resolveTaskList(session, list);
+      const tasks = await resolveTaskList(context, list);
       // Imported on demand because the starter generator takes half a second to load.
       const { buildHandout } = await import('../../../teaching/handout/hand-out.ts');
       const { asPackage } = await import('../../../teaching/handout/create-package.ts');
       const handout = await buildHandout(root, tasks, { publicOnly, solutions, walkthroughs });
-      const { files, copies } = await write(session, isPackage ? await asPackage(root, handout) : handout, folder);
-      await warnOfLeftovers(session, tasks);
+      const { files, copies } = await write(context, isPackage ? await asPackage(root, handout) : handout, folder);
+      await warnOfLeftovers(context, tasks);
       await warnOfUnlistedSuites(
-        session,
+        context,
         tasks.map(({ id }) => id),
       );
       const { points, allPoints } = handout;
@@ -81,7 +81,7 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
   );
 
 async function write(
-  { root, cwd }: Session,
+  { root, cwd }: CommandContext,
   edition: Edition,
   name: string,
 ): Promise<{ readonly files: number; readonly copies: string | null }> {

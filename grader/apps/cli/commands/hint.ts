@@ -23,11 +23,11 @@ import { hasChanged, wasSavedAfter } from '../../../learning/progress/changed-fi
 import { readProgress } from '../../../learning/progress/progress.ts';
 import { typeErrorsOf } from '../../../grading/results/type-errors.ts';
 import { fuzzOption, taskArgument } from '../options.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'hint [task]',
     'Show the next hint for the last failure',
@@ -42,11 +42,11 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const format = await nextHint(
-        session,
-        await resolveFailedTask(session, args, 'npx grade hint task-03'),
+        context,
+        await resolveFailedTask(context, args, 'npx grade hint task-03'),
         args.all,
       );
-      session.terminal.print(format(reportOptions(session.root, session.terminal)));
+      context.terminal.print(format(reportOptions(context.root, context.terminal)));
       finish(exitCodes.passed);
     },
   );
@@ -55,18 +55,18 @@ type HintFormatter = (options: ReportOptions) => readonly string[];
 
 /** Advances to the next hint for the task's last grading, or selects every hint if `all` is set. */
 export async function nextHint(
-  session: Session,
+  context: CommandContext,
   task: Task,
   all: boolean,
   inWatchMode = false,
 ): Promise<HintFormatter> {
-  const last = await readLastRunOf(session.root, task);
-  if (last.result) return nextHintForRun(session, task, last, all, inWatchMode);
-  return ({ width }) => wrap(describeMissingRun(session, task.id, last, inWatchMode ? 'key r' : undefined), width);
+  const last = await readLastRunOf(context.root, task);
+  if (last.result) return nextHintForRun(context, task, last, all, inWatchMode);
+  return ({ width }) => wrap(describeMissingRun(context, task.id, last, inWatchMode ? 'key r' : undefined), width);
 }
 
 async function nextHintForRun(
-  { root, terminal }: Session,
+  { root, terminal }: CommandContext,
   task: Task,
   last: SavedRun,
   all: boolean,

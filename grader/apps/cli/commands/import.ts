@@ -19,11 +19,11 @@ import type { Discovery } from '../../../grading/results/model.ts';
 import { offerLostWork } from '../actions/lost-work.ts';
 import { workFileOf } from '../actions/work-file.ts';
 import { printMessage } from '../terminal/print-message.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { importRecords } from '../../../learning/study/import-records.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'import <folder>',
     'Import your files and points from an older copy of the workbook or from the site',
@@ -49,16 +49,16 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ['$0 import ../the-consensus-old --yes', 'Also replace files that you have edited here'],
           ['$0 import ~/Downloads/the-consensus.zip', 'Continue the work that you began in a browser'],
         ]),
-    async (args) => finish(await importFrom(session, args.folder, args.yes)),
+    async (args) => finish(await importFrom(context, args.folder, args.yes)),
   );
 
-async function importFrom(session: Session, folder: string, overwrite: boolean): Promise<ExitCode> {
-  const { root, cwd } = session;
+async function importFrom(context: CommandContext, folder: string, overwrite: boolean): Promise<ExitCode> {
+  const { root, cwd } = context;
   const oldRoot = resolve(cwd, folder);
   if ((await realpath(oldRoot).catch(() => oldRoot)) === (await realpath(root)))
     throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
   const isFile = (await stat(oldRoot).catch(() => null))?.isFile() ?? false;
-  const { tasks } = await session.loadTasks();
+  const { tasks } = await context.loadTasks();
   await using copy = await mkdtempDisposable(join(tmpdir(), 'grade-import-'));
   // Imported on demand because it loads the zip library.
   const { openImport } = await import('../../../learning/import/open-import.ts');
@@ -74,62 +74,62 @@ async function importFrom(session: Session, folder: string, overwrite: boolean):
         : `${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`,
     );
   for (const id of source.unknownTasks)
-    printMessage(session, `${taskFolder(id)} was skipped: this workbook has no ${id}.`);
-  for (const path of source.damaged) printMessage(session, `${path} was skipped: it is damaged.`);
-  return await importWorkbook(session, source.root, source.discovery, overwrite);
+    printMessage(context, `${taskFolder(id)} was skipped: this workbook has no ${id}.`);
+  for (const path of source.damaged) printMessage(context, `${path} was skipped: it is damaged.`);
+  return await importWorkbook(context, source.root, source.discovery, overwrite);
 }
 
 async function importWorkbook(
-  session: Session,
+  context: CommandContext,
   oldRoot: string,
   previous: Discovery,
   overwrite: boolean,
 ): Promise<ExitCode> {
-  const { root } = session;
-  const current = await session.loadTasks();
+  const { root } = context;
+  const current = await context.loadTasks();
   let code: ExitCode = exitCodes.passed;
   const files: Record<string, CurrentFile> = {};
   const oldTasks = [...previous.tasks, ...(previous.withdrawn ?? [])];
   for (const [done, oldTask] of oldTasks.entries()) {
-    session.terminal.status(`${progressBar(done, oldTasks.length)}  ${escapeText(oldTask.id)}`);
+    context.terminal.status(`${progressBar(done, oldTasks.length)}  ${escapeText(oldTask.id)}`);
     const task = current.tasks.find(({ id }) => id === oldTask.id);
     const from = oldTask.submission;
     if (!task) {
-      printMessage(session, `${from.replaceAll('\\', '/')} was skipped: this workbook has no ${oldTask.id}.`);
+      printMessage(context, `${from.replaceAll('\\', '/')} was skipped: this workbook has no ${oldTask.id}.`);
       continue;
     }
     const isOldStarter = workFileOf(oldRoot, oldTask).isStarter;
     const outcome = await importSolution({ file: workFileOf(root, task), from, isOldStarter, force: overwrite });
     files[task.id] = await fileAfterImport(task, outcome);
     if (outcome.kind === 'problem' || outcome.kind === 'kept') code = exitCodes.failed;
-    const message = describeOutcome(session, task.submission, outcome);
-    if (message !== null) printMessage(session, message);
+    const message = describeOutcome(context, task.submission, outcome);
+    if (message !== null) printMessage(context, message);
     for (const copy of oldTask.copies ?? [])
-      printMessage(session, `${copy} was skipped: only the file in the folder ${oldTask.id} is imported.`);
+      printMessage(context, `${copy} was skipped: only the file in the folder ${oldTask.id} is imported.`);
   }
   for (const { id } of previous.broken)
-    printMessage(session, `The old task.json of ${id} can't be read. Copy your file for that task manually.`);
+    printMessage(context, `The old task.json of ${id} can't be read. Copy your file for that task manually.`);
   const progressBefore = await readProgress(root);
-  for (const warning of await importRecords(root, oldRoot, files)) printMessage(session, warning);
+  for (const warning of await importRecords(root, oldRoot, files)) printMessage(context, warning);
   await removeReplacedResults(root, progressBefore, files);
   for (const task of current.tasks) await importBackups(workFileOf(root, task), oldRoot);
   printMessage(
-    session,
+    context,
     Object.values(files).every(({ origin }) => origin !== 'imported')
       ? 'Your points were imported, but no files.'
       : 'Your points were imported too. Grade again, because there may be new tests: npx grade all',
   );
-  await offerLostWork(session);
+  await offerLostWork(context);
   return code;
 }
 
-function describeOutcome(session: Session, file: string, outcome: ImportOutcome): string | null {
-  const name = shownPath(session, file);
+function describeOutcome(context: CommandContext, file: string, outcome: ImportOutcome): string | null {
+  const name = shownPath(context, file);
   switch (outcome.kind) {
     case 'nothing-new':
       return null;
     case 'taken':
-      return `${name} was imported.${outcome.backup === null ? '' : ` The previous file is saved as ${shownPath(session, outcome.backup)}.`}`;
+      return `${name} was imported.${outcome.backup === null ? '' : ` The previous file is saved as ${shownPath(context, outcome.backup)}.`}`;
     case 'kept':
       return `${name} was skipped, because you have edited it here. Use --yes to overwrite it; a copy is saved in .grade/backup.`;
     case 'problem':

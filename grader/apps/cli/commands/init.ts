@@ -5,9 +5,9 @@ import { installStarters } from '../../../learning/progress/install-starters.ts'
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { resolveTasksOrEverything } from '../actions/resolve-tasks.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'init [folder]',
     'Create a workbook that is ready to grade',
@@ -22,9 +22,9 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
         .example([['$0 init my-book', 'Create a workbook in the folder my-book']]),
     async ({ folder, install }) => {
       if (!folder) throw new UsageError('Name a folder for the workbook, such as `npx grade init my-book`.');
-      const { cwd, terminal } = session;
+      const { cwd, terminal } = context;
       const target = resolve(cwd, folder);
-      await writeWorkbook(session, target);
+      await writeWorkbook(context, target);
       const command = installCommand(target);
       if (install) terminal.note(`Installing packages with \`${command}\`.`);
       const isInstalled = install && runNpm(command, target);
@@ -41,7 +41,7 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
   );
 
 /** Writes the learners' edition with all tests, solutions and starters. */
-async function writeWorkbook(session: Session, target: string): Promise<void> {
+async function writeWorkbook(context: CommandContext, target: string): Promise<void> {
   // Imported on demand, because it loads the compiler.
   const { buildHandout } = await import('../../../teaching/handout/hand-out.ts');
   const { folderAt, isOccupied } = await import('../../../teaching/handout/destination.ts');
@@ -50,9 +50,9 @@ async function writeWorkbook(session: Session, target: string): Promise<void> {
     throw new UsageError(
       `${target} already exists and is not an empty folder. Nothing was written. Choose another name.`,
     );
-  const tasks = await resolveTasksOrEverything(session);
+  const tasks = await resolveTasksOrEverything(context);
   try {
-    const edition = await buildHandout(session.root, tasks, { publicOnly: false, solutions: true });
+    const edition = await buildHandout(context.root, tasks, { publicOnly: false, solutions: true });
     await folderAt(target).replace(packEdition(edition));
     const problem = await installStarters(target);
     if (problem !== null) throw new UsageError(problem);

@@ -16,10 +16,10 @@ import { selectTasks } from '../../../grading/workbook/select.ts';
 import { lookUp, withClosestAnswers } from '../actions/look-up.ts';
 import { drill, type DrillContext } from '../actions/drill.ts';
 import { openPrompt } from '../terminal/prompt.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'interview [topic..]',
     'Practise interview questions with spaced repetition',
@@ -60,7 +60,7 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ['$0 interview task-03', "Practise one task's questions"],
           ['$0 interview byzantine --list', 'List all questions about a topic'],
         ]),
-    async (args) => finish(await interview(session, { ...args, topic: args.topic.map(String).join(' ') })),
+    async (args) => finish(await interview(context, { ...args, topic: args.topic.map(String).join(' ') })),
   );
 
 interface InterviewArguments {
@@ -71,20 +71,23 @@ interface InterviewArguments {
   readonly json: boolean;
 }
 
-async function interview(session: Session, { topic, list, all, shuffle, json }: InterviewArguments): Promise<ExitCode> {
-  const { root, terminal } = session;
+async function interview(
+  context: CommandContext,
+  { topic, list, all, shuffle, json }: InterviewArguments,
+): Promise<ExitCode> {
+  const { root, terminal } = context;
   const options = reportOptions(root, terminal);
-  let chosen = await resolveQuestions(session, topic);
+  let chosen = await resolveQuestions(context, topic);
   const isFreeText = !hasFilter(topic) && (typeof chosen === 'string' || chosen.isGuess === true);
   if (isFreeText && !json) {
     const notFound = typeof chosen === 'string' ? chosen : undefined;
-    const cards = await lookUp(session, { query: topic, notFound, reveals: !list && !terminal.canAsk });
+    const cards = await lookUp(context, { query: topic, notFound, reveals: !list && !terminal.canAsk });
     if (list || !terminal.canAsk || cards.length === 0) return exitCodes.passed;
     terminal.print(['']);
     chosen = { questions: cards, best: cards };
   }
   if (typeof chosen === 'string')
-    throw new UsageError(isFreeText ? await withClosestAnswers(session, topic, chosen) : chosen);
+    throw new UsageError(isFreeText ? await withClosestAnswers(context, topic, chosen) : chosen);
   const history = await readHistory(root);
   const plan = planDrill(chosen, history, { asksAll: all, shuffleSeed: shuffle ? randomInt(2 ** 32) : undefined });
   const { questions } = shuffle ? plan : chosen;
@@ -93,13 +96,13 @@ async function interview(session: Session, { topic, list, all, shuffle, json }: 
       'Practice needs an interactive terminal. `npx grade interview --list` prints the questions; their answers are in the interview.md of each task.',
     );
   }
-  if (history.problem !== null) printNote(session, history.problem);
+  if (history.problem !== null) printNote(context, history.problem);
   if (json) terminal.printRaw(jsonQuestions(questions, history));
   else if (list) terminal.print(questionListLines(questions, history, new Date(), options));
   if (json || list) return exitCodes.passed;
   const prompt = openPrompt();
   try {
-    return (await runDrill(session, plan, prompt.ask)) === 'interrupted' ? exitCodes.interrupted : exitCodes.passed;
+    return (await runDrill(context, plan, prompt.ask)) === 'interrupted' ? exitCodes.interrupted : exitCodes.passed;
   } finally {
     prompt.close();
   }
@@ -107,13 +110,13 @@ async function interview(session: Session, { topic, list, all, shuffle, json }: 
 
 /** Drills the questions and saves when each is due next. */
 export async function runDrill(
-  session: Session,
+  context: CommandContext,
   plan: DrillPlan<Question>,
   ask: DrillContext['ask'],
 ): Promise<'done' | 'interrupted'> {
-  const { root, terminal } = session;
+  const { root, terminal } = context;
   const { createFsrsScheduler } = await import('../../../learning/study/fsrs-schedule.ts');
-  const { tasks } = await session.loadTasks();
+  const { tasks } = await context.loadTasks();
   return drill(
     {
       ...plan,
@@ -122,7 +125,7 @@ export async function runDrill(
       now: () => new Date(),
       ask,
       print: terminal.print,
-      saveAnswer: createAnswerSaver(session),
+      saveAnswer: createAnswerSaver(context),
       weakestTopics: () => readWeakestTopics(root, tasks),
     },
     reportOptions(root, terminal),
@@ -130,8 +133,8 @@ export async function runDrill(
 }
 
 /** Returns a message if no card matches. */
-async function resolveQuestions(session: Session, topic: string): Promise<CardSelection<Question> | string> {
-  const { root, cwd, loadTasks } = session;
+async function resolveQuestions(context: CommandContext, topic: string): Promise<CardSelection<Question> | string> {
+  const { root, cwd, loadTasks } = context;
   const { tasks } = await loadTasks();
   const questions = await readAllQuestions(root, tasks);
   if (questions.length === 0) throw new UsageError('There are no interview questions in this workbook yet.');
@@ -150,19 +153,19 @@ async function resolveQuestions(session: Session, topic: string): Promise<CardSe
 }
 
 /** Returns a function that saves a rating and prints each distinct warning only once. */
-function createAnswerSaver(session: Session): DrillContext['saveAnswer'] {
+function createAnswerSaver(context: CommandContext): DrillContext['saveAnswer'] {
   const printed = new Set<string>();
   const warn = (message: string | null): void => {
     if (message === null || printed.has(message)) return;
     printed.add(message);
-    printNote(session, message);
+    printNote(context, message);
   };
   return async (question, { grade, review }) => {
-    warn(await writeReview(session.root, question, review));
-    if (grade === 'again') warn(await saveForgottenCard(session.root, question.lesson.id, question.slug, new Date()));
+    warn(await writeReview(context.root, question, review));
+    if (grade === 'again') warn(await saveForgottenCard(context.root, question.lesson.id, question.slug, new Date()));
   };
 }
 
-function printNote({ terminal }: Session, message: string): void {
+function printNote({ terminal }: CommandContext, message: string): void {
   for (const line of wrap(message, terminal.width)) terminal.note(line);
 }

@@ -2,7 +2,7 @@ import { findChangedTasks } from '../../../learning/progress/changed-files.ts';
 import { checkProgressFile, readProgress } from '../../../learning/progress/progress.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { taskMap, type TaskMap } from '../../../learning/report/terminal/map-lines.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { introductionLines } from '../actions/introduction-lines.ts';
 import { restoreOffer } from '../actions/lost-work.ts';
@@ -10,10 +10,10 @@ import { readStandings } from '../../../learning/report/read-standings.ts';
 import { routeLines } from '../actions/route-lines.ts';
 
 /** `grade` without arguments: prints the task map, with the learner's progress and the next task. */
-export async function showMap(session: Session): Promise<ExitCode> {
-  const { lines, notes, hasBrokenTask } = await readMap(session);
-  session.terminal.print(lines);
-  for (const note of notes) session.terminal.note(note);
+export async function showMap(context: CommandContext): Promise<ExitCode> {
+  const { lines, notes, hasBrokenTask } = await readMap(context);
+  context.terminal.print(lines);
+  for (const note of notes) context.terminal.note(note);
   return hasBrokenTask ? exitCodes.graderError : exitCodes.passed;
 }
 
@@ -22,13 +22,13 @@ interface WorkbookMap extends TaskMap {
   readonly hasBrokenTask: boolean;
 }
 
-export async function readMap(session: Session): Promise<WorkbookMap> {
-  const { root, terminal, loadTasks } = session;
+export async function readMap(context: CommandContext): Promise<WorkbookMap> {
+  const { root, terminal, loadTasks } = context;
   const [discovery, progress, damaged] = await Promise.all([loadTasks(), readProgress(root), checkProgressFile(root)]);
   const [changed, standings, offer] = await Promise.all([
     findChangedTasks(root, discovery.tasks, progress),
     readStandings(root, discovery.tasks, progress),
-    restoreOffer(session),
+    restoreOffer(context),
   ]);
   const options = reportOptions(root, terminal);
   const { lines, list, rows } = taskMap(discovery, progress, options, changed, standings);

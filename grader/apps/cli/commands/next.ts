@@ -18,10 +18,10 @@ import {
 import { UsageError } from '../../../base/usage-error.ts';
 import { offerLostWork } from '../actions/lost-work.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'next [task]',
     'Show the next task, or choose the task to continue from',
@@ -38,15 +38,19 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ['$0 next --json', 'Print the next task as JSON'],
         ]),
     async ({ task, json }) => {
-      const chosen = task === undefined ? null : await resolveTask(session, task, 'npx grade next task-11');
-      const saveFailure = chosen && (await setCurrentTask(session.root, chosen));
-      if (saveFailure !== null) session.terminal.note(saveFailure.sentence);
-      finish(await showNext(session, json, chosen?.id));
-      await offerLostWork(session);
+      const chosen = task === undefined ? null : await resolveTask(context, task, 'npx grade next task-11');
+      const saveFailure = chosen && (await setCurrentTask(context.root, chosen));
+      if (saveFailure !== null) context.terminal.note(saveFailure.sentence);
+      finish(await showNext(context, json, chosen?.id));
+      await offerLostWork(context);
     },
   );
 
-async function showNext({ root, terminal, loadTasks }: Session, json: boolean, chosenId?: string): Promise<ExitCode> {
+async function showNext(
+  { root, terminal, loadTasks }: CommandContext,
+  json: boolean,
+  chosenId?: string,
+): Promise<ExitCode> {
   const [{ tasks, broken }, progress, { problem, ...history }] = await Promise.all([
     loadTasks(),
     readProgress(root),

@@ -15,12 +15,12 @@ import { fuzzOption, taskArgument } from '../options.ts';
 import { pickUnsolvedPuzzle, listPuzzles, puzzleForLearner, requirePuzzle } from './puzzle.ts';
 import { requirePlayable, resolveStage } from '../actions/playable.ts';
 import { printMessage } from '../terminal/print-message.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
 const EXAMPLE = 'npx grade play task-05';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'play [task]',
     'Watch your cluster run in the browser, and break it by hand',
@@ -68,50 +68,50 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const resolvePlayable = async (): Promise<Task> => {
-        const task = await resolveFailedTask(session, args, EXAMPLE);
-        await requirePlayable(session, task);
+        const task = await resolveFailedTask(context, args, EXAMPLE);
+        await requirePlayable(context, task);
         return task;
       };
       // Puzzles don't default to the last task: without a name, those of all tasks count.
       const named = args.task === undefined ? undefined : await resolvePlayable();
       if (args.list) {
-        await listPuzzles(session, named);
+        await listPuzzles(context, named);
         return finish(exitCodes.passed);
       }
-      if (args.puzzle !== undefined) return finish(await playPuzzle(session, args.puzzle, named));
+      if (args.puzzle !== undefined) return finish(await playPuzzle(context, args.puzzle, named));
       const task = named ?? (await resolvePlayable());
-      if (args.failure === true || args.fuzz === true) return finish(await playFailure(session, task));
+      if (args.failure === true || args.fuzz === true) return finish(await playFailure(context, task));
       // The cluster setup from `--servers` and `--byzantine`.
-      const stage = await resolveStage(session, task, args);
-      return finish(await play(session, task, { ...(stage && { stage }) }));
+      const stage = await resolveStage(context, task, args);
+      return finish(await play(context, task, { ...(stage && { stage }) }));
     },
   );
 
 /** Opens the play page on the last failing run, just before the failure. */
-export async function playFailure(session: Session, task: Task): Promise<ExitCode> {
-  const start = await reproduceFailedRun(session, task);
-  return typeof start === 'number' ? start : play(session, task, start);
+export async function playFailure(context: CommandContext, task: Task): Promise<ExitCode> {
+  const start = await reproduceFailedRun(context, task);
+  return typeof start === 'number' ? start : play(context, task, start);
 }
 
-async function playPuzzle(session: Session, name: string, task: Task | undefined): Promise<ExitCode> {
-  const puzzle = name === '' ? await pickUnsolvedPuzzle(session, task) : await requirePuzzle(session, name, task);
+async function playPuzzle(context: CommandContext, name: string, task: Task | undefined): Promise<ExitCode> {
+  const puzzle = name === '' ? await pickUnsolvedPuzzle(context, task) : await requirePuzzle(context, name, task);
   if (typeof puzzle === 'string') {
-    printMessage(session, puzzle);
+    printMessage(context, puzzle);
     return exitCodes.passed;
   }
-  const puzzleTask = task ?? (await resolveTask(session, puzzle.task, EXAMPLE));
-  const options = { puzzle: await puzzleForLearner(session, puzzleTask, puzzle) };
-  return withPuzzle(puzzleTask, puzzle, (mutatedTask) => play(session, mutatedTask, options));
+  const puzzleTask = task ?? (await resolveTask(context, puzzle.task, EXAMPLE));
+  const options = { puzzle: await puzzleForLearner(context, puzzleTask, puzzle) };
+  return withPuzzle(puzzleTask, puzzle, (mutatedTask) => play(context, mutatedTask, options));
 }
 
-async function play(session: Session, task: Task, start: PlayOptions = {}): Promise<ExitCode> {
-  const { root, terminal, toolkit } = session;
+async function play(context: CommandContext, task: Task, start: PlayOptions = {}): Promise<ExitCode> {
+  const { root, terminal, toolkit } = context;
   // Imported on demand because it loads the compiler.
   const { renderPlay } = await import('../../web/build/play/play-page.ts');
   const page: string | LoadProblem = await renderPlay(root, task, toolkit, start);
-  if (typeof page !== 'string') return reportLoadError(session, page);
+  if (typeof page !== 'string') return reportLoadError(context, page);
   const file = join(root, '.grade', 'play.html');
-  const relativePath = escapeText(shownPath(session, file));
+  const relativePath = escapeText(shownPath(context, file));
   try {
     await writeFileWithParents(file, page);
   } catch (error) {

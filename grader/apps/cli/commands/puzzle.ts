@@ -12,20 +12,20 @@ import { puzzleListLines } from '../../../learning/report/terminal/puzzle-lines.
 import { compareTaskIds, shortId } from '../../../grading/workbook/task-id.ts';
 import { taskStatuses } from '../../../learning/progress/task-status.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
 const LIST_HINT = 'Run `npx grade play --list` to list the puzzles.';
 
 /** Picks the next unsolved puzzle of `task`, or of the whole workbook. Returns a message if none is left. */
-export async function pickUnsolvedPuzzle(session: Session, task: Task | undefined): Promise<Puzzle | string> {
-  const entries = await orderedPuzzlesOf(session, task);
+export async function pickUnsolvedPuzzle(context: CommandContext, task: Task | undefined): Promise<Puzzle | string> {
+  const entries = await orderedPuzzlesOf(context, task);
   if (entries.length === 0)
     throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST_HINT}` : 'This workbook has no puzzles.');
   return nextPuzzle(entries) ?? `You have solved every puzzle${task ? ` of ${shortId(task.id)}` : ''}. ${LIST_HINT}`;
 }
 
-export async function requirePuzzle({ root }: Session, name: string, task: Task | undefined): Promise<Puzzle> {
+export async function requirePuzzle({ root }: CommandContext, name: string, task: Task | undefined): Promise<Puzzle> {
   const puzzles = await puzzlesOf(root, task);
   const found = puzzles.find((puzzle) => puzzle.name === name);
   if (found) return found;
@@ -39,19 +39,19 @@ export async function requirePuzzle({ root }: Session, name: string, task: Task 
 }
 
 /** Decides whether the learner may see the code of the puzzle's fix. */
-export async function puzzleForLearner({ root }: Session, task: Task, puzzle: Puzzle): Promise<LearnerPuzzle> {
+export async function puzzleForLearner({ root }: CommandContext, task: Task, puzzle: Puzzle): Promise<LearnerPuzzle> {
   const isTaskSolved = taskStatuses([task], await readProgress(root)).some(({ best, max }) => best === max);
   // A course that withholds tests or walkthroughs would not want to give the answers away.
   return toLearnerPuzzle(puzzle, { isTaskSolved, allowsReveal: !hasArchive(root) });
 }
 
-export async function listPuzzles(session: Session, task: Task | undefined): Promise<void> {
-  const { root, terminal } = session;
-  terminal.print(puzzleListLines(await orderedPuzzlesOf(session, task), reportOptions(root, terminal)));
+export async function listPuzzles(context: CommandContext, task: Task | undefined): Promise<void> {
+  const { root, terminal } = context;
+  terminal.print(puzzleListLines(await orderedPuzzlesOf(context, task), reportOptions(root, terminal)));
 }
 
 async function orderedPuzzlesOf(
-  { root, loadTasks }: Session,
+  { root, loadTasks }: CommandContext,
   task: Task | undefined,
 ): Promise<readonly PuzzleEntry<Puzzle>[]> {
   const [puzzles, bestSteps, practice] = await Promise.all([

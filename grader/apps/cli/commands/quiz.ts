@@ -10,11 +10,11 @@ import { UsageError, requireInteger } from '../../../base/usage-error.ts';
 import { loadCodeChanges } from '../../../grading/workbook/load-code-changes.ts';
 import { practiseQuiz } from '../actions/practise-quiz.ts';
 import { writeQuiz } from '../actions/write-quiz.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { openPrompt } from '../terminal/prompt.ts';
 import { parseSeed } from '../../../grading/pipeline/suite-options.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'quiz [topic..]',
     'Answer generated questions, and have your answers checked',
@@ -59,7 +59,7 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ['$0 quiz pbft', 'Practise one protocol'],
           ['$0 quiz raft --format markdown --out week-3.md', 'Write week-3.md and week-3-key.md'],
         ]),
-    async (args) => finish(await runQuiz(session, { ...args, topic: args.topic.join(' ') })),
+    async (args) => finish(await runQuiz(context, { ...args, topic: args.topic.join(' ') })),
   );
 
 interface QuizArguments {
@@ -71,8 +71,8 @@ interface QuizArguments {
   readonly out: string | undefined;
 }
 
-async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode> {
-  const { root, terminal } = session;
+async function runQuiz(context: CommandContext, args: QuizArguments): Promise<ExitCode> {
+  const { root, terminal } = context;
   const output = chooseOutput(args);
   const givenSeed = parseSeed(args.seed);
   const progress = await readProgress(root);
@@ -83,7 +83,7 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
     topics: familiar.length > 0 ? familiar : selectTopics(args.topic),
     count: args.count === undefined ? undefined : requireInteger('--count', args.count, 1, QUESTION_COUNT_MAX),
   };
-  const { tasks } = await session.loadTasks();
+  const { tasks } = await context.loadTasks();
   const changes = await loadCodeChanges(
     root,
     tasks.map(({ id }) => id),
@@ -94,7 +94,7 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
   const quiz = createQuiz({ ...request, seed }, changes);
   if (quiz.count < (request.count ?? 0)) terminal.note(`This topic ends after question ${quiz.count}.`);
   if (output === 'json') terminal.printRaw(quizJson(quiz));
-  if (output === 'markdown') await writeQuiz(session, quiz, args.out);
+  if (output === 'markdown') await writeQuiz(context, quiz, args.out);
   if (output !== 'terminal') return exitCodes.passed;
   if (!terminal.canAsk)
     throw new UsageError(
@@ -104,7 +104,7 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
     terminal.note('This quiz covers the protocols that you have begun. For more: npx grade quiz all');
   const prompt = openPrompt();
   try {
-    return await practiseQuiz(session, quiz, changes, prompt.ask);
+    return await practiseQuiz(context, quiz, changes, prompt.ask);
   } finally {
     prompt.close();
   }

@@ -40,7 +40,7 @@ import { testRunnerOf } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
 import { puzzleForLearner } from './puzzle.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { describeWithheldTests, resolveTestNames } from '../actions/resolve-test-names.ts';
@@ -49,7 +49,7 @@ import { writeDocument } from '../actions/write-documents.ts';
 const DEFAULT_PAGE = '.grade/replay.html';
 const EVENT_MAX = 1_000_000;
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'replay [task]',
     'Rerun one seed of a task and print its events',
@@ -113,11 +113,11 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ],
         ]),
     async (args) => {
-      const task = await resolveFailedTask(session, args, 'npx grade replay task-03');
+      const task = await resolveFailedTask(context, args, 'npx grade replay task-03');
       finish(
         args.schedule === undefined
-          ? await replayTests(session, task, args)
-          : await replaySavedRun(session, task, { ...args, schedule: args.schedule }),
+          ? await replayTests(context, task, args)
+          : await replaySavedRun(context, task, { ...args, schedule: args.schedule }),
       );
     },
   );
@@ -135,32 +135,32 @@ interface ReplayArguments extends RunArguments {
   readonly reference: boolean;
 }
 
-async function replayTests(session: Session, task: Task, args: ReplayArguments): Promise<ExitCode> {
+async function replayTests(context: CommandContext, task: Task, args: ReplayArguments): Promise<ExitCode> {
   const withheld = args.test === undefined ? describeWithheldTests(task) : null;
   if (withheld !== null && resolveTestNames(task, undefined).length === 0) throw new UsageError(withheld);
-  const code = exitCodeOf(await replay(session, task, args));
-  if (withheld !== null && code === exitCodes.passed) session.terminal.note(withheld);
+  const code = exitCodeOf(await replay(context, task, args));
+  if (withheld !== null && code === exitCodes.passed) context.terminal.note(withheld);
   return code;
 }
 
 /** Prints the transcript of a run saved from the `grade play` page, whether or not it fails. */
 async function replaySavedRun(
-  session: Session,
+  context: CommandContext,
   task: Task,
   { schedule, ...args }: ReplayArguments & { readonly schedule: string },
 ): Promise<ExitCode> {
-  const { puzzle, ...run } = await readSavedRun(session, task, { ...args, schedule });
-  if (puzzle) return replayPuzzle(session, task, puzzle, run.schedule, args);
-  const standIns = args.reference ? [] : await resolveStandIns(session, task);
-  if (!standIns) session.terminal.note(`${task.manifest.file} isn't written yet, so the reference is used instead.`);
+  const { puzzle, ...run } = await readSavedRun(context, task, { ...args, schedule });
+  if (puzzle) return replayPuzzle(context, task, puzzle, run.schedule, args);
+  const standIns = args.reference ? [] : await resolveStandIns(context, task);
+  if (!standIns) context.terminal.note(`${task.manifest.file} isn't written yet, so the reference is used instead.`);
   const result = await withReplayTask(task, { ...run, ...(standIns && { standIns }) }, (singleTestTask) =>
-    replay(session, singleTestTask, { ...args, seed: 1, whole: true, reference: args.reference || !standIns }),
+    replay(context, singleTestTask, { ...args, seed: 1, whole: true, reference: args.reference || !standIns }),
   );
   const hasFailedAfterLoading = result.tasks.some(({ tests }) =>
     tests.some(({ failure }) => failure && failure.kind !== 'load'),
   );
   if (hasFailedAfterLoading && standIns && standIns.length > 0)
-    session.terminal.note(
+    context.terminal.note(
       "This run mixes your functions with the reference's, and two correct designs need not fit together. If you find no mistake, write the remaining functions and replay the run.",
     );
   return exitCodeOf(result);
@@ -171,7 +171,7 @@ async function replaySavedRun(
  * `opening` is the number of fixed steps before the player takes over.
  */
 async function replayPuzzle(
-  session: Session,
+  context: CommandContext,
   task: Task,
   puzzle: Puzzle,
   schedule: Schedule,
@@ -184,32 +184,32 @@ async function replayPuzzle(
     );
   const result = await withPuzzle(task, puzzle, (mutatedTask) =>
     withReplayTask(mutatedTask, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
-      replay(session, run, { ...args, seed: 1, whole: true, isPuzzle: true }, withoutLines),
+      replay(context, run, { ...args, seed: 1, whole: true, isPuzzle: true }, withoutLines),
     ),
   );
   if (args.reference) return exitCodeOf(result);
   const [test] = result.tasks.flatMap(({ tests }) => tests);
   if (!test?.failure?.rule) {
-    session.terminal.note(
+    context.terminal.note(
       `The puzzle isn't solved: this run breaks no rule. To try again: npx grade play --puzzle ${name}`,
     );
     return exitCodeOf(result) || exitCodes.failed;
   }
   const steps = schedule.length - opening;
   if (!args.json) {
-    const options = reportOptions(session.root, session.terminal);
-    session.terminal.print(['', ...puzzleFixLines(await puzzleForLearner(session, task, puzzle), options), '']);
+    const options = reportOptions(context.root, context.terminal);
+    context.terminal.print(['', ...puzzleFixLines(await puzzleForLearner(context, task, puzzle), options), '']);
   }
-  session.terminal.note(`Solved: par ${parOf(puzzle)}, you took ${steps}. Next puzzle: npx grade play --puzzle`);
-  const saveFailure = await saveSolved(session.root, puzzle, steps);
-  if (saveFailure !== null) session.terminal.note(saveFailure);
+  context.terminal.note(`Solved: par ${parOf(puzzle)}, you took ${steps}. Next puzzle: npx grade play --puzzle`);
+  const saveFailure = await saveSolved(context.root, puzzle, steps);
+  if (saveFailure !== null) context.terminal.note(saveFailure);
   return exitCodes.passed;
 }
 
 type CausePresenter = (result: RunResult, task: Task, last: TaskResult | undefined) => RunResult | Promise<RunResult>;
 
 async function replay(
-  session: Session,
+  context: CommandContext,
   task: Task,
   args: ReplayArguments,
   presentCauses: CausePresenter = locateCauses,
@@ -218,10 +218,10 @@ async function replay(
     throw new UsageError(
       `Your server has its own messages and timers, so its runs can't be compared with the reference's. To see the reference's runs: npx grade replay ${task.id} --reference --whole`,
     );
-  const run = args.reference ? withReference(session.root, task) : task;
+  const run = args.reference ? withReference(context.root, task) : task;
   const tests = resolveTestNames(task, args.test);
-  const last = (await readLastRunOf(session.root, task)).result;
-  const [page] = resolveDocuments(session, { html: args.html === '' ? join(session.root, DEFAULT_PAGE) : args.html });
+  const last = (await readLastRunOf(context.root, task)).result;
+  const [page] = resolveDocuments(context, { html: args.html === '' ? join(context.root, DEFAULT_PAGE) : args.html });
   // Runs that were shrunk independently can't be compared.
   const isWhole = args.whole || args.against !== undefined;
   const options = {
@@ -232,9 +232,9 @@ async function replay(
     ...(args.event !== undefined && { pathAt: requireInteger('--event', args.event, 1, EVENT_MAX) }),
     ...(args.isPuzzle && { withoutPaths: args.isPuzzle }),
   } as const;
-  const host = await resolveIsolation(session, args);
+  const host = await resolveIsolation(context, args);
   const replayed = async (one: Task): Promise<RunResult> => {
-    const result = await testRunnerOf(session)([one], options, {
+    const result = await testRunnerOf(context)([one], options, {
       wanted: (test) => tests.includes(test),
       ...(host && { host }),
     });
@@ -252,8 +252,8 @@ async function replay(
     result.tasks.flatMap((one) => one.tests),
   );
   const withCauses = await presentCauses(result, run, last);
-  const reference = args.against ? await replayed(withReference(session.root, task)) : null;
-  const { terminal, root } = session;
+  const reference = args.against ? await replayed(withReference(context.root, task)) : null;
+  const { terminal, root } = context;
   if (args.json) terminal.printRaw(jsonReport(result, root));
   else
     terminal.print(
@@ -266,8 +266,8 @@ async function replay(
     );
   if (page)
     terminal.note(
-      (await writeDocument(session, page, () => renderReplay(withCauses, reference, root))) ??
-        `Diagrams: ${escapeText(shownPath(session, page.file ?? ''))}`,
+      (await writeDocument(context, page, () => renderReplay(withCauses, reference, root))) ??
+        `Diagrams: ${escapeText(shownPath(context, page.file ?? ''))}`,
     );
   return result;
 }

@@ -13,10 +13,10 @@ import { openPage } from '../actions/open-page.ts';
 import { formatOptions, pageOptions, tasksArgument } from '../options.ts';
 import { hasChanged } from '../../../learning/progress/changed-files.ts';
 import { readProgress } from '../../../learning/progress/progress.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { writeDocuments } from '../actions/write-documents.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'report [tasks..]',
     'Export the last results as HTML or another format, without grading again',
@@ -37,7 +37,7 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
         ]),
     async ({ tasks, out, html, markdown, open, ...args }) => {
       const format = args.format ?? (html === undefined && markdown === undefined ? 'html' : undefined);
-      finish(await report(session, { tasks: tasks.map(String), format, out, html, markdown, open }));
+      finish(await report(context, { tasks: tasks.map(String), format, out, html, markdown, open }));
     },
   );
 
@@ -46,19 +46,22 @@ interface ReportArguments extends Omit<DocumentArguments, 'json'> {
   readonly open: boolean;
 }
 
-async function report(session: Session, { tasks: selectors, open, ...args }: ReportArguments): Promise<ExitCode> {
-  const { root, terminal } = session;
-  const documents = resolveDocuments(session, args);
+async function report(
+  context: CommandContext,
+  { tasks: selectors, open, ...args }: ReportArguments,
+): Promise<ExitCode> {
+  const { root, terminal } = context;
+  const documents = resolveDocuments(context, args);
   const page = documents.find(({ format }) => format.name === 'html')?.file ?? null;
   if (open && page === null) throw new UsageError('--open needs an HTML file. Omit --format, --markdown and --out -.');
   // The HTML report contains the whole workbook, so it needs no results and includes the electives.
   const isWorkbook = selectors.length === 0 && documents.every(({ format }) => format.name === 'html');
-  const discovery = await session.loadTasks();
+  const discovery = await context.loadTasks();
   const defaultTasks = isWorkbook ? discovery.tasks : countedTasks(discovery.tasks);
-  const tasks = selectors.length > 0 ? await resolveTasks(session, selectors) : defaultTasks;
+  const tasks = selectors.length > 0 ? await resolveTasks(context, selectors) : defaultTasks;
   const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRunOf(root, task) })));
   const graded = stored.flatMap(({ task, last }) => (last.result ? [withWithheldPoints(last.result, task)] : []));
-  const problems = describeProblems(session, stored, selectors.length > 0 && graded.length > 0);
+  const problems = describeProblems(context, stored, selectors.length > 0 && graded.length > 0);
   if (graded.length === 0 && !isWorkbook)
     throw new UsageError(
       problems.join('\n') ||
@@ -75,7 +78,7 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
   if (outdated.length > 0) terminal.note(changedNotice([], outdated));
   for (const line of problems) terminal.note(line);
   const contents = { result: { tasks: graded }, ...(selectors.length === 0 && { discovery }) };
-  if (!(await writeDocuments(session, documents, contents))) return exitCodes.graderError;
+  if (!(await writeDocuments(context, documents, contents))) return exitCodes.graderError;
   if (open && page !== null && !(await openPage(page, process.env)))
     terminal.note(`No browser could be opened. Open this file in a browser: ${page}`);
   return exitCodes.passed;
@@ -83,7 +86,7 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
 
 /** Explains the results that are missing or of another version. Many tasks may share a reason, so it is given once. */
 function describeProblems(
-  session: Session,
+  context: CommandContext,
   stored: readonly { readonly task: Task; readonly last: LastRun }[],
   namesUngraded: boolean,
 ): readonly string[] {
@@ -93,8 +96,8 @@ function describeProblems(
     if (last.result) {
       if (last.result.otherVersion) unmentioned.push(shortId(task.id));
     } else if (last.reason === 'not-graded') {
-      if (namesUngraded) lines.set(task.id, describeMissingRun(session, task.id, last));
-    } else if (!lines.has(last.reason)) lines.set(last.reason, describeMissingRun(session, task.id, last));
+      if (namesUngraded) lines.set(task.id, describeMissingRun(context, task.id, last));
+    } else if (!lines.has(last.reason)) lines.set(last.reason, describeMissingRun(context, task.id, last));
     else if (last.reason !== 'unwritable') unmentioned.push(shortId(task.id));
   }
   const summary = `Some results are missing or from another version. To update them: npx grade ${unmentioned.join(' ')}`;

@@ -9,7 +9,7 @@ import { UsageError } from '../../../base/usage-error.ts';
 import { askYesNo, type Confirmation } from '../terminal/ask.ts';
 import { resolveTask, resolveTasks } from '../actions/resolve-tasks.ts';
 import { tasksArgument } from '../options.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { solutionFolder } from '../../../grading/workbook/task-folders.ts';
 import { suchAs } from '../actions/edition-examples.ts';
@@ -18,7 +18,7 @@ import { shortId } from '../../../grading/workbook/task-id.ts';
 
 const EXAMPLE = 'npx grade reset task-03';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'reset [tasks..]',
     "Restore a task's starter, after backing up your file to .grade/backup",
@@ -35,10 +35,10 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
       if (selectors.length === 0) {
         // With --yes, no prompt would tell the learner which file is about to be replaced.
         if (args.yes)
-          throw new UsageError(`With --yes, name the task to reset${await suchAs(session, `${EXAMPLE} --yes`)}.`);
-        selectors.push((await resolveTask(session, undefined, EXAMPLE)).id);
+          throw new UsageError(`With --yes, name the task to reset${await suchAs(context, `${EXAMPLE} --yes`)}.`);
+        selectors.push((await resolveTask(context, undefined, EXAMPLE)).id);
       }
-      finish(await resetTasks(session, selectors, args.yes));
+      finish(await resetTasks(context, selectors, args.yes));
     },
   );
 
@@ -53,14 +53,14 @@ interface Candidate {
  * needs an interactive terminal or `askWith`.
  */
 export async function resetTasks(
-  session: Session,
+  context: CommandContext,
   selectors: readonly string[],
   yes: boolean,
   askWith?: (question: string) => Promise<Confirmation>,
 ): Promise<ExitCode> {
-  const { terminal } = session;
+  const { terminal } = context;
   const candidates = await Promise.all(
-    (await resolveTasks(session, selectors)).map((task) => loadCandidate(session, task)),
+    (await resolveTasks(context, selectors)).map((task) => loadCandidate(context, task)),
   );
   const needsConfirmation = candidates.some(({ status }) => status.kind === 'differs') && !yes;
   if (needsConfirmation && !askWith && !terminal.canAsk) {
@@ -71,38 +71,38 @@ export async function resetTasks(
   let code: ExitCode = exitCodes.passed;
   for (const candidate of candidates) {
     if (candidate.status.kind === 'differs' && !yes) {
-      const answer = await (askWith ?? askYesNo)(confirmationPrompt(session, candidate));
+      const answer = await (askWith ?? askYesNo)(confirmationPrompt(context, candidate));
       if (answer === 'interrupted') {
         terminal.note('Interrupted: nothing more was changed.');
         return exitCodes.interrupted;
       }
       if (answer === 'no') {
-        terminal.print([`${shownPath(session, candidate.task.submission)} was not changed.`]);
+        terminal.print([`${shownPath(context, candidate.task.submission)} was not changed.`]);
         continue;
       }
     }
-    if (!(await reset(session, candidate))) code = exitCodes.failed;
+    if (!(await reset(context, candidate))) code = exitCodes.failed;
   }
   return code;
 }
 
-async function loadCandidate({ root }: Session, task: Task): Promise<Candidate> {
+async function loadCandidate({ root }: CommandContext, task: Task): Promise<Candidate> {
   const starter = await loadStarter(root, task);
   if (starter === null)
     throw new UsageError(`Can't generate the starter of ${task.id}: ${solutionFolder(task.id)} has no reference.`);
   return { task, starter, status: await compareWithStarter(task.submission, starter) };
 }
 
-function confirmationPrompt(session: Session, { task, status }: Candidate): string {
+function confirmationPrompt(context: CommandContext, { task, status }: Candidate): string {
   const lines = status.kind === 'differs' ? status.lines : 0;
-  const differ = `${plural(lines, 'line')} of ${shownPath(session, task.submission)} ${lines === 1 ? 'differs' : 'differ'}`;
-  return `${wrap(`${differ} from the starter. Restore the starter? [y/N]`, session.terminal.width - 2).join('\n')} `;
+  const differ = `${plural(lines, 'line')} of ${shownPath(context, task.submission)} ${lines === 1 ? 'differs' : 'differ'}`;
+  return `${wrap(`${differ} from the starter. Restore the starter? [y/N]`, context.terminal.width - 2).join('\n')} `;
 }
 
 /** Restores one starter and prints the outcome. Returns whether the file now equals the starter. */
-async function reset(session: Session, { task, starter, status }: Candidate): Promise<boolean> {
-  const { root, terminal } = session;
-  const file = shownPath(session, task.submission);
+async function reset(context: CommandContext, { task, starter, status }: Candidate): Promise<boolean> {
+  const { root, terminal } = context;
+  const file = shownPath(context, task.submission);
   const printWrapped = (...messages: string[]): void =>
     terminal.print(messages.flatMap((one) => wrap(one, terminal.width)));
   const workFile = workFileOf(root, task);
@@ -114,7 +114,7 @@ async function reset(session: Session, { task, starter, status }: Candidate): Pr
       printWrapped(`${file} was not reset. ${outcome.problem}`);
       return false;
     }
-    const backup = outcome.backup === null ? '' : ` Your file is saved as ${shownPath(session, outcome.backup)}.`;
+    const backup = outcome.backup === null ? '' : ` Your file is saved as ${shownPath(context, outcome.backup)}.`;
     printWrapped(
       status.kind === 'missing'
         ? `${file} was missing; the starter was restored.`

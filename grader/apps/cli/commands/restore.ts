@@ -20,11 +20,11 @@ import { findTasksWithLostWork } from '../actions/lost-work.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { workFileOf } from '../actions/work-file.ts';
 import { tasksArgument } from '../options.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'restore [tasks..]',
     'Get back your code after it was overwritten, deleted or reset',
@@ -44,13 +44,13 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ['$0 restore task-03 --backup 7', 'Go back to an earlier version'],
         ]),
     async ({ tasks: words, list, backup }) => {
-      const named = words.length === 0 ? null : await resolveTasks(session, words.map(String));
-      if (!named) await requireBackedUpFolders(session.root);
+      const named = words.length === 0 ? null : await resolveTasks(context, words.map(String));
+      if (!named) await requireBackedUpFolders(context.root);
       const [task, ...more] = named ?? [];
-      if (task && more.length === 0) return finish(await restoreTask(session, task, list === true, backup));
+      if (task && more.length === 0) return finish(await restoreTask(context, task, list === true, backup));
       if (list || backup !== undefined)
-        throw new UsageError(`Name one task${await suchAs(session, 'npx grade restore task-03 --list')}.`);
-      finish(await restoreTasks(session, named ?? (await findTasksWithLostWork(session))));
+        throw new UsageError(`Name one task${await suchAs(context, 'npx grade restore task-03 --list')}.`);
+      finish(await restoreTasks(context, named ?? (await findTasksWithLostWork(context))));
     },
   );
 
@@ -65,49 +65,54 @@ async function requireBackedUpFolders(root: string): Promise<void> {
 }
 
 /** Restores the latest work of those tasks whose file has none. */
-async function restoreTasks(session: Session, tasks: readonly Task[]): Promise<ExitCode> {
+async function restoreTasks(context: CommandContext, tasks: readonly Task[]): Promise<ExitCode> {
   const codes: ExitCode[] = [];
   for (const task of tasks) {
-    const file = workFileOf(session.root, task);
+    const file = workFileOf(context.root, task);
     const [latest] = await listKeptWork(file);
     if (latest && !(await isWork(file, await readContents(task.submission))))
-      codes.push(await restore(session, task, latest));
+      codes.push(await restore(context, task, latest));
   }
   if (codes.length === 0) {
-    const example = await suchAs(session, 'npx grade restore task-03');
-    printMessage(session, `No lost code was found. For an earlier version, name one task${example}.`);
+    const example = await suchAs(context, 'npx grade restore task-03');
+    printMessage(context, `No lost code was found. For an earlier version, name one task${example}.`);
   }
   return codes.find((code) => code !== exitCodes.passed) ?? exitCodes.passed;
 }
 
 /** Replaces a file that has work only with a backup that the learner has chosen. */
-async function restoreTask(session: Session, task: Task, wantsList: boolean, number?: number): Promise<ExitCode> {
-  const file = workFileOf(session.root, task);
+async function restoreTask(
+  context: CommandContext,
+  task: Task,
+  wantsList: boolean,
+  number?: number,
+): Promise<ExitCode> {
+  const file = workFileOf(context.root, task);
   const [backups, current] = await Promise.all([listKeptWork(file), readContents(task.submission)]);
   const id = shortId(task.id);
   if (backups.length === 0) {
-    printMessage(session, `${id} has no backup. One is made whenever you grade or reset your code.`);
+    printMessage(context, `${id} has no backup. One is made whenever you grade or reset your code.`);
     return wantsList ? exitCodes.passed : exitCodes.failed;
   }
   if (wantsList || (number === undefined && (await isWork(file, current)))) {
     if (!wantsList)
-      printMessage(session, `${shownPath(session, task.submission)} has your code, so it was not changed.`);
-    session.terminal.print([
+      printMessage(context, `${shownPath(context, task.submission)} has your code, so it was not changed.`);
+    context.terminal.print([
       ...backups
         .filter((backup, i) => i === backups.findIndex(({ bytes }) => bytes.equals(backup.bytes)))
-        .map((backup) => backupLine(session, backup, current)),
+        .map((backup) => backupLine(context, backup, current)),
       `To restore one: npx grade restore ${id} --backup <number>`,
     ]);
     return wantsList ? exitCodes.passed : exitCodes.failed;
   }
   const chosen = backups.find((backup) => number === undefined || backup.number === number);
   if (!chosen) throw new UsageError(`${id} has no such backup. To list them: npx grade restore ${id} --list`);
-  return restore(session, task, chosen);
+  return restore(context, task, chosen);
 }
 
-function backupLine(session: Session, { number, reason, path, bytes }: KeptWork, current: Buffer): string {
+function backupLine(context: CommandContext, { number, reason, path, bytes }: KeptWork, current: Buffer): string {
   const label = bytes.equals(current) ? 'current' : describeReason(reason);
-  return `${String(number).padStart(4)}  ${label.padEnd(11)}  ${escapeText(shownPath(session, path))}`;
+  return `${String(number).padStart(4)}  ${label.padEnd(11)}  ${escapeText(shownPath(context, path))}`;
 }
 
 function describeReason(reason: BackupReason): string {
@@ -115,19 +120,19 @@ function describeReason(reason: BackupReason): string {
   return reason.points === null ? 'ungraded' : plural(reason.points, 'point');
 }
 
-async function restore(session: Session, task: Task, { bytes, number }: KeptWork): Promise<ExitCode> {
-  const file = workFileOf(session.root, task);
-  const name = shownPath(session, task.submission);
+async function restore(context: CommandContext, task: Task, { bytes, number }: KeptWork): Promise<ExitCode> {
+  const file = workFileOf(context.root, task);
+  const name = shownPath(context, task.submission);
   const outcome = await replaceWork(file, bytes);
   if ('problem' in outcome) {
-    printMessage(session, `${name} was not restored. ${outcome.problem}`);
+    printMessage(context, `${name} was not restored. ${outcome.problem}`);
     return exitCodes.failed;
   }
   // Makes it the latest work, in case the file is overwritten before its next grading. It has a backup either way.
   await keepWork(file, bytes).catch(() => undefined);
   const previous =
-    outcome.backup === null ? '' : ` The previous file is saved as ${shownPath(session, outcome.backup)}.`;
-  printMessage(session, `${name} was restored from backup ${number}.${previous}`);
-  session.terminal.print([`To update your points: npx grade ${shortId(task.id)}`]);
+    outcome.backup === null ? '' : ` The previous file is saved as ${shownPath(context, outcome.backup)}.`;
+  printMessage(context, `${name} was restored from backup ${number}.${previous}`);
+  context.terminal.print([`To update your points: npx grade ${shortId(task.id)}`]);
   return exitCodes.passed;
 }

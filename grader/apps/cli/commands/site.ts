@@ -10,7 +10,7 @@ import { resolveTaskList } from '../actions/resolve-tasks.ts';
 import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
 import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
-import { createSession, type AddCommand, type Session } from '../session.ts';
+import { createCommandContext, type AddCommand, type CommandContext } from '../command-context.ts';
 import { shutdownSignals } from '../terminal/interruptible.ts';
 
 // Hand-outs get `templates/hand-out/omitted-command.ts.hbs` in place of this file, so no other file may import from `site`.
@@ -30,7 +30,7 @@ interface SourceOptions {
   readonly publicSource: boolean | undefined;
 }
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'site <folder>',
     'Build the workbook as a static website, with an editor and the grader',
@@ -74,14 +74,14 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
       if (port !== undefined && !serve) throw new UsageError('--port is the port of the preview. Add --serve.');
       if (port !== undefined && !(Number.isInteger(port) && port >= 0 && port <= MAX_PORT))
         throw new UsageError(`--port must be a whole number from 0 to ${MAX_PORT}.`);
-      const { cwd, terminal } = session;
+      const { cwd, terminal } = context;
       const say = (text: string): void => terminal.print(wrap(text, terminal.width));
-      const source = await addWithheldNames(session, await chooseSource(session, options));
-      if (options.publicSource) await requireNothingWithheld(session, source);
+      const source = await addWithheldNames(context, await chooseSource(context, options));
+      if (options.publicSource) await requireNothingWithheld(context, source);
       if (options.from === undefined) {
-        await warnOfLeftovers(session, source.tasks);
+        await warnOfLeftovers(context, source.tasks);
         await warnOfUnlistedSuites(
-          session,
+          context,
           source.tasks.map(({ id }) => id),
         );
       }
@@ -109,14 +109,14 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
   );
 
 async function chooseSource(
-  session: Session,
+  context: CommandContext,
   { tasks: list, from, publicOnly, solutions, walkthroughs, publicSource = false }: SourceOptions,
 ): Promise<SiteSource> {
   const { sourceOfHandout, sourceOfWorkbook } = await import('../../web/build/site/choose-source.ts');
   const wantsSolutions = solutions ?? publicSource;
   if (from === undefined) {
-    const tasks = await resolveTaskList(session, list);
-    return sourceOfWorkbook(session.root, tasks, {
+    const tasks = await resolveTaskList(context, list);
+    return sourceOfWorkbook(context.root, tasks, {
       publicOnly: publicOnly ?? false,
       solutions: wantsSolutions,
       walkthroughs: walkthroughs ?? true,
@@ -127,12 +127,12 @@ async function chooseSource(
     throw new UsageError(
       'With --from, the hand-out decides which tests and walkthroughs the site has. Leave out --public-only and --no-walkthroughs.',
     );
-  const source = await sourceOfHandout(session.root, resolve(session.cwd, from));
+  const source = await sourceOfHandout(context.root, resolve(context.cwd, from));
   if (solutions && !source.hasSolutions)
     throw new UsageError(
       `The hand-out in ${from} has no solutions. Build it with --solutions too, or leave that option out here.`,
     );
-  const chosen = await resolveTaskList(createSession({ ...session, root: source.workbook }), list);
+  const chosen = await resolveTaskList(createCommandContext({ ...context, root: source.workbook }), list);
   return {
     ...source,
     tasks: source.tasks.filter(({ id }) => chosen.some((task) => task.id === id)),
@@ -141,14 +141,14 @@ async function chooseSource(
 }
 
 /** Takes the names from the full workbook, because a hand-out doesn't list them, and an older one contains them. */
-async function addWithheldNames(session: Session, source: SiteSource): Promise<SiteSource> {
+async function addWithheldNames(context: CommandContext, source: SiteSource): Promise<SiteSource> {
   const { withheldNamesOf } = await import('../../../teaching/handout/withheld-names.ts');
-  return { ...source, withheldNames: withheldNamesOf((await session.loadTasks()).tasks, source.tasks) };
+  return { ...source, withheldNames: withheldNamesOf((await context.loadTasks()).tasks, source.tasks) };
 }
 
-async function requireNothingWithheld(session: Session, source: SiteSource): Promise<void> {
+async function requireNothingWithheld(context: CommandContext, source: SiteSource): Promise<void> {
   const { findWithheld } = await import('../../web/build/site/find-withheld.ts');
-  const withheld = findWithheld(source, await resolveTaskList(session, undefined));
+  const withheld = findWithheld(source, await resolveTaskList(context, undefined));
   if (withheld.length === 0) return;
   throw new UsageError(
     `Nothing was written. The site withholds ${formatList(withheld)}, but anyone can read them in this public repository. ` +

@@ -20,12 +20,12 @@ import { shortId } from '../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
 import { taskArgument } from '../options.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { stepSolution } from '../../../teaching/authoring/checkpoints/step-solution.ts';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'solution [task]',
     'Show the reference for a solved task, function by function with your code',
@@ -57,8 +57,8 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ['$0 solution task-03 --step 2', 'Show one step, if you are stuck'],
         ]),
     async ({ step, ...args }) => {
-      const task = await resolveTask(session, args.task, 'npx grade solution task-03');
-      finish(await (step === undefined ? showSolution(session, task, args) : showStep(session, task, step, args)));
+      const task = await resolveTask(context, args.task, 'npx grade solution task-03');
+      finish(await (step === undefined ? showSolution(context, task, args) : showStep(context, task, step, args)));
     },
   );
 
@@ -74,21 +74,21 @@ interface SolutionArguments {
  * file. `reveal` has no effect in the learners' edition, which `hasArchive` detects.
  */
 export async function showSolution(
-  session: Session,
+  context: CommandContext,
   task: Task,
   { design = REFERENCE, reveal, diff, json }: SolutionArguments,
 ): Promise<ExitCode> {
-  const { root, terminal } = session;
+  const { root, terminal } = context;
   const designs = requireDesigns(root, task);
   const file = designs.get(design);
   if (file === undefined) throw new UsageError(noSuchDesign(task, design, [...designs.keys()]));
   const refusal = await whyHidden(root, task, reveal);
-  if (refusal !== null) return refuse(session, refusal, json);
+  if (refusal !== null) return refuse(context, refusal, json);
   const learnerCode = await readFile(task.submission).then(
     (bytes) => decodeText(bytes),
     () => null,
   );
-  const solution = compare(session, task, { design, file, designs }, learnerCode);
+  const solution = compare(context, task, { design, file, designs }, learnerCode);
   const options = reportOptions(root, terminal);
   if (json) terminal.printRaw(jsonOf(solution));
   else if (diff) terminal.print(solutionDiffLines(solution, options));
@@ -111,23 +111,23 @@ export function requireDesigns(root: string, task: Task): ReadonlyMap<string, st
 }
 
 async function showStep(
-  session: Session,
+  context: CommandContext,
   task: Task,
   step: number,
   { design = REFERENCE, reveal, json }: SolutionArguments,
 ): Promise<ExitCode> {
-  const { root, terminal } = session;
+  const { root, terminal } = context;
   if (design !== REFERENCE) throw new UsageError('Only the reference has steps. Use either --step or --design.');
   const solution = await stepSolution(root, task, step);
   const refusal = await whyHidden(root, task, reveal, step);
-  if (refusal !== null) return refuse(session, refusal, json);
+  if (refusal !== null) return refuse(context, refusal, json);
   const head = { format: 'the-consensus/solution-step', version: 1, exitCode: exitCodes.passed };
   if (json) terminal.printRaw(`${JSON.stringify({ ...head, ...solution }, null, 2)}\n`);
   else terminal.print(stepSolutionLines(solution, reportOptions(root, terminal)));
   return exitCodes.passed;
 }
 
-function refuse({ terminal }: Session, reason: string, json: boolean | undefined): ExitCode {
+function refuse({ terminal }: CommandContext, reason: string, json: boolean | undefined): ExitCode {
   if (json) terminal.printRaw(jsonError(reason, exitCodes.failed));
   else terminal.print(wrap(reason, terminal.width));
   return exitCodes.failed;
@@ -158,14 +158,14 @@ interface DesignSelection {
 }
 
 function compare(
-  session: Session,
+  context: CommandContext,
   { id, manifest, submission }: Task,
   { design, file, designs }: DesignSelection,
   learnerCode: string | null,
 ): Solution {
-  const text = designText(session.root, file) ?? '';
+  const text = designText(context.root, file) ?? '';
   // In the learners' edition, solutions are in an archive and have no path to show.
-  const visiblePath = (path: string): string | null => (hasArchive(session.root) ? null : shownPath(session, path));
+  const visiblePath = (path: string): string | null => (hasArchive(context.root) ? null : shownPath(context, path));
   const name = shortId(id);
   return {
     task: name,
@@ -173,14 +173,14 @@ function compare(
     name: nameOf(design),
     file: visiblePath(file),
     text,
-    own: learnerCode === null ? null : { file: shownPath(session, submission), diff: lineDiff(learnerCode, text) },
+    own: learnerCode === null ? null : { file: shownPath(context, submission), diff: lineDiff(learnerCode, text) },
     others: [...designs]
       .filter(([other]) => other !== design)
       .map(([other, path]) => ({
         name: other,
         file: visiblePath(path),
         command: `npx grade solution ${name}${other === REFERENCE ? '' : ` --design ${other}`}`,
-        summary: describeDesign(session.root, other, path),
+        summary: describeDesign(context.root, other, path),
       })),
   };
 }

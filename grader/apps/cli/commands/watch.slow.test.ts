@@ -65,8 +65,8 @@ async function startWatchIn(
   const [task] = (await discover(root)).tasks;
   if (!task) throw new Error('There is no task.');
   const fake = createFakeTerminal();
-  const session = { root, cwd: root, toolkit, terminal: fake.terminal };
-  const ended = watchTasks(session, task, { options: { seeds: null, firstSeed: 1 }, poll: false, ...overrides });
+  const context = { root, cwd: root, toolkit, terminal: fake.terminal };
+  const ended = watchTasks(context, task, { options: { seeds: null, firstSeed: 1 }, poll: false, ...overrides });
   const one = { ...fake, ended };
   activeWatches.push(one);
   return one;

@@ -9,14 +9,14 @@ import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
 import { offerLostWork } from '../actions/lost-work.ts';
 import { runOptions, tasksArgument } from '../options.ts';
-import type { AddCommand, Session } from '../session.ts';
+import type { AddCommand, CommandContext } from '../command-context.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
 import { suchAs } from '../actions/edition-examples.ts';
 import { suiteOptions } from '../../../grading/pipeline/suite-options.ts';
 
 const SUMMARY = 'Grade a task again whenever you save it';
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
     // A shell's wildcard may expand to several files of one task.
     'watch [task] [files..]',
@@ -47,30 +47,30 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const options = suiteOptions(args);
-      const task = await selectTaskToWatch(session, args.task === undefined ? [] : [args.task, ...args.files]);
-      const host = await resolveIsolation(session, args);
-      if (task) return finish(await watchTasks(session, task, { options, poll: args.poll, ...(host && { host }) }));
-      await printCompletion(session);
-      await offerLostWork(session);
+      const task = await selectTaskToWatch(context, args.task === undefined ? [] : [args.task, ...args.files]);
+      const host = await resolveIsolation(context, args);
+      if (task) return finish(await watchTasks(context, task, { options, poll: args.poll, ...(host && { host }) }));
+      await printCompletion(context);
+      await offerLostWork(context);
       finish(exitCodes.passed);
     },
   );
 
-async function selectTaskToWatch(session: Session, selectors: readonly string[]): Promise<Task | null> {
+async function selectTaskToWatch(context: CommandContext, selectors: readonly string[]): Promise<Task | null> {
   if (selectors.length === 0) {
-    const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
+    const [{ tasks }, progress] = await Promise.all([context.loadTasks(), readProgress(context.root)]);
     if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
     const statuses = taskStatuses(tasks, progress);
     return (currentElective(statuses) ?? nextTask(statuses))?.task ?? null;
   }
-  const [task, ...more] = await resolveTasks(session, selectors);
+  const [task, ...more] = await resolveTasks(context, selectors);
   if (!task || more.length > 0)
-    throw new UsageError(`Name one task to watch${await suchAs(session, 'npx grade watch task-03')}.`);
-  await selectTaskIfNoneInProgress(session.root, (await session.loadTasks()).tasks, task);
+    throw new UsageError(`Name one task to watch${await suchAs(context, 'npx grade watch task-03')}.`);
+  await selectTaskIfNoneInProgress(context.root, (await context.loadTasks()).tasks, task);
   return task;
 }
 
-async function printCompletion({ root, terminal, loadTasks }: Session): Promise<void> {
+async function printCompletion({ root, terminal, loadTasks }: CommandContext): Promise<void> {
   const { tasks } = await loadTasks();
   const completion = completionText(taskStatuses(tasks, await readProgress(root)));
   const example = `npx grade watch ${shortId(tasks[0]?.id ?? 'task-01')}`;

@@ -2,7 +2,7 @@ import type { Argv } from 'yargs';
 import type { CommandAdapter } from '../../../teaching/handout/adapt-commands.ts';
 import { wrap, wrapAfter } from '../../../learning/report/terminal/wrap.ts';
 import { loadCommandAdapter } from '../actions/edition-examples.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 type Example = readonly [command: string, description?: string | undefined];
 
@@ -18,9 +18,9 @@ export interface HelpFooter {
  * Intercepts the examples and epilogues that commands register from now on. yargs would wrap the commands in them, and
  * can't adapt them to the tasks of an edition.
  */
-export async function collectHelpFooter(session: Session, parser: Argv): Promise<HelpFooter> {
+export async function collectHelpFooter(context: CommandContext, parser: Argv): Promise<HelpFooter> {
   // Help must work in a damaged workbook too.
-  const adapt = await loadCommandAdapter(session).catch((): CommandAdapter => (command) => command);
+  const adapt = await loadCommandAdapter(context).catch((): CommandAdapter => (command) => command);
   const examples: Example[] = [];
   const epilogues: string[] = [];
   parser.example = (given: string | readonly Example[], text?: string): Argv => {

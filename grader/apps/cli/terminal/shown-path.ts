@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 
 /** Returns the path relative to the working directory, with forward slashes. */
-export function shownPath({ cwd }: Pick<Session, 'cwd'>, path: string): string {
+export function shownPath({ cwd }: Pick<CommandContext, 'cwd'>, path: string): string {
   return relative(cwd, path).replaceAll('\\', '/');
 }

@@ -38,7 +38,7 @@ const BACKSPACE = '\u007f';
 /** The result of handling an event: a task to switch to, an exit code, or null to keep watching. */
 export type WatchOutcome = Task | ExitCode | null;
 
-type KeyAction = (context: WatchContext, watchSession: WatchSession) => Promise<WatchOutcome> | WatchOutcome;
+type KeyAction = (watchContext: WatchContext, watchSession: WatchSession) => Promise<WatchOutcome> | WatchOutcome;
 
 /** The keyboard shortcuts of watch mode. Other keys are ignored. */
 export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
@@ -51,10 +51,10 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     await screen.goBack();
     return null;
   },
-  h: async ({ session, inbox }, { task, screen }) => {
+  h: async ({ context, inbox }, { task, screen }) => {
     const notes: string[] = [];
-    const format = await nextHint(captureOutput(session, notes), task, false, true);
-    const options = reportOptions(session.root, session.terminal);
+    const format = await nextHint(captureOutput(context, notes), task, false, true);
+    const options = reportOptions(context.root, context.terminal);
     await screen.respond({
       name: 'the hint',
       lines: () => [...format(options), ...notes.flatMap((note) => wrap(note, options.width))],
@@ -63,10 +63,10 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     inbox.drop((event) => event.kind === 'key' && event.key === 'h');
     return null;
   },
-  l: async ({ session }, { task, screen }) => {
-    const { list, rows, notes } = await readMap(session);
+  l: async ({ context }, { task, screen }) => {
+    const { list, rows, notes } = await readMap(context);
     const title = [...list.slice(0, 1), `Key g goes to a task of your choice. ${BACK_HELP}`];
-    const body = [...list.slice(1).filter(Boolean), ...notes.flatMap((note) => wrap(note, session.terminal.width))];
+    const body = [...list.slice(1).filter(Boolean), ...notes.flatMap((note) => wrap(note, context.terminal.width))];
     await screen.showList({ title, body, currentRow: rows.get(task.id) });
     return null;
   },
@@ -81,10 +81,10 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     await screen.respond(message(result ? debugLines(result) : ['Nothing has been graded yet.']));
     return null;
   },
-  p: async ({ session }, { task, screen }) => {
+  p: async ({ context }, { task, screen }) => {
     const lines: string[] = [];
-    if (isPlayable(task)) await playFailure(captureOutput(session, lines), task);
-    else lines.push(await explainUnplayable(session, task));
+    if (isPlayable(task)) await playFailure(captureOutput(context, lines), task);
+    else lines.push(await explainUnplayable(context, task));
     await screen.respond(message(lines));
     return null;
   },
@@ -96,10 +96,10 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
 };
 
 async function goToNextTask(
-  { session }: WatchContext,
+  { context }: WatchContext,
   { task, grade, hasChanged, screen }: WatchSession,
 ): Promise<WatchOutcome> {
-  const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
+  const [{ tasks }, progress] = await Promise.all([context.loadTasks(), readProgress(context.root)]);
   const found = nextTask(taskStatuses(tasks, progress), task);
   if (found) return found.task;
   const others = countedTasks(tasks).filter(({ id }) => id !== task.id);
@@ -112,23 +112,23 @@ async function goToNextTask(
   return null;
 }
 
-async function chooseTask({ session, inbox }: WatchContext, { task, screen }: WatchSession): Promise<WatchOutcome> {
-  const answer = await readLine({ session, inbox }, "Type a task's number or name, then Enter: ");
-  const chosen = answer?.trim() ? await resolveTask(session, answer.trim(), '7') : task;
+async function chooseTask({ context, inbox }: WatchContext, { task, screen }: WatchSession): Promise<WatchOutcome> {
+  const answer = await readLine({ context, inbox }, "Type a task's number or name, then Enter: ");
+  const chosen = answer?.trim() ? await resolveTask(context, answer.trim(), '7') : task;
   if (chosen.id === task.id) {
     await screen.respond(message([]));
     return null;
   }
-  await selectTaskIfNoneInProgress(session.root, (await session.loadTasks()).tasks, chosen);
+  await selectTaskIfNoneInProgress(context.root, (await context.loadTasks()).tasks, chosen);
   return chosen;
 }
 
 async function gradeAll(
-  { session, watchOptions, inbox }: WatchContext,
+  { context, watchOptions, inbox }: WatchContext,
   { task, screen }: WatchSession,
 ): Promise<WatchOutcome> {
-  const { root, toolkit, terminal } = session;
-  const tasks = countedTasks((await session.loadTasks()).tasks);
+  const { root, toolkit, terminal } = context;
+  const tasks = countedTasks((await context.loadTasks()).tasks);
   const { options, limits, host } = watchOptions;
   const { contents, hashes } = await readSubmissions(tasks);
   terminal.status('all tasks  starting');
@@ -150,19 +150,19 @@ async function gradeAll(
     () => deferredKey.collect(status),
   );
   terminal.status(null);
-  if (!host) await keepGradedFiles(session, tasks, contents, result.tasks);
+  if (!host) await keepGradedFiles(context, tasks, contents, result.tasks);
   if (result.interrupted) return null;
   const withDiagnoses = await addDiagnoses(result, { root, onProblem: terminal.note });
   const body = overviewLines(withDiagnoses, reportOptions(root, terminal));
   const currentRow = body[result.tasks.findIndex((graded) => graded.task === task.id)];
-  await screen.showList({ title: host ? [] : await restoreOffer(session), body: [...body, BACK_HELP], currentRow });
-  await saveResult(session, await withPlaceInLesson(session, withDiagnoses, hashes), hashes);
+  await screen.showList({ title: host ? [] : await restoreOffer(context), body: [...body, BACK_HELP], currentRow });
+  await saveResult(context, await withPlaceInLesson(context, withDiagnoses, hashes), hashes);
   deferredKey.release();
   return null;
 }
 
 async function reset(
-  { session, inbox }: WatchContext,
+  { context, inbox }: WatchContext,
   { task, grade, hasChanged, screen }: WatchSession,
 ): Promise<WatchOutcome> {
   const lines: string[] = [];
@@ -173,7 +173,7 @@ async function reset(
     answered = key === null ? 'interrupted' : key.toLowerCase() === 'y' ? 'yes' : 'no';
     return answered;
   };
-  await resetTasks(captureOutput(session, lines), [task.id], false, askByKey);
+  await resetTasks(captureOutput(context, lines), [task.id], false, askByKey);
   // Regrade if the file was reset or this key aborted a run. That clears the screen, so the messages go below the new
   // report.
   if (await hasChanged()) await grade(isYes(answered) ? 'reset' : 'again', lines);
@@ -182,14 +182,14 @@ async function reset(
 }
 
 async function practiseInterviewQuestions(
-  { session, inbox }: WatchContext,
+  { context, inbox }: WatchContext,
   { task, keyHelp, screen }: WatchSession,
 ): Promise<WatchOutcome> {
-  const { terminal } = session;
+  const { terminal } = context;
   screen.clear();
-  await runDrill(session, { questions: coreFirst(await readQuestions([task])) }, async (prompt, isComplete) => {
+  await runDrill(context, { questions: coreFirst(await readQuestions([task])) }, async (prompt, isComplete) => {
     terminal.note(prompt.trimEnd());
-    const text = await readLine({ session, inbox }, '  ', isComplete);
+    const text = await readLine({ context, inbox }, '  ', isComplete);
     return text === null ? { kind: 'interrupted' } : { kind: 'line', text };
   });
   terminal.print(['', BACK_HELP, ...keyHelp()]);
@@ -198,10 +198,10 @@ async function practiseInterviewQuestions(
 
 /** Lets the user pick a solution by number and shows it. If the task is unsolved, prints why it is hidden. */
 async function chooseAndShowSolution(
-  { session, inbox }: WatchContext,
+  { context, inbox }: WatchContext,
   { task, screen }: WatchSession,
 ): Promise<WatchOutcome> {
-  const { root, terminal } = session;
+  const { root, terminal } = context;
   const designs = [...requireDesigns(root, task)];
   const refusal = await whyHidden(root, task, false);
   if (refusal !== null) {
@@ -219,14 +219,14 @@ async function chooseAndShowSolution(
   const chosen = designs[Number(await takeKey(inbox)) - 1]?.[0];
   if (chosen === undefined) return null;
   const lines: string[] = [];
-  await showSolution(captureOutput(session, lines), task, { design: chosen, reveal: false });
+  await showSolution(captureOutput(context, lines), task, { design: chosen, reveal: false });
   await screen.showList({ title: [BACK_HELP], body: lines, currentRow: undefined });
   return null;
 }
 
 /** Reads keys up to Enter, and echoes them after `prompt` in the status line. Returns null if it is interrupted. */
 async function readLine(
-  { session: { terminal }, inbox }: Pick<WatchContext, 'session' | 'inbox'>,
+  { context: { terminal }, inbox }: Pick<WatchContext, 'context' | 'inbox'>,
   prompt: string,
   isComplete?: (text: string) => boolean,
 ): Promise<string | null> {
@@ -257,8 +257,8 @@ function isKeyOrSignal(event: WatchEvent): event is Extract<WatchEvent, { kind: 
   return event.kind === 'key' || event.kind === 'signal';
 }
 
-/** Returns a session whose `print` and `note` append to `lines` instead of writing to the terminal. */
-function captureOutput(session: WatchContext['session'], lines: string[]): WatchContext['session'] {
+/** Returns a context whose `print` and `note` append to `lines` instead of writing to the terminal. */
+function captureOutput(context: WatchContext['context'], lines: string[]): WatchContext['context'] {
   const print = (more: readonly string[]): void => void lines.push(...more);
-  return { ...session, terminal: { ...session.terminal, print, note: (line) => print([line]) } };
+  return { ...context, terminal: { ...context.terminal, print, note: (line) => print([line]) } };
 }

@@ -35,10 +35,10 @@ export interface LiveReport {
  * then the explained failure. The full report replaces this output.
  */
 export function createLiveReport(
-  { session, hasKeys }: Pick<WatchContext, 'session' | 'hasKeys'>,
+  { context, hasKeys }: Pick<WatchContext, 'context' | 'hasKeys'>,
   { task, previousVerdicts, trigger, onReplace, worker, hashes }: LiveReportOptions,
 ): LiveReport {
-  const { root, terminal } = session;
+  const { root, terminal } = context;
   const status = createRunStatus(terminal, [task]);
   if (!hasKeys) return { status, onTest: (line) => status.onTest(task, line) };
   const header = triggerLine(task, trigger, null);
@@ -68,7 +68,7 @@ export function createLiveReport(
   };
   return {
     status,
-    early: createEarlyFailure(session, { worker, hashes, show }),
+    early: createEarlyFailure(context, { worker, hashes, show }),
     onResize: () => shown && show(shown),
     onTest: (line) => {
       if (line.kind === 'end') hasFailure ||= line.verdict !== 'pass';

@@ -1,7 +1,7 @@
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../grading/isolate/sandbox.ts';
 import type { Limits } from '../../../grading/runner/limits.ts';
-import type { Session } from '../session.ts';
+import type { CommandContext } from '../command-context.ts';
 import type { Inbox } from './inbox.ts';
 import type { FileWatchRequest } from './watch-file.ts';
 
@@ -30,7 +30,7 @@ export interface WatchOptions {
 
 /** The state of `grade watch` that persists when it switches tasks. */
 export interface WatchContext {
-  readonly session: Session;
+  readonly context: CommandContext;
   readonly watchOptions: WatchOptions;
   readonly inbox: Inbox<WatchEvent>;
   /** Whether the terminal is interactive, so that keyboard shortcuts work. */

@@ -66,7 +66,7 @@ export function question(lines: readonly string[]): KeyResponse {
 }
 
 export function createWatchScreen(
-  { session: { terminal }, hasKeys }: Pick<WatchContext, 'session' | 'hasKeys'>,
+  { context: { terminal }, hasKeys }: Pick<WatchContext, 'context' | 'hasKeys'>,
   keyHelp: () => readonly string[],
 ): WatchScreen {
   let report = (): Promise<PagedReport> => Promise.resolve({ blocks: [], unabridged: [] });

@@ -60,10 +60,10 @@ export interface WatchSession {
 }
 
 export async function openWatchSession(
-  { session, watchOptions, inbox, hasKeys }: WatchContext,
+  { context, watchOptions, inbox, hasKeys }: WatchContext,
   task: Task,
 ): Promise<WatchSession> {
-  const { root, toolkit, terminal } = session;
+  const { root, toolkit, terminal } = context;
   const { options, poll, limits, host, watch } = watchOptions;
   const file = task.submission;
   const previousVerdicts = new Map<string, Verdict | 'not-written'>();
@@ -85,7 +85,7 @@ export async function openWatchSession(
     watchFile({ file: path, poll, onSaved: () => inbox.put(event), ...(watch && { watch }) });
   const watcher = await watchPath(file, { kind: 'saved' });
   const dependencies = dependencyFiles(task);
-  const otherTasks = (await session.loadTasks()).tasks.filter(
+  const otherTasks = (await context.loadTasks()).tasks.filter(
     ({ id, submission }) => id !== task.id && !dependencies.includes(submission),
   );
   const otherWatchers = await Promise.all([
@@ -107,7 +107,7 @@ export async function openWatchSession(
       (result) => readWalkthrough(task, result) !== undefined,
       !hasArchive(root) || designsIn(root, task.id) !== null,
     );
-  const screen = createWatchScreen({ session, hasKeys }, keyHelp);
+  const screen = createWatchScreen({ context, hasKeys }, keyHelp);
   const triggerOf = (kind: GradingTrigger['kind'], text: string | null): GradingTrigger => {
     if (kind !== 'saved') return { kind };
     if (text === null) return { kind: 'deleted' };
@@ -152,7 +152,7 @@ export async function openWatchSession(
             worker: diagnosisWorker,
             isOwnWork: true,
           });
-          return withPlaceInLesson(session, diagnosed, hashes);
+          return withPlaceInLesson(context, diagnosed, hashes);
         },
         (event) => {
           if (event.kind === 'resized') live.onResize?.();
@@ -162,7 +162,7 @@ export async function openWatchSession(
       // Compute the diff while the child processes are already running.
       const trigger = triggerOf(kind, text);
       const live = createLiveReport(
-        { session, hasKeys },
+        { context, hasKeys },
         { task, previousVerdicts, trigger, hashes, worker: diagnosisWorker, onReplace: () => (isOutdated = true) },
       );
       if (hasKeys && last) {
@@ -172,7 +172,7 @@ export async function openWatchSession(
       deferredKey.collect(live.status);
       const graded = await running;
       terminal.status(null);
-      if (!host) await keepGradedFiles(session, [task], contents, graded?.tasks ?? []);
+      if (!host) await keepGradedFiles(context, [task], contents, graded?.tasks ?? []);
       if (!graded) return;
       last = graded;
       const footer = { before: new Map(previousVerdicts), whyPolled: watcher.whyPolled() };
@@ -180,12 +180,12 @@ export async function openWatchSession(
       recordVerdicts(graded.tasks[0]);
       gradedText = text;
       isOutdated = false;
-      const lines = [...notes, ...(host ? [] : await restoreOffer(session))];
+      const lines = [...notes, ...(host ? [] : await restoreOffer(context))];
       await screen.showReport(
-        () => pagedReport({ session, hasKeys }, header, graded, footer),
+        () => pagedReport({ context, hasKeys }, header, graded, footer),
         lines.length > 0 ? message(lines) : undefined,
       );
-      await saveResult(session, graded, hashes);
+      await saveResult(context, graded, hashes);
       deferredKey.release();
       void runner.warmUp().catch(() => undefined);
     },
@@ -198,18 +198,18 @@ export async function openWatchSession(
 
 /** Formats a grading for the terminal's current width. */
 async function pagedReport(
-  { session, hasKeys }: Pick<WatchContext, 'session' | 'hasKeys'>,
+  { context, hasKeys }: Pick<WatchContext, 'context' | 'hasKeys'>,
   header: string,
   run: RunResult,
   footer: Omit<WatchFooter, 'result'>,
 ): Promise<PagedReport> {
-  const layout = reportOptions(session.root, session.terminal);
-  const view = runView(run, session.root);
+  const layout = reportOptions(context.root, context.terminal);
+  const view = runView(run, context.root);
   const changes = run.tasks.flatMap((result) => watchFooterLines({ ...footer, result }, layout));
   const above: readonly Block[] = [{ kind: 'trigger', lines: wrap(header, layout.width) }, blankLine()];
   const below: readonly Block[] = [
     { kind: 'headline', section: 'the failure', lines: runFooterLines(view, layout) },
-    ...reportParagraphs(await reportFooter(session, run, hasKeys)),
+    ...reportParagraphs(await reportFooter(context, run, hasKeys)),
     ...(changes.length > 0 ? [blankLine(), { kind: 'changes', section: 'the changes', lines: changes } as const] : []),
   ];
   if (!hasKeys) {

@@ -4,7 +4,7 @@ import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts'
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { shutdownSignals } from '../terminal/interruptible.ts';
-import type { Environment, Session } from '../session.ts';
+import type { Environment, CommandContext } from '../command-context.ts';
 import { openWatchSession, type WatchSession } from './watch-session.ts';
 import { createInbox } from './inbox.ts';
 import { keyActions, type WatchOutcome } from './keys.ts';
@@ -14,7 +14,7 @@ import { isAnyEvent, type WatchEvent, type WatchContext, type WatchOptions } fro
 /** Runs watch mode, starting with `first` and switching tasks on request, until the user quits. */
 export async function watchTasks(environment: Environment, first: Task, watchOptions: WatchOptions): Promise<ExitCode> {
   // Tasks can be added or edited while watch mode runs, so it does not cache them.
-  const session: Session = { ...environment, loadTasks: () => discover(environment.root) };
+  const context: CommandContext = { ...environment, loadTasks: () => discover(environment.root) };
   const inbox = createInbox<WatchEvent>();
   let isStopping = false;
   const onSignal = (): void => {
@@ -24,18 +24,18 @@ export async function watchTasks(environment: Environment, first: Task, watchOpt
     inbox.put({ kind: 'signal' });
   };
   for (const signal of shutdownSignals) process.on(signal, onSignal);
-  const keys = session.terminal.listen(
+  const keys = context.terminal.listen(
     (key) => inbox.put({ kind: 'key', key }),
     () => inbox.put({ kind: 'resized' }),
   );
-  const context: WatchContext = { session, watchOptions, inbox, hasKeys: keys !== null };
+  const watchContext: WatchContext = { context, watchOptions, inbox, hasKeys: keys !== null };
   try {
     let task = first;
-    let outcome = await watchTask(context, task, 'first');
+    let outcome = await watchTask(watchContext, task, 'first');
     while (typeof outcome !== 'number') {
       const kind = outcome.id === task.id ? 'dependency-changed' : 'first';
       task = outcome;
-      outcome = await watchTask(context, task, kind);
+      outcome = await watchTask(watchContext, task, kind);
     }
     return outcome;
   } finally {
@@ -46,17 +46,17 @@ export async function watchTasks(environment: Environment, first: Task, watchOpt
 
 /** Watches one task, and returns the next task to watch or an exit code. `kind` is the first grading's trigger. */
 async function watchTask(
-  context: WatchContext,
+  watchContext: WatchContext,
   task: Task,
   kind: 'first' | 'dependency-changed',
 ): Promise<Task | ExitCode> {
-  const { terminal } = context.session;
+  const { terminal } = watchContext.context;
   terminal.status(`${shortId(task.id)}  starting`);
-  const watchSession = await openWatchSession(context, task);
+  const watchSession = await openWatchSession(watchContext, task);
   try {
     await watchSession.grade(kind);
     for (;;) {
-      const outcome = await handleEvent(context, watchSession, await context.inbox.take(isAnyEvent));
+      const outcome = await handleEvent(watchContext, watchSession, await watchContext.inbox.take(isAnyEvent));
       if (outcome !== null) return outcome;
     }
   } finally {
@@ -65,7 +65,7 @@ async function watchTask(
 }
 
 async function handleEvent(
-  context: WatchContext,
+  watchContext: WatchContext,
   watchSession: WatchSession,
   event: WatchEvent,
 ): Promise<WatchOutcome> {
@@ -80,13 +80,13 @@ async function handleEvent(
   }
   if (event.kind === 'other-saved') {
     const [saved, watched] = [shortId(event.task), shortId(watchSession.task.id)];
-    const advice = context.hasKeys ? 'Key g goes to another task.' : `To watch it: npx grade watch ${saved}`;
+    const advice = watchContext.hasKeys ? 'Key g goes to another task.' : `To watch it: npx grade watch ${saved}`;
     await watchSession.screen.respond(message([`You saved ${saved}, but only ${watched} is graded here. ${advice}`]));
     return null;
   }
-  if (event.kind === 'dependency-changed') return reloadTask(context, watchSession);
+  if (event.kind === 'dependency-changed') return reloadTask(watchContext, watchSession);
   try {
-    return (await keyActions[event.key]?.(context, watchSession)) ?? null;
+    return (await keyActions[event.key]?.(watchContext, watchSession)) ?? null;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     await watchSession.screen.respond(message([error.message]));
@@ -98,7 +98,7 @@ async function handleEvent(
  * Reloads the task after a dependency changed. Returning it starts a new watch session, which recompiles the suites.
  */
 async function reloadTask(
-  { session: { loadTasks, terminal } }: WatchContext,
+  { context: { loadTasks, terminal } }: WatchContext,
   { task: { id } }: WatchSession,
 ): Promise<WatchOutcome> {
   const { tasks, broken } = await loadTasks();

@@ -10,7 +10,7 @@ import { escapeText } from '../../../../base/text/escape.ts';
 import { plural } from '../../../../base/text/plural.ts';
 import { shortId } from '../../../../grading/workbook/task-id.ts';
 import { describeFault, gradeReferences, referenceCommand } from '../../../../grading/pipeline/check-references.ts';
-import type { Session } from '../../session.ts';
+import type { CommandContext } from '../../command-context.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 import { printNotices } from './class-output.ts';
 import { testRunnerOf } from '../../actions/run-with-status.ts';
@@ -24,43 +24,43 @@ type CheckOutcome = { readonly exitCode: ExitCode } | { readonly faults: readonl
 
 /** Grades the references of the tasks whose tests are about to run for the first time, and reports any faults. */
 export async function checkClassTests(
-  session: Session,
+  context: CommandContext,
   classRun: ClassRun,
   source: string,
   host: HostCommand,
 ): Promise<CheckOutcome> {
   const { root, out, options } = classRun.request;
   const tasks = await findTasksToCheck(classRun, source);
-  const checked = await gradeReferences(root, testRunnerOf(session), tasks, options, host);
+  const checked = await gradeReferences(root, testRunnerOf(context), tasks, options, host);
   if (checked.interrupted) {
-    session.terminal.note('Interrupted while the tests were being checked. Nothing was changed.');
+    context.terminal.note('Interrupted while the tests were being checked. Nothing was changed.');
     return { exitCode: exitCodes.interrupted };
   }
   const skipped = tasks.filter(({ id }) => !checked.tasks.some(({ task }) => task === id));
-  printNotices(session, [
+  printNotices(context, [
     ...skipped.map(({ id }) => `Check: ${shortId(id)} has no reference solution, so its tests were not checked.`),
     ...describeDiscardedRuns(checked),
   ]);
   const faults = findReferenceFaults(checked);
   if (faults.length === 0) return { faults };
 
-  printFaults(session, faults);
+  printFaults(context, faults);
   const { mustStop, hasReports } = await judgeFaults(classRun, faults);
   const advice = [
     ...(mustStop ? ['No mark was written or changed.'] : []),
     ...(mustStop && hasReports
       ? [
-          `The marks in ${shownPath(session, out)} are from an earlier run. If it had the same fault, don't upload them.`,
+          `The marks in ${shownPath(context, out)} are from an earlier run. If it had the same fault, don't upload them.`,
         ]
       : []),
     'Correct the test or the reference, and run the same command again. After a timeout, first try a quiet machine. For the details, run:',
   ];
-  session.terminal.note(wrap(escapeText(advice.join(' ')), session.terminal.width).join('\n'));
-  session.terminal.note(`  ${referenceCommand(faults, options, true)}`);
+  context.terminal.note(wrap(escapeText(advice.join(' ')), context.terminal.width).join('\n'));
+  context.terminal.note(`  ${referenceCommand(faults, options, true)}`);
   return mustStop ? { exitCode: exitCodes.graderError } : { faults };
 }
 
-function printFaults({ root, terminal }: Session, faults: readonly ReferenceFault[]): void {
+function printFaults({ root, terminal }: CommandContext, faults: readonly ReferenceFault[]): void {
   for (const [i, fault] of faults.entries()) {
     const view = { ...failureView(fault.failure, root), history: null, schedule: [], output: [] };
     const details = i < DETAILED_MAX ? failureLines(view, terminal.width - 2) : [];

@@ -14,7 +14,7 @@ import { parseFormats, tryLoadMistakes, reportAppeal, reportClassResults } from 
 import { interruptible } from '../../terminal/interruptible.ts';
 import { warnOfUnlistedSuites } from '../../actions/warn-of-unlisted-suites.ts';
 import { requireIsolation } from '../../actions/isolation.ts';
-import type { Session } from '../../session.ts';
+import type { CommandContext } from '../../command-context.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 import { withResultsLock } from './class-lock.ts';
 import { makePlan } from '../../../../teaching/class/planning/make-plan.ts';
@@ -32,33 +32,37 @@ import {
 import { resolveFolders, type ClassFolders } from '../../../../teaching/class/planning/folders.ts';
 
 /** `grade class`: grades a folder of submissions and writes the scores and reports. */
-export async function gradeSubmissions(session: Session, args: ClassArguments): Promise<ExitCode> {
-  const folders = await resolveFolders(session, args);
-  return withResultsLock(session, folders.out, () => gradeIntoFolder(session, args, folders));
+export async function gradeSubmissions(context: CommandContext, args: ClassArguments): Promise<ExitCode> {
+  const folders = await resolveFolders(context, args);
+  return withResultsLock(context, folders.out, () => gradeIntoFolder(context, args, folders));
 }
 
-async function gradeIntoFolder(session: Session, args: ClassArguments, folders: ClassFolders): Promise<ExitCode> {
-  const { cwd, terminal } = session;
+async function gradeIntoFolder(
+  context: CommandContext,
+  args: ClassArguments,
+  folders: ClassFolders,
+): Promise<ExitCode> {
+  const { cwd, terminal } = context;
   const formats = parseFormats(args.format);
   const plan = await makePlan(
     {
-      ...session,
-      resolveTasks: (selectors) => resolveTasks(session, selectors),
+      ...context,
+      resolveTasks: (selectors) => resolveTasks(context, selectors),
       onStoredTasks: (ids) => terminal.note(`Using the stored --tasks ${ids.map(shortId).join(',')}.`),
     },
     args,
     folders,
   );
   const { out, source, settings, entrants, isAppeal } = plan;
-  await warnOfUnlistedSuites(session, settings.tasks);
-  const host = await requireIsolation(session, args.unsafe).catch((error: unknown) => {
+  await warnOfUnlistedSuites(context, settings.tasks);
+  const host = await requireIsolation(context, args.unsafe).catch((error: unknown) => {
     if (error instanceof UsageError) return error;
     throw error;
   });
   const lacksSandbox = host instanceof UsageError;
 
   const classRun = await openClassRun(
-    { ...session, host: lacksSandbox ? null : host, loadMistakes: () => tryLoadMistakes(session) },
+    { ...context, host: lacksSandbox ? null : host, loadMistakes: () => tryLoadMistakes(context) },
     args,
     plan,
   );
@@ -75,7 +79,7 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
     throw host;
   }
   if (lacksSandbox) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
-  const check = lacksSandbox ? { faults: [] } : await checkClassTests(session, classRun, source, host);
+  const check = lacksSandbox ? { faults: [] } : await checkClassTests(context, classRun, source, host);
   if ('exitCode' in check) return check.exitCode;
   await storePlan(plan);
   terminal.note(
@@ -86,11 +90,11 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
     terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined) terminal.note('Using the stored roster.');
 
-  await reportOutdatedResults(session, source, toGrade, suiteFingerprints);
+  await reportOutdatedResults(context, source, toGrade, suiteFingerprints);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
     graderErrors: await gradeClass(
       withoutFaultyTasks(request, check.faults),
-      { signal, onDone: progressReporter(session, entrants.length) },
+      { signal, onDone: progressReporter(context, entrants.length) },
       opened,
     ),
     isInterrupted: signal.aborted,
@@ -105,9 +109,9 @@ async function gradeIntoFolder(session: Session, args: ClassArguments, folders: 
   const output = { out, settings, tasks, mistakes, formats };
   if (isAppeal && args.settings !== undefined) {
     // The folder may have outdated results of earlier appeals.
-    await reportAppeal(session, { ...output, ...(!lacksSandbox && { suiteFingerprints }) }, ids, args.settings);
-    await reportChangedCode(session, args.settings, out, entrants);
-  } else await reportClassResults(session, output, args.only === undefined ? [] : ids);
+    await reportAppeal(context, { ...output, ...(!lacksSandbox && { suiteFingerprints }) }, ids, args.settings);
+    await reportChangedCode(context, args.settings, out, entrants);
+  } else await reportClassResults(context, output, args.only === undefined ? [] : ids);
   const isSettled = (id: string): boolean => lacksSandbox || manualMarksOf(settings, id).every(Boolean);
   for (const { id, why } of graderErrors)
     terminal.note(

@@ -5,7 +5,7 @@ import lockfile from 'proper-lockfile';
 import { exitCodes } from '../../../../grading/results/exit-code.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
-import type { Session } from '../../session.ts';
+import type { CommandContext } from '../../command-context.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 import { LOCK_NAME } from '../../../../teaching/class/planning/folders.ts';
 
@@ -15,14 +15,14 @@ const RENEWAL_MS = 1000;
 const RETRY_MS = 200;
 
 /** Runs `work` while no other command uses the results folder. `work` must read the folder's settings itself. */
-export async function withResultsLock<T>(session: Session, out: string, work: () => Promise<T>): Promise<T> {
-  const name = escapeText(shownPath(session, out));
+export async function withResultsLock<T>(context: CommandContext, out: string, work: () => Promise<T>): Promise<T> {
+  const name = escapeText(shownPath(context, out));
   const onLost = (): void => {
-    session.terminal.note(`This command has lost its lock on ${name}. The saved results are intact. Run it again.`);
+    context.terminal.note(`This command has lost its lock on ${name}. The saved results are intact. Run it again.`);
     process.exit(exitCodes.graderError);
   };
   let release = await tryLock(out, name, onLost);
-  if (!release) session.terminal.note(`Waiting for another command that uses ${name}.`);
+  if (!release) context.terminal.note(`Waiting for another command that uses ${name}.`);
   while (!release) {
     await setTimeout(RETRY_MS);
     release = await tryLock(out, name, onLost);

@@ -21,7 +21,7 @@ import { shortId } from '../../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { requireFormat } from '../../actions/documents.ts';
 import { readGradedTasks } from '../../../../teaching/class/planning/same-assignment.ts';
-import type { Session } from '../../session.ts';
+import type { CommandContext } from '../../command-context.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 
 const MISTAKES_SHOWN_MAX = 3;
@@ -40,7 +40,7 @@ export function parseFormats(argument: string | undefined): readonly Format[] {
 /**
  * Loads the known mistakes. On failure, prints the error and returns none, so that grading continues without diagnoses.
  */
-export async function tryLoadMistakes({ root, terminal }: Session): Promise<readonly LoadedMistake[]> {
+export async function tryLoadMistakes({ root, terminal }: CommandContext): Promise<readonly LoadedMistake[]> {
   try {
     return await loadMistakes(root);
   } catch (error) {
@@ -49,7 +49,7 @@ export async function tryLoadMistakes({ root, terminal }: Session): Promise<read
   }
 }
 
-export function printNotices({ terminal }: Session, notices: readonly string[]): void {
+export function printNotices({ terminal }: CommandContext, notices: readonly string[]): void {
   for (const notice of notices) terminal.print(wrap(escapeText(notice), terminal.width));
 }
 
@@ -57,12 +57,12 @@ type ReportRequest = Omit<WriteRequest, 'root'>;
 
 /** Writes an appeal's pages and tables, and prints the marks of the submissions `ids` beside those in `folder`. */
 export async function reportAppeal(
-  session: Session,
+  context: CommandContext,
   request: ReportRequest,
   ids: readonly string[],
   folder: string,
 ): Promise<void> {
-  const { root, cwd, terminal } = session;
+  const { root, cwd, terminal } = context;
   const source = resolve(cwd, folder);
   const attemptedByOthers = (await readGradedTasks(source, request.settings)).flat();
   const { results } = await writeResults({
@@ -73,7 +73,7 @@ export async function reportAppeal(
   });
   const own = selectResults(results, ids);
   const original = { folder, rows: await readScoreRows(source) };
-  printNotices(session, [
+  printNotices(context, [
     ...describeMarks(results, await readScoreRows(request.out), ids, original),
     ...describeDoubts(own),
     ...describeAppealGradebook(results, ids),
@@ -84,7 +84,7 @@ export async function reportAppeal(
 
 /** Writes the class's pages and tables, and prints a summary with the marks of the submissions `selectedIds`. */
 export async function reportClassResults(
-  { root, cwd, terminal }: Session,
+  { root, cwd, terminal }: CommandContext,
   request: ReportRequest,
   selectedIds: readonly string[] = [],
 ): Promise<void> {

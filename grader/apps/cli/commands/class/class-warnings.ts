@@ -6,12 +6,12 @@ import { escapeText } from '../../../../base/text/escape.ts';
 import { plural } from '../../../../base/text/plural.ts';
 import { wrap } from '../../../../learning/report/terminal/wrap.ts';
 import { shortId } from '../../../../grading/workbook/task-id.ts';
-import type { Session } from '../../session.ts';
+import type { CommandContext } from '../../command-context.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 
 /** Warns before stored marks are replaced because the tests have changed, and not the students' code. */
 export async function reportOutdatedResults(
-  { cwd, terminal }: Session,
+  { cwd, terminal }: CommandContext,
   folder: string,
   submissions: readonly string[],
   suiteFingerprints: ReadonlyMap<string, string>,
@@ -31,7 +31,7 @@ export async function reportOutdatedResults(
 
 /** Warns if a regraded submission's code differs from the original grading, since its mark may then differ too. */
 export async function reportChangedCode(
-  { cwd, terminal }: Session,
+  { cwd, terminal }: CommandContext,
   original: string,
   out: string,
   entrants: readonly Entrant[],

@@ -1,5 +1,5 @@
 import { classOptions, outputOptions } from './class-options.ts';
-import type { AddCommand } from '../../session.ts';
+import type { AddCommand } from '../../command-context.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 
 // The handlers are imported on demand: they load the TypeScript parser.
@@ -12,9 +12,9 @@ function requireTemporal(): void {
     );
 }
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command('class', "Grade a class's submissions in a sandbox", (command) => {
-    addClassMerge(command, session, finish);
+    addClassMerge(command, context, finish);
     return command.command(
       '$0 <folder>',
       'Grade every submission in a folder downloaded from your course platform',
@@ -52,12 +52,12 @@ export const addCommand: AddCommand = (yargs, session, finish) =>
           ),
       async (args) => {
         requireTemporal();
-        finish(await (await import('./class-grade.ts')).gradeSubmissions(session, args));
+        finish(await (await import('./class-grade.ts')).gradeSubmissions(context, args));
       },
     );
   });
 
-const addClassMerge: AddCommand = (yargs, session, finish) =>
+const addClassMerge: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'merge <parts..>',
     'Combine results that were graded with --shard',
@@ -73,6 +73,6 @@ const addClassMerge: AddCommand = (yargs, session, finish) =>
         .example('$0 class merge part-1 part-2 --out results', 'Combine two shards'),
     async ({ parts, out, format }) => {
       requireTemporal();
-      finish(await (await import('./class-merge.ts')).mergeClassResults(session, parts, out, format));
+      finish(await (await import('./class-merge.ts')).mergeClassResults(context, parts, out, format));
     },
   );

@@ -23,7 +23,7 @@ import { resolveIsolation } from '../../actions/isolation.ts';
 import { devTasksArgument, JOBS_MAX, runOptions, type RunArguments } from '../../options.ts';
 import { runnableVariants } from '../../actions/runnable-variants.ts';
 import { testRunnerOf } from '../../actions/run-with-status.ts';
-import type { AddCommand, Session } from '../../session.ts';
+import type { AddCommand, CommandContext } from '../../command-context.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
 import { modeOf, optionsByMode } from '../../../../teaching/authoring/grading-modes.ts';
 import type { GradedVariant, Variant } from '../../../../teaching/authoring/variant.ts';
@@ -35,7 +35,7 @@ const { isolated: _isolated, ...checkOptions } = runOptions;
  * `grade dev check`: tests the suites by grading variants of each task's code, namely the starter, the correct
  * solutions (designs) and the mutants.
  */
-export const addDevCheck: AddCommand = (yargs, session, finish) =>
+export const addDevCheck: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'check [tasks..]',
     'Check the suites: correct designs must pass, and mutants must fail with the right diagnosis',
@@ -89,7 +89,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const folder = mkdtempSync(join(realpathSync(tmpdir()), 'check-'));
       try {
-        finish(await check(session, args.tasks.map(String), args, folder));
+        finish(await check(context, args.tasks.map(String), args, folder));
       } finally {
         rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
       }
@@ -113,18 +113,18 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
 }
 
 async function check(
-  session: Session,
+  context: CommandContext,
   selectors: readonly string[],
   { host, minimal, mistake, signals, ...args }: CheckArguments,
   folder: string,
 ): Promise<ExitCode> {
-  const { root, terminal } = session;
+  const { root, terminal } = context;
   if (mistake !== undefined && typeof mistake !== 'string') throw new UsageError('--mistake can be given only once.');
   const jobs = args.jobs === undefined ? undefined : requireInteger('--jobs', args.jobs, 1, JOBS_MAX);
   const shard = parseShard(args.shard);
   const startedAt = performance.now();
   const options: SuiteOptions = { ...suiteOptions(args), withoutLines: true };
-  const tasks = await resolveTasksOrEverything(session, selectors);
+  const tasks = await resolveTasksOrEverything(context, selectors);
   if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed}.`);
   // Imported on demand because it loads the compiler and parsers.
   const { prepareCheck, prepareMistakeCheck } = await import('../../../../teaching/authoring/prepare-check.ts');
@@ -137,7 +137,7 @@ async function check(
   for (const { task, variants } of all.tasks) {
     // The shards are divided first, so that machines with and without a sandbox agree on them.
     const own = shardVariants(shard, args.brief || minimal ? select(variants) : variants);
-    prepared.tasks.push({ task, variants: host === 'isolated' ? own : await runnableVariants(session, own) });
+    prepared.tasks.push({ task, variants: host === 'isolated' ? own : await runnableVariants(context, own) });
   }
   const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
   // The report repeats these problems, but it may be minutes away.
@@ -146,11 +146,11 @@ async function check(
       terminal.note(problemLines(problem, reportOptions(root, terminal)).join('\n'));
   const hosts = new Map<CodeHostKind, HostCommand | undefined>();
   if (host !== 'isolated') hosts.set('realm', undefined);
-  if (host !== 'realm') hosts.set('isolated', await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }));
+  if (host !== 'realm') hosts.set('isolated', await resolveIsolation(context, { isolated: true, unsafe: args.unsafe }));
   const progress =
     args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
   const { diagnosed = [], ...findings } = await checkVariants(
-    { session, prepared, options, progress, jobs, checksContent: mistake === undefined },
+    { context, prepared, options, progress, jobs, checksContent: mistake === undefined },
     hosts,
   );
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
@@ -161,7 +161,7 @@ async function check(
 }
 
 interface CheckContext {
-  readonly session: Session;
+  readonly context: CommandContext;
   readonly prepared: PreparedCheck;
   readonly options: SuiteOptions;
   readonly progress: CheckProgress | undefined;
@@ -172,16 +172,16 @@ interface CheckContext {
 
 /** Checks all variants on each host (in-process or isolated), and reports results that differ between hosts. */
 async function checkVariants(
-  context: CheckContext,
+  checkContext: CheckContext,
   hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
 ): Promise<CheckFindings> {
-  const { session, prepared, checksContent } = context;
+  const { context, prepared, checksContent } = checkContext;
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
   let first: readonly GradedVariant[] | undefined;
   for (const [kind, isolation] of hosts) {
-    const { graded, ...outcome } = await gradeVariants(context, variants, isolation);
+    const { graded, ...outcome } = await gradeVariants(checkContext, variants, isolation);
     if (!graded) return { tasks, problems, variants: variants.length, ...outcome };
     tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, kind, graded)));
     if (first) problems.push(...findHostDifferences(first, graded));
@@ -193,7 +193,7 @@ async function checkVariants(
     tasks,
     problems,
     warnings: [
-      ...(checksContent ? await contentWarnings(session.root, checkedTasks, first ?? []) : []),
+      ...(checksContent ? await contentWarnings(context.root, checkedTasks, first ?? []) : []),
       ...mistakeWarnings(prepared.mistakes, first ?? []),
     ],
     variants: variants.length * hosts.size,
@@ -215,31 +215,31 @@ type GradingOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { reado
 
 /** Grades the variants of all tasks together, so that they share processes and compiled code. */
 async function gradeVariants(
-  context: CheckContext,
+  checkContext: CheckContext,
   variants: readonly Variant[],
   host: HostCommand | undefined,
 ): Promise<GradingOutcome> {
-  const { session, prepared } = context;
+  const { context, prepared } = checkContext;
   const graded: GradedVariant[] = [];
   // Options apply to a whole run, so each mode gets a run of its own.
-  for (const [mode, options] of Object.entries(optionsByMode(context.options))) {
+  for (const [mode, options] of Object.entries(optionsByMode(checkContext.options))) {
     const group = variants.filter((variant) => modeOf(variant) === mode);
     if (group.length === 0) continue;
-    const run = await runVariants(context, group, options, host);
+    const run = await runVariants(checkContext, group, options, host);
     if (run.interrupted) return { interrupted: true };
     if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
     const { diagnoseVariants, pairVariants } = await import('../../../../teaching/authoring/diagnose-variants.ts');
     graded.push(
       ...(mode === 'killOnly'
         ? pairVariants(group, run.tasks)
-        : await diagnoseVariants(session.root, group, run, prepared.mistakes)),
+        : await diagnoseVariants(context.root, group, run, prepared.mistakes)),
     );
   }
   return { interrupted: false, graded };
 }
 
 function runVariants(
-  { session, progress, jobs }: CheckContext,
+  { context, progress, jobs }: CheckContext,
   variants: readonly Variant[],
   options: SuiteOptions,
   host: HostCommand | undefined,
@@ -251,7 +251,7 @@ function runVariants(
     .map(({ task }) => task.submission);
   // A variant that is graded in full takes longer than the start of a process.
   const children = jobs ?? (options.untilFailure ? undefined : availableParallelism());
-  return testRunnerOf(session)(
+  return testRunnerOf(context)(
     variants.map(({ task }) => task),
     { ...options, validateWith, checkSituationsWith },
     {

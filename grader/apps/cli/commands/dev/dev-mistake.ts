@@ -1,13 +1,13 @@
 import { exitCodes } from '../../../../grading/results/exit-code.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { Interrupted } from '../../../../teaching/authoring/grade-for-record.ts';
-import type { AddCommand } from '../../session.ts';
+import type { AddCommand } from '../../command-context.ts';
 import { requireIsolation } from '../../actions/isolation.ts';
 import { resolveTask } from '../../actions/resolve-tasks.ts';
 import { testRunnerOf } from '../../actions/run-with-status.ts';
 
 /** `grade dev mistake`: makes a course's own hint from a wrong file and a sentence. */
-export const addDevMistake: AddCommand = (yargs, session, finish) =>
+export const addDevMistake: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'mistake <task> <file> [sentence]',
     'Add a hint for code that fails as a wrong file does',
@@ -36,13 +36,13 @@ export const addDevMistake: AddCommand = (yargs, session, finish) =>
       try {
         const added = await addMistake({
           ...args,
-          root: session.root,
-          cwd: session.cwd,
-          task: await resolveTask(session, args.task, 'task-03'),
-          isolate: () => requireIsolation(session, args.unsafe),
-          runTests: testRunnerOf(session),
+          root: context.root,
+          cwd: context.cwd,
+          task: await resolveTask(context, args.task, 'task-03'),
+          isolate: () => requireIsolation(context, args.unsafe),
+          runTests: testRunnerOf(context),
         });
-        session.terminal.print(addedMistakeLines(added, session.terminal.width));
+        context.terminal.print(addedMistakeLines(added, context.terminal.width));
         finish(exitCodes.passed);
       } catch (error) {
         if (!(error instanceof Interrupted)) throw error;

@@ -3,10 +3,10 @@ import { exitCodes } from '../../../../grading/results/exit-code.ts';
 import { shortId } from '../../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { commandWords } from '../../command-table.ts';
-import type { AddCommand } from '../../session.ts';
+import type { AddCommand } from '../../command-context.ts';
 import { solutionFolder, taskFolder } from '../../../../grading/workbook/task-folders.ts';
 
-export const addDevNew: AddCommand = (yargs, session, finish) =>
+export const addDevNew: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'new <slug>',
     'Create a task from a working example',
@@ -24,7 +24,7 @@ export const addDevNew: AddCommand = (yargs, session, finish) =>
         .example('$0 dev new lease-reads --number 21', 'Task 21')
         .example('$0 dev new leases --elective', 'An elective'),
     async ({ slug, elective, number, part, title }) => {
-      const created = await scaffold(session.root, {
+      const created = await scaffold(context.root, {
         slug,
         commandWords,
         elective,
@@ -33,7 +33,7 @@ export const addDevNew: AddCommand = (yargs, session, finish) =>
         ...(title !== undefined && { title }),
       });
       if ('problem' in created) throw new UsageError(created.problem);
-      session.terminal.print(nextSteps(created.id, slug));
+      context.terminal.print(nextSteps(created.id, slug));
       finish(exitCodes.passed);
     },
   );

@@ -9,14 +9,14 @@ import { gradeForRecord, Interrupted } from '../../../../teaching/authoring/grad
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { runnableVariants } from '../../actions/runnable-variants.ts';
 import { devTasksArgument } from '../../options.ts';
-import type { AddCommand, Session } from '../../session.ts';
+import type { AddCommand, CommandContext } from '../../command-context.ts';
 import { testRunnerOf } from '../../actions/run-with-status.ts';
 
 /**
  * `grade dev outcomes`: records how each checkpoint fares in the next step, to recognize planned failures. With
  * `--mutants`, it records how each mutant fails, to recognize mistakes.
  */
-export const addDevOutcomes: AddCommand = (yargs, session, finish) =>
+export const addDevOutcomes: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'outcomes [tasks..]',
     "Record which of the next step's examples each checkpoint passes and fails",
@@ -35,10 +35,10 @@ export const addDevOutcomes: AddCommand = (yargs, session, finish) =>
           ['$0 dev outcomes --mistake L3-HALF', 'Record one mistake again after a change to its mutants'],
         ]),
     async ({ tasks: selectors, mutants, mistake }) => {
-      const tasks = await resolveTasksOrEverything(session, selectors.map(String));
+      const tasks = await resolveTasksOrEverything(context, selectors.map(String));
       const folder = await mkdtemp(join(await realpath(tmpdir()), 'outcomes-'));
       try {
-        const recording = { session, tasks, folder };
+        const recording = { context, tasks, folder };
         finish(await (mutants || mistake ? recordMistakes(recording, mistake) : recordCheckpoints(recording)));
       } catch (error) {
         if (!(error instanceof Interrupted)) throw error;
@@ -50,7 +50,7 @@ export const addDevOutcomes: AddCommand = (yargs, session, finish) =>
   );
 
 interface Recording {
-  readonly session: Session;
+  readonly context: CommandContext;
   readonly tasks: readonly Task[];
   /** For the variants' files. */
   readonly folder: string;
@@ -58,16 +58,16 @@ interface Recording {
 
 // The authoring modules are imported on demand, because they load the compiler.
 
-async function recordCheckpoints({ session, tasks, folder }: Recording): Promise<ExitCode> {
-  const { root, terminal } = session;
+async function recordCheckpoints({ context, tasks, folder }: Recording): Promise<ExitCode> {
+  const { root, terminal } = context;
   const { outcomeVariants, writeOutcomes } =
     await import('../../../../teaching/authoring/checkpoints/record-outcomes.ts');
   const variants: Variant[] = [];
   for (const task of tasks) variants.push(...(await outcomeVariants(root, task, folder)));
-  if (variants.length === 0) return reportNothing(session, 'no step with a checkpoint extends a function');
+  if (variants.length === 0) return reportNothing(context, 'no step with a checkpoint extends a function');
   const { pairVariants } = await import('../../../../teaching/authoring/diagnose-variants.ts');
   const results = await gradeForRecord(
-    testRunnerOf(session),
+    testRunnerOf(context),
     'checkpoints',
     variants.map(({ task }) => task),
   );
@@ -76,8 +76,8 @@ async function recordCheckpoints({ session, tasks, folder }: Recording): Promise
   return exitCodes.passed;
 }
 
-async function recordMistakes({ session, tasks, folder }: Recording, ids?: readonly string[]): Promise<ExitCode> {
-  const { root, terminal } = session;
+async function recordMistakes({ context, tasks, folder }: Recording, ids?: readonly string[]): Promise<ExitCode> {
+  const { root, terminal } = context;
   const { mutantsToRecord, recordMutants, writeMutantOutcomes } =
     await import('../../../../teaching/authoring/record-mutants.ts');
   const wanted = ids?.map((id) => id.toUpperCase());
@@ -86,10 +86,10 @@ async function recordMistakes({ session, tasks, folder }: Recording, ids?: reado
   const missing = wanted?.find((id) => !variants.some(({ planted }) => planted?.mistake === id));
   if (missing !== undefined)
     throw new UsageError(`These tasks have no mistake \`${missing}\` with a mutant. Check its id, or add a mutant.`);
-  if (variants.length === 0) return reportNothing(session, 'no task has mutants of its own mistakes');
+  if (variants.length === 0) return reportNothing(context, 'no task has mutants of its own mistakes');
   // One task at a time, so that an interruption loses little.
-  for (const own of Map.groupBy(await runnableVariants(session, variants), ({ task }) => task.id).values()) {
-    const recorded = await recordMutants(own, (some) => gradeForRecord(testRunnerOf(session), 'mutants', some));
+  for (const own of Map.groupBy(await runnableVariants(context, variants), ({ task }) => task.id).values()) {
+    const recorded = await recordMutants(own, (some) => gradeForRecord(testRunnerOf(context), 'mutants', some));
     const files = await writeMutantOutcomes(root, recorded, ids !== undefined);
     const { describeVariant } = await import('../../../../teaching/authoring/check.ts');
     const survivors = recorded.filter(({ outcome }) => !outcome).map(({ variant }) => describeVariant(variant));
@@ -101,7 +101,7 @@ async function recordMistakes({ session, tasks, folder }: Recording, ids?: reado
   return exitCodes.passed;
 }
 
-function reportNothing({ terminal }: Session, why: string): ExitCode {
+function reportNothing({ terminal }: CommandContext, why: string): ExitCode {
   terminal.print([`There is nothing to record: ${why}.`]);
   return exitCodes.passed;
 }

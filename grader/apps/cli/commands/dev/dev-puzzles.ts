@@ -2,13 +2,13 @@ import { parOf, type PuzzleSolution } from '../../../../grading/workbook/puzzle.
 import { shortId } from '../../../../grading/workbook/task-id.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { devTasksArgument } from '../../options.ts';
-import type { AddCommand } from '../../session.ts';
+import type { AddCommand } from '../../command-context.ts';
 
 /**
  * `grade dev puzzles`: finds and stores each puzzle's solution, the steps that make its buggy code violate an
  * invariant. The number of steps that the player needs in that solution is the puzzle's par.
  */
-export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
+export const addDevPuzzles: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'puzzles [tasks..]',
     'Find a short solution for each puzzle that has none',
@@ -25,7 +25,7 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
           ['$0 dev puzzles --again', 'Solve all puzzles again after the protocol or rules change'],
         ]),
     async (args) => {
-      const { root, terminal } = session;
+      const { root, terminal } = context;
       // Imported on demand because they load the compiler.
       const [{ solvePuzzle }, { loadMutant }, { readPlannedPuzzles, readPuzzleSolutions, writePuzzleSolutions }] =
         await Promise.all([
@@ -34,7 +34,7 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
           import('../../../../teaching/authoring/puzzles.ts'),
         ]);
       let missing = 0;
-      for (const { id, manifest } of await resolveTasksOrEverything(session, args.tasks.map(String))) {
+      for (const { id, manifest } of await resolveTasksOrEverything(context, args.tasks.map(String))) {
         const planned = await readPlannedPuzzles(root, id);
         if (planned.length === 0) continue;
         const stored = await readPuzzleSolutions(root, id);

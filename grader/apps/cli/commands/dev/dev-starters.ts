@@ -7,11 +7,11 @@ import type { Task } from '../../../../grading/results/model.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { devTasksArgument } from '../../options.ts';
-import type { AddCommand } from '../../session.ts';
+import type { AddCommand } from '../../command-context.ts';
 import { solutionFolder } from '../../../../grading/workbook/task-folders.ts';
 
 /** `grade dev starters`: generates the stub files that learners fill in. */
-export const addDevStarters: AddCommand = (yargs, session, finish) =>
+export const addDevStarters: AddCommand = (yargs, context, finish) =>
   yargs.command(
     'starters [tasks..]',
     'Regenerate the starters from the contracts, and back up any work in the files that they replace',
@@ -24,19 +24,19 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
           ['$0 dev starters --check', 'Check that all starters are up to date'],
         ]),
     async (args) => {
-      const tasks = await resolveTasksOrEverything(session, args.tasks.map(String));
+      const tasks = await resolveTasksOrEverything(context, args.tasks.map(String));
       const differing: string[] = [];
       for (const task of tasks) {
-        const starter = await loadStarter(session.root, task);
+        const starter = await loadStarter(context.root, task);
         if (starter === null) throw new UsageError(`${solutionFolder(task.id)} has no reference. Write it first.`);
         const file = join(task.folder, task.manifest.file);
         if (starter === (await readFile(file, 'utf8').catch(() => ''))) continue;
         differing.push(
-          `${relative(session.root, file)}: ${args.check ? 'out of date' : await write(session.root, task, starter)}`,
+          `${relative(context.root, file)}: ${args.check ? 'out of date' : await write(context.root, task, starter)}`,
         );
       }
       const summary = `${tasks.length - differing.length} of ${tasks.length} starters are up to date.`;
-      session.terminal.print([...differing, ...(differing.length === 0 || args.check ? [summary] : [])]);
+      context.terminal.print([...differing, ...(differing.length === 0 || args.check ? [summary] : [])]);
       finish(args.check && differing.length > 0 ? 1 : 0);
     },
   );

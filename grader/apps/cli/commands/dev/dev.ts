@@ -4,7 +4,7 @@ import { addDevNew } from './dev-new.ts';
 import { addDevOutcomes } from './dev-outcomes.ts';
 import { addDevPuzzles } from './dev-puzzles.ts';
 import { addDevStarters } from './dev-starters.ts';
-import type { AddCommand } from '../../session.ts';
+import type { AddCommand } from '../../command-context.ts';
 
 /** The subcommands of `grade dev`, for workbook authors. */
 const commands: readonly AddCommand[] = [
@@ -16,8 +16,8 @@ const commands: readonly AddCommand[] = [
   addDevNew,
 ];
 
-export const addCommand: AddCommand = (yargs, session, finish) =>
+export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command('dev', 'Tools for workbook authors', (dev) => {
-    for (const add of commands) add(dev, session, finish);
+    for (const add of commands) add(dev, context, finish);
     return dev.demandCommand(1, 'Name a command, such as `npx grade dev check`.').strictCommands().recommendCommands();
   });

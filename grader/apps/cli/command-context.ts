@@ -19,13 +19,13 @@ export interface Environment {
 }
 
 /** The context that every command receives. */
-export interface Session extends Environment, Workbook {}
+export interface CommandContext extends Environment, Workbook {}
 
-/** Creates the session for one command. Tasks load lazily, so `--help` works even if they are unreadable. */
-export function createSession(environment: Environment): Session {
+/** Creates the context for one command. Tasks load lazily, so `--help` works even if they are unreadable. */
+export function createCommandContext(environment: Environment): CommandContext {
   let discovery: Promise<Discovery> | undefined;
   return { ...environment, loadTasks: () => (discovery ??= discover(environment.root)) };
 }
 
 /** Registers a command with yargs. The command's handler passes its exit code to `finish`. */
-export type AddCommand = (yargs: Argv, session: Session, finish: (code: ExitCode) => void) => Argv;
+export type AddCommand = (yargs: Argv, context: CommandContext, finish: (code: ExitCode) => void) => Argv;
