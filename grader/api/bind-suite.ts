@@ -8,7 +8,7 @@ import { defineExpectViolation, defineExpectTolerance } from '../protocols/byzan
 import { defineFuzz, defineProperty, defineSample, defineSwarm } from '../harness/suite/fuzz/fuzz.ts';
 import { definePlayed } from '../harness/suite/played.ts';
 import { defineResults } from '../harness/suite/results.ts';
-import { Session } from '../harness/suite/session.ts';
+import { SuiteRun } from '../harness/suite/suite-run.ts';
 import { defineSimulate, defineSimulateAll, defineTraces } from '../harness/suite/simulate.ts';
 import { createTrialHost, createReferenceHost, RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import { defineTable } from '../harness/suite/table.ts';
@@ -28,41 +28,41 @@ export function bindSuite(binding: LoggedBinding) {
     // If the caller supplies a host, the submission is isolated and must never be loaded into this process.
     onTrial: binding.onTrial ?? (binding.submissionHost ? undefined : createTrialHost(binding)),
   };
-  const session = new Session(
+  const suiteRun = new SuiteRun(
     binding,
     hosts,
     (state, reporter) => new FailureExplainer(state, reporter, binding.cases),
   );
   const verbs = {
     /** Registers a test by the name or title under which the task lists it. */
-    test: session.test,
+    test: suiteRun.test,
     /** Makes the calls of each row on one node, and checks their outcomes. */
-    table: defineTable(session),
+    table: defineTable(suiteRun),
     /** Runs a cluster once per seed, and fails at the first violation. */
-    simulate: defineSimulate(session),
+    simulate: defineSimulate(suiteRun),
     /** Simulates several scenarios in order, and stops at the first failure. */
-    simulateAll: defineSimulateAll(session),
+    simulateAll: defineSimulateAll(suiteRun),
     /** Like `simulate`, but returns the runs' traces. */
-    traces: defineTraces(session),
+    traces: defineTraces(suiteRun),
     /** Tries every order of events that a model allows, and fails with a shortest counterexample. */
-    explore: defineExplore(session),
+    explore: defineExplore(suiteRun),
     // Replays a schedule that was recorded with `grade play`.
-    played: definePlayed(session),
+    played: definePlayed(suiteRun),
     /** Returns the outcomes of calls without checking them. A call that throws fails the test. */
-    results: defineResults(session),
+    results: defineResults(suiteRun),
     /** Checks a submitted comparison of Raft and Multi-Paxos against measurements. */
-    compare: defineCompare(session),
+    compare: defineCompare(suiteRun),
     /** Checks that a submitted attack violates its target property. */
-    loneAttack: defineLoneAttack(session),
-    expectViolation: defineExpectViolation(session),
-    expectTolerance: defineExpectTolerance(session),
+    loneAttack: defineLoneAttack(suiteRun),
+    expectViolation: defineExpectViolation(suiteRun),
+    expectTolerance: defineExpectTolerance(suiteRun),
     /** Replays submitted attacks on PBFT. */
-    attacks: defineAttacks(session),
+    attacks: defineAttacks(suiteRun),
     /** The seed from which a suite must derive any random data of its own. */
     firstSeed: binding.options.firstSeed,
   };
   const bound = binding.options.validateWith?.includes(binding.submissionFile)
-    ? withValidation(verbs, session)
+    ? withValidation(verbs, suiteRun)
     : { ...verbs, table: withKnownFields(verbs.table) };
   return {
     ...bound,
@@ -71,8 +71,8 @@ export function bindSuite(binding: LoggedBinding) {
     /** Makes a fuzz target that simulates random cluster configurations. `converges` adds a run that ends idle. */
     swarm: defineSwarm(bound.simulate),
     /** Checks a fuzz target's first `count` cases, which don't vary with `--seed`. */
-    sample: defineSample(session),
-    fuzz: defineFuzz(session),
+    sample: defineSample(suiteRun),
+    fuzz: defineFuzz(suiteRun),
   };
 }
 

@@ -1,5 +1,5 @@
 import { InvariantError } from '../harness/kernel/invariant.ts';
-import { isStrict } from '../harness/suite/session/explainer.ts';
+import { isStrict } from '../harness/suite/suite-run/explainer.ts';
 
 /** Returns undefined if `explain` throws, so that a malformed message or state costs only one part of a report. */
 export function attempt<T>(explain: () => T): T | undefined {

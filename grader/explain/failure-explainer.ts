@@ -6,7 +6,7 @@ import { InvariantError } from '../harness/kernel/invariant.ts';
 import type { FailedRunCase, FailedSimulation, RepeatCase } from '../harness/suite/failed-case.ts';
 import { countEvents, failureOfRun, isUnmetExpectation } from '../harness/suite/failed-run.ts';
 import type { TranscriptHead } from '../harness/suite/outcome.ts';
-import { isStrict, type Explainer } from '../harness/suite/session/explainer.ts';
+import { isStrict, type Explainer } from '../harness/suite/suite-run/explainer.ts';
 import type { CaseLog } from './case-log.ts';
 import type { CauseSearchResult } from './cause/describe-cause.ts';
 import { findCause } from './cause/find-cause.ts';
@@ -20,13 +20,12 @@ import type { Cause } from './findings.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import { renamerOf } from './example/digest-names.ts';
 import { withExplanation, type Failure, type FailedOutcome } from './failure.ts';
-import type { TestFailure } from '../harness/suite/test-failure.ts';
-import { HostTerminated } from '../harness/suite/test-failure.ts';
+import { HostTerminated, type TestFailure } from '../harness/suite/test-failure.ts';
 import { withCaveat, withPendingCall } from './caveats.ts';
 import { FailureTriage } from './failure-triage.ts';
-import { breaksContract, runWithOutputChecks } from '../harness/suite/session/malformed-output.ts';
-import type { SessionState } from '../harness/suite/session/session-state.ts';
-import type { TestReporter } from '../harness/suite/session/test-reporter.ts';
+import { breaksContract, runWithOutputChecks } from '../harness/suite/suite-run/malformed-output.ts';
+import type { SuiteRunState } from '../harness/suite/suite-run/suite-run-state.ts';
+import type { TestReporter } from '../harness/suite/suite-run/test-reporter.ts';
 import { transcribeRun, type RunTranscript } from './run-transcript.ts';
 
 /** A run with a higher extra cost takes seconds to repeat, and an explanation needs several repetitions. */
@@ -48,12 +47,12 @@ interface DescribedCase {
  * in `cases`, from which the counterexample is later rerun with instrumented code.
  */
 export class FailureExplainer implements Explainer {
-  readonly #state: SessionState;
+  readonly #state: SuiteRunState;
   readonly #reporter: TestReporter;
   readonly #cases: CaseLog | undefined;
   readonly #triage: FailureTriage;
 
-  constructor(state: SessionState, reporter: TestReporter, cases: CaseLog | undefined) {
+  constructor(state: SuiteRunState, reporter: TestReporter, cases: CaseLog | undefined) {
     this.#state = state;
     this.#reporter = reporter;
     this.#cases = cases;

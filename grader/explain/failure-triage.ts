@@ -4,7 +4,7 @@ import type { CaseLog } from './case-log.ts';
 import { mayBeSimplest, simplestFailure } from './counterexamples.ts';
 import type { Failure } from './failure.ts';
 import { withCaveat } from './caveats.ts';
-import type { SessionState } from '../harness/suite/session/session-state.ts';
+import type { SuiteRunState } from '../harness/suite/suite-run/suite-run-state.ts';
 
 /** Searching a longer run for the faulty function takes about a second. */
 const SHORT_RUN_EVENTS = 300;
@@ -20,10 +20,10 @@ const SHORT_RUN_EVENTS = 300;
  * that record, any failure may be one of the two.
  */
 export class FailureTriage {
-  readonly #state: SessionState;
+  readonly #state: SuiteRunState;
   readonly #cases: CaseLog | undefined;
 
-  constructor(state: SessionState, cases: CaseLog | undefined) {
+  constructor(state: SuiteRunState, cases: CaseLog | undefined) {
     this.#state = state;
     this.#cases = cases;
   }

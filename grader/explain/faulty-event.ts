@@ -16,7 +16,7 @@ import type { Cause } from './findings.ts';
 /** Returns the number of the event at which the code threw, or else differs from the reference, if either is known. */
 export function findFaultyEvent(cause: Cause | undefined, run: Run | undefined): number | undefined {
   // No single event of a storm or livelock is at fault.
-  if (!run || run.ceiling) return undefined;
+  if (!run || run.exceeded) return undefined;
   const events = shownEventsOf(run);
   if (run.error) {
     const { node, event } = run.error;

@@ -53,7 +53,7 @@ export async function observeFailure(
   const { path, place } = found ?? {};
   const extra = requested === undefined ? undefined : await pathAt(recorded, requested);
   // No single event of a storm or livelock is at fault.
-  const event = run?.ceiling && place?.kind !== 'line' ? undefined : (place?.number ?? expectedEvent);
+  const event = run?.exceeded && place?.kind !== 'line' ? undefined : (place?.number ?? expectedEvent);
   const isProven = run && event !== undefined && place?.kind !== 'function' && !spansOperation(failure.cause);
   return {
     ...(event === expectedEvent ? story : storyAround(event)),

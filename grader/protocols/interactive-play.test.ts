@@ -8,7 +8,7 @@ import { randomFor } from '../harness/kernel/random.ts';
 import { openManualRun, initialSchedule, playManualRun, pickRandomStep } from '../harness/protocol/manual-run.ts';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import { nodeFactoryOf, playableTasks, taskOf } from '../harness/protocol/registry.ts';
-import type { RunSetup } from '../harness/protocol/stage.ts';
+import type { RunSetup } from '../harness/protocol/run-setup.ts';
 import type { NodeProgram } from '../harness/node/node.ts';
 import { referencesIn } from '../grading/workbook/reference-in.ts';
 import { protocols } from './index.ts';
@@ -31,10 +31,10 @@ async function playAtRandom(
   open: OpenNode,
   seed: number,
   steps: number,
-  stage?: RunSetup,
+  runSetup?: RunSetup,
 ): Promise<Schedule> {
   const random = randomFor(seed, 'by hand');
-  const played = await openManualRun(part, open, stage);
+  const played = await openManualRun(part, open, runSetup);
   const schedule = [...initialSchedule(part)];
   await played.play(schedule);
   for (let i = 0; i < steps; i++) {
@@ -88,10 +88,10 @@ const byzantineTolerantParts = playable.filter((part) => nodeFactoryOf(part).she
 
 test.each(byzantineTolerantParts)('the reference violates no rule when one server equivocates: %s', async (part) => {
   const program = await referenceNode(part);
-  const stage: RunSetup = { adversaries: { S1: { do: 'equivocate', to: [] } } };
+  const runSetup: RunSetup = { adversaries: { S1: { do: 'equivocate', to: [] } } };
   let forgedCount = 0;
   for (const seed of [1, 2, 3]) {
-    const schedule = await playAtRandom(part, (init) => openLive(program, init, []), seed, 60, stage);
+    const schedule = await playAtRandom(part, (init) => openLive(program, init, []), seed, 60, runSetup);
     forgedCount += schedule.filter(({ choice }) => choice.do === 'inject' && choice.from === 'S1').length;
   }
   expect(forgedCount).toBeGreaterThan(0);

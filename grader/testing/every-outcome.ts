@@ -34,7 +34,7 @@ export const everyOutcome: RunResult = {
         {
           mistake: 'L3-OLD-TERM',
           title: "copies of an earlier term's entry were counted",
-          signs: [
+          signals: [
             { kind: 'rule', says: 'Leader Completeness broke' },
             { kind: 'code', says: 'the rule asks for no term', line: 27 },
           ],
@@ -42,7 +42,7 @@ export const everyOutcome: RunResult = {
         {
           mistake: 'L3-HALF',
           title: 'half of the servers were taken for a majority',
-          signs: [{ kind: 'test', says: 'two rows of four servers' }],
+          signals: [{ kind: 'test', says: 'two rows of four servers' }],
         },
       ],
     },

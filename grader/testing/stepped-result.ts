@@ -31,7 +31,7 @@ export function steppedResult(marks: string, ...mistakes: readonly string[]): Ta
     file: 'a.ts',
     steps: STEPS.map((step) => ({ ...step, hasCheckpoint: true })),
     tests,
-    diagnoses: mistakes.map((mistake) => ({ mistake, title: mistake, signs: [] })),
+    diagnoses: mistakes.map((mistake) => ({ mistake, title: mistake, signals: [] })),
     points: tests.filter(({ failure }) => !failure).length,
     maxPoints: tests.length,
   };

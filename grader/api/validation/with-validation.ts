@@ -1,6 +1,6 @@
 import type { NodeInit } from '../../harness/cluster/hosted-node.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
-import type { Session } from '../../harness/suite/session.ts';
+import type { SuiteRun } from '../../harness/suite/suite-run.ts';
 import { verbSchemas } from './verb-schemas.ts';
 import { casesOf } from './declared-cases.ts';
 
@@ -11,7 +11,7 @@ import { casesOf } from './declared-cases.ts';
  */
 
 type VerbName = keyof typeof verbSchemas;
-type Verbs = Record<VerbName, (...args: never[]) => Promise<unknown>> & Pick<Session, 'test'>;
+type Verbs = Record<VerbName, (...args: never[]) => Promise<unknown>> & Pick<SuiteRun, 'test'>;
 
 /** A promise that records whether it was awaited. `await` calls `then` on a subclass, though not on a plain promise. */
 class TrackedPromise<T> extends Promise<T> {
@@ -26,8 +26,8 @@ class TrackedPromise<T> extends Promise<T> {
   }
 }
 
-/** Wraps the verbs (`table`, `simulate`, ...) so that they also report mistakes in the suite to the session. */
-export function withValidation<Bound extends Verbs>(verbs: Bound, session: Session): Bound {
+/** Wraps the verbs (`table`, `simulate`, ...) so that they also report mistakes in the suite. */
+export function withValidation<Bound extends Verbs>(verbs: Bound, suiteRun: SuiteRun): Bound {
   let calls: { readonly verb: VerbName; readonly result: TrackedPromise<unknown> }[] = [];
   let stateFields: readonly string[] | undefined;
 
@@ -35,25 +35,25 @@ export function withValidation<Bound extends Verbs>(verbs: Bound, session: Sessi
     (verb: VerbName) =>
     (...args: never[]): Promise<unknown> => {
       const problems = verbSchemas[verb](args[0], { path: verb, stateFields });
-      for (const problem of problems) session.record.suiteProblems.push(problem);
+      for (const problem of problems) suiteRun.record.suiteProblems.push(problem);
       if (problems.length === 0)
-        for (const declared of casesOf[verb]?.(args[0] as never) ?? []) session.record.cases.push(declared);
+        for (const declared of casesOf[verb]?.(args[0] as never) ?? []) suiteRun.record.cases.push(declared);
       const result = new TrackedPromise<unknown>((resolve) => resolve(verbs[verb](...args)));
       calls.push({ verb, result });
       return result;
     };
 
-  const test: Session['test'] = (name, body) =>
+  const test: SuiteRun['test'] = (name, body) =>
     verbs.test(name, async () => {
       calls = [];
-      stateFields ??= await readStateFields(session);
+      stateFields ??= await readStateFields(suiteRun);
       await body();
       if (calls.every(({ verb }) => verb === 'results'))
-        session.record.suiteProblems.push(
+        suiteRun.record.suiteProblems.push(
           'it checks nothing. Return or await a call of `table`, `simulate` or `explore`.',
         );
       for (const { verb } of calls.filter(({ result }) => !result.isAwaited))
-        session.record.suiteProblems.push(`${verb}(…) is not awaited, so its failures are lost. Return or await it.`);
+        suiteRun.record.suiteProblems.push(`${verb}(…) is not awaited, so its failures are lost. Return or await it.`);
     });
 
   const names = Object.keys(verbSchemas) as VerbName[];
@@ -64,8 +64,8 @@ export function withValidation<Bound extends Verbs>(verbs: Bound, session: Sessi
  * Returns the field names in the initial states (`born`) of a table-test fixture, a server and a client, or undefined
  * if the task has no state.
  */
-async function readStateFields(session: Session): Promise<readonly string[] | undefined> {
-  const host = await session.loader.loadSubmission([0]);
+async function readStateFields(suiteRun: SuiteRun): Promise<readonly string[] | undefined> {
+  const host = await suiteRun.loader.loadSubmission([0]);
   const init: NodeInit = {
     node: 'S1',
     servers: ['S1', 'S2', 'S3', 'S4'],

@@ -347,7 +347,7 @@ async function findLastFixingCall(
   { functions, grouped, fromSubmission, eachFailsAlone, reference, failed }: CallSearch,
 ): Promise<CauseSearchResult | undefined> {
   if (outcome.failure === undefined) return undefined;
-  if (outcome.run?.ceiling || isLongStall(outcome)) return undefined;
+  if (outcome.run?.exceeded || isLongStall(outcome)) return undefined;
   const suspicious = calls.filter((call) => functions.includes(call.function)).toReversed();
   // Only a rerun of a whole test has no steps.
   const callsMax = outcome.steps.length === 0 ? WHOLE_TEST_CALLS_MAX : CALLS_MAX;

@@ -7,7 +7,7 @@ const attemptFor = (overrides: Partial<Run>) =>
   repeatRun(() => Promise.resolve({ trace: { events: [] }, ...overrides } as unknown as Run))({} as CodeHost);
 
 test('treats a run that exceeds a limit as an error', async () => {
-  expect(await attemptFor({ ceiling: { ceiling: 'queue', limit: 9 } })).toMatchObject({
+  expect(await attemptFor({ exceeded: { kind: 'queue', limit: 9 } })).toMatchObject({
     failure: 'queue',
     isError: true,
   });

@@ -22,7 +22,7 @@ export function repeatRun(play: (open: OpenNode) => Promise<Run>): Reproducer {
         return (steps ??= toStepRecords(run.trace.events));
       },
       ...(failure !== undefined && { failure }),
-      isError: (run.error ?? run.ceiling) !== undefined,
+      isError: (run.error ?? run.exceeded) !== undefined,
       ...(run.broken?.isInvariant && { breaksInvariant: true }),
     };
   };
@@ -30,14 +30,14 @@ export function repeatRun(play: (open: OpenNode) => Promise<Run>): Reproducer {
 
 /**
  * Returns a key that is equal for equivalent failures: a violated rule (`broken`), an error or an exceeded limit
- * (`ceiling`). Errors are identified by node and event, since their messages vary.
+ * (`exceeded`). Errors are identified by node and event, since their messages vary.
  */
-function failureKeyOf({ broken, error, ceiling, trace }: Run): string | undefined {
+function failureKeyOf({ broken, error, exceeded, trace }: Run): string | undefined {
   if (broken) return broken.rule.id;
   if (error)
     return (
       error.fault.finding ??
       `an error of ${error.node} after ${trace.events.length} events, at ${error.event ? formatTrigger(error.node, error.event) : 'a reply'}`
     );
-  return ceiling?.ceiling;
+  return exceeded?.kind;
 }

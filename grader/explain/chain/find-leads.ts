@@ -25,7 +25,7 @@ export function findLeads(recorded: RecordedCase, failure: Failure): readonly Le
   // The whole test was repeated. If it explores many runs, its last step need not belong to the one that is shown.
   if (!run && outcome.steps.length === 0 && failure.kind !== 'row' && !failure.error) return [];
   const fact = failure.wrong && run ? withDisk(failure.wrong, run) : failure.wrong;
-  const checked = run ? (run.ceiling ? undefined : events) : (fact?.call ?? outcome.checkedCall);
+  const checked = run ? (run.exceeded ? undefined : events) : (fact?.call ?? outcome.checkedCall);
   const last = recorded.turnNumbered(checked) ?? turns.length - 1;
   const lastWithCode = (node?: NodeId): number =>
     turns.findLastIndex((turn, i) => i <= last && turn.entries.length > 0 && turn.node === (node ?? turn.node));
@@ -63,7 +63,7 @@ export function startsOf(graph: ExecutionGraph, leads: readonly Lead[]): readonl
 /** The model checker's story stops before the event that never ends. */
 function endlessTurn(recorded: RecordedCase, { states, events }: Failure): number | undefined {
   const { turns, outcome } = recorded.rerun;
-  if (!outcome.run?.ceiling || states === undefined) return undefined;
+  if (!outcome.run?.exceeded || states === undefined) return undefined;
   const lastStoryTurn = recorded.turnNumbered(events) ?? -1;
   return turns.findIndex(({ entries }, turn) => turn > lastStoryTurn && entries.length > 0);
 }

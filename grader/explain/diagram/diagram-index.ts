@@ -43,7 +43,7 @@ const INITIAL_STATE: NodeState = {
   isWriting: false,
 };
 const CONDITIONS = { crash: 'down', restart: 'up', pause: 'paused', resume: 'up' } as const;
-const EMPTY_DIAGRAM: Diagram = { nodes: [], eras: [], moments: [], arrows: [], partitions: [], ending: null };
+const EMPTY_DIAGRAM: Diagram = { nodes: [], eras: [], rows: [], arrows: [], partitions: [], ending: null };
 
 /** Looks up node states, messages and causal history by row, in a diagram that may grow. */
 export class DiagramIndex {
@@ -76,7 +76,7 @@ export class DiagramIndex {
   }
 
   /** A patch either replaces the whole diagram, or follows its last row. */
-  apply({ firstRow, firstArrow, moments, arrows, aliases = [], ...rest }: DiagramPatch): void {
+  apply({ firstRow, firstArrow, rows, arrows, aliases = [], ...rest }: DiagramPatch): void {
     const earlierAliases = firstRow === 0 ? [] : (this.#diagram.aliases ?? []);
     if (firstRow === 0) {
       [this.#rows, this.#arrows, this.#milestones] = [[], [], []];
@@ -84,13 +84,13 @@ export class DiagramIndex {
       this.#arrivals.clear();
       this.#sends.clear();
     }
-    for (const row of moments) this.#addRow(row);
+    for (const row of rows) this.#addRow(row);
     for (const [i, arrow] of arrows.entries()) {
       this.#arrows[firstArrow + i] = arrow;
       addTo(this.#sends, arrow.from, firstArrow + i);
       if (arrow.to !== undefined) addTo(this.#arrivals, arrow.to, firstArrow + i);
     }
-    this.#diagram = { ...rest, aliases: earlierAliases.concat(aliases), moments: this.#rows, arrows: this.#arrows };
+    this.#diagram = { ...rest, aliases: earlierAliases.concat(aliases), rows: this.#rows, arrows: this.#arrows };
     this.version++;
   }
 

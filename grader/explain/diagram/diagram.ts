@@ -16,7 +16,7 @@ export interface Diagram {
   /** The letters that stand for long values. */
   readonly aliases?: readonly { readonly name: string; readonly value: string }[];
   /** The rows, in order of time. */
-  readonly moments: readonly DiagramRow[];
+  readonly rows: readonly DiagramRow[];
   readonly arrows: readonly Arrow[];
   readonly partitions: readonly Partition[];
   /** The failure that ended the run; null if it passed. */
@@ -167,7 +167,7 @@ export interface Partition {
 /** The call that caused a violation, possibly long before it was detected. */
 export interface FaultyCall {
   /** The row of the call. */
-  readonly moment: number;
+  readonly row: number;
   /** The function, its node and any proven line, as display text. Absent where that is left to the hints. */
   readonly place?: string;
   /** The call's actual behaviour. */

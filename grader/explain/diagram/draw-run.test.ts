@@ -24,9 +24,9 @@ const arrowsIn = (
     .map(({ from, to, fate }) => [from, to, fate]);
 
 test("groups a node's step into one moment and links moments with arrows, except for lost messages", () => {
-  const { moments, arrows, nodes } = drawRun(run);
+  const { rows, arrows, nodes } = drawRun(run);
   expect(nodes.map(({ id }) => id)).toEqual(['S1', 'S2', 'S3']);
-  expect(moments.map(({ at, node, label, effect }) => [at, node, label, effect])).toEqual([
+  expect(rows.map(({ at, node, label, effect }) => [at, node, label, effect])).toEqual([
     [0, undefined, 'the run starts', undefined],
     [5, 0, 'election timer', 'becomes a candidate'],
     [9, 1, 'RequestVote(term 1)', 'votedFor null → S1'],
@@ -43,9 +43,9 @@ test("groups a node's step into one moment and links moments with arrows, except
 });
 
 test("records each moment's state changes and the node's term", () => {
-  const { moments, eras } = drawRun(run);
+  const { rows, eras } = drawRun(run);
   expect(eras).toEqual(['term 0', 'term 1']);
-  expect(moments[2]?.changes).toEqual([
+  expect(rows[2]?.changes).toEqual([
     {
       node: 1,
       summary: expect.objectContaining({ note: 'commitIndex 0, votedFor S1' }) as unknown,
@@ -53,12 +53,12 @@ test("records each moment's state changes and the node's term", () => {
       standing: { era: 1, role: 'follows', text: 'term 1' },
     },
   ]);
-  expect(moments[4]?.changes?.[0]).toMatchObject({
+  expect(rows[4]?.changes?.[0]).toMatchObject({
     state: { role: 'leader' },
     standing: { role: 'leads', text: 'leads term 1' },
   });
   // A crash clears the volatile state.
-  expect(moments[3]?.changes?.[0]?.state).toMatchObject({ currentTerm: null, role: null });
+  expect(rows[3]?.changes?.[0]?.state).toMatchObject({ currentTerm: null, role: null });
 });
 
 test('matches an arrival to the latest equal message and draws duplicates', () => {
@@ -78,7 +78,7 @@ test('matches an arrival to the latest equal message and draws duplicates', () =
 test('ends a partition when the links change and lists its groups if they are disjoint', () => {
   const cut = (...links: (readonly [string, string])[]): TraceEvent => ({ kind: 'links', at: 40, cut: links, up: [] });
   const clean = cut(['S1', 'S2'], ['S2', 'S1'], ['S1', 'S3'], ['S3', 'S1']);
-  const { moments, partitions } = drawRun([...run, clean, receivedAt(41), cut(['S1', 'S2'])]);
+  const { rows, partitions } = drawRun([...run, clean, receivedAt(41), cut(['S1', 'S2'])]);
   expect(partitions).toEqual([
     {
       from: 5,
@@ -93,7 +93,7 @@ test('ends a partition when the links change and lists its groups if they are di
     },
     { from: 7, to: 8, groups: null, cut: [[0, 1]] },
   ]);
-  expect(moments[5]?.label).toBe('partition: S1 | S2 S3');
+  expect(rows[5]?.label).toBe('partition: S1 | S2 S3');
 });
 
 test("links the ending to each involved server's last moment and escapes control characters", () => {
@@ -106,14 +106,14 @@ test("links the ending to each involved server's last moment and escapes control
     nodes: ['S1', 'S3'],
     trace: exampleTrace(),
   };
-  const { ending, moments } = diagramOf(fakeFailure(failure)) as Diagram;
+  const { ending, rows } = diagramOf(fakeFailure(failure)) as Diagram;
   expect(ending).toEqual({
     summary: 'S1 leads without entry 2.',
     rule: 'Leader Completeness (Raft §5.4)',
     isEvent: true,
     causes: [4, 3],
   });
-  const printed = moments[4]?.lines.find((line) => line.includes('prints'));
+  const printed = rows[4]?.lines.find((line) => line.includes('prints'));
   expect(printed).toContain(hostileText.slice(0, 20));
   expect(printed).toContain('\\u{202e}\\u{1b}[31m');
   expect(diagramOf(fakeFailure({ summary: 'A row was wrong.' }))).toBeNull();
@@ -125,15 +125,15 @@ test('shows a malformed state as raw data', () => {
     after: { currentTerm: 'x', log: 7 },
     changed: ['currentTerm', 'log'],
   };
-  expect(drawRun([...run.slice(0, 8), malformed]).moments.at(-1)?.changes?.[0]?.state).toMatchObject({
+  expect(drawRun([...run.slice(0, 8), malformed]).rows.at(-1)?.changes?.[0]?.state).toMatchObject({
     state: '{currentTerm: "x", log: 7}',
   });
 });
 
 test("labels a scenario's note as a plan, but not the status of a stopped server", () => {
   const begin = { ...run[0], after: { events: 9, stopped: { S2: 'crash' } } } as TraceEvent;
-  const { moments } = drawRun([begin, { kind: 'note', at: 5, text: 'S1 wins' }]);
-  expect(moments.slice(1)).toMatchObject([
+  const { rows } = drawRun([begin, { kind: 'note', at: 5, text: 'S1 wins' }]);
+  expect(rows.slice(1)).toMatchObject([
     { mark: 'crash', node: 1, label: 'is down', lines: ['— S2 is down'] },
     { label: 'plan: S1 wins', lines: ['— plan: S1 wins'] },
   ]);
@@ -142,8 +142,8 @@ test("labels a scenario's note as a plan, but not the status of a stopped server
 test('gives a term the same era, and so the same colour, whichever term a run starts in', () => {
   const eraOf = (currentTerm: number): number | undefined => {
     const begin = run[0] as Extract<TraceEvent, { kind: 'begin' }>;
-    const { moments } = drawRun([{ ...begin, states: { S1: { ...begin.states['S1'], currentTerm } } }]);
-    return moments[0]?.changes?.[0]?.standing?.era;
+    const { rows } = drawRun([{ ...begin, states: { S1: { ...begin.states['S1'], currentTerm } } }]);
+    return rows[0]?.changes?.[0]?.standing?.era;
   };
   expect([0, 1, 5].map(eraOf)).toEqual([0, 1, 5]);
   expect(eraOf(1e9)).toBeLessThan(10);

@@ -45,7 +45,7 @@ const RESULTS_MAX = 2;
 const PHRASE_LENGTH_MAX = 48;
 const RAW_INDENT = '    ';
 
-/** Converts a trace to a sequence diagram. Each row (in `moments`) holds one event and its immediate effects. */
+/** Converts a trace to a sequence diagram. Each row (in `rows`) holds one event and its immediate effects. */
 export function drawRun(events: readonly TraceEvent[], names = new ValueNames(events)): DrawnRun {
   const builder = new DiagramBuilder(names, createNodeFilter(events));
   for (const event of events) builder.add(event);
@@ -185,7 +185,7 @@ export class DiagramBuilder {
         aliases: this.#names.aliases.map(({ name, value }) => ({ name, value })),
       }),
       firstRow,
-      moments: this.#rows.slice(firstRow).map(({ rawLines, results, ...row }) => ({
+      rows: this.#rows.slice(firstRow).map(({ rawLines, results, ...row }) => ({
         ...row,
         ...(results && { outcomes: [...(row.outcomes ?? []), ...results].sort(compareOutcomes) }),
         ...(row.effect !== undefined && { effect: this.#names.rename(row.effect) }),

@@ -15,7 +15,7 @@ const writeAt = (node: string, changed: readonly string[] = []): readonly TraceE
 ];
 
 test("counts each node's writes from its last event, whichever rows they fall into", () => {
-  const { moments } = drawRun([
+  const { rows } = drawRun([
     begin as TraceEvent,
     ...writeAt('S3'),
     eventAt('S1'),
@@ -25,7 +25,7 @@ test("counts each node's writes from its last event, whichever rows they fall in
     ...writeAt('S1'),
     ...writeAt('S1', timer.changed),
   ]);
-  expect(stepsOfRows(moments).filter((steps) => steps !== undefined)).toEqual([
+  expect(stepsOfRows(rows).filter((steps) => steps !== undefined)).toEqual([
     { event: 1, first: 0, last: 1 },
     { event: 2, first: 0, last: 0 },
     { event: 1, first: 2, last: 3 },

@@ -11,8 +11,8 @@ const RECEIVERS_NAMED_MAX = 2;
  * in `S1, leader of term 2, crashes.` If the row `isCutOff` at its last message, not all of its receivers are known.
  */
 export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string, isCutOff = false): string {
-  const { moments, nodes } = index.diagram;
-  const row = moments[rowIndex];
+  const { rows, nodes } = index.diagram;
+  const row = rows[rowIndex];
   if (!row) return '';
   const { opening, outcomes, effect = '', effectKind } = row;
   const trigger = opening.kind === 'arrival' ? describeArrival(index, rowIndex, row) : opening.text;
@@ -50,8 +50,8 @@ export function briefSentenceOf(
   title?: string,
 ): string {
   const whole = sentenceOf(index, rowIndex, title);
-  const { moments, nodes } = index.diagram;
-  const row = moments[rowIndex];
+  const { rows, nodes } = index.diagram;
+  const row = rows[rowIndex];
   const name = nodes[row?.node ?? -1]?.id;
   if (!row || name === undefined) return whole;
   const { opening } = row;
@@ -120,8 +120,8 @@ function describeReceivers(
   rowIndex: number,
   receiversByLabel: ReadonlyMap<string, ReadonlySet<string>>,
 ): readonly string[] {
-  const { nodes, moments } = index.diagram;
-  const others = nodes.filter(({ id }, node) => !isClient(id) && node !== moments[rowIndex]?.node);
+  const { nodes, rows } = index.diagram;
+  const others = nodes.filter(({ id }, node) => !isClient(id) && node !== rows[rowIndex]?.node);
   const nameAll = (receivers: ReadonlySet<string>): string =>
     receivers.size > RECEIVERS_NAMED_MAX &&
     receivers.size === others.length &&

@@ -6,7 +6,7 @@ import { isFaultEvent, type TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { clientRequestsIn } from '../client-requests.ts';
 import type { Stall } from '../explain-stall.ts';
-import { evidenceOf, lastCrashOf, type Evidence } from './evidence.ts';
+import { evidenceOf, lastCrashOf, type StoryEvent } from './evidence.ts';
 import { leadingTitleOf, startsLeading } from './leading-title.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -15,7 +15,7 @@ const SEARCH_MS = 1000;
 
 export interface StalledClient {
   /** Its last attempt, what it did afterwards, and the fault that keeps the attempt from arriving. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly StoryEvent[];
   /** The leader, if none of the attempts has gone to it. */
   readonly missed?: Leader;
 }

@@ -8,7 +8,7 @@ import { adapterOf } from '../../harness/protocol/registry.ts';
 import { changesOf, describePrints, descriptionOf } from '../transcript/describe-event.ts';
 import { condenseTrace, type CondensedEvent } from '../transcript/condense-trace.ts';
 import type { StateChange } from '../../harness/protocol/state-change.ts';
-import type { Evidence } from './evidence.ts';
+import type { StoryEvent } from './evidence.ts';
 import type { Timeline } from './timeline.ts';
 
 const PRINTED_LENGTH_MAX = 100;
@@ -21,7 +21,7 @@ export type Detail = 'changes' | 'effects' | 'prints';
 export function describeEvent(
   timeline: Timeline,
   event: TraceEvent,
-  evidence: readonly Evidence[],
+  evidence: readonly StoryEvent[],
   detail: Detail,
 ): CondensedEvent | undefined {
   const consequences = detail === 'changes' ? [] : timeline.consequencesOf(event);
@@ -77,7 +77,7 @@ function beginningBefore(timeline: Timeline, event: TraceEvent): TraceEvent {
  */
 export function withoutOtherEntries(
   effects: readonly TraceEvent[],
-  evidence: readonly Evidence[],
+  evidence: readonly StoryEvent[],
 ): readonly TraceEvent[] {
   const effectOf = (event: TraceEvent): EmittedEffect | undefined =>
     event.kind === 'leave' ? event.departure : undefined;

@@ -10,7 +10,7 @@ import type { Timeline } from './timeline.ts';
 import { readSubject, type ValueChange } from './value-history.ts';
 
 /** An event that helps to explain a failure. An effect or a completed write is shown with its step. */
-export interface Evidence {
+export interface StoryEvent {
   readonly event: TraceEvent;
   /** A fact about the failure's subject at this event. */
   readonly note?: string;
@@ -30,18 +30,18 @@ export interface Evidence {
 
 /** The events that a failure's explanation needs, and those that are shown if there is room. The most telling come first. */
 export interface Explanation {
-  readonly essential: readonly Evidence[];
-  readonly background: readonly Evidence[];
+  readonly essential: readonly StoryEvent[];
+  readonly background: readonly StoryEvent[];
 }
 
 /** Describing a step is slow, so only so many of a node's last steps are searched for changes. */
 const SEARCHED_STEPS_MAX = 400;
 
-export function evidenceOf(events: readonly (TraceEvent | undefined)[]): readonly Evidence[] {
+export function evidenceOf(events: readonly (TraceEvent | undefined)[]): readonly StoryEvent[] {
   return events.flatMap((event) => (event ? [{ event }] : []));
 }
 
-export function evidenceOfChange({ subject, event, node, isLoss }: ValueChange): Evidence {
+export function evidenceOfChange({ subject, event, node, isLoss }: ValueChange): StoryEvent {
   const { name, key } = subject;
   const names = key === undefined && event.kind === 'step' ? fieldsAffecting(subject, event) : [key ?? []].flat();
   // The entry that a step applies explains why a key changed.

@@ -9,7 +9,7 @@ import { explainStall } from '../explain-stall.ts';
 import type { Story } from '../findings.ts';
 import { missingTransitions } from './continuity.ts';
 import { describeLoneEffect, unfinishedStepOf, describeUnfinishedStep } from './describe-evidence.ts';
-import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type Evidence, isInvocation } from './evidence.ts';
+import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type StoryEvent, isInvocation } from './evidence.ts';
 import { forgeryIn } from './forgeries.ts';
 import { tellStory } from './narrator.ts';
 import { Selection } from './selection.ts';
@@ -44,9 +44,9 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
 }
 
 function selectStory(run: Run, faultyEvents: readonly number[]): Story {
-  const { trace, broken, error, ceiling } = run;
+  const { trace, broken, error, exceeded } = run;
   const events = trace.events.slice(0, broken?.step);
-  const timeline = new Timeline(traceTail(events, ceiling ? STORM_EVENTS_MAX : Infinity));
+  const timeline = new Timeline(traceTail(events, exceeded ? STORM_EVENTS_MAX : Infinity));
   const stall = explainStall(run);
   // The last event of a stalled run is arbitrary, and that of a throw is not in the trace.
   const last = broken?.isInvariant === false || error?.event ? undefined : timeline.events.at(-1);
@@ -107,13 +107,13 @@ function isWriteCountedAs(timeline: Timeline, step: StepEvent, numbered: TraceEv
 }
 
 /** Returns the step that sent an event's message. A client that only passes its request on adds nothing. */
-function sendingStepOf(timeline: Timeline, event: TraceEvent): readonly Evidence[] {
+function sendingStepOf(timeline: Timeline, event: TraceEvent): readonly StoryEvent[] {
   const origin = timeline.originOf(event);
   return origin && !isInvocation(origin) ? [{ event: origin }] : [];
 }
 
 /** Returns the nodes' last crash and last changes, or else the last events that they handled. */
-function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Selection): readonly Evidence[] {
+function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Selection): readonly StoryEvent[] {
   const changesByNode = [...new Set(nodes)].map((node) => lastChangesOf(timeline, node));
   const unselected = changesByNode.map((changes) => changes.filter((step) => !selection.has(step)));
   const steps = [
@@ -123,13 +123,13 @@ function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Sele
   const hasChanges = changesByNode.some((changes) => changes.length > 0);
   return [
     ...evidenceOf([lastCrashOf(timeline, nodes)]),
-    ...steps.map((event): Evidence => ({ event, omitsEffects: true })),
+    ...steps.map((event): StoryEvent => ({ event, omitsEffects: true })),
     ...evidenceOf(hasChanges ? [] : nodes.flatMap((node) => lastOfEachKind(timeline, node))),
   ];
 }
 
 /** A run stops at a violating message, so the step's further messages are missing. */
-function endingOf(event: TraceEvent): Evidence {
+function endingOf(event: TraceEvent): StoryEvent {
   const isSend = event.kind === 'leave' && event.departure.kind === 'send';
   return isSend ? { event, isCutOff: true } : { event };
 }
@@ -139,7 +139,7 @@ function nodeOf(event: TraceEvent): NodeId | undefined {
 }
 
 /** Tells exactly these events, and marks none. */
-export function storyOfEvidence(timeline: Timeline, evidence: readonly Evidence[]): Story {
+export function storyOfEvidence(timeline: Timeline, evidence: readonly StoryEvent[]): Story {
   const selection = new Selection(timeline, []);
   for (const one of evidence) selection.add(one, true);
   return tellStory(timeline, selection.describe(), undefined);

@@ -5,7 +5,7 @@ import type { NodeId, Message } from '../../harness/node/node.ts';
 import { ANSWER_MS } from '../../harness/protocol/stall.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import type { Stall } from '../explain-stall.ts';
-import { evidenceOf, lastChangesOf, type Evidence } from './evidence.ts';
+import { evidenceOf, lastChangesOf, type StoryEvent } from './evidence.ts';
 import type { Timeline } from './timeline.ts';
 
 /** How many of the silent server's last changes are told. */
@@ -18,7 +18,7 @@ interface Send {
 }
 
 /** Returns the request or vote of a stuck node that a reachable server never answers, and what that server last did. */
-export function missingAnswer(timeline: Timeline, { node, peers = [], awaits }: Stall): readonly Evidence[] {
+export function missingAnswer(timeline: Timeline, { node, peers = [], awaits }: Stall): readonly StoryEvent[] {
   const { events } = timeline;
   const sends = events.flatMap((event): Send[] =>
     event.kind === 'leave' &&
@@ -51,7 +51,11 @@ function voteSlotOf(event: TraceEvent): string | undefined {
   return event.kind === 'leave' ? voteOf(event, String)?.place : undefined;
 }
 
-function missingVotes(timeline: Timeline, { event, message }: Send, receivers: readonly NodeId[]): readonly Evidence[] {
+function missingVotes(
+  timeline: Timeline,
+  { event, message }: Send,
+  receivers: readonly NodeId[],
+): readonly StoryEvent[] {
   const slot = voteSlotOf(event);
   const voters = timeline.events.flatMap((other) => ('node' in other && voteSlotOf(other) === slot ? other.node : []));
   const data = timeline.dataBefore();
@@ -70,7 +74,7 @@ function missingReplies(
   node: NodeId,
   { event, message }: Send,
   receivers: readonly NodeId[],
-): readonly Evidence[] {
+): readonly StoryEvent[] {
   const repliers = steps.flatMap((step) =>
     step.node === node && step.event.kind === 'reply' && isEqual(step.event.request, message) ? step.event.from : [],
   );

@@ -12,7 +12,7 @@ import type { CondensedEvent } from '../transcript/condense-trace.ts';
 import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import type { Story, KeyEvent } from '../findings.ts';
 import { printsOf, withoutOtherEntries } from './describe-evidence.ts';
-import { type Evidence, evidenceOf } from './evidence.ts';
+import { type StoryEvent, evidenceOf } from './evidence.ts';
 import { startsLeading, leadingTitleOf } from './leading-title.ts';
 import { isFreeForm, markedDetails, messageLine, namedChanges, describeLateWrite } from './step-details.ts';
 import type { Timeline } from './timeline.ts';
@@ -26,7 +26,7 @@ const SCENE_LENGTH_MAX = 72;
 /** A selected event, with the evidence that concerns it or its effects. */
 export interface SelectedEvent {
   readonly event: TraceEvent;
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly StoryEvent[];
   /** Whether it is the faulty or the last event, or one whose values the code frame shows. */
   readonly isRequired: boolean;
   readonly condensed: CondensedEvent;

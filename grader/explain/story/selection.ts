@@ -1,17 +1,17 @@
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { describeEvent, type Detail } from './describe-evidence.ts';
-import type { Evidence } from './evidence.ts';
+import type { StoryEvent } from './evidence.ts';
 import type { SelectedEvent } from './narrator.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The selected events, each with the evidence that concerns it or its effects. */
 export class Selection {
   readonly #timeline: Timeline;
-  readonly #evidence = new Map<TraceEvent, readonly Evidence[]>();
+  readonly #evidence = new Map<TraceEvent, readonly StoryEvent[]>();
   /** The events that are shown with their prints. */
   readonly #required: ReadonlySet<TraceEvent>;
 
-  constructor(timeline: Timeline, required: readonly Evidence[]) {
+  constructor(timeline: Timeline, required: readonly StoryEvent[]) {
     this.#timeline = timeline;
     for (const evidence of required) this.add(evidence, true);
     this.#required = new Set(this.#evidence.keys());
@@ -36,7 +36,7 @@ export class Selection {
   }
 
   /** Evidence for an event that is already selected needs no room. */
-  add(evidence: Evidence, hasRoom: boolean): void {
+  add(evidence: StoryEvent, hasRoom: boolean): void {
     const owner = this.#timeline.ownerOf(evidence.event);
     const known = this.#evidence.get(owner);
     if (known || hasRoom) this.#evidence.set(owner, [...(known ?? []), evidence]);

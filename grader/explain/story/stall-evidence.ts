@@ -12,7 +12,7 @@ import {
   lastChangesOf,
   lastCrashOf,
   lastOfEachKind,
-  type Evidence,
+  type StoryEvent,
   type Explanation,
   partitionOf,
 } from './evidence.ts';
@@ -81,13 +81,13 @@ export function stallEvidence(timeline: Timeline, stall: Stall): Explanation {
       ...evidenceOf([lastCrashOf(timeline, [node]), hasActedSinceFault ? partitionOf(timeline, [node]) : undefined]),
       ...evidenceOf(earlierChanges.slice(0, 1).filter((step) => isNewKind(step) || step.event.kind !== 'timer')),
       ...evidenceOf([lastChangeAtReplier(timeline, deliveries)]),
-      ...earlierChanges.filter(isNewKind).map((event): Evidence => ({ event, omitsEffects: true })),
+      ...earlierChanges.filter(isNewKind).map((event): StoryEvent => ({ event, omitsEffects: true })),
       ...evidenceOf(lastChange ? [] : lastHandled.filter(isNewKind)),
     ],
   };
 }
 
-function suspectsOf(event: TraceEvent | undefined): readonly Evidence[] {
+function suspectsOf(event: TraceEvent | undefined): readonly StoryEvent[] {
   return event ? [{ event, isSuspect: true }] : [];
 }
 
@@ -96,7 +96,7 @@ function completedWriteAfter({ steps }: Timeline, step: StepEvent): StepEvent | 
 }
 
 /** Returns a loss, such as that of a leadership, if no fault followed it, and the step that sent the message behind it. */
-function unprovokedLoss(timeline: Timeline, loss: ValueChange | undefined): readonly Evidence[] {
+function unprovokedLoss(timeline: Timeline, loss: ValueChange | undefined): readonly StoryEvent[] {
   if (!loss || timeline.positionOf(loss.event) <= timeline.events.findLastIndex(isFaultEvent)) return [];
   const origin = timeline.originOf(loss.event);
   if (origin?.event.kind !== 'timer') return [evidenceOfChange(loss), ...evidenceOf([origin])];
@@ -131,8 +131,8 @@ function otherDeliveryInLoop(
 function crashOfReplier(
   timeline: Timeline,
   reply: TraceEvent | undefined,
-  shown: readonly Evidence[],
-): readonly Evidence[] {
+  shown: readonly StoryEvent[],
+): readonly StoryEvent[] {
   if (reply?.kind !== 'step' || reply.event.kind !== 'reply' || changesOf(reply).length > 0) return [];
   const { from } = reply.event;
   const progress = lastChangesOf(timeline, reply.node).find(

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../harness/node/node.ts';
 import { membersOf, presenceOf } from '../../harness/trace/subject.ts';
-import type { Evidence } from './evidence.ts';
+import type { StoryEvent } from './evidence.ts';
 import type { Timeline } from './timeline.ts';
 import { historyOf } from './value-history.ts';
 
 /** If some of the nodes have NaN in their final state, returns the step in which the first of them stored it. */
-export function storedNaN(timeline: Timeline, nodes: readonly NodeId[]): readonly Evidence[] {
+export function storedNaN(timeline: Timeline, nodes: readonly NodeId[]): readonly StoryEvent[] {
   const data = timeline.dataBefore();
   const affected = nodes.filter((node) => pathOfNaN(data.get(node)?.memory));
   if (affected.length === 0) return [];

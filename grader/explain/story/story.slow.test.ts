@@ -54,7 +54,7 @@ test("tells how the longer log arose and who led meanwhile, in the cluster view'
   );
   expect(text).toMatch(/S1 +1 +1 +leads term 3\n +S2 +\[2\] /);
   const diagram = diagramOf(failure);
-  const inView = sentenceOf(new DiagramIndex(diagram ?? undefined), diagram?.fault?.moment ?? 0);
+  const inView = sentenceOf(new DiagramIndex(diagram ?? undefined), diagram?.fault?.row ?? 0);
   expect(text).toContain(`▶ #${failure.faultyEvent} ${inView}\n`);
 });
 

@@ -4,7 +4,7 @@ import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import type { Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { adapterOf } from '../../harness/protocol/registry.ts';
-import { kindOf, type Evidence } from './evidence.ts';
+import { kindOf, type StoryEvent } from './evidence.ts';
 import type { Timeline } from './timeline.ts';
 import { readSubject } from './value-history.ts';
 
@@ -37,7 +37,7 @@ export function isTakeover(step: StepEvent): boolean {
 }
 
 /** If a node takes over without the subject, returns the support that it got from a node that has it. */
-export function supportDespiteSubject(timeline: Timeline, step: TraceEvent, subject: Subject): Evidence | undefined {
+export function supportDespiteSubject(timeline: Timeline, step: TraceEvent, subject: Subject): StoryEvent | undefined {
   const has = (state: StateCopy): boolean =>
     readSubject(subject, state) !== undefined || subject.mayDiscard?.(state) === true;
   if (step.kind !== 'step' || !isTakeover(step) || has(step.before) || has(step.after)) return undefined;
@@ -52,7 +52,7 @@ export function supportDespiteSubject(timeline: Timeline, step: TraceEvent, subj
 }
 
 /** If a step that relies on the subject handles a message from a node without it, returns the step that sent that. */
-export function supportWithoutSubject(timeline: Timeline, step: TraceEvent, subject: Subject): readonly Evidence[] {
+export function supportWithoutSubject(timeline: Timeline, step: TraceEvent, subject: Subject): readonly StoryEvent[] {
   const origin = timeline.originOf(step);
   if (!origin || isClient(origin.node) || (step.kind === 'step' && isTakeover(step))) return [];
   if (readSubject(subject, origin.after) !== undefined || subject.mayDiscard?.(origin.after)) return [];

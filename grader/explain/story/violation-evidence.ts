@@ -13,7 +13,7 @@ import {
   lastCrashOf,
   lastCrashWithUnwrittenChange,
   partitionOf,
-  type Evidence,
+  type StoryEvent,
   type Explanation,
   isInvocation,
 } from './evidence.ts';
@@ -69,7 +69,7 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
   const isRoutine = ({ subject }: ValueChange): boolean => subject === named || subject.isBackground === true;
   return {
     essential: [
-      ...(explainViolation?.(events) ?? []).map((one): Evidence =>
+      ...(explainViolation?.(events) ?? []).map((one): StoryEvent =>
         'kind' in one ? { event: one } : { ...one, replacesSender: true },
       ),
       ...evidenceOf([...serverSteps.slice(0, 1), ...writesOfValueRead(timeline)]),
@@ -109,7 +109,7 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
  * Says which servers have the subject at the witness. If the witness only stores the subject, or nobody has it yet, and
  * the last event applies it, says which servers have it at the last event.
  */
-function copiesAtClaim(timeline: Timeline, subject: Subject, witness: TraceEvent): readonly Evidence[] {
+function copiesAtClaim(timeline: Timeline, subject: Subject, witness: TraceEvent): readonly StoryEvent[] {
   const last = timeline.events.at(-1) as TraceEvent;
   const lastStep = timeline.ownerOf(last);
   const has = (state: StateCopy): boolean => readSubject(subject, state) !== undefined;
@@ -123,7 +123,7 @@ function copiesAtClaim(timeline: Timeline, subject: Subject, witness: TraceEvent
 }
 
 /** Points out that a server answers a read on a peer's reply to a request that is older than the read. */
-function earlyConfirmation(timeline: Timeline, [answer, arrival]: readonly StepEvent[]): readonly Evidence[] {
+function earlyConfirmation(timeline: Timeline, [answer, arrival]: readonly StepEvent[]): readonly StoryEvent[] {
   if (answer?.event.kind !== 'reply' || arrival?.event.kind !== 'message') return [];
   if (arrival.event.message.type !== 'read') return [];
   const handling = timeline.requestHandlingOf(answer);

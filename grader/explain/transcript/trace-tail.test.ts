@@ -21,14 +21,14 @@ test('the tail starts from the accumulated state and preserves event numbers', (
     [...run.slice(0, -1), cut, ...run.slice(-1)],
     traceTail([...run.slice(0, -1), cut, ...run.slice(-1)], 1),
   ].map((one) => drawRun(one));
-  expect(end?.moments.map(({ at, number, node, label }) => [at, number, node, label])).toEqual([
+  expect(end?.rows.map(({ at, number, node, label }) => [at, number, node, label])).toEqual([
     [12, undefined, undefined, 'after 3 events'],
     [12, undefined, 2, 'is down'],
     [12, undefined, undefined, 'partition: S1 S2 | S3'],
     [12, 4, 0, 'vote(term 1)'],
   ]);
-  expect(end?.moments.at(-1)).toMatchObject({ number: whole?.moments.at(-1)?.number, effect: 'leads term 1' });
-  expect(end?.moments[0]?.changes?.[1]).toMatchObject({ node: 1, state: { votedFor: 'S1' } });
+  expect(end?.rows.at(-1)).toMatchObject({ number: whole?.rows.at(-1)?.number, effect: 'leads term 1' });
+  expect(end?.rows[0]?.changes?.[1]).toMatchObject({ node: 1, state: { votedFor: 'S1' } });
 });
 
 test('returns a short trace unchanged', () => {

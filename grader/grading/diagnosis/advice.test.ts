@@ -18,7 +18,7 @@ const testResult = (verdict: TestResult['verdict'], failure?: FailureFields): Te
 const result = (tests: readonly TestResult[], overrides: Partial<TaskResult> = {}): TaskResult => {
   return { task: 'task-01-a', title: 'T', file: 'f.ts', tests, points: 0, maxPoints: 1, ...overrides };
 };
-const diagnosis = (mistake: string): Diagnosis => ({ mistake, title: mistake, signs: [] });
+const diagnosis = (mistake: string): Diagnosis => ({ mistake, title: mistake, signals: [] });
 const notWritten = testResult('learner-error', { summary: 'not yet', finding: 'NOT-WRITTEN' });
 const wrong = testResult('fail', { summary: 'wrong' });
 const broken = testResult('fail', {

@@ -25,7 +25,7 @@ function confirm(result: TaskResult, id: string, mutants?: readonly (readonly Te
   const counterexample = counterexampleOf(result);
   if (!counterexample) throw new Error('Nothing fails.');
   const outcomes = mutants?.map((tests) => mutantOutcomeOf({ tests }, tests[0]?.step));
-  const suggested = [{ mistake: id, title: id, signs: [] }];
+  const suggested = [{ mistake: id, title: id, signals: [] }];
   return {
     ...result,
     diagnoses: confirmMistakes(suggested, result, counterexample, [{ id, ...(outcomes && { outcomes }) }]),
@@ -63,7 +63,7 @@ test('the rows of its step decide about a failing run', () => {
 });
 
 test('a trace signal confirms a mistake for a failing run, but not for a row', () => {
-  const suggested = [{ mistake: 'A', title: '', signs: [{ kind: 'trace' as const, says: '' }] }];
+  const suggested = [{ mistake: 'A', title: '', signals: [{ kind: 'trace' as const, says: '' }] }];
   const counts = [run, table('first', 'a=2')].map((shown) => {
     const result = resultOf([shown], shown.name);
     const counterexample = counterexampleOf(result);

@@ -18,12 +18,12 @@ export function confirmMistakes(
 ): readonly Diagnosis[] {
   if (suggested.length === 0) return [];
   const { compareWith } = createComparer(result, counterexample);
-  const isConfirmed = ({ mistake, signs }: Diagnosis): boolean => {
+  const isConfirmed = ({ mistake, signals }: Diagnosis): boolean => {
     const outcomes = mistakes.find(({ id }) => id === mistake)?.outcomes;
     // A shared mistake has no record, a course's need not have one, and no shipped record has a course's tests.
     if (!outcomes || counterexample.added) return true;
     // A trace signal has observed the mistake itself, and some forms of it fail no row.
-    if (counterexample.failure.kind !== 'row' && signs.some(({ kind }) => kind === 'trace')) return true;
+    if (counterexample.failure.kind !== 'row' && signals.some(({ kind }) => kind === 'trace')) return true;
     return (
       isLeftByCheckpoint(mistake, result, counterexample) ||
       outcomes.map(compareWith).some((one) => one && (one.fitsShown || counterexample.failure.kind !== 'row'))

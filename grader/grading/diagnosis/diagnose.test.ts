@@ -38,7 +38,7 @@ const mistakes = [makeMistake('A', 'task-01-x'), makeMistake('B', 'task-02-y'), 
 test("considers only the task's own mistakes and the shared ones", async () => {
   const result = await diagnose(run(taskResult('part.ts')), { root, mistakes });
   expect(result.tasks[0]?.diagnoses?.map(({ mistake }) => mistake)).toEqual(['A', 'G']);
-  expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([{ kind: 'test', says: 'a test failed' }]);
+  expect(result.tasks[0]?.diagnoses?.[0]?.signals).toEqual([{ kind: 'test', says: 'a test failed' }]);
 });
 
 test('excludes mistakes that cannot affect the function at fault', async () => {
@@ -64,7 +64,7 @@ test('excludes mistakes that cannot affect the function at fault', async () => {
 
 test.each(['gone.ts', 'deep.ts'])('uses only evidence from the run when %s cannot be read or parsed', async (file) => {
   const result = await diagnose(run(taskResult(file)), { root, mistakes });
-  expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([{ kind: 'test', says: 'a test failed' }]);
+  expect(result.tasks[0]?.diagnoses?.[0]?.signals).toEqual([{ kind: 'test', says: 'a test failed' }]);
 });
 
 test('gives a passing task no diagnosis and leaves the other fields unchanged', async () => {

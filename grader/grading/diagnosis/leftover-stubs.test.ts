@@ -23,10 +23,10 @@ test.each([
   ['in a branch', 'if (n > 0) { n--; } else {', '}'],
 ])('reports a call of notWritten %s', (_, before, after) => {
   const result = diagnosed(before, after);
-  expect(result.typeSlips).toMatchObject([{ line: 5, kind: 'slip' }]);
+  expect(result.typeErrors).toMatchObject([{ line: 5, kind: 'lint' }]);
   expect(stubRemarkOf(result)).toBe('Line 5 still calls notWritten.');
 });
 
 test.each(['', '// if (n > 0) n--;'])('accepts a stub that has only "%s"', (comment) => {
-  expect(diagnosed(comment, comment).typeSlips).toBeUndefined();
+  expect(diagnosed(comment, comment).typeErrors).toBeUndefined();
 });

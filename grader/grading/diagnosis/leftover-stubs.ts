@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { counterexampleOf } from '../results/counterexample.ts';
 import { testsSoFar } from '../results/current-step.ts';
 import type { TaskResult, TypeDiagnostic } from '../results/model.ts';
-import { LINT_WARNING, replaceTypeErrors, typeErrorsOf } from '../results/type-errors.ts';
+import { replaceTypeErrors, typeErrorsOf } from '../results/type-errors.ts';
 import { maskComments } from '../../base/source/mask-comments.ts';
 
 /**
@@ -17,7 +17,7 @@ export function withLeftoverStubs(result: TaskResult, source: string | undefined
     if (unwritten === undefined || !location || basename(location.file) !== basename(result.file)) continue;
     const { line } = location;
     const message = `${unwritten} still calls \`notWritten\` here, which stops the test. Delete the call, or replace it with the code for this case.`;
-    if (hasOtherCode(source, line)) warnings.set(line, { line, kind: LINT_WARNING, message });
+    if (hasOtherCode(source, line)) warnings.set(line, { line, kind: 'lint', message });
   }
   return replaceTypeErrors(result, [...warnings.values(), ...typeErrorsOf(result)]);
 }

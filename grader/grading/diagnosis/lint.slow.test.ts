@@ -43,7 +43,7 @@ test.each(sample(tasks, 4).map(({ id }) => id))('no design of %s has a lint warn
     // The added mistake shows that the check has not given up.
     const errors = check(id, `const canary = Object.keys(new Set());\n${readFileSync(file, 'utf8')}`);
     expect(
-      errors.filter(({ kind }) => kind === 'slip').map(({ line }) => line),
+      errors.filter(({ kind }) => kind === 'lint').map(({ line }) => line),
       name,
     ).toEqual([1]);
   }

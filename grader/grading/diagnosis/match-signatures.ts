@@ -104,5 +104,5 @@ export function diagnosisOf({ mistake: { id, title }, hasRows, sameFailures: { l
   const says = hasRows
     ? `the code gives the same wrong result as this mistake in ${plural(length, 'example')}`
     : 'the code breaks the same rule in the same way as this mistake';
-  return { mistake: id, title, signs: [{ kind: hasRows ? 'test' : 'rule', says }] };
+  return { mistake: id, title, signals: [{ kind: hasRows ? 'test' : 'rule', says }] };
 }

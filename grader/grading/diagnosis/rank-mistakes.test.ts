@@ -49,7 +49,7 @@ test('lists only the positive signals, strongest first', () => {
     {
       mistake: 'A',
       title: 'title of A',
-      signs: [
+      signals: [
         { kind: 'test', says: 'a row' },
         { kind: 'test', says: 'a run' },
       ],

@@ -9,7 +9,7 @@ export const SCORE_MIN = 3;
 /** Returns the evidence that a mistake's signals may see, if there is any. */
 export type EvidenceFor = (mistake: Mistake) => Evidence | undefined;
 
-/** Returns the mistakes that match the evidence, most likely first, each with its supporting signals (`signs`). */
+/** Returns the mistakes that match the evidence, most likely first, each with its supporting signals (`signals`). */
 export function rankMistakes(mistakes: readonly Mistake[], evidenceFor: EvidenceFor): readonly Diagnosis[] {
   return mistakes
     .map((mistake) => ({ mistake, matched: matchSignals(mistake, evidenceFor(mistake)) }))
@@ -24,7 +24,7 @@ export function rankMistakes(mistakes: readonly Mistake[], evidenceFor: Evidence
     .map(({ mistake: { id, title }, supporting }) => ({
       mistake: id,
       title,
-      signs: supporting.map(({ kind, says }) => ({ kind, says })),
+      signals: supporting.map(({ kind, says }) => ({ kind, says })),
     }));
 }
 

@@ -27,7 +27,7 @@ test.each([
 
 const found: readonly FoundTypeError[] = [
   { line: 1, message: '', kind: 'missing-field', functions: ['vote'], runsOn: [1, 2] },
-  { line: 3, message: '', kind: 'slip', functions: ['vote'], runsOn: [7] },
+  { line: 3, message: '', kind: 'lint', functions: ['vote'], runsOn: [7] },
   { line: 4, message: '', functions: ['apply'], runsOn: [4] },
   { line: 5, message: 'in a type', functions: ['vote'], runsOn: [] },
 ];

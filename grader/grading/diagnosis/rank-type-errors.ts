@@ -2,14 +2,14 @@ import { basename } from 'node:path';
 import type { Failure } from '../../explain/failure.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { FoundTypeError, TaskResult, TypeDiagnostic } from '../results/model.ts';
-import { LINT_WARNING, replaceTypeErrors } from '../results/type-errors.ts';
+import { replaceTypeErrors } from '../results/type-errors.ts';
 
 /** An async function often works although the contract forbids it, so it comes last unless the failure shows it. */
 const KIND_ORDER: readonly TypeDiagnostic['kind'][] = [
   'missing-import',
   'missing-field',
   'missing-await',
-  LINT_WARNING,
+  'lint',
   undefined,
   'async-function',
 ];
@@ -21,7 +21,7 @@ const LOST_REPLY =
 export function withTypeErrors(result: TaskResult, found: readonly FoundTypeError[]): TaskResult {
   const line = counterexampleOf(result)?.failure.lostReplyLine;
   const errors: readonly FoundTypeError[] =
-    line === undefined ? found : [...found, { line, kind: LINT_WARNING, message: LOST_REPLY }];
+    line === undefined ? found : [...found, { line, kind: 'lint', message: LOST_REPLY }];
   if (errors.length === 0 || !result.tests.some(({ failure }) => failure)) return result;
   const ranked = rankTypeErrors(errors, result);
   const [first] = ranked;
@@ -45,7 +45,7 @@ export function rankTypeErrors(errors: readonly FoundTypeError[], result: TaskRe
     if (error.kind === 'missing-import') return throwsThere;
     if (error.kind === undefined) return throwsThere || isOnPath(error);
     if (error.kind === 'async-function') return isIn(failure?.asyncFunction, error);
-    if (error.kind === 'missing-field' || error.kind === LINT_WARNING) return isIn(blamed, error);
+    if (error.kind === 'missing-field' || error.kind === 'lint') return isIn(blamed, error);
     return blamed === undefined ? failure?.finding === 'G-NOT-PLAIN' : isIn(blamed, error);
   };
   const hasRun = (error: FoundTypeError, { linesRun, location }: Failure): boolean => {

@@ -179,7 +179,7 @@ export interface TestResult extends ManifestTest {
   /** Only until the task's result is built, which collects them in its `scorecard`. */
   readonly measurements?: readonly Measurement[];
   /** Full transcripts of the runs, from `grade replay`. */
-  readonly told?: readonly RunTranscript[];
+  readonly transcripts?: readonly RunTranscript[];
   /** The number of simulated runs. `events` counts the events in them. */
   readonly runs: number;
   readonly events: number;
@@ -223,7 +223,7 @@ export interface TaskResult {
   readonly steps?: readonly TaskStep[];
   readonly tests: readonly TestResult[];
   /** Type errors in the learner's own file, most relevant first. Absent if there are none or the file was not checked. */
-  readonly typeSlips?: readonly TypeDiagnostic[];
+  readonly typeErrors?: readonly TypeDiagnostic[];
   /** The function that caused the failures, if rerunning the tests identified one. */
   readonly cause?: Cause;
   /**
@@ -269,8 +269,8 @@ export interface TypeDiagnostic {
   /** 1-based. Depending on `kind`, the line of the object literal, the call or the function's declaration. */
   readonly line: number;
   readonly message: string;
-  /** Absent if the message is TypeScript's own. `slip` is a lint warning (`LINT_WARNING`). */
-  readonly kind?: 'missing-field' | 'missing-await' | 'missing-import' | 'async-function' | 'slip';
+  /** Absent if the message is TypeScript's own. `lint` is about code that doesn't do what it appears to. */
+  readonly kind?: 'missing-field' | 'missing-await' | 'missing-import' | 'async-function' | 'lint';
   /** The exported functions that contain the line, themselves or in a private helper. */
   readonly functions?: readonly string[];
   /** Set if the error fits the counterexample, so that `line` is a faulty line. */
@@ -297,7 +297,7 @@ export interface Diagnosis {
   /** A one-line description of the mistake. */
   readonly title: string;
   /** The evidence for the mistake, strongest first. */
-  readonly signs: readonly MatchedSignal[];
+  readonly signals: readonly MatchedSignal[];
 }
 
 export interface MatchedSignal {

@@ -28,7 +28,7 @@ export function withoutOutdatedLines(result: TaskResult): TaskResult {
     ...(cause && { cause: causeWithoutLines(cause) }),
     diagnoses: (hasOtherExplanation ? [] : (diagnoses ?? [])).map((diagnosis) => ({
       ...diagnosis,
-      signs: diagnosis.signs.map(({ kind, says }) => ({ kind, says })),
+      signals: diagnosis.signals.map(({ kind, says }) => ({ kind, says })),
     })),
     tests: tests.map(testWithoutLines),
   };

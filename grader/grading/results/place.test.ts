@@ -44,7 +44,7 @@ test.for<[string, FailureFields, Partial<TaskResult>]>([
   ['another file threw', { ...thrown, location: { ...location, file: '/book/tasks/votes.ts' } }, {}],
   ['a position has no error', { location }, {}],
   ['the trial is doubtful', {}, { cause: { ...cause, isDoubtful: true } }],
-  ['a type error is not the cause', {}, { typeSlips: [{ line: 2, message: '' }] }],
+  ['a type error is not the cause', {}, { typeErrors: [{ line: 2, message: '' }] }],
 ])('nothing is proven if %s', ([, failure, rest]) => {
   const result = placed(failure, rest);
   expect([placeOf(result), quotedLineOf(result), result.cause, lineToOpen(result)].filter(Boolean)).toEqual([]);
@@ -72,6 +72,6 @@ test('the function of an endless loop is its cause', () => {
 test('a tried slip or a type error that is the cause takes precedence over the line that threw', () => {
   const slip: Place = { kind: 'line', proof: 'slip', line: 1 };
   expect(placeOf(placed({ ...thrown, place: slip, path: listing(3) }))).toEqual(slip);
-  const result = placed(thrown, { cause, typeSlips: [{ line: 2, message: '', isCause: true }] });
+  const result = placed(thrown, { cause, typeErrors: [{ line: 2, message: '', isCause: true }] });
   expect(placeOf(result)).toEqual({ kind: 'line', proof: 'type-error', line: 2, function: 'termAt' });
 });

@@ -5,7 +5,7 @@ import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import { explore } from '../explore/explore.ts';
 import type { Model } from '../explore/model.ts';
 import type { KvOutcome } from '../node/kv.ts';
-import { generateRunConditions } from './circumstances.ts';
+import { generateRunConditions } from './run-conditions.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView, Scenario } from './scenario.ts';
 import { runScenario, type Run } from './simulation.ts';

@@ -25,7 +25,7 @@ export const defaultRunLimits: RunLimits = { events: 200_000, queue: 20_000, sim
 
 export interface ClusterOptions extends FleetOptions {
   readonly network: NetworkOptions;
-  readonly ceilings: RunLimits;
+  readonly limits: RunLimits;
   /** Names of timers that fire only when a scenario's scripted step triggers them. */
   readonly manualTimers: readonly string[];
   /** Whether the network may duplicate client messages. Defaults to false. */
@@ -35,7 +35,7 @@ export interface ClusterOptions extends FleetOptions {
 /** The limit that a run exceeded, which indicates a message storm or a livelock. */
 export interface RunLimitExceeded {
   /** The name of the limit. */
-  readonly ceiling: keyof RunLimits;
+  readonly kind: keyof RunLimits;
   readonly limit: number;
 }
 
@@ -53,7 +53,7 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
 export class Cluster implements FleetEnvironment {
   readonly fleet: Fleet;
   // Set once the run exceeds a limit.
-  ceiling: RunLimitExceeded | null = null;
+  exceeded: RunLimitExceeded | null = null;
   /** Decides whether an arriving message is delivered. */
   admits: ((envelope: Envelope) => boolean) | undefined;
   /** Sees each message that is lost on a cut link. */
@@ -85,7 +85,7 @@ export class Cluster implements FleetEnvironment {
   }
 
   get hasStopped(): boolean {
-    return this.fleet.hasStopped() || this.ceiling !== null;
+    return this.fleet.hasStopped() || this.exceeded !== null;
   }
 
   /** Runs until virtual time `untilMs`, or until `shouldStop` returns true after an event. */
@@ -120,12 +120,12 @@ export class Cluster implements FleetEnvironment {
   }
 
   #checkLimits(): void {
-    const { events, queue, messages = Infinity, simultaneous = Infinity } = this.#options.ceilings;
-    if (this.fleet.handled > events) this.ceiling = { ceiling: 'events', limit: events };
-    else if (this.#queue.size > queue) this.ceiling = { ceiling: 'queue', limit: queue };
-    else if (this.#messageCount > messages) this.ceiling = { ceiling: 'messages', limit: messages };
+    const { events, queue, messages = Infinity, simultaneous = Infinity } = this.#options.limits;
+    if (this.fleet.handled > events) this.exceeded = { kind: 'events', limit: events };
+    else if (this.#queue.size > queue) this.exceeded = { kind: 'queue', limit: queue };
+    else if (this.#messageCount > messages) this.exceeded = { kind: 'messages', limit: messages };
     else if (this.fleet.handled - this.#handledBeforeThisInstant > simultaneous)
-      this.ceiling = { ceiling: 'simultaneous', limit: simultaneous };
+      this.exceeded = { kind: 'simultaneous', limit: simultaneous };
   }
 
   #handle(pending: Scheduled): void {

@@ -62,7 +62,7 @@ test('the reference Raft violates no rule under heavy faults, and the runs cover
       servers: 5,
       faults: { ...heavyFaults.faults, kinds: heavyFaults.faults?.kinds ?? [], episodes: 6, forMs: 2000 },
     });
-    expect(result.broken?.violation ?? result.error ?? result.ceiling, `seed ${seed}`).toBeUndefined();
+    expect(result.broken?.violation ?? result.error ?? result.exceeded, `seed ${seed}`).toBeUndefined();
     for (const [name, times] of Object.entries(reachOf(result.trace.events)))
       reached[name] = (reached[name] ?? 0) + times;
   }

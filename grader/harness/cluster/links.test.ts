@@ -131,14 +131,14 @@ describe('run limits', () => {
   };
 
   test('a message storm hits the queue limit', async () => {
-    const { cluster } = smallCluster(storm, { network: quick, ceilings: { events: 100_000, queue: 2000 } });
+    const { cluster } = smallCluster(storm, { network: quick, limits: { events: 100_000, queue: 2000 } });
     await cluster.run(10_000);
-    expect(cluster.ceiling).toEqual({ ceiling: 'queue', limit: 2000 });
+    expect(cluster.exceeded).toEqual({ kind: 'queue', limit: 2000 });
     expect(cluster.time).toBeLessThan(100);
   });
 
   test('a storm stops at the same event if steps are asynchronous, as in a browser or a sandbox', async () => {
-    const options = { network: quick, ceilings: { events: 100_000, queue: 2000 } };
+    const options = { network: quick, limits: { events: 100_000, queue: 2000 } };
     const [direct, awaited] = [smallCluster(storm, options), smallCluster(storm, options)];
     await direct.cluster.run(10_000);
     const step = vi.spyOn(LiveNode.prototype, 'step').mockImplementation(function (this: LiveNode, input) {
@@ -153,9 +153,9 @@ describe('run limits', () => {
     const spin: Step = (_state, event, ctx) => {
       if (event.kind !== 'message') ctx.setTimer('again', 0);
     };
-    const { cluster } = smallCluster(spin, { ceilings: { events: 1000, queue: 2000 } });
+    const { cluster } = smallCluster(spin, { limits: { events: 1000, queue: 2000 } });
     await cluster.run(10_000);
-    expect(cluster.ceiling).toEqual({ ceiling: 'events', limit: 1000 });
+    expect(cluster.exceeded).toEqual({ kind: 'events', limit: 1000 });
     expect(cluster.time).toBe(0);
   });
 
@@ -165,12 +165,12 @@ describe('run limits', () => {
         if (event.kind === 'message') ctx.send(event.from, { type: 'Pong' });
         if (event.kind === 'client') ctx.send('S2', { type: 'Ping' });
       },
-      { ceilings: { events: 500, queue: 2000 } },
+      { limits: { events: 500, queue: 2000 } },
     );
     await cluster.run(0);
     cluster.fleet.ask('S1', 'go');
     await cluster.run(1e9);
-    expect(cluster.ceiling).toEqual({ ceiling: 'events', limit: 500 });
+    expect(cluster.exceeded).toEqual({ kind: 'events', limit: 500 });
     expect(cluster.hasStopped).toBe(true);
   });
 
@@ -179,7 +179,7 @@ describe('run limits', () => {
     await cluster.run(0);
     cluster.fleet.ask('S1', 'A');
     await cluster.run(1e9);
-    expect(cluster.ceiling).toBeNull();
+    expect(cluster.exceeded).toBeNull();
     expect(cluster.time).toBe(1e9);
   });
 });

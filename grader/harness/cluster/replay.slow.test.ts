@@ -6,7 +6,7 @@ import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import type { NodeProgram } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Trace } from '../trace/trace.ts';
-import { serversOf } from './circumstances.ts';
+import { serversOf } from './run-conditions.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import { StepwiseRun, replay } from './replay.ts';
 import type { ProtocolView, Scenario } from './scenario.ts';

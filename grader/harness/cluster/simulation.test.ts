@@ -127,7 +127,7 @@ describe('the end of a run', () => {
       ],
       settleWithinMs: 5000,
     });
-    expect(result.broken ?? result.error ?? result.ceiling).toBeUndefined();
+    expect(result.broken ?? result.error ?? result.exceeded).toBeUndefined();
     const recoveries = result.trace.events.flatMap((event) =>
       event.kind === 'resume' || event.kind === 'restart' ? [`${event.kind} ${event.node}`] : [],
     );

@@ -13,7 +13,13 @@ import { wrong } from '../trace/wrong-fact.ts';
 import { defaultRunLimits, startCluster, type RunLimitExceeded, type RunLimits, type Cluster } from './cluster.ts';
 import { conditionHolds, valueAt, type Condition } from './condition.ts';
 import { checkConvergence } from './convergence-check.ts';
-import { generateRunConditions, clientsOf, serversOf, type RunConditions, type TimedRequest } from './circumstances.ts';
+import {
+  generateRunConditions,
+  clientsOf,
+  serversOf,
+  type RunConditions,
+  type TimedRequest,
+} from './run-conditions.ts';
 import { fastMachine, type Fleet, type NodeError } from './fleet.ts';
 import type { OpenNode } from './hosted-node.ts';
 import { Judge, type RunViolation } from './judge.ts';
@@ -25,7 +31,7 @@ import { searchTiming } from './search/phase.ts';
 import { runSearch } from './search/search.ts';
 
 /**
- * The result of a run. At most one of `broken` (a rule was violated), `error` (node code failed) and `ceiling` (a limit
+ * The result of a run. At most one of `broken` (a rule was violated), `error` (node code failed) and `exceeded` (a limit
  * was exceeded) is set, and none if the run passed.
  */
 export interface Run {
@@ -33,18 +39,18 @@ export interface Run {
   readonly trace: Trace;
   readonly broken?: RunViolation;
   readonly error?: NodeError;
-  readonly ceiling?: RunLimitExceeded;
+  readonly exceeded?: RunLimitExceeded;
   /** The number of events that nodes handled. */
   readonly handled: number;
   readonly servers: readonly NodeId[];
   /** The steps taken, for replay. */
   readonly schedule: Schedule;
   /** The network options, faults and requests used. Absent for a replay. */
-  readonly circumstances?: RunConditions;
+  readonly conditions?: RunConditions;
 }
 
-export function hasFailed({ broken, error, ceiling }: Run): boolean {
-  return broken !== undefined || error !== undefined || ceiling !== undefined;
+export function hasFailed({ broken, error, exceeded }: Run): boolean {
+  return broken !== undefined || error !== undefined || exceeded !== undefined;
 }
 
 /**
@@ -54,7 +60,7 @@ export function runOf(
   seed: number,
   { trace, broken }: Judge,
   { servers, handled, schedule, error }: Fleet,
-  ceiling: RunLimitExceeded | null = null,
+  exceeded: RunLimitExceeded | null = null,
 ): Run {
   return {
     seed,
@@ -64,7 +70,7 @@ export function runOf(
     schedule,
     ...(broken && { broken }),
     ...(error && { error }),
-    ...(ceiling && { ceiling }),
+    ...(exceeded && { exceeded }),
   };
 }
 
@@ -77,9 +83,9 @@ export interface SimulationOptions {
   readonly checkers: readonly Checker[];
   /** Replace a node's state with a copy before each event, to expose references held outside the state. */
   readonly exchangeStates?: boolean;
-  readonly ceilings?: RunLimits;
+  readonly limits?: RunLimits;
   /** Overrides the conditions that would be generated from the seed. */
-  readonly circumstances?: RunConditions;
+  readonly conditions?: RunConditions;
   /** Called before each step of the script, with the length of the trace so far. */
   readonly onScriptStep?: ((traceLength: number) => void) | undefined;
 }
@@ -88,7 +94,7 @@ export interface SimulationOptions {
 export async function runScenario(options: SimulationOptions): Promise<Run> {
   const { scenario, seed, open, checkers } = options;
   validateAdversaries(scenario.adversaries ?? {}, serversOf(scenario), scenario.f);
-  const circumstances = options.circumstances ?? generateRunConditions(scenario, seed);
+  const conditions = options.conditions ?? generateRunConditions(scenario, seed);
   const timing = scenario.search && searchTiming;
   const judge = new Judge(checkers);
   const cluster = await startCluster({
@@ -99,28 +105,28 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
     adversaries: scenario.adversaries ?? {},
     open,
     start: scenario.start ?? {},
-    network: { ...calmNetwork, ...timing?.network, ...circumstances.network },
+    network: { ...calmNetwork, ...timing?.network, ...conditions.network },
     disk: { ...fastDisk, ...timing?.disk, ...scenario.disk },
     machine: { ...fastMachine, ...scenario.machine },
     manualTimers: scenario.manualTimers ?? [],
     doublesClients: options.protocol.doublesClients ?? false,
     exchangeStates: options.exchangeStates ?? false,
-    ceilings: options.ceilings ?? defaultRunLimits,
+    limits: options.limits ?? defaultRunLimits,
     onEvent: (event) => judge.onEvent(event),
   });
-  const run = await new Simulation({ ...options, circumstances }, cluster, judge).run();
+  const run = await new Simulation({ ...options, conditions }, cluster, judge).run();
   cluster.fleet.close();
-  return { ...run, circumstances };
+  return { ...run, conditions };
 }
 
 class Simulation {
-  readonly #options: SimulationOptions & { readonly circumstances: RunConditions };
+  readonly #options: SimulationOptions & { readonly conditions: RunConditions };
   readonly #cluster: Cluster;
   readonly #judge: Judge;
   readonly #servers: readonly NodeId[];
   #requestCount = 0;
 
-  constructor(options: SimulationOptions & { readonly circumstances: RunConditions }, cluster: Cluster, judge: Judge) {
+  constructor(options: SimulationOptions & { readonly conditions: RunConditions }, cluster: Cluster, judge: Judge) {
     this.#options = options;
     this.#cluster = cluster;
     this.#judge = judge;
@@ -137,13 +143,13 @@ class Simulation {
       await this.#perform(step);
     }
     const { faults, idle, reactions, search } = scenario;
-    const { phases = [] } = this.#options.circumstances;
+    const { phases = [] } = this.#options.conditions;
     if (search && !this.#isOver()) await this.#react((run) => runSearch(run, search(run), phases));
     if (faults || idle || reactions) await this.#runFaults((faults?.forMs ?? 0) + (idle?.busyMs ?? 0));
     if (idle && !this.#isOver()) await this.#stopClients(idle.quietMs);
     if (scenario.settleWithinMs !== undefined && !this.#isOver())
       await this.#healAndCheckLiveness(scenario.settleWithinMs);
-    return runOf(seed, this.#judge, this.#cluster.fleet, this.#cluster.ceiling);
+    return runOf(seed, this.#judge, this.#cluster.fleet, this.#cluster.exceeded);
   }
 
   #isOver(): boolean {
@@ -318,11 +324,11 @@ class Simulation {
   }
 
   async #runFaults(forMs: Milliseconds): Promise<void> {
-    const { circumstances, scenario } = this.#options;
+    const { conditions, scenario } = this.#options;
     const cluster = this.#cluster;
     const from = cluster.time;
-    for (const { atMs, action } of circumstances.faults) cluster.at(from + atMs, () => this.#injectFault(action));
-    for (const request of circumstances.requests) cluster.at(from + request.atMs, () => this.#submitRequest(request));
+    for (const { atMs, action } of conditions.faults) cluster.at(from + atMs, () => this.#injectFault(action));
+    for (const request of conditions.requests) cluster.at(from + request.atMs, () => this.#submitRequest(request));
     if (scenario.reactions && !this.#isOver()) await this.#react(scenario.reactions);
     if (!this.#judge.broken && cluster.time <= from + forMs) await cluster.run(from + forMs);
   }

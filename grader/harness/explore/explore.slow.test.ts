@@ -4,7 +4,7 @@ import { raftNode } from '../../testing/harness/reference-parts.ts';
 import { nodeOf, openWith, type TestNodeState, type Step } from '../../testing/harness/small-cluster.ts';
 import { sampleSize } from '../../testing/sample.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
-import { serversOf } from '../cluster/circumstances.ts';
+import { serversOf } from '../cluster/run-conditions.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';

@@ -1,6 +1,6 @@
 import { conditionHolds } from '../cluster/condition.ts';
 import { isSleep, type NodeInit, type HostedNode, type OpenNode, type StepInput } from '../cluster/hosted-node.ts';
-import { clientsOf, serversOf } from '../cluster/circumstances.ts';
+import { clientsOf, serversOf } from '../cluster/run-conditions.ts';
 import { defined } from '../kernel/invariant.ts';
 import { canonicalText, frozenCopy, isEqual } from '../kernel/plain.ts';
 import type { Adversaries } from '../node/behaviour.ts';

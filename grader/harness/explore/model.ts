@@ -1,5 +1,5 @@
 import { validateAdversaries } from '../adversary/validate-adversaries.ts';
-import { serversOf } from '../cluster/circumstances.ts';
+import { serversOf } from '../cluster/run-conditions.ts';
 import { conditionHolds, valueAt, type Condition, type FieldCondition } from '../cluster/condition.ts';
 import type { Adversaries } from '../node/behaviour.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';

@@ -1,5 +1,5 @@
 import { createForger } from '../adversary/forger.ts';
-import { clientsOf, serversOf } from '../cluster/circumstances.ts';
+import { clientsOf, serversOf } from '../cluster/run-conditions.ts';
 import type { ForgeConflictingMessage, NextStep } from '../cluster/next-steps.ts';
 import { StepwiseRun, type StepwiseRunOptions } from '../cluster/replay.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
@@ -8,7 +8,7 @@ import type { Run } from '../cluster/simulation.ts';
 import type { Random } from '../kernel/random.ts';
 import type { NodeId } from '../node/node.ts';
 import { checkersNamed, nodeFactoryOf, taskOf } from './registry.ts';
-import type { RunSetup } from './stage.ts';
+import type { RunSetup } from './run-setup.ts';
 
 /**
  * In a manual run (`grade play`) the user chooses every step. The seed is fixed, so those choices determine the run.
@@ -17,44 +17,44 @@ const SEED = 1;
 
 /**
  * Returns the servers and clients of a manual run, or null if the task doesn't support manual play. `part` names the
- * module that the task implements, and `stage` overrides the protocol's default setup (`byHand`).
+ * module that the task implements, and `runSetup` overrides the protocol's default setup (`byHand`).
  */
 export function manualRunNodes(
   part: string,
-  stage: RunSetup = {},
+  runSetup: RunSetup = {},
 ): { readonly servers: readonly NodeId[]; readonly clients: readonly NodeId[] } | null {
   const defaults = nodeFactoryOf(part).byHand?.(part);
   if (!defaults) return null;
-  const nodes = { ...defaults, ...stage };
+  const nodes = { ...defaults, ...runSetup };
   return { servers: serversOf(nodes), clients: clientsOf(nodes) };
 }
 
 /** Returns all node ids of a manual run, servers first. Empty if the task doesn't support manual play. */
-export function manualRunNodeIds(part: string, stage?: RunSetup): readonly NodeId[] {
-  const { servers = [], clients = [] } = manualRunNodes(part, stage) ?? {};
+export function manualRunNodeIds(part: string, runSetup?: RunSetup): readonly NodeId[] {
+  const { servers = [], clients = [] } = manualRunNodes(part, runSetup) ?? {};
   return [...servers, ...clients];
 }
 
 /** Returns the steps that begin every manual run: each node starts. */
-export function initialSchedule(part: string, stage?: RunSetup): Schedule {
-  return manualRunNodeIds(part, stage).map((node, i) => ({ id: i + 1, at: 0, choice: { do: 'start', node } }));
+export function initialSchedule(part: string, runSetup?: RunSetup): Schedule {
+  return manualRunNodeIds(part, runSetup).map((node, i) => ({ id: i + 1, at: 0, choice: { do: 'start', node } }));
 }
 
-/** Starts a manual run. Settings in `stage` override the protocol's defaults. */
+/** Starts a manual run. Settings in `runSetup` override the protocol's defaults. */
 export function openManualRun(
   part: string,
   open: OpenNode,
-  stage: RunSetup = {},
+  runSetup: RunSetup = {},
   onPost?: StepwiseRunOptions['onPost'],
 ): Promise<StepwiseRun> {
   // `shell` holds the protocol's options for forging messages.
   const { byHand, shell = {} } = nodeFactoryOf(part);
-  const [defaults, nodes] = [byHand?.(part), manualRunNodes(part, stage)];
+  const [defaults, nodes] = [byHand?.(part), manualRunNodes(part, runSetup)];
   if (!defaults || !nodes) throw new RangeError(`${part} does not support manual play.`);
-  const { checkers = defaults.checkers, atOnce, ...overrides } = stage;
+  const { checkers = defaults.checkers, atOnce, ...overrides } = runSetup;
   // With `atOnce`, writes and state machine work complete instantly, except for the timers that it lists.
   const mayFire = (timer: string): boolean => atOnce?.timers.includes(timer) === true;
-  const { adversaries = {} } = stage;
+  const { adversaries = {} } = runSetup;
   const contradict: ForgeConflictingMessage = (from, message, received) =>
     from in adversaries ? createForger(shell, from, received).contradict(message) : undefined;
   return StepwiseRun.begin({
@@ -76,9 +76,9 @@ export async function playManualRun(
   part: string,
   schedule: Schedule,
   open: OpenNode,
-  stage?: RunSetup,
+  runSetup?: RunSetup,
 ): Promise<{ readonly run: Run; readonly next: readonly NextStep[] }> {
-  const manualRun = await openManualRun(part, open, stage);
+  const manualRun = await openManualRun(part, open, runSetup);
   await manualRun.play(schedule);
   manualRun.close();
   return { run: manualRun.run, next: manualRun.next() };

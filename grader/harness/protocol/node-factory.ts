@@ -4,7 +4,7 @@ import type { ProtocolView } from '../cluster/scenario.ts';
 import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeId, NodeProgram } from '../node/node.ts';
 import type { LiveNodes, Obstacle } from './obstacle.ts';
-import type { RunSetup } from './stage.ts';
+import type { RunSetup } from './run-setup.ts';
 
 /** A module's exports, not yet checked against a task's contract. */
 export type LoadedModule = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 import { hasFailed, type Run } from '../cluster/simulation.ts';
 import type { CodeHost } from '../cluster/code-host.ts';
 import { describeLimit } from './exceeded-limit.ts';
-import type { Session } from './session.ts';
+import type { SuiteRun } from './suite-run.ts';
 import { TestFailure } from './test-failure.ts';
 
 /** A scenario is considered broken once the discarded seeds exceed the requested count by more than this. */
@@ -14,16 +14,16 @@ const DISCARDED_SEEDS_MAX = 20;
  */
 export class CountedSeeds {
   readonly excused = new Set<number>();
-  readonly #session: Session;
+  readonly #suiteRun: SuiteRun;
   readonly #scenarioName: string;
   readonly #firstSeed: number;
   readonly #count: number;
   #taken = 0;
 
-  constructor(session: Session, scenarioName: string, count: number) {
-    this.#session = session;
+  constructor(suiteRun: SuiteRun, scenarioName: string, count: number) {
+    this.#suiteRun = suiteRun;
     this.#scenarioName = scenarioName;
-    this.#firstSeed = session.binding.options.firstSeed;
+    this.#firstSeed = suiteRun.binding.options.firstSeed;
     this.#count = count;
   }
 
@@ -33,11 +33,11 @@ export class CountedSeeds {
 
   /** Reruns a failing seed with the reference, using `play`. If that fails too, discards the seed and returns true. */
   async excuses(seed: number, play: (reference: CodeHost) => Promise<Run>, isWrong = hasFailed): Promise<boolean> {
-    const reference = await this.#session.loader.loadReference();
+    const reference = await this.#suiteRun.loader.loadReference();
     const run = reference && (await play(reference));
     if (!run || !isWrong(run)) return false;
     const fault = { during: this.#scenarioName, seed, summary: summarizeOutcome(run) };
-    this.#session.record.discardedRuns.push(fault);
+    this.#suiteRun.record.discardedRuns.push(fault);
     this.excused.add(seed);
     if (this.excused.size <= this.#count + DISCARDED_SEEDS_MAX) return true;
     throw new TestFailure('grader-error', {
@@ -48,9 +48,9 @@ export class CountedSeeds {
   }
 }
 
-/** Describes the run's violated rule (`broken`), error or exceeded limit (`ceiling`). */
-function summarizeOutcome({ broken, error, ceiling }: Run): string {
+/** Describes the run's violated rule (`broken`), error or exceeded limit (`exceeded`). */
+function summarizeOutcome({ broken, error, exceeded }: Run): string {
   if (broken) return `${broken.rule.name}: ${broken.violation.summary}`;
   if (error) return `${error.node}: ${error.fault.summary}`;
-  return ceiling ? describeLimit(ceiling) : 'nothing breaks';
+  return exceeded ? describeLimit(exceeded) : 'nothing breaks';
 }

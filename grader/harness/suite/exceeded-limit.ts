@@ -9,7 +9,7 @@ export function describeExceededLimit(
   events: readonly TraceEvent[],
   { liveness, describeStorm }: ProtocolView,
 ): Pick<LimitFacts, 'summary' | 'finding' | 'got' | 'expected'> {
-  const isStorm = exceeded.ceiling === 'queue' || exceeded.ceiling === 'messages';
+  const isStorm = exceeded.kind === 'queue' || exceeded.kind === 'messages';
   const got = (isStorm ? describeStorm?.(events) : undefined) ?? describeMostFrequent(events);
   return {
     summary: `${isStorm ? 'Message storm' : 'Livelock'}: the run was stopped at ${describeLimit(exceeded)}.`,
@@ -19,14 +19,14 @@ export function describeExceededLimit(
   };
 }
 
-export function describeLimit({ ceiling, limit }: RunLimitExceeded): string {
+export function describeLimit({ kind, limit }: RunLimitExceeded): string {
   const units = {
     events: 'events',
     simultaneous: 'events without any time passing',
     messages: 'messages',
     queue: 'messages and timers pending at once',
   };
-  return `more than ${limit} ${units[ceiling]}`;
+  return `more than ${limit} ${units[kind]}`;
 }
 
 function describeMostFrequent(events: readonly TraceEvent[]): string | undefined {

@@ -1,6 +1,6 @@
 import { checkersNamed } from '../protocol/registry.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
-import { clientsOf } from '../cluster/circumstances.ts';
+import { clientsOf } from '../cluster/run-conditions.ts';
 import { replay } from '../cluster/replay.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
@@ -23,7 +23,7 @@ import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { INCOMPLETE_EXPLORATIONS, type Reach } from './outcome.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
-import type { Session } from './session.ts';
+import type { SuiteRun } from './suite-run.ts';
 import { TestFailure } from './test-failure.ts';
 
 /** A model to explore, and the names of the checkers that must hold in all its states. */
@@ -42,12 +42,12 @@ const EARLY_CHECK = { afterRuns: 2000, walks: 20 } as const;
 /**
  * Creates `explore`, which tries every order of events that a model allows and fails with the shortest counterexample.
  */
-export function defineExplore(session: Session) {
+export function defineExplore(suiteRun: SuiteRun) {
   return async function explore(explored: Explored): Promise<void> {
     const { checkers: names, ...model } = explored;
-    const host = await session.loader.loadSubmission([0, 1, 2]);
+    const host = await suiteRun.loader.loadSubmission([0, 1, 2]);
     host.during = model.name;
-    const checkers = checkersNamed(names, session.binding.task);
+    const checkers = checkersNamed(names, suiteRun.binding.task);
     const open: OpenNode = (init) => host.openNode(0, init);
     let isCheckedEarly = false;
     const exploration = await exploreModel({
@@ -55,27 +55,27 @@ export function defineExplore(session: Session) {
       checkers,
       open,
       concurrency: host.width,
-      onProgress: (states) => session.reporter.progress(states),
+      onProgress: (states) => suiteRun.reporter.progress(states),
       onDepth: async (soFar) => {
         const { runs } = soFar.graph;
         if (isCheckedEarly || runs < EARLY_CHECK.afterRuns) return;
         isCheckedEarly = true;
-        await checkHiddenState(session, host, model, soFar, EARLY_CHECK.walks);
+        await checkHiddenState(suiteRun, host, model, soFar, EARLY_CHECK.walks);
         // The walks don't count against the exploration's run limit.
         soFar.graph.runs = runs;
       },
     });
     const { found } = exploration;
-    if (found) await confirmCounterexample(session, host, explored, exploration, found);
-    await checkHiddenState(session, host, model, exploration, WALKS);
+    if (found) await confirmCounterexample(suiteRun, host, explored, exploration, found);
+    await checkHiddenState(suiteRun, host, model, exploration, WALKS);
     if (exploration.missed) throw missedGoalFailure(exploration.missed, model, exploration.states);
-    session.record.addHash(digestOf(canonicalText([exploration.verdict, exploration.states, exploration.depth])));
-    session.record.addRun(exploration.states, coverageOf(exploration));
+    suiteRun.record.addHash(digestOf(canonicalText([exploration.verdict, exploration.states, exploration.depth])));
+    suiteRun.record.addRun(exploration.states, coverageOf(exploration));
   };
 }
 
 async function checkHiddenState(
-  session: Session,
+  suiteRun: SuiteRun,
   submission: CodeHost,
   model: Model,
   { graph, unstarted, states }: PartialExploration,
@@ -114,16 +114,16 @@ function openInOtherInstances(host: CodeHost): OpenNode {
  * reproduces.
  */
 async function confirmCounterexample(
-  session: Session,
+  suiteRun: SuiteRun,
   host: MonitoredCodeHost,
   { name: during, servers, clients = 0, start = {}, checkers }: Explored,
   { states, graph }: Exploration,
   { schedule, transition }: Counterexample,
 ): Promise<void> {
   const { adversaries, timers } = graph;
-  const stage = { servers, clients, start, adversaries, checkers, atOnce: { timers: [...timers] } };
+  const runSetup = { servers, clients, start, adversaries, checkers, atOnce: { timers: [...timers] } };
   const failureOf = (run: Run, repeat: PlayRun): TestFailure =>
-    failureOfRun({ kind: 'run', run, origin: { during, stage, states }, play: repeat }, session.binding.part);
+    failureOfRun({ kind: 'run', run, origin: { during, runSetup, states }, play: repeat }, suiteRun.binding.part);
   const play = (steps: Schedule, open = openInOtherInstances(host), eventsMax = Infinity): Promise<Run> =>
     replay({
       eventsMax,
@@ -134,17 +134,17 @@ async function confirmCounterexample(
       adversaries,
       start,
       open,
-      checkers: checkersNamed(checkers, session.binding.task),
+      checkers: checkersNamed(checkers, suiteRun.binding.task),
       atOnce: graph,
     });
   if (transition.isLivelocked) {
     // Omit the step that never terminates.
     const run = await play(schedule.slice(0, -1));
-    const ceiling = { ceiling: 'events', limit: MAX_STEPS_PER_EVENT } as const;
+    const exceeded = { kind: 'events', limit: MAX_STEPS_PER_EVENT } as const;
     const eventsMax = run.handled + MAX_STEPS_PER_EVENT;
-    throw failureOf({ ...run, ceiling }, async (open) => {
+    throw failureOf({ ...run, exceeded }, async (open) => {
       const rerun = await play(schedule, open, eventsMax);
-      return rerun.handled < eventsMax ? rerun : { ...rerun, ceiling };
+      return rerun.handled < eventsMax ? rerun : { ...rerun, exceeded };
     });
   }
   const run = await host.withOutput(() => play(schedule));

@@ -2,7 +2,7 @@ import type { CodeHost } from '../cluster/code-host.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import type { Run } from '../cluster/simulation.ts';
 import type { HiddenStateEvidence } from '../explore/hidden-state.ts';
-import type { RunSetup } from '../protocol/stage.ts';
+import type { RunSetup } from '../protocol/run-setup.ts';
 import type { FailureFacts, CommonRunFacts } from './failure-facts.ts';
 import type { Problem } from './problem.ts';
 import type { CallOutcome, Row } from './row.ts';
@@ -31,7 +31,7 @@ export interface RunOrigin extends Pick<
   'during' | 'seed' | 'states' | 'tags' | 'culprits' | 'shrunkFrom'
 > {
   /** The configuration needed to replay the run. */
-  readonly stage?: RunSetup;
+  readonly runSetup?: RunSetup;
 }
 
 /** Derives other runs from a scenario's failed one. */

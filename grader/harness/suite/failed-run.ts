@@ -11,8 +11,8 @@ import { TestFailure, failureOfFault } from './test-failure.ts';
 /** Returns the failure that ends the test. `part` is the submission's. */
 export function failureOfRun(failedCase: FailedRunCase | FailedSimulation, part: string): TestFailure {
   const { run } = failedCase;
-  const { stage, culprits = [], ...origin } = failedCase.origin;
-  const { broken, error, ceiling } = run;
+  const { runSetup, culprits = [], ...origin } = failedCase.origin;
+  const { broken, error, exceeded } = run;
   // The run may have continued after the failure, so it has saved the breakpoint.
   const stopBefore = broken?.stopBefore ?? error?.stopBefore;
   const facts = {
@@ -22,7 +22,7 @@ export function failureOfRun(failedCase: FailedRunCase | FailedSimulation, part:
     ...(culprits.length > 0 && { culprits }),
     ...(stopBefore && { stopBefore }),
     // A storm's schedule takes megabytes. Its seed still replays it.
-    ...(stage && (isMinimal(failedCase.origin) || !ceiling) && { playable: { stage, schedule: run.schedule } }),
+    ...(runSetup && (isMinimal(failedCase.origin) || !exceeded) && { playable: { runSetup, schedule: run.schedule } }),
   };
   if (error) {
     const { node, event, fault, output } = error;
@@ -36,8 +36,8 @@ export function failureOfRun(failedCase: FailedRunCase | FailedSimulation, part:
   }
   if (broken) return new TestFailure('fail', brokenRuleFacts(broken, facts), failedCase);
   const { view } = nodeFactoryOf(part);
-  const exceeded = describeExceededLimit(defined(ceiling, 'the reason for a failed run'), run.trace.events, view);
-  return new TestFailure('learner-error', { kind: 'limit', ...facts, ...exceeded }, failedCase);
+  const limit = describeExceededLimit(defined(exceeded, 'the reason for a failed run'), run.trace.events, view);
+  return new TestFailure('learner-error', { kind: 'limit', ...facts, ...limit }, failedCase);
 }
 
 function brokenRuleFacts(

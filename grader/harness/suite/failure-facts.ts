@@ -2,9 +2,8 @@ import type { ExclusiveUnion } from '../../base/exclusive-union.ts';
 import type { Breakpoint } from '../cluster/calls.ts';
 import type { Fault, SourceLocation } from '../cluster/code-error.ts';
 import type { Schedule } from '../cluster/schedule.ts';
-import type { Rule } from '../trace/checker.ts';
-import type { RunSetup } from '../protocol/stage.ts';
-import type { EntryPlace } from '../trace/checker.ts';
+import type { Rule, EntryPlace } from '../trace/checker.ts';
+import type { RunSetup } from '../protocol/run-setup.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { Facts, Mismatch } from './problem.ts';
 
@@ -151,6 +150,6 @@ export interface FailedRow {
 
 /** Everything needed to replay a run in `grade play`. */
 export interface PlayableRun {
-  readonly stage: RunSetup;
+  readonly runSetup: RunSetup;
   readonly schedule: Schedule;
 }

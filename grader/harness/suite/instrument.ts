@@ -6,7 +6,7 @@ import type { FailedCase } from './failed-case.ts';
 import type { CheckFacts } from './failure-facts.ts';
 import type { Call } from './fixture.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
-import type { Session } from './session.ts';
+import type { SuiteRun } from './suite-run.ts';
 import { TestFailure, failureOfFault } from './test-failure.ts';
 
 const emptyState: StateCopy = frozenCopy({});
@@ -28,7 +28,7 @@ export interface InstrumentCall {
  * requests to the harness, and returns a result. It is hosted like a node, so that it also works in isolation.
  */
 export async function callInstrument(
-  session: Session,
+  suiteRun: SuiteRun,
   host: CodeHost,
   instance: Instance,
   { call, with: input, of, answer, situation, failedCase }: InstrumentCall,

@@ -80,9 +80,9 @@ export interface UnreachedCode {
   readonly line: number;
 }
 
-/** One message from a test to the runner. `told` carries a run's transcript. */
+/** One message from a test to the runner. */
 export type TestLine =
-  | { readonly kind: 'told'; readonly test: string; readonly run: TranscriptHead }
+  | { readonly kind: 'transcript'; readonly test: string; readonly run: TranscriptHead }
   /** A search by `grade fuzz` is about to check this seed. */
   | { readonly kind: 'case'; readonly test: string; readonly seed: number }
   /** This seed's fuzz case doesn't count, because the reference fails it too. */

@@ -29,10 +29,10 @@ export function isRepeated({ onlyScripts, scenario }: SuiteOptions, runIndex: nu
 /** Lists the seeds that `simulate` runs for these scenarios if they all pass. */
 export function* planSeeds(
   scenarios: readonly Simulated[],
-  session: RunSettings,
+  suiteRun: RunSettings,
   firstIndex: number,
 ): Generator<PlannedSeed, void> {
-  const { binding, hasFlooded } = session;
+  const { binding, hasFlooded } = suiteRun;
   const { firstSeed, seeds } = binding.options;
   let runIndex = firstIndex;
   for (const simulated of scenarios)
@@ -57,17 +57,17 @@ export function* planSeeds(
 export function repetitionOf(
   run: Run,
   host: NodeOpener,
-  { ceilings }: ScenarioOptions,
-): Pick<SimulationOptions, 'open' | 'exchangeStates' | 'ceilings'> {
+  { limits }: ScenarioOptions,
+): Pick<SimulationOptions, 'open' | 'exchangeStates' | 'limits'> {
   return {
-    ceilings: { ...ceilings, events: run.handled },
+    limits: { ...limits, events: run.handled },
     open: (init) => host.openNode(((Number(init.node.slice(1)) + init.life) % 3) as Instance, init),
     exchangeStates: true,
   };
 }
 
 export type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'checkers'> & {
-  readonly ceilings: RunLimits;
+  readonly limits: RunLimits;
 };
 
 export function optionsOf({ scenario, checkers }: Simulated, { binding, hasFlooded }: RunSettings): ScenarioOptions {
@@ -78,6 +78,6 @@ export function optionsOf({ scenario, checkers }: Simulated, { binding, hasFlood
     scenario,
     protocol: nodeFactoryOf(part).view,
     checkers: checkersNamed(checkers, binding.task),
-    ceilings: { ...defaultRunLimits, messages, queue },
+    limits: { ...defaultRunLimits, messages, queue },
   };
 }

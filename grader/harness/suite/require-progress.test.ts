@@ -17,7 +17,7 @@ test.each([
   { outcome: 'passes if it is merely long', last: Infinity, goal: 1e9, isReached: false },
 ])('a run $outcome', async ({ last, goal, isReached, summary }) => {
   let result: boolean | undefined;
-  const { broken, ceiling } = await runScenario({
+  const { broken, exceeded } = await runScenario({
     seed: 1,
     open: openWith(counterUpTo(last)),
     protocol: {} as ProtocolView,
@@ -35,5 +35,5 @@ test.each([
       },
     },
   });
-  expect([result, broken?.violation.summary, ceiling]).toEqual([isReached, summary, undefined]);
+  expect([result, broken?.violation.summary, exceeded]).toEqual([isReached, summary, undefined]);
 });

@@ -1,6 +1,6 @@
 import { shortestQuery } from '../../base/text/shortest-query.ts';
 import type { FailureFacts } from './failure-facts.ts';
-import type { TestRecord } from './session/test-record.ts';
+import type { TestRecord } from './suite-run/test-record.ts';
 
 export function matchesScenario(query: string, name: string): boolean {
   return name.toLowerCase().includes(query.toLowerCase());

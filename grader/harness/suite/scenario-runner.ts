@@ -1,4 +1,4 @@
-import { generateRunConditions, clientsOf } from '../cluster/circumstances.ts';
+import { generateRunConditions, clientsOf } from '../cluster/run-conditions.ts';
 import { defaultRunLimits, type RunLimits } from '../cluster/cluster.ts';
 import { isEndlessLoop } from '../cluster/code-error.ts';
 import type { NodeInit, HostedNode, OpenNode } from '../cluster/hosted-node.ts';
@@ -12,7 +12,7 @@ import type { PlayRun, RunRepeater } from './failed-case.ts';
 import type { SeedResult, Simulated } from './lookahead.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { optionsOf, repetitionOf, type ScenarioOptions } from './plan-seeds.ts';
-import type { Session } from './session.ts';
+import type { SuiteRun } from './suite-run.ts';
 import { shrinkFaults, shrinkRun } from './shrink-run.ts';
 
 /** The number of unshrunk runs available to the search for the faulty function. */
@@ -27,11 +27,11 @@ export class ScenarioRunner implements RunRepeater {
   readonly firstSeed: number;
   readonly #options: ScenarioOptions;
 
-  constructor(simulated: Simulated, session: Session, host: MonitoredCodeHost) {
+  constructor(simulated: Simulated, suiteRun: SuiteRun, host: MonitoredCodeHost) {
     this.scenario = simulated.scenario;
-    this.firstSeed = session.binding.options.firstSeed;
+    this.firstSeed = suiteRun.binding.options.firstSeed;
     this.host = host;
-    this.#options = optionsOf(simulated, session);
+    this.#options = optionsOf(simulated, suiteRun);
   }
 
   /** Runs a seed. If `hasRepetition` and the run passes, also returns a repetition in separate module instances. */
@@ -42,15 +42,15 @@ export class ScenarioRunner implements RunRepeater {
   }
 
   async shrink(run: Run): Promise<Run | null> {
-    const { seed, ceiling } = run;
+    const { seed, exceeded } = run;
     // Every attempt would run up to the limit again, and the result would be just as long.
-    if (ceiling) return null;
+    if (exceeded) return null;
     const { width } = this.host;
     const shortest = await shrinkRun(run, { run: (steps) => this.#replay(run, steps, this.#open), width });
     return (
       shortest ??
       shrinkFaults(run, generateRunConditions(this.scenario, seed), {
-        run: (circumstances) => this.#simulate(seed, { circumstances }),
+        run: (conditions) => this.#simulate(seed, { conditions }),
         width,
       })
     );
@@ -72,26 +72,24 @@ export class ScenarioRunner implements RunRepeater {
   }
 
   repeat(run: Run): PlayRun {
-    const { seed, circumstances, ceiling } = run;
-    const usualLimit = ceiling?.ceiling === 'queue' ? defaultRunLimits.queue : (ceiling?.limit ?? 0);
+    const { seed, conditions, exceeded } = run;
+    const usualLimit = exceeded?.kind === 'queue' ? defaultRunLimits.queue : (exceeded?.limit ?? 0);
     const limits = {
-      ...this.#options.ceilings,
-      ...(ceiling && { [ceiling.ceiling]: Math.min(ceiling.limit, usualLimit * RERUN_SHARES[ceiling.ceiling]) }),
+      ...this.#options.limits,
+      ...(exceeded && { [exceeded.kind]: Math.min(exceeded.limit, usualLimit * RERUN_SHARES[exceeded.kind]) }),
     };
     return (open) =>
-      circumstances
-        ? this.#simulate(seed, { open, circumstances, ceilings: limits })
-        : this.#replay(run, run.schedule, open);
+      conditions ? this.#simulate(seed, { open, conditions, limits: limits }) : this.#replay(run, run.schedule, open);
   }
 
   async withOutput(run: Run): Promise<Run> {
-    if (!this.host.isMuted || run.ceiling || isEndlessLoop(run.error?.fault)) return run;
+    if (!this.host.isMuted || run.exceeded || isEndlessLoop(run.error?.fault)) return run;
     const again = await this.host.withOutput(() => this.repeat(run)(this.#open));
     return hasFailed(again) && again.trace.isLike(run.trace) ? again : run;
   }
 
-  otherRuns({ seed, ceiling }: Run): readonly PlayRun[] {
-    if (ceiling) return [];
+  otherRuns({ seed, exceeded }: Run): readonly PlayRun[] {
+    if (exceeded) return [];
     return Array.from({ length: OTHER_RUN_COUNT }, (_, i) => this.repeatSeed(seed + i));
   }
 
@@ -124,7 +122,7 @@ export class ScenarioRunner implements RunRepeater {
 
   #simulate(
     seed: number,
-    overrides: Partial<Pick<SimulationOptions, 'open' | 'circumstances' | 'ceilings' | 'exchangeStates'>> = {},
+    overrides: Partial<Pick<SimulationOptions, 'open' | 'conditions' | 'limits' | 'exchangeStates'>> = {},
   ): Promise<Run> {
     return runScenario({ seed, open: this.#open, ...this.#options, ...overrides });
   }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { raftNode, referenceParts } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
-import { generateRunConditions, serversOf, type RunConditions } from '../cluster/circumstances.ts';
+import { generateRunConditions, serversOf, type RunConditions } from '../cluster/run-conditions.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import { replay } from '../cluster/replay.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
@@ -132,14 +132,14 @@ describe('shrinkRun', () => {
 
 describe('shrinkFaults', () => {
   const rerun = (program: NodeProgram<object>, { seed }: Run): Rerun<RunConditions> => ({
-    run: (circumstances) =>
+    run: (conditions) =>
       runScenario({
         scenario,
         seed,
         open: openWith(program),
         protocol: raftView as unknown as ProtocolView,
         checkers,
-        circumstances,
+        conditions,
       }),
     width: 1,
   });
@@ -181,7 +181,7 @@ describe('shrinkFaults', () => {
       protocol: raftView as unknown as ProtocolView,
       checkers,
     });
-    const endless: Run = { ...run, ceiling: { ceiling: 'events', limit: 1 } };
+    const endless: Run = { ...run, exceeded: { kind: 'events', limit: 1 } };
     expect(await shrinkFaults(endless, generateRunConditions(scenario, 1), rerun(correct, run))).toBeNull();
   });
 

@@ -1,4 +1,4 @@
-import type { RunConditions } from '../cluster/circumstances.ts';
+import type { RunConditions } from '../cluster/run-conditions.ts';
 import { extraCostOf, isEndlessLoop } from '../cluster/code-error.ts';
 import type { Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
@@ -86,7 +86,7 @@ async function shrinkPhases(
   if (progress.acceptIfSameFailure(await rerun({ ...original, phases: [] }))) return progress.best;
   await shrinkList<number, Run>(original.phases ?? [], {
     attempt: (phases) => rerun({ ...original, phases }),
-    evaluate: (tried) => (progress.acceptIfSameFailure(tried) ? (tried.circumstances?.phases ?? null) : null),
+    evaluate: (tried) => (progress.acceptIfSameFailure(tried) ? (tried.conditions?.phases ?? null) : null),
     isBudgetSpent: () => progress.isSpent,
     width,
   });
@@ -145,10 +145,10 @@ function isShrinkable({ broken, error }: Run): boolean {
   return error !== undefined || (broken?.isInvariant ?? false);
 }
 
-/** Whether both runs violate the same rule (`broken`), exceed the same limit (`ceiling`) or have the same error. */
-function hasSameFailure(run: Run, { broken, error, ceiling }: Run): boolean {
+/** Whether both runs violate the same rule (`broken`), exceed the same limit (`exceeded`) or have the same error. */
+function hasSameFailure(run: Run, { broken, error, exceeded }: Run): boolean {
   if (run.broken) return broken?.rule.id === run.broken.rule.id;
-  if (run.ceiling) return ceiling?.ceiling === run.ceiling.ceiling;
+  if (run.exceeded) return exceeded?.kind === run.exceeded.kind;
   return error?.fault.summary === run.error?.fault.summary && error?.fault.finding === run.error?.fault.finding;
 }
 

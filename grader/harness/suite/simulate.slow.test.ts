@@ -105,7 +105,7 @@ describe('simulate', () => {
       /has commitIndex 0, although its log and the log of the leader S\d both end at entry \d+/,
     );
     // The run stays long, so the diagram shows only its tail.
-    expect(failure && diagramOf(failure)?.moments[0]?.label).toMatch(/^after \d+ events$/);
+    expect(failure && diagramOf(failure)?.rows[0]?.label).toMatch(/^after \d+ events$/);
   });
 
   test('uses the seed count and first seed from the options', async () => {

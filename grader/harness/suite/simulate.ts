@@ -3,7 +3,7 @@ import { hasFailed, runScenario, type Run } from '../cluster/simulation.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { CountedSeeds } from './counted-seeds.ts';
 import type { CodeHost } from '../cluster/code-host.ts';
-import type { RunSetup } from '../protocol/stage.ts';
+import type { RunSetup } from '../protocol/run-setup.ts';
 import { failureOfRun } from './failed-run.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
 import { HITS_MAX, toReach } from './hit-counts.ts';
@@ -12,7 +12,7 @@ import { takeMeasurements, type Measure } from './measure.ts';
 import type { PassedRun } from './outcome.ts';
 import { isRepeated, optionsOf, planSeeds } from './plan-seeds.ts';
 import { ScenarioRunner } from './scenario-runner.ts';
-import type { Session } from './session.ts';
+import type { SuiteRun } from './suite-run.ts';
 import { TestFailure } from './test-failure.ts';
 import { summarizePass } from './shared-runs.ts';
 
@@ -24,79 +24,85 @@ export interface Measured extends Simulated {
 }
 
 /** Creates `simulate`, which runs a scenario with many seeds and fails at the first violation. */
-export function defineSimulate(session: Session) {
+export function defineSimulate(suiteRun: SuiteRun) {
   return async ({ measures, ...simulated }: Measured): Promise<void> => {
-    if (!measures) return runSeeds(session, simulated);
+    if (!measures) return runSeeds(suiteRun, simulated);
     const simulate = (host: CodeHost, seed: number): Promise<Run> =>
-      runScenario({ ...optionsOf(simulated, session), seed, open: (init) => host.openNode(0, init) });
-    session.record.measurers.push((submission, reference) =>
+      runScenario({ ...optionsOf(simulated, suiteRun), seed, open: (init) => host.openNode(0, init) });
+    suiteRun.record.measurers.push((submission, reference) =>
       takeMeasurements({ measures, seeds: simulated.seeds, simulate }, submission, reference),
     );
   };
 }
 
 /** Creates `simulateAll`, which simulates several scenarios in sequence. */
-export function defineSimulateAll(session: Session) {
+export function defineSimulateAll(suiteRun: SuiteRun) {
   return async ({
     scenarios,
     ...simulated
   }: Omit<Simulated, 'scenario'> & { readonly scenarios: readonly Scenario[] }): Promise<void> => {
-    for (const scenario of scenarios) await runSeeds(session, { ...simulated, scenario });
+    for (const scenario of scenarios) await runSeeds(suiteRun, { ...simulated, scenario });
   };
 }
 
 /** Creates `traces`, which works like `simulate` and also returns the runs' traces. */
-export function defineTraces(session: Session) {
+export function defineTraces(suiteRun: SuiteRun) {
   return async function traces(simulated: Simulated): Promise<readonly (readonly TraceEvent[])[]> {
     // Later scenarios may be built from these traces, so they can't be listed.
-    if (session.listedScenarios) throw new Error("No traces exist while a test's scenarios are listed.");
+    if (suiteRun.listedScenarios) throw new Error("No traces exist while a test's scenarios are listed.");
     const all: (readonly TraceEvent[])[] = [];
-    await runSeeds(session, simulated, ({ trace }) => all.push(trace.events));
+    await runSeeds(suiteRun, simulated, ({ trace }) => all.push(trace.events));
     return all;
   };
 }
 
-async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Run) => void): Promise<void> {
+async function runSeeds(suiteRun: SuiteRun, simulated: Simulated, onRun?: (run: Run) => void): Promise<void> {
   const { scenario, seeds } = simulated;
-  const { options, submissionFile } = session.binding;
+  const { options, submissionFile } = suiteRun.binding;
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
   if (options.onlySearches && !scenario.search) return;
-  const passedSeeds = session.isInGeneratedCase ? undefined : session.record.addScenario(scenario.name);
+  const passedSeeds = suiteRun.isInGeneratedCase ? undefined : suiteRun.record.addScenario(scenario.name);
   // Later scenarios are built from the runs that `onRun` receives.
-  if (passedSeeds && !onRun && !session.testRunner.selectsScenario(scenario.name)) return;
-  if (session.listedScenarios) return void session.listedScenarios.push(simulated);
+  if (passedSeeds && !onRun && !suiteRun.testRunner.selectsScenario(scenario.name)) return;
+  if (suiteRun.listedScenarios) return void suiteRun.listedScenarios.push(simulated);
   const count = options.seeds ?? seeds;
-  const { runIndex, lookahead } = session;
+  const { runIndex, lookahead } = suiteRun;
   let done = 0;
   let unreached = options.checkSituationsWith?.includes(submissionFile) ? (scenario.situations ?? []) : [];
   // Load three separate copies (instances) of the submission. Ordinary runs use instance 0.
-  const host = await session.loader.loadSubmission([0, 1, 2]);
+  const host = await suiteRun.loader.loadSubmission([0, 1, 2]);
   host.during = scenario.name;
-  const simulation = new ScenarioRunner(simulated, session, host);
-  if (options.countsHits && !onRun && !session.isInGeneratedCase) return countHits(session, simulation, count);
-  const counted = new CountedSeeds(session, scenario.name, count);
-  await lookahead?.begin(simulated, (scenarios) => planSeeds(scenarios, session, runIndex));
+  const simulation = new ScenarioRunner(simulated, suiteRun, host);
+  if (options.countsHits && !onRun && !suiteRun.isInGeneratedCase) return countHits(suiteRun, simulation, count);
+  const counted = new CountedSeeds(suiteRun, scenario.name, count);
+  await lookahead?.begin(simulated, (scenarios) => planSeeds(scenarios, suiteRun, runIndex));
   const recordPass = (seed: number, { events, reach, hash }: PassedRun): void => {
     passedSeeds?.add(seed);
-    if (hash !== undefined) session.record.addHash(hash);
-    session.record.addRun(events, reach);
-    session.reporter.progress(++done, count);
+    if (hash !== undefined) suiteRun.record.addHash(hash);
+    suiteRun.record.addRun(events, reach);
+    suiteRun.reporter.progress(++done, count);
   };
   for (const seed of counted) {
     const index = runIndex + seed - options.firstSeed;
-    const shared = onRun ? undefined : await session.takeSharedRun({ index, scenarioName: scenario.name, seed });
+    const shared = onRun ? undefined : await suiteRun.takeSharedRun({ index, scenarioName: scenario.name, seed });
     if (shared) {
       recordPass(seed, shared);
       continue;
     }
     const { run, again } = (await lookahead?.take(seed)) ?? (await simulation.run(seed, isRepeated(options, index)));
-    session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
+    suiteRun.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
     if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
     if (hasFailed(run)) {
       const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
       const { name: during, tags } = scenario;
-      const origin = { during, ...(tags && { tags }), seed: run.seed, stage: stageOf(simulated, run.seed), culprits };
-      throw failureOfRun({ kind: 'simulation', run, origin, runner: simulation }, session.binding.part);
+      const origin = {
+        during,
+        ...(tags && { tags }),
+        seed: run.seed,
+        runSetup: runSetupOf(simulated, run.seed),
+        culprits,
+      };
+      throw failureOfRun({ kind: 'simulation', run, origin, runner: simulation }, suiteRun.binding.part);
     }
     if (again && !run.trace.isLike(again.trace)) throw hiddenStateFailure(run, again, simulation);
     recordPass(run.seed, summarizePass({ run, ...(again && { again }) }));
@@ -104,24 +110,24 @@ async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Ru
     onRun?.(run);
   }
   for (const { text } of unreached)
-    session.record.suiteProblems.push(
+    suiteRun.record.suiteProblems.push(
       `the scenario “${scenario.name}” passes without reaching “${text}”. Make it wait for the events that it assumes.`,
     );
 }
 
-async function countHits(session: Session, simulation: ScenarioRunner, seeds: number): Promise<void> {
+async function countHits(suiteRun: SuiteRun, simulation: ScenarioRunner, seeds: number): Promise<void> {
   const count = { runs: 0, hits: 0, events: 0 };
   while (count.runs < seeds && count.hits < HITS_MAX) {
     const { run } = await simulation.run(simulation.firstSeed + count.runs++, false);
     if (hasFailed(run)) count.hits++;
     else count.events += run.handled;
-    session.reporter.progress(count.runs, seeds);
+    suiteRun.reporter.progress(count.runs, seeds);
   }
-  session.record.addReach(toReach(simulation.scenario.name, count));
+  suiteRun.record.addReach(toReach(simulation.scenario.name, count));
 }
 
 /** Returns the configuration needed to replay a run. */
-function stageOf({ scenario, checkers }: Simulated, seed: number): RunSetup {
+function runSetupOf({ scenario, checkers }: Simulated, seed: number): RunSetup {
   const { servers, clients = 0, adversaries = {}, clockRates = {}, start = {} } = scenario;
   return { seed, servers, clients, adversaries, clockRates, start, checkers };
 }

@@ -13,7 +13,7 @@ import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
 import type { FailedRow, FailureFacts, CheckFacts, RowFacts } from './failure-facts.ts';
 import type { Pace } from './pace.ts';
 import { Placeholder, tagsOf, type CallOutcome, type Row, type RowOutcome } from './row.ts';
-import type { Session } from './session.ts';
+import type { SuiteRun } from './suite-run.ts';
 import { HostTerminated, RowCheckError, TestFailure, failureOfFault } from './test-failure.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
@@ -37,18 +37,18 @@ const fiveServers: readonly string[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
 /**
  * Creates `table`, which runs the rows in order, then in reverse in a second module instance to detect hidden state.
  */
-export function defineTable(session: Session) {
+export function defineTable(suiteRun: SuiteRun) {
   return async function table<State extends object = object>({ rule, rows: input, once }: Table<State>): Promise<void> {
-    if (session.skipsLeadingTables) return;
+    if (suiteRun.skipsLeadingTables) return;
     // The state's type matters only to the suite.
     const rows = input as unknown as readonly Row[];
     // Load two separate copies (instances) of the submission, one per pass.
-    const host = await session.loader.loadSubmission([0, 1]);
+    const host = await suiteRun.loader.loadSubmission([0, 1]);
     const outcomes = new Map<Row, readonly CallOutcome[]>();
-    const first = await runRows(session, host, 0, rows, rule, outcomes);
-    const { pace } = session.paceChooser;
+    const first = await runRows(suiteRun, host, 0, rows, rule, outcomes);
+    const { pace } = suiteRun.paceChooser;
     const repeatOf = (row: Row) => async (otherHost: CodeHost, calls: CallOutcome[]) =>
-      checkRow(row, await runRow(session, otherHost, 0, row, rule, calls, pace), rule);
+      checkRow(row, await runRow(suiteRun, otherHost, 0, row, rule, calls, pace), rule);
     const failureOf = (failed: TestFailure, facts: Pick<RowFacts, 'rows'> & Partial<RowFacts>): TestFailure => {
       const row = rows[first.indexOf(failed)] as Row;
       const focus = failed instanceof RowFailure ? failed.focus : undefined;
@@ -71,7 +71,7 @@ export function defineTable(session: Session) {
     };
     const last = first.at(-1);
     if (isEndlessRow(last)) throw failureOf(last, { rows: failedRows([rows[first.length - 1] as Row], [last]) });
-    const second = once ? first : alignReversed(await runRows(session, host, 1, rows.toReversed(), rule), first);
+    const second = once ? first : alignReversed(await runRows(suiteRun, host, 1, rows.toReversed(), rule), first);
     // Check for hidden state first: results that depend on earlier rows are meaningless.
     const differing = rows.findIndex((_, i) => !isEqual(toComparable(first[i]), toComparable(second[i])));
     if (differing >= 0) {
@@ -101,12 +101,12 @@ export function defineTable(session: Session) {
     // Only the first failure is shown in detail. The list of failed rows helps diagnosis.
     if (shown)
       throw failureOf(shown, {
-        ...(host.isMuted && (await outputOf(session, host, rows[first.indexOf(shown)] as Row, rule))),
+        ...(host.isMuted && (await outputOf(suiteRun, host, rows[first.indexOf(shown)] as Row, rule))),
         ...passedCallsOf(shown.failure, passed),
         rows: failedRows(rows, first),
         rowCount: rows.length,
       });
-    session.record.addRun(rows.length, { rows: rows.length });
+    suiteRun.record.addRun(rows.length, { rows: rows.length });
   };
 }
 
@@ -116,12 +116,12 @@ function ignoreFailure(thrown: unknown): void {
 
 /** Repeats a failing row whose prints may have been dropped, and returns them. */
 async function outputOf(
-  session: Session,
+  suiteRun: SuiteRun,
   host: MonitoredCodeHost,
   row: Row,
   rule: Rule,
 ): Promise<Pick<FailureFacts, 'output'>> {
-  const [again] = await host.withOutput(() => runRows(session, host, 0, [row], rule));
+  const [again] = await host.withOutput(() => runRows(suiteRun, host, 0, [row], rule));
   return again instanceof TestFailure && again.failure.output ? { output: again.failure.output } : {};
 }
 
@@ -136,7 +136,7 @@ function alignReversed(reversed: readonly unknown[], first: readonly unknown[]):
 
 /** Returns each row's outcome or failure, up to the first endless loop. `outcomes` receives the calls of failing rows. */
 async function runRows(
-  session: Session,
+  suiteRun: SuiteRun,
   host: MonitoredCodeHost,
   instance: Instance,
   rows: readonly Row[],
@@ -149,11 +149,11 @@ async function runRows(
     host.width,
     async (row) => {
       // Rows can be slow, so send a heartbeat for each.
-      session.reporter.progress(done++, rows.length);
+      suiteRun.reporter.progress(done++, rows.length);
       host.during = row.name;
       const calls: CallOutcome[] = [];
       try {
-        const outcome = await runRow(session, host, instance, row, rule, calls);
+        const outcome = await runRow(suiteRun, host, instance, row, rule, calls);
         checkRow(row, outcome, rule);
         return outcome.calls.map(({ result, state }) => ({ result, state }));
       } catch (thrown) {
@@ -230,18 +230,18 @@ function describeFailure({ failure: { during = '', summary, got, expected } }: T
 
 /** Executes a row's calls. Outcomes are appended to `calls`, so they remain available if a later call throws. */
 export async function runRow(
-  session: Session,
+  suiteRun: SuiteRun,
   host: CodeHost,
   instance: Instance,
   row: Row,
   rule: Rule,
   calls: CallOutcome[] = [],
-  pace: Pace = session.paceChooser.pace,
+  pace: Pace = suiteRun.paceChooser.pace,
 ): Promise<RowOutcome> {
   const isPure = row.state === undefined;
   const { initialState, perform } = isPure
     ? { initialState: emptyState, perform: (call: Call) => performPure(host, instance, call) }
-    : await openFixture(session, host, instance, row, pace, rule);
+    : await openFixture(suiteRun, host, instance, row, pace, rule);
   const output: string[] = [];
   for (const call of row.calls) {
     const performed = await perform(resolveResultOf(call, calls, row, rule));
@@ -287,7 +287,7 @@ function resolveResultOf({ resultOf, ...call }: Call, earlier: readonly CallOutc
 }
 
 /** Creates a single node in the row's initial state, and returns that state and a function that performs calls. */
-async function openFixture(session: Session, host: CodeHost, instance: Instance, row: Row, pace: Pace, rule: Rule) {
+async function openFixture(suiteRun: SuiteRun, host: CodeHost, instance: Instance, row: Row, pace: Pace, rule: Rule) {
   const contents = frozenCopy({ ...row.state }, undefined, 'the row') as unknown as StateCopy;
   const init = {
     node: row.self ?? 'S1',
@@ -301,9 +301,9 @@ async function openFixture(session: Session, host: CodeHost, instance: Instance,
   if (node.fault) throw failureOfFault(node.fault, situationOf(row, rule), [], { kind: 'row', row });
   const fixture = new NodeFixture(node, {
     pace,
-    isNodeTimer: (name) => nodeFactoryOf(session.binding.part).isNodeTimer?.(name, init.node) ?? false,
+    isNodeTimer: (name) => nodeFactoryOf(suiteRun.binding.part).isNodeTimer?.(name, init.node) ?? false,
     onWait: () => {
-      session.paceChooser.matters = true;
+      suiteRun.paceChooser.matters = true;
     },
   });
   return { initialState: node.born, perform: (call: Call) => fixture.perform(freshCopy(call, 'the call')) };

@@ -1,6 +1,6 @@
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf } from '../../harness/protocol/registry.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/run-setup.ts';
 
 export function serversMinOf(part: string): number {
   return nodeFactoryOf(part).byHand?.(part)?.serversMin ?? 1;

@@ -38,7 +38,7 @@ async function openRun(task: string, setup: LiveRunSetup = { hasClock: true }, c
   const part = partOf(task);
   const open = await loadMutant(root, part, code);
   const run = await LiveRun.open({ part, open, takeCalls: () => [], onStep: () => undefined }, setup);
-  await run.replay(initialSchedule(part, setup.stage));
+  await run.replay(initialSchedule(part, setup.runSetup));
   const index = new DiagramIndex();
   const update = (workload = CALM) => {
     const result = run.takeUpdate(workload);
@@ -46,7 +46,7 @@ async function openRun(task: string, setup: LiveRunSetup = { hasClock: true }, c
     return result;
   };
   update();
-  const now = () => index.diagram.moments.at(-1)?.at ?? 0;
+  const now = () => index.diagram.rows.at(-1)?.at ?? 0;
   const frame = () => frameAt(index, { row: index.last, fraction: 0, timeMs: now(), stepwiseUntil: 0 });
   const runUntil = async (isDone: () => boolean, workload = CALM) => {
     for (let step = 0; step < 2000 && !isDone(); step++) {
@@ -67,21 +67,21 @@ async function openRun(task: string, setup: LiveRunSetup = { hasClock: true }, c
   return { notice, runUntilSentence, run, index, part, open, update, now, frame, runUntil, choose };
 }
 
-const rowsOf = (index: DiagramIndex) => [...index.diagram.moments.keys()];
+const rowsOf = (index: DiagramIndex) => [...index.diagram.rows.keys()];
 
 /** Returns the sentences, the transcripts and the messages' labels. */
 function textsOf(index: DiagramIndex): readonly string[] {
-  const { moments, arrows } = index.diagram;
+  const { rows, arrows } = index.diagram;
   return [
     ...rowsOf(index).map((row) => sentenceOf(index, row)),
-    ...moments.slice(1).flatMap(({ lines }) => lines.filter((line) => !line.startsWith('    '))),
+    ...rows.slice(1).flatMap(({ lines }) => lines.filter((line) => !line.startsWith('    '))),
     ...arrows.flatMap(({ label, token }) => [label, token?.text ?? '']),
   ];
 }
 
 /** Plays a puzzle's stored solution, and collects the button that takes each step. */
 async function playSolution({ task, code, breaks, schedule, opening }: Puzzle) {
-  const played = await openRun(task, { hasClock: false, stage: { checkers: [breaks] } }, code);
+  const played = await openRun(task, { hasClock: false, runSetup: { checkers: [breaks] } }, code);
   await played.run.replay(schedule.slice(played.run.schedule.length, opening));
   const buttons: (string | undefined)[] = [];
   for (const { choice } of schedule.slice(opening)) {
@@ -222,7 +222,7 @@ describe('a Raft cluster', () => {
     const { click, arrivals, runUntil, index, arrow } = await withEntryInFlight();
     await click('Delay');
     await runUntil(() => arrivals().length > 0, QUIET);
-    expect(index.diagram.moments.at(-1)?.at).toBe((arrow.dueAt ?? 0) + 100);
+    expect(index.diagram.rows.at(-1)?.at).toBe((arrow.dueAt ?? 0) + 100);
     const overtakers = index.diagram.arrows.filter(
       ({ from, to, receiver }) => receiver === arrow.receiver && from > arrow.from && to !== undefined,
     );
@@ -279,7 +279,7 @@ describe('a Tendermint cluster', () => {
   test.each([0, 20])('changes the round after a crash at %i ms, and lets the validator catch up', async (atMs) => {
     const { run, frame, update, choose, runUntilSentence, notice } = await openRun(task, {
       hasClock: true,
-      stage: fresh.stage,
+      runSetup: fresh.runSetup,
     });
     await run.advance(CALM, atMs);
     await run.act({ do: 'crash-next-proposer' }, atMs);
@@ -294,7 +294,7 @@ describe('a Tendermint cluster', () => {
   });
 
   test('still opens a run of one height, and says that it is over', async () => {
-    const { run, notice } = await openRun(task, { hasClock: true, stage: earlier?.stage });
+    const { run, notice } = await openRun(task, { hasClock: true, runSetup: earlier?.runSetup });
     await run.advance(CALM, 1000);
     expect(earlier?.successor).toBe(fresh);
     expect(notice()).toBe('This run is over: its last height, 1, is decided. Press Start over.');

@@ -7,7 +7,7 @@ import type { Milliseconds, NodeId } from '../../harness/node/node.ts';
 import { openManualRun } from '../../harness/protocol/manual-run.ts';
 import type { ManualPlaySetup } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf, adapterOf } from '../../harness/protocol/registry.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/run-setup.ts';
 import { describeTimer } from '../../explain/transcript/describe-event.ts';
 import type { DiagramPatch, RunningTimer } from '../../explain/diagram/diagram.ts';
 import { escapeText } from '../../base/text/escape.ts';
@@ -30,7 +30,7 @@ const BOOKKEEPING_FUNCTIONS = ['fresh', 'status', 'durableFields', 'digest'];
 /** The settings of a played run, as plain data. */
 export interface LiveRunSetup {
   /** Defaults to the protocol's cluster. */
-  readonly stage?: RunSetup | undefined;
+  readonly runSetup?: RunSetup | undefined;
   /** False in a puzzle, where nothing happens unless the player chooses it. */
   readonly hasClock: boolean;
   /** The failed run that is being replayed. The messages that it sends and never delivers count as lost. */
@@ -100,7 +100,7 @@ export class LiveRun {
 
   static async open(code: LiveRunCode, setup: LiveRunSetup): Promise<LiveRun> {
     const recorder = new RunRecorder();
-    const run: StepwiseRun = await openManualRun(code.part, code.open, setup.stage, (envelope) =>
+    const run: StepwiseRun = await openManualRun(code.part, code.open, setup.runSetup, (envelope) =>
       recorder.onPost(envelope, run.run.trace.events),
     );
     recorder.draw(run.run);

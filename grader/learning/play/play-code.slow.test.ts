@@ -131,8 +131,8 @@ test('a failed run from the grading of a partly written file fails again when it
     options: { seeds: 1, firstSeed: 1, withoutCauses: true },
     wanted: (name) => task.manifest.tests.find(({ suite }) => suite !== 'unit')?.name === name,
   });
-  const { schedule, stage } = result.tasks.flatMap(failedRuns)[0] ?? expect.fail('No run can be played');
-  const { run } = await playManualRun(task.manifest.part, schedule, code.open, stage);
+  const { schedule, runSetup } = result.tasks.flatMap(failedRuns)[0] ?? expect.fail('No run can be played');
+  const { run } = await playManualRun(task.manifest.part, schedule, code.open, runSetup);
   expect(run.error?.fault.summary).toContain('No election');
 });
 

@@ -9,7 +9,7 @@ import { repeatRun } from '../../explain/cause/repeat-run.ts';
 import { playManualRun } from '../../harness/protocol/manual-run.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf } from '../../protocols/index.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/run-setup.ts';
 import type { Cause } from '../../explain/findings.ts';
 import { createTrialHost, RealmCodeHost, type Submission } from '../../harness/suite/realm-code-host.ts';
 import { StandInCodeHost } from '../../harness/suite/stand-in-code-host.ts';
@@ -22,7 +22,7 @@ import { RECORDABLE_MODULE, type EngineSetup } from './play-setup.ts';
 export type LearnerModules = Readonly<Record<string, (harness: object) => LoadedModule>>;
 
 export interface RunToRecord {
-  readonly stage?: RunSetup | undefined;
+  readonly runSetup?: RunSetup | undefined;
   readonly schedule: Schedule;
 }
 
@@ -42,7 +42,7 @@ export interface PlayCode {
    */
   findDifference(
     schedule: Schedule,
-    stage: RunSetup | undefined,
+    runSetup: RunSetup | undefined,
     isFailed: boolean,
     onRun: () => void,
   ): Promise<Cause | null | undefined>;
@@ -69,11 +69,11 @@ export function createPlayCode(
   // A separate evaluation of the files, so that reruns don't disturb the played cluster.
   const trialHost = createTrialHost(submission);
   const comparisonHost = trialHost && new StandInCodeHost(trialHost, own);
-  const record = async ({ stage, schedule }: RunToRecord, onStep: () => void): Promise<RecordedCase | undefined> => {
+  const record = async ({ runSetup, schedule }: RunToRecord, onStep: () => void): Promise<RecordedCase | undefined> => {
     if (!recordable || !outline) return undefined;
     const instrumented = submissionOf(setup, { ...learnerModules, [task]: recordable }, references);
     const pathHost = new RealmCodeHost({ ...instrumented, connectRecorder, isOnTrial: own !== undefined });
-    const rerun = repeatRun(async (open) => (await playManualRun(part, schedule, open, stage)).run);
+    const rerun = repeatRun(async (open) => (await playManualRun(part, schedule, open, runSetup)).run);
     const nodeHost = new MonitoredCodeHost(own ? new StandInCodeHost(pathHost, own) : pathHost, onStep);
     return RecordedCase.open({ host: pathHost, ...outline }, () => rerun(nodeHost), false);
   };
@@ -90,11 +90,11 @@ export function createPlayCode(
       return recorded && pathIn(recorded, steps);
     },
     findActiveSteps: async (run, onStep) => (await record(run, onStep))?.activeSteps(),
-    findDifference: async (schedule, stage, isFailed, onRun) => {
+    findDifference: async (schedule, runSetup, isFailed, onRun) => {
       if (!comparisonHost || (await comparisonHost.load(0))) return undefined;
       const rerun = repeatRun(async (open) => {
         onRun();
-        return (await playManualRun(part, schedule, open, stage)).run;
+        return (await playManualRun(part, schedule, open, runSetup)).run;
       });
       const cause = isFailed
         ? (await findCause(comparisonHost, rerun, { functionGroups: nodeFactoryOf(part).together }))?.cause

@@ -3,7 +3,7 @@ import type { Schedule } from '../../harness/cluster/schedule.ts';
 import type { SourceOutline } from '../../explain/recorder/statements.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { manualRunNodeIds, manualRunNodes, initialSchedule } from '../../harness/protocol/manual-run.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/run-setup.ts';
 import type { PlayableRun } from '../../harness/suite/failure-facts.ts';
 import type { Task, TaskManifest } from '../../grading/results/model.ts';
 import { HARNESS_NAME } from '../../grading/runner/compile/harness-name.ts';
@@ -36,7 +36,7 @@ export interface StartingPoint {
   /** The user can't undo these steps. */
   readonly initialSteps: Schedule;
   /** The cluster's settings, if they differ from the protocol's defaults. */
-  readonly stage?: RunSetup;
+  readonly runSetup?: RunSetup;
   /** Set if this point only opens saved runs that begin with empty disks. Starting over leads to the successor. */
   readonly successor?: StartingPoint;
   /** A failed run to load, paused before its last step. */
@@ -72,7 +72,7 @@ export interface FailedRun extends PlayableRun {
 /** Alternatives to the default, which is a fresh cluster running the learner's code. */
 export interface PlayOptions {
   readonly puzzle?: LearnerPuzzle;
-  readonly stage?: RunSetup;
+  readonly runSetup?: RunSetup;
   readonly failed?: readonly FailedRun[];
 }
 
@@ -158,14 +158,14 @@ export function learnerModulesSource({ scripts, recordable }: LearnerCode): stri
 
 export function startingPointsOf(
   part: string,
-  { puzzle, stage, failed = [] }: PlayOptions,
+  { puzzle, runSetup, failed = [] }: PlayOptions,
 ): PlaySetup['startingPoints'] {
   const [first, ...others] = failed.map(
-    ({ name, stage: runStage, schedule, summary, isStall = false }): StartingPoint => ({
+    ({ name, runSetup: failedSetup, schedule, summary, isStall = false }): StartingPoint => ({
       name,
-      nodes: manualRunNodeIds(part, runStage),
+      nodes: manualRunNodeIds(part, failedSetup),
       initialSteps: leadingStartSteps(schedule),
-      stage: runStage,
+      runSetup: failedSetup,
       failed: { schedule, summary: escapeText(summary), isStall },
     }),
   );
@@ -176,20 +176,20 @@ export function startingPointsOf(
         name: '',
         nodes: manualRunNodeIds(part),
         initialSteps: puzzle.schedule.slice(0, puzzle.opening),
-        stage: { checkers: [puzzle.breaks] },
+        runSetup: { checkers: [puzzle.breaks] },
       },
     ];
   const point = {
     name: '',
-    nodes: manualRunNodeIds(part, stage),
-    initialSteps: initialSchedule(part, stage),
-    ...(stage && { stage }),
+    nodes: manualRunNodeIds(part, runSetup),
+    initialSteps: initialSchedule(part, runSetup),
+    ...(runSetup && { runSetup }),
   };
   const start = nodeFactoryOf(part)
     .byHand?.(part)
-    ?.liveStart?.(manualRunNodes(part, stage)?.servers ?? []);
-  if (!start || stage?.start) return [point];
-  const successor = { ...point, stage: { ...stage, start } };
+    ?.liveStart?.(manualRunNodes(part, runSetup)?.servers ?? []);
+  if (!start || runSetup?.start) return [point];
+  const successor = { ...point, runSetup: { ...runSetup, start } };
   return [successor, { ...point, successor }];
 }
 

@@ -1,7 +1,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Schedule } from '../../harness/cluster/schedule.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/run-setup.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { newWorkFolder } from '../../grading/runner/work-folder.ts';
 
@@ -13,7 +13,7 @@ export interface RunToReplay {
   /** The text shown in place of the test's paper citation. */
   readonly source: string;
   /** The cluster's settings. Defaults to the protocol's. */
-  readonly stage?: RunSetup;
+  readonly runSetup?: RunSetup;
   /** The functions that the reference supplies. */
   readonly standIns?: readonly string[];
 }
@@ -21,13 +21,13 @@ export interface RunToReplay {
 /** Calls `use` with a temporary copy of the task whose only test replays the given schedule. */
 export async function withReplayTask<T>(
   task: Task,
-  { schedule, source, stage, standIns = [] }: RunToReplay,
+  { schedule, source, runSetup, standIns = [] }: RunToReplay,
   use: (task: Task) => Promise<T>,
 ): Promise<T> {
   const folder = newWorkFolder();
   try {
     await mkdir(join(folder, 'hidden'));
-    const text = `import { played, test } from '#harness/suite';\ntest(${JSON.stringify(TEST_NAME)}, () => played(${JSON.stringify(schedule)}, ${JSON.stringify(stage)}, ${JSON.stringify(standIns)}));\n`;
+    const text = `import { played, test } from '#harness/suite';\ntest(${JSON.stringify(TEST_NAME)}, () => played(${JSON.stringify(schedule)}, ${JSON.stringify(runSetup)}, ${JSON.stringify(standIns)}));\n`;
     await writeFile(join(folder, 'hidden', 'played.test.ts'), text);
     return await use({
       ...task,

@@ -58,7 +58,7 @@ test('saves a failing run as a diagram', async () => {
   const [saved] = (await readLastRun(root, 'task-01-a')).result?.tests ?? [];
   expect(saved?.failure).toEqual({ kind: 'abort', summary: 'LC broken' });
   expect(saved?.diagram).toEqual(diagramOf(fakeFailure(failure)));
-  expect(saved?.diagram?.moments).toHaveLength(5);
+  expect(saved?.diagram?.rows).toHaveLength(5);
 });
 
 test('does not overwrite the last result with an unjudged one', async () => {
@@ -107,14 +107,14 @@ test('an invalid optional part costs only that part', async () => {
     summary: 'LC broken',
     seed: 7,
   });
-  for (const part of ['"playable":{"stage":{"servers":0},"schedule":[]}', '"path":{}', '"frame":null', '"rows":[3]'])
+  for (const part of ['"playable":{"runSetup":{"servers":0},"schedule":[]}', '"path":{}', '"frame":null', '"rows":[3]'])
     expect(await failureAfter('"seed":7', `"seed":7,${part}`), part).toEqual(whole.tests[0]?.failure);
 });
 
 test('leaves out a diagram with a damaged row', async () => {
   const edited = await savedAndEdited();
   const diagramWith = async (row: object) => {
-    const diagram = JSON.stringify({ nodes: [], eras: [], moments: [row], arrows: [], partitions: [] });
+    const diagram = JSON.stringify({ nodes: [], eras: [], rows: [row], arrows: [], partitions: [] });
     return (await edited('"runs":1', `"runs":1,"diagram":${diagram}`)).result?.tests[0]?.diagram;
   };
   expect(await diagramWith({ label: 'starts', lines: [] })).toBeDefined();
@@ -122,7 +122,7 @@ test('leaves out a diagram with a damaged row', async () => {
 });
 
 test('keeps a failing run with more nodes than a learner can choose', async () => {
-  const failure = { summary: 'No value is chosen', playable: { stage: { servers: 13, clients: 31 }, schedule: [] } };
+  const failure = { summary: 'No value is chosen', playable: { runSetup: { servers: 13, clients: 31 }, schedule: [] } };
   const edited = await savedAndEdited({ tests: [{ ...failing, failure: fakeFailure(failure) }] });
   expect((await edited('{', '{')).result?.tests[0]?.failure).toEqual(fakeFailure(failure));
 });

@@ -2,10 +2,11 @@ import * as v from 'valibot';
 import type { Choice, Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/run-setup.ts';
 import { shortId } from '../../grading/workbook/task-id.ts';
 import { tryParseJson } from '../../base/try-parse-json.ts';
 import { recordOf } from '../../base/schema.ts';
+import { renameRunFields } from './stored-result/rename-fields.ts';
 
 /**
  * A cluster run whose events the learner scheduled by hand in `grade play`, as saved in a file or in the page's URL.
@@ -16,7 +17,7 @@ export interface PlayedRun {
   /** The name of the puzzle (a cluster with a deliberate bug); absent if the run used the learner's code. */
   readonly puzzle?: string;
   /** Non-default cluster settings, such as those of a failed test or Byzantine nodes. */
-  readonly stage?: RunSetup;
+  readonly runSetup?: RunSetup;
   readonly schedule: Schedule;
 }
 
@@ -39,15 +40,19 @@ const setupFields = v.strictObject({
   checkers: v.optional(v.array(v.string())),
   atOnce: v.optional(v.object({ timers: v.array(v.string()) })),
 } satisfies Record<keyof RunSetup, v.GenericSchema>);
-const runSetup = v.custom<RunSetup>((value) => isRecord(value) && v.is(setupFields, value));
+const runSetupSchema = v.custom<RunSetup>((value) => isRecord(value) && v.is(setupFields, value));
 
 /** A failing run in a stored result. */
 export const playableRun: v.GenericSchema = v.object({
-  stage: runSetup,
+  runSetup: runSetupSchema,
   schedule: v.array(v.object({ choice: anyRecord })),
 });
 
-const savedRun = v.looseObject({ task: v.string(), stage: v.optional(runSetup), schedule: v.array(v.unknown()) });
+const savedRun = v.looseObject({
+  task: v.string(),
+  runSetup: v.optional(runSetupSchema),
+  schedule: v.array(v.unknown()),
+});
 
 /** The steps that a saved run of these nodes may contain. See `Choice` for their meanings. */
 function stepSchema(nodes: readonly NodeId[]): v.GenericSchema {
@@ -71,15 +76,15 @@ export interface ReplayTarget {
   readonly task: string;
   readonly nodes: readonly NodeId[];
   readonly puzzle?: { readonly name: string };
-  readonly stage?: RunSetup | undefined;
+  readonly runSetup?: RunSetup | undefined;
 }
 
 /** Extracts the puzzle and cluster settings from a saved run, omitting invalid values. */
-export function readRunSetup(text: string): Pick<PlayedRun, 'puzzle' | 'stage'> {
-  const saved = tryParseJson(text);
+export function readRunSetup(text: string): Pick<PlayedRun, 'puzzle' | 'runSetup'> {
+  const saved = renameRunFields(tryParseJson(text));
   if (!isRecord(saved)) return {};
-  const { puzzle, stage } = saved;
-  return { ...(typeof puzzle === 'string' && { puzzle }), ...(v.is(runSetup, stage) && { stage }) };
+  const { puzzle, runSetup } = saved;
+  return { ...(typeof puzzle === 'string' && { puzzle }), ...(v.is(runSetupSchema, runSetup) && { runSetup }) };
 }
 
 /**
@@ -88,16 +93,16 @@ export function readRunSetup(text: string): Pick<PlayedRun, 'puzzle' | 'stage'> 
 export function readPlayedRun(
   text: string,
   sourceName: string,
-  { task, nodes, puzzle, stage }: ReplayTarget,
+  { task, nodes, puzzle, runSetup }: ReplayTarget,
   advice = `Save it again from the page that \`npx grade play ${shortId(task)}\` opens.`,
 ): Schedule | string {
-  const saved = tryParseJson(text);
+  const saved = renameRunFields(tryParseJson(text));
   if (!v.is(savedRun, saved)) return `${sourceName} is not a saved run, or is damaged. ${advice}`;
   if (saved.task !== task)
     return `${sourceName} is a run of ${shortId(saved.task)}, not ${shortId(task)}. Replay it with its own task.`;
   if (saved['puzzle'] !== puzzle?.name)
     return `${sourceName} was played ${saved['puzzle'] === undefined ? 'with your own code' : 'in another puzzle'}, and can't be played here.`;
-  if (!isEqual(saved.stage ?? null, stage ?? null))
+  if (!isEqual(saved.runSetup ?? null, runSetup ?? null))
     return `${sourceName} was played with a different set of servers, and can't be played here.`;
   const steps = saved.schedule as Schedule;
   const validStep = stepSchema(nodes);

@@ -31,7 +31,7 @@ function jsonTest(test: TestResult, root: string): object {
   return {
     ...pick(test, 'name', 'title', 'suite', 'step', 'points', 'verdict'),
     failure: test.failure && jsonFailure(test.failure, root),
-    transcripts: test.told?.map(jsonTranscript),
+    transcripts: test.transcripts?.map(jsonTranscript),
   };
 }
 

@@ -23,8 +23,12 @@ function fieldsOf(value: unknown): string[] {
 
 test('the document has exactly the fields that the manual lists', () => {
   const [first] = everyOutcome.tasks as [TaskResult];
-  const told = [{ during: 'a run', seed: 1, events: 1, hash: '', lines: ['S1 starts'], story: [] }];
-  const tests = first.tests.map((one) => ({ ...one, told, failure: fakeFailure({ summary: '', scenario: 'a run' }) }));
+  const transcripts = [{ during: 'a run', seed: 1, events: 1, hash: '', lines: ['S1 starts'], story: [] }];
+  const tests = first.tests.map((one) => ({
+    ...one,
+    transcripts,
+    failure: fakeFailure({ summary: '', scenario: 'a run' }),
+  }));
   const tasks = [...everyOutcome.tasks, ...graded, { ...first, tests, reference: true as const, withheldPoints: 1 }];
   const documents = [jsonReport({ ...everyOutcome, tasks, graderError: '', interrupted: true }, '/'), jsonError('', 2)];
   const listed = Array.from(manual.matchAll(/^\|[^|]*\| (`.*?) \|/gm), ([, cell = '']) => cell.match(/\w+/g) ?? []);

@@ -32,8 +32,8 @@ function resultWith(failure: FailureFields, rest: Partial<TaskResult> = {}, mark
   const tests = result.tests.map((one) =>
     one.failure ? { ...one, failure: fakeFailure({ ...one.failure, ...failure }) } : one,
   );
-  const signs = [{ kind: 'code', says: 'it is written so', line: 23 }] as const;
-  return { ...result, tests, diagnoses: [{ mistake: 'X', title: 'it forgets', signs }], ...rest };
+  const signals = [{ kind: 'code', says: 'it is written so', line: 23 }] as const;
+  return { ...result, tests, diagnoses: [{ mistake: 'X', title: 'it forgets', signals }], ...rest };
 }
 
 const screenOf = (result: TaskResult): string => screenLines(taskView(result, root), options).join('\n');
@@ -128,8 +128,10 @@ describe('a trap that fails as the simple version does', () => {
   });
 
   test('still shows a type error whose code ran', () => {
-    const typeSlips = [{ line: 22, message: 'No such field.', hasRun: true }];
-    expect(screenOf({ ...planned, typeSlips })).toMatch(/Why\?[^]*\n {2}! TypeScript says at .*:22: No such field\.\n/);
+    const typeErrors = [{ line: 22, message: 'No such field.', hasRun: true }];
+    expect(screenOf({ ...planned, typeErrors })).toMatch(
+      /Why\?[^]*\n {2}! TypeScript says at .*:22: No such field\.\n/,
+    );
   });
 });
 

@@ -21,7 +21,7 @@ import { validateAttack } from './lone-attack-shape.ts';
 import { victimFactory, type VictimStack, type Victim } from './factory.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { encodeTraceTail } from '../../explain/transcript/trace-tail.ts';
-import type { Session } from '../../harness/suite/session.ts';
+import type { SuiteRun } from '../../harness/suite/suite-run.ts';
 import { TestFailure, failureOfFault } from '../../harness/suite/test-failure.ts';
 import { messageOf, plainProblem, splitProblem, type Problem } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
@@ -78,13 +78,13 @@ export interface LoneAttacked {
 }
 
 /** Creates the suite function `loneAttack`, which checks that the submitted attack violates its target property. */
-export function defineLoneAttack(session: Session) {
+export function defineLoneAttack(suiteRun: SuiteRun) {
   return async function loneAttack({ goal, rule, seeds }: LoneAttacked): Promise<void> {
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
-    const host = await session.loader.loadSubmission([0, 1]);
+    const host = await suiteRun.loader.loadSubmission([0, 1]);
     const during = `the attack on ${goal}`;
     const fail = (problem: Problem | string, played?: PlayedAttack): never => {
-      if (played) session.reporter.transcript(played.run, { during, seed: played.run.seed }, 'shown');
+      if (played) suiteRun.reporter.transcript(played.run, { during, seed: played.run.seed }, 'shown');
       const isHarmless = typeof problem === 'object' && problem.kind === 'harmless-attack';
       const facts: RowFacts = {
         kind: 'row',
@@ -118,10 +118,10 @@ export function defineLoneAttack(session: Session) {
         wrong: fact,
       });
     if (rejection) fail(plainProblem(rejection.message, fact));
-    const { firstSeed, seeds: seedsOverride } = session.binding.options;
+    const { firstSeed, seeds: seedsOverride } = suiteRun.binding.options;
     const lastSeed = firstSeed + (seedsOverride ?? seeds) - 1;
     for (let seed = firstSeed; seed <= lastSeed; seed++) {
-      const isBroken = await runWithControl(session, host, {
+      const isBroken = await runWithControl(suiteRun, host, {
         attack: firstCall.result as LoneAttack,
         goal,
         seed,
@@ -163,7 +163,7 @@ interface Trial {
  * attack succeeded; fails the test if it didn't and this is the last seed.
  */
 async function runWithControl(
-  session: Session,
+  suiteRun: SuiteRun,
   host: CodeHost,
   { attack, goal, seed, isLast, fail }: Trial,
 ): Promise<boolean> {
@@ -178,7 +178,7 @@ async function runWithControl(
   };
   const played = await play({ name: during, servers: 3, adversaries: faulty, script });
   const { run } = played;
-  session.reporter.transcript(run, { during, seed }, 'whole');
+  suiteRun.reporter.transcript(run, { during, seed }, 'whole');
   if (run.error)
     fail(
       {
@@ -189,7 +189,7 @@ async function runWithControl(
       played,
     );
   // The run exceeded a resource limit.
-  if (run.ceiling) fail('the run exceeded the limit on messages or events', played);
+  if (run.exceeded) fail('the run exceeded the limit on messages or events', played);
   if (!run.broken)
     return isLast
       ? fail(
@@ -208,7 +208,7 @@ async function runWithControl(
   });
   if (control.run.broken)
     fail('the script also breaks it with no faulty server, so the Byzantine behaviour is not the cause', control);
-  session.record.addRun(run.handled + control.run.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
-  session.record.addHash(run.trace.hash());
+  suiteRun.record.addRun(run.handled + control.run.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
+  suiteRun.record.addHash(run.trace.hash());
   return true;
 }

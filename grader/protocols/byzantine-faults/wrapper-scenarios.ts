@@ -11,7 +11,7 @@ import { runAttack, goals } from './lone-attack.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { victimFactory } from './factory.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
-import type { Session } from '../../harness/suite/session.ts';
+import type { SuiteRun } from '../../harness/suite/suite-run.ts';
 import { TestFailure, failureOfFault } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem, type CheckResult, type Problem } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
@@ -35,22 +35,22 @@ export interface ViolationCase extends ToleranceCase {
 const pbftInvariants = ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION'];
 
 /** Returns a callback that reports progress. Call it after each run whose seed is not discarded. */
-function createProgressReporter(session: Session, all: readonly ToleranceCase[]): () => void {
-  const total = all.reduce((sum, { seeds }) => sum + (session.binding.options.seeds ?? seeds), 0);
+function createProgressReporter(suiteRun: SuiteRun, all: readonly ToleranceCase[]): () => void {
+  const total = all.reduce((sum, { seeds }) => sum + (suiteRun.binding.options.seeds ?? seeds), 0);
   let done = 0;
-  return () => session.reporter.progress(++done, total);
+  return () => suiteRun.reporter.progress(++done, total);
 }
 
-export function defineExpectViolation(session: Session) {
+export function defineExpectViolation(suiteRun: SuiteRun) {
   /**
    * Requires every scenario to violate its property, and reports each run that doesn't. A seed is discarded ("excused")
    * if the reference wrapper causes no violation on it either. All nodes share one loaded copy of the submission,
    * number 0.
    */
   return async function expectViolation(cases: readonly ViolationCase[]): Promise<void> {
-    const host = await session.loader.loadSubmission([0]);
-    const { seeds: seedsOverride } = session.binding.options;
-    const reportProgress = createProgressReporter(session, cases);
+    const host = await suiteRun.loader.loadSubmission([0]);
+    const { seeds: seedsOverride } = suiteRun.binding.options;
+    const reportProgress = createProgressReporter(suiteRun, cases);
     const failed: {
       readonly name: string;
       readonly problem: Problem | string;
@@ -60,7 +60,7 @@ export function defineExpectViolation(session: Session) {
     }[] = [];
     for (const { scenario, breaks, rule, seeds } of cases) {
       host.during = scenario.name;
-      const seedSource = new CountedSeeds(session, scenario.name, seedsOverride ?? seeds);
+      const seedSource = new CountedSeeds(suiteRun, scenario.name, seedsOverride ?? seeds);
       for (const seed of seedSource) {
         const { victim } = goals[breaks];
         const runOn = (codeHost: CodeHost): Promise<Run> =>
@@ -68,8 +68,11 @@ export function defineExpectViolation(session: Session) {
             codeHost.openNode(0, init),
           );
         const run = await runOn(host);
-        session.reporter.transcript(run, { during: scenario.name, seed }, 'whole');
-        session.record.addRun(run.handled, { ...reachOf(run.trace.events), ...(run.broken && { 'lies believed': 1 }) });
+        suiteRun.reporter.transcript(run, { during: scenario.name, seed }, 'whole');
+        suiteRun.record.addRun(run.handled, {
+          ...reachOf(run.trace.events),
+          ...(run.broken && { 'lies believed': 1 }),
+        });
         // An error on the faulty node comes from the submission's wrapper.
         if (run.error && run.error.node in (scenario.adversaries ?? {}))
           throw failureOfFault(
@@ -90,13 +93,13 @@ export function defineExpectViolation(session: Session) {
         reportProgress();
         if (problem !== undefined)
           failed.push({ name: scenario.name, problem, run, rule, faulty: Object.keys(scenario.adversaries ?? {})[0] });
-        else session.record.addHash(run.trace.hash());
+        else suiteRun.record.addHash(run.trace.hash());
       }
     }
     const [first] = failed;
     if (!first) return;
     const { run, rule, name, problem, faulty } = first;
-    session.reporter.transcript(run, { during: name, seed: run.seed }, 'shown');
+    suiteRun.reporter.transcript(run, { during: name, seed: run.seed }, 'shown');
     const rows = failed.map((one) => ({ name: one.name, ...splitProblem(one.problem) }));
     const facts: RowFacts = {
       kind: 'row',
@@ -116,25 +119,25 @@ export function defineExpectViolation(session: Session) {
   };
 }
 
-function explainMissingViolation({ error, ceiling, broken }: Run, breaks: string): CheckResult {
+function explainMissingViolation({ error, exceeded, broken }: Run, breaks: string): CheckResult {
   if (error)
     return {
       kind: 'malformed-message',
       message: `${error.node} stopped with an error, probably because of a malformed message: ${error.fault.summary}`,
     };
-  if (ceiling) return 'the run exceeded the limit on messages or events';
+  if (exceeded) return 'the run exceeded the limit on messages or events';
   return broken ? undefined : `${breaks} still holds among the correct nodes`;
 }
 
-export function defineExpectTolerance(session: Session) {
+export function defineExpectTolerance(suiteRun: SuiteRun) {
   /** Requires PBFT to tolerate the wrapper in every scenario, and the wrapper to forge no signatures. */
   return async function expectTolerance(cases: readonly ToleranceCase[]): Promise<void> {
-    const host = await session.loader.loadSubmission([0]);
-    const { options } = session.binding;
-    const reportProgress = createProgressReporter(session, cases);
+    const host = await suiteRun.loader.loadSubmission([0]);
+    const { options } = suiteRun.binding;
+    const reportProgress = createProgressReporter(suiteRun, cases);
     for (const { scenario, seeds } of cases) {
       host.during = scenario.name;
-      const seedSource = new CountedSeeds(session, scenario.name, options.seeds ?? seeds);
+      const seedSource = new CountedSeeds(suiteRun, scenario.name, options.seeds ?? seeds);
       for (const seed of seedSource) {
         const runOn = (codeHost: CodeHost): Promise<Run> =>
           runScenario({
@@ -145,16 +148,16 @@ export function defineExpectTolerance(session: Session) {
             checkers: checkersNamed(pbftInvariants),
           });
         const run = await runOn(host);
-        session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
+        suiteRun.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
         if (hasFailed(run) && (await seedSource.excuses(seed, runOn))) continue;
         reportProgress();
         if (hasFailed(run))
           throw failureOfRun(
             { kind: 'run', run, origin: { during: scenario.name, seed: run.seed } },
-            session.binding.part,
+            suiteRun.binding.part,
           );
-        session.record.addRun(run.handled, { ...reachOf(run.trace.events), 'runs of PBFT with a liar': 1 });
-        session.record.addHash(run.trace.hash());
+        suiteRun.record.addRun(run.handled, { ...reachOf(run.trace.events), 'runs of PBFT with a liar': 1 });
+        suiteRun.record.addHash(run.trace.hash());
       }
     }
   };

@@ -124,7 +124,7 @@ describe('compare', () => {
       ),
     });
     await bound.runTest(() => bound.compare(compared));
-    const transcriptLine = bound.lines.find((line) => line.kind === 'told');
+    const transcriptLine = bound.lines.find((line) => line.kind === 'transcript');
     // Replay asks for one seed, but a comparison still uses its own minimum number of seeds.
     expect(transcriptLine).toMatchObject({
       run: {

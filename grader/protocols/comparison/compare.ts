@@ -25,7 +25,7 @@ import { culpritsIn } from '../../harness/suite/culprits.ts';
 import type { CodeHost, Instance } from '../../harness/cluster/code-host.ts';
 import { callInstrument } from '../../harness/suite/instrument.ts';
 import { NO_PROGRESS, type Measurement, type Reach } from '../../harness/suite/outcome.ts';
-import type { Session } from '../../harness/suite/session.ts';
+import type { SuiteRun } from '../../harness/suite/suite-run.ts';
 import { TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
@@ -66,17 +66,17 @@ const RUNS_MAX = 4 * SEEDS_MAX;
  * Creates the suite function `compare`. It calls the submission's `runComparison`, simulates the runs it requests, and
  * checks its report against the grader's own measurements. With `measures`, it shows the report instead of checking it.
  */
-export function defineCompare(session: Session) {
+export function defineCompare(suiteRun: SuiteRun) {
   return async function compare(compared: Compared | MeasuredComparison): Promise<void> {
     if ('measures' in compared) {
-      session.record.measurers.push((host) => measureStacks(session, host, compared));
+      suiteRun.record.measurers.push((host) => measureStacks(suiteRun, host, compared));
       return;
     }
     const { name, rule, looksAt } = compared;
-    const options = optionsOf(compared, session);
+    const options = optionsOf(compared, suiteRun);
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
-    const host = await session.loader.loadSubmission([0, 1]);
-    const comparison = new Comparison(session, host, options, { during: name, rule });
+    const host = await suiteRun.loader.loadSubmission([0, 1]);
+    const comparison = new Comparison(suiteRun, host, options, { during: name, rule });
     const report = await comparison.report(0);
     const secondReport = await comparison.report(1);
     if (!isEqual(report, secondReport))
@@ -98,7 +98,7 @@ export function defineCompare(session: Session) {
       });
     const { completedRuns: runs } = comparison;
     const lines = (): readonly string[] => [describeOptions(options), ...reportLines(report as Report, runs)];
-    session.reporter.customTranscript(() => ({
+    suiteRun.reporter.customTranscript(() => ({
       during: name,
       events: runs.size,
       hash: digestOf(canonicalText(report)),
@@ -109,18 +109,18 @@ export function defineCompare(session: Session) {
       ({ aspect, mismatch }) => looksAt.includes(aspect) || mismatch?.kind === 'invented-run',
     );
     if (problems.length > 0) comparison.failWithProblems(problems);
-    session.record.addHash(digestOf(canonicalText([report, tracesIn(runs)])));
-    for (const parsed of runs.values()) session.record.addRun(parsed.trace.events.length, coverageOf(parsed));
+    suiteRun.record.addHash(digestOf(canonicalText([report, tracesIn(runs)])));
+    for (const parsed of runs.values()) suiteRun.record.addRun(parsed.trace.events.length, coverageOf(parsed));
   };
 }
 
 /** Returns the figures of the submission's report as rows of the scorecard. */
 async function measureStacks(
-  session: Session,
+  suiteRun: SuiteRun,
   host: CodeHost,
   measured: MeasuredComparison,
 ): Promise<readonly Measurement[]> {
-  const report = await tryReport(session, host, measured);
+  const report = await tryReport(suiteRun, host, measured);
   return measured.measures.map(({ metric, ...row }) => {
     const [raft, multiPaxos] = stacks.map((stack) => report?.stacks[stack].metrics[metric]);
     return {
@@ -135,13 +135,13 @@ async function measureStacks(
 
 /** Returns undefined if the submission or one of its runs fails, or if the report is malformed. */
 async function tryReport(
-  session: Session,
+  suiteRun: SuiteRun,
   host: CodeHost,
   { name, options }: MeasuredComparison,
 ): Promise<Report | undefined> {
   try {
     if (await host.load(0)) return undefined;
-    const report = await new Comparison(session, host, options, { during: name }).report(0);
+    const report = await new Comparison(suiteRun, host, options, { during: name }).report(0);
     return findShapeError(report) === undefined ? (report as Report) : undefined;
   } catch (thrown) {
     if (thrown instanceof TestFailure) return undefined;
@@ -157,7 +157,7 @@ function tracesIn(runs: CompletedRuns): readonly RunTrace[] {
 /** Derives the random choices and the list of seeds from the first seed. */
 function optionsOf(
   { workload, loss, n, uncommitted, seeds, seedOffsets }: Compared,
-  { binding }: Session,
+  { binding }: SuiteRun,
 ): ComparisonOptions {
   const { firstSeed } = binding.options;
   const random = randomFor(firstSeed, canonicalText([n, workload, loss, uncommitted]));
@@ -178,7 +178,7 @@ function describeOptions({ n, workload, faults, seeds }: ComparisonOptions): str
  * Traces depend only on the stacks and the spec, so a suite's tests share them. A generated case has a binding of its
  * own, so fuzzing doesn't accumulate traces.
  */
-const traceCache = new WeakMap<Session['binding'], Map<string, Promise<ParsedTrace>>>();
+const traceCache = new WeakMap<SuiteRun['binding'], Map<string, Promise<ParsedTrace>>>();
 
 type ComparisonSetting = Pick<CheckFacts, 'during' | 'rule'>;
 
@@ -192,14 +192,14 @@ class Comparison {
   /** Completed runs, keyed by `specKey`. */
   readonly completedRuns = new Map<string, ParsedTrace>();
   readonly #requestedKeys = new Set<string>();
-  readonly #session: Session;
+  readonly #suiteRun: SuiteRun;
   readonly #host: CodeHost;
   readonly #options: ComparisonOptions;
   readonly #setting: ComparisonSetting;
   readonly #failedCase = describedBy(() => ({ eventLog: [{ text: describeOptions(this.#options) }] }));
 
-  constructor(session: Session, host: CodeHost, options: ComparisonOptions, setting: ComparisonSetting) {
-    this.#session = session;
+  constructor(suiteRun: SuiteRun, host: CodeHost, options: ComparisonOptions, setting: ComparisonSetting) {
+    this.#suiteRun = suiteRun;
     this.#host = host;
     this.#options = options;
     this.#setting = setting;
@@ -210,7 +210,7 @@ class Comparison {
    * its unvalidated report.
    */
   report(instance: Instance): Promise<unknown> {
-    return callInstrument(this.#session, this.#host, instance, {
+    return callInstrument(this.#suiteRun, this.#host, instance, {
       call: 'runComparison',
       with: this.#options,
       of: LAB,
@@ -242,25 +242,25 @@ class Comparison {
       });
     const parsed = await this.#getTrace(spec);
     this.completedRuns.set(specKey(spec), parsed);
-    this.#session.reporter.progress(this.completedRuns.size, 2 * this.#options.seeds.length);
+    this.#suiteRun.reporter.progress(this.completedRuns.size, 2 * this.#options.seeds.length);
     return parsed.trace;
   }
 
   #getTrace(spec: RunSpec): Promise<ParsedTrace> {
-    const cache = traceCache.getOrInsertComputed(this.#session.binding, () => new Map());
+    const cache = traceCache.getOrInsertComputed(this.#suiteRun.binding, () => new Map());
     return cache.getOrInsertComputed(specKey(spec), () => this.#run(spec));
   }
 
   async #run(spec: RunSpec): Promise<ParsedTrace> {
     const { run, trace, noProgressReason } = await this.#runOnce(spec);
     // A test that takes this run from the cache gets neither its remarks nor a failure of its own.
-    if (!trace || this.#session.hasRemarks) this.#session.binding.sharing?.requireOrder();
+    if (!trace || this.#suiteRun.hasRemarks) this.#suiteRun.binding.sharing?.requireOrder();
     if (trace) return parseLabTrace(trace);
     // Find the tasks at fault: those for which the run succeeds once their module is replaced by the reference
     // solution.
     const { tasks } = stackFactories[spec.stack];
     const swappable = this.#host.swappable.filter(
-      (task) => task === this.#session.binding.task || Object.values(tasks).includes(task),
+      (task) => task === this.#suiteRun.binding.task || Object.values(tasks).includes(task),
     );
     const culprits = await culpritsIn(
       { swappable },
@@ -270,7 +270,7 @@ class Comparison {
     if (noProgressReason === undefined)
       throw failureOfRun(
         { kind: 'run', run, origin: { during, seed: run.seed, culprits } },
-        this.#session.binding.part,
+        this.#suiteRun.binding.part,
       );
     return this.fail({
       kind: 'check',

@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { ObservedRun } from '../../harness/cluster/reactions.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';

@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';

@@ -1,4 +1,4 @@
-import { clientsOf, serversOf } from '../../harness/cluster/circumstances.ts';
+import { clientsOf, serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { ObservedRun, Reaction } from '../../harness/cluster/reactions.ts';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import type { NodeId } from '../../harness/node/node.ts';

@@ -1,4 +1,4 @@
-import { clientsOf, serversOf } from '../../harness/cluster/circumstances.ts';
+import { clientsOf, serversOf } from '../../harness/cluster/run-conditions.ts';
 import { shuffled, type Random } from '../../harness/kernel/random.ts';
 import { behaviourKinds, type Adversaries, type Behaviour } from '../../harness/node/behaviour.ts';
 import type { NodeId } from '../../harness/node/node.ts';

@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { ObservedRun } from '../../harness/cluster/reactions.ts';
 import type { ServerReport } from '../../harness/cluster/search/search-target.ts';
 import { shuffled, type Random } from '../../harness/kernel/random.ts';

@@ -32,7 +32,7 @@ async function run(
     checkers: Object.values(raftCheckers),
     exchangeStates,
   });
-  expect(result.broken?.violation ?? result.error?.fault ?? result.ceiling, `seed ${seed}`).toBeUndefined();
+  expect(result.broken?.violation ?? result.error?.fault ?? result.exceeded, `seed ${seed}`).toBeUndefined();
   return result;
 }
 

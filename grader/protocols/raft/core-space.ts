@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { ConfigurationSpace, Level } from '../../harness/suite/fuzz/space.ts';
 import { drawIndex, drawLeaderships, drawLogCommand } from './generators.ts';
 import { raftSpace } from './space.ts';

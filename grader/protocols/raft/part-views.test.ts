@@ -187,7 +187,7 @@ describe('alternative designs of earlier tasks work in a node with snapshots', (
       checkers,
       exchangeStates,
     });
-    expect(result.broken?.violation ?? result.error?.fault ?? result.ceiling, `seed ${seed}`).toBeUndefined();
+    expect(result.broken?.violation ?? result.error?.fault ?? result.exceeded, `seed ${seed}`).toBeUndefined();
     return result;
   }
 

@@ -46,13 +46,13 @@ test.each(mixes.map(({ design, task }, i) => [design, task.own ?? [], i + 1] as 
     const parts = await Promise.all(
       mix.map(async ({ manifest, submission }) => [manifest.part, (await import(submission)) as LoadedModule] as const),
     );
-    const { broken, error, ceiling } = await runScenario({
+    const { broken, error, exceeded } = await runScenario({
       scenario,
       seed,
       open: openWith(factory.programOf(Object.fromEntries(parts))),
       protocol: factory.view,
       checkers,
     });
-    expect(broken?.violation ?? error?.fault ?? ceiling).toBeUndefined();
+    expect(broken?.violation ?? error?.fault ?? exceeded).toBeUndefined();
   },
 );

@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { ObservedRun, Reaction, Reactions } from '../../harness/cluster/reactions.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';

@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Command, Index, LogEntry } from './state.ts';
 

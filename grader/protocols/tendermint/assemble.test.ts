@@ -17,14 +17,14 @@ import '../index.ts';
 async function findProblem(tendermint: TendermintPart, scenario: Omit<Scenario, 'name'>): Promise<unknown> {
   const program = assembleTendermint({ tendermint });
   const { view, shell = {} } = tendermintFactory;
-  const { error, broken, ceiling } = await runScenario({
+  const { error, broken, exceeded } = await runScenario({
     scenario: { name: 'Tendermint', settleWithinMs: 5000, ...scenario },
     seed: 1,
     protocol: view,
     checkers: checkersNamed(['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE']),
     open: (init) => openLive(init.adversary ? wrapByzantine(program, init.adversary, shell) : program, init, []),
   });
-  return error ?? broken ?? ceiling;
+  return error ?? broken ?? exceeded;
 }
 
 const withFaultyPrevote = (round: number, id: string | null): Omit<Scenario, 'name'> => ({

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../harness/node/node.ts';
 import type { ManualPlaySetup } from '../../harness/protocol/node-factory.ts';
 import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/run-setup.ts';
 import { proposerOf } from './accessors.ts';
 import type { LongRunConfig } from './gossip.ts';
 import { freshValidator, type ValidatorState } from './state.ts';

@@ -9,7 +9,7 @@ import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { signedBy } from '../pbft/script.ts';
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 
 /** Returns builders for the signed proposal, prevote and precommit of one value (null for nil) in one round. */
 export function votesOn(

@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { ObservedRun } from '../../harness/cluster/reactions.ts';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import type { Random } from '../../harness/kernel/random.ts';

@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import { shuffled } from '../../harness/kernel/random.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';

@@ -52,7 +52,7 @@ const mistake = { id: 'X', title: '', task: task.id, file: 'x.ts', signals: [] }
 /** A mutant of X, for which the report names `named`. */
 function mutant(verdicts: readonly Verdict[], named: string | null): GradedVariant {
   const graded = gradedVariant({ kind: 'mutant', design: 'other', planted, mistake }, verdicts);
-  const diagnoses = named === null ? [] : [{ mistake: named, title: '', signs: [] }];
+  const diagnoses = named === null ? [] : [{ mistake: named, title: '', signals: [] }];
   return { ...graded, result: { ...graded.result, diagnoses }, recognition: named === 'X' ? 'named' : 'missed' };
 }
 
@@ -146,8 +146,8 @@ test('requires a mutant to be killed, and to be named or listed', () => {
 
 test('names, once, the signals with which another mistake wins', () => {
   const stolen = mutant(['fail', 'pass'], 'Y');
-  const signs = ['one', 'two'].map((says) => ({ kind: 'test' as const, says }));
-  const result = { ...stolen.result, diagnoses: [{ mistake: 'Y', title: '', signs }] };
+  const signals = ['one', 'two'].map((says) => ({ kind: 'test' as const, says }));
+  const result = { ...stolen.result, diagnoses: [{ mistake: 'Y', title: '', signals }] };
   expect(problems(reference, { ...stolen, result })).toEqual([
     expect.stringContaining("Narrow Y's signals “one” and “two” to exclude this code, or give X a stronger signal."),
   ]);

@@ -32,9 +32,9 @@ export function recordAdvice({ planted }: Variant): string {
 }
 
 /** Advises narrowing the signals of a mistake that was diagnosed wrongly. The caller ends the sentence. */
-export function narrowingAdvice({ mistake, signs }: Diagnosis): string {
-  const signals = signs.map(({ says }) => `“${says}”`).join(' and ');
-  return `Narrow ${mistake}'s ${signs.length === 1 ? 'signal' : 'signals'} ${signals} to exclude this code`;
+export function narrowingAdvice({ mistake, signals }: Diagnosis): string {
+  const quoted = signals.map(({ says }) => `“${says}”`).join(' and ');
+  return `Narrow ${mistake}'s ${signals.length === 1 ? 'signal' : 'signals'} ${quoted} to exclude this code`;
 }
 
 /** Returns a sentence to append if the mutant's `step` may make it skip a course's own tests, and otherwise ''. */

@@ -1,5 +1,5 @@
 import type { HostedNode, OpenNode, StepInput } from '../../harness/cluster/hosted-node.ts';
-import { clientsOf, serversOf } from '../../harness/cluster/circumstances.ts';
+import { clientsOf, serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { Exploration } from '../../harness/explore/explore.ts';
 import { conditionHolds } from '../../harness/cluster/condition.ts';
 import { budgetsOf, isPossible, type Model, type Possibility, type SetupStep } from '../../harness/explore/model.ts';

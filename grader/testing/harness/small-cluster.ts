@@ -44,7 +44,7 @@ export function smallCluster(step: Step, options: Partial<ClusterOptions> = {}):
     network: { ...calmNetwork, delayMsMin: 5, delayMsMax: 5 },
     disk: { ...fastDisk, writeMsMin: 10, writeMsMax: 10 },
     machine: fastMachine,
-    ceilings: defaultRunLimits,
+    limits: defaultRunLimits,
     manualTimers: [],
     exchangeStates: false,
     onEvent: (event) => {

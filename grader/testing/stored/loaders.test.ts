@@ -35,12 +35,16 @@ const entriesIn = (root: string, name: string) =>
   (readJson(root, `.grade/${name}.json`) as { tasks: Record<string, unknown> }).tasks;
 
 /** What a migration must keep of a result. */
+/** Up to 1.4.0, the rows were stored as `moments`. */
+const rowCountOf = (diagram: Partial<Record<'rows' | 'moments', readonly unknown[]>> = {}) =>
+  (diagram.rows ?? diagram.moments)?.length;
+
 function essenceOf({ points, maxPoints, tests, diagnoses }: TaskResult) {
   return {
     points,
     maxPoints,
     mistakes: diagnoses?.map(({ mistake }) => mistake),
-    tests: tests.map((one) => [one.verdict, one.points, one.failure?.summary, one.diagram?.moments.length]),
+    tests: tests.map((one) => [one.verdict, one.points, one.failure?.summary, rowCountOf(one.diagram)]),
   };
 }
 
@@ -89,7 +93,7 @@ describe.each(RELEASES)('release %s', (release) => {
       );
       expect(tests.filter(({ title }) => title !== undefined)).toEqual([]);
     }
-    const rows = results.flatMap(({ tests }) => tests.flatMap(({ diagram }) => diagram?.moments ?? []));
+    const rows = results.flatMap(({ tests }) => tests.flatMap(({ diagram }) => diagram?.rows ?? []));
     expect(new Set(rows.map(({ opening }) => typeof opening))).toEqual(new Set(['object']));
   });
 
@@ -162,8 +166,8 @@ describe.each(RELEASES_WITH_SITE)('release %s', (release) => {
 
   test.each(['election.json', 'two-leaders.json'])('the saved run %s keeps every step', (name) => {
     const text = fixtureFile(release, 'runs', name).toString();
-    const { puzzle, stage } = readRunSetup(text);
-    const target = { task: FIVE, nodes: ['S1', 'S2', 'S3'], stage, ...(puzzle && { puzzle: { name: puzzle } }) };
+    const { puzzle, runSetup } = readRunSetup(text);
+    const target = { task: FIVE, nodes: ['S1', 'S2', 'S3'], runSetup, ...(puzzle && { puzzle: { name: puzzle } }) };
     expect(readPlayedRun(text, name, target)).toEqual((JSON.parse(text) as PlayedRun).schedule);
   });
 

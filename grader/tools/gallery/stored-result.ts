@@ -61,7 +61,7 @@ export function parseStoredResult(text: string): TaskResult {
 /** Returns the failure's run if it gives the same story again. The tail of a long run, for one, may not. */
 function retellableRunOf(failure: Failure): StoredRun | undefined {
   if (!failure.keyEvents || !Array.isArray(failure.trace)) return undefined;
-  const checkers = failure.playable?.stage.checkers;
+  const checkers = failure.playable?.runSetup.checkers;
   const run = { ...(checkers && { checkers }), events: failure.trace as readonly Json[] };
   const told = JSON.parse(JSON.stringify(retell(omit(failure, TOLD_FIELDS), run))) as Failure;
   return TOLD_FIELDS.every((field) => isDeepStrictEqual(told[field], failure[field])) ? run : undefined;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { clientsOf, serversOf } from '../../harness/cluster/circumstances.ts';
+import { clientsOf, serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { Envelope } from '../../harness/cluster/fleet-environment.ts';
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { messageKey, type NextStep } from '../../harness/cluster/next-steps.ts';
@@ -9,7 +9,7 @@ import type { Choice } from '../../harness/cluster/schedule.ts';
 import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { checkersNamed, nodeFactoryOf } from '../../protocols/index.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/run-setup.ts';
 import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
 import { endingOf } from '../../explain/run-transcript.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
@@ -74,7 +74,7 @@ export class LessonRun<State> {
 
   /** Starts all nodes. By default, the run checks the same rules as `grade play`. */
   static async start<State>(taskId: string, setup: LessonSetup): Promise<LessonRun<State>> {
-    const { replace, open, hasSlowDisks, ...stage } = setup;
+    const { replace, open, hasSlowDisks, ...runSetup } = setup;
     const { part, exports } = tasks.find(({ id }) => id === taskId)?.manifest ?? { part: '', exports: [] };
     // Vitest reads the clock during an import, which the guard would blame on the submission.
     const module: LoadedModule = { ...(await references[taskId]?.()), ...replace };
@@ -82,14 +82,14 @@ export class LessonRun<State> {
     const host = new RealmCodeHost({ task: taskId, part, exports, submissionFile: '', submission, references });
     const fault = await host.load(0);
     if (fault) throw new Error(`${taskId} can't be loaded: ${fault.summary}`);
-    const [servers, clients] = [serversOf(stage), clientsOf(stage)];
+    const [servers, clients] = [serversOf(runSetup), clientsOf(runSetup)];
     const stepwise = await StepwiseRun.begin({
       seed: 1,
       start: {},
-      ...stage,
+      ...runSetup,
       servers,
       clients,
-      checkers: checkersNamed(stage.checkers ?? nodeFactoryOf(part).byHand?.(part)?.checkers ?? []),
+      checkers: checkersNamed(runSetup.checkers ?? nodeFactoryOf(part).byHand?.(part)?.checkers ?? []),
       open: open ?? ((init) => host.openNode(0, init)),
       ...(!hasSlowDisks && { atOnce: { mayFire: () => false } }),
     });

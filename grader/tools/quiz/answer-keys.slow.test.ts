@@ -40,10 +40,10 @@ describe('the keys of the code changes', () => {
       await script.runWithoutFaults(STALLED_TIMEOUTS);
       expect(script.describeStall()).toBeDefined();
 
-      const stage = { servers: plan.setup?.servers ?? catalogue.setup.servers };
+      const runSetup = { servers: plan.setup?.servers ?? catalogue.setup.servers };
       for (let seed = 1; seed <= SEEDS; seed++) {
-        const run = await openManualRun(part, open, stage);
-        await run.play(initialSchedule(part, stage));
+        const run = await openManualRun(part, open, runSetup);
+        await run.play(initialSchedule(part, runSetup));
         await playRandomSteps(run, randomFor(seed, name), STEPS_PER_SEED);
         run.close();
         expect([run.run.broken, run.run.error], `seed ${seed}`).toEqual([undefined, undefined]);

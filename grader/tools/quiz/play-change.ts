@@ -1,4 +1,4 @@
-import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { LessonRun } from '../lessons/lesson-run.ts';
 import type { Catalogue, ChangePlan } from './change-plan.ts';

@@ -30,6 +30,6 @@ test('a type error in code that passes the tests is recorded, and costs no point
   );
   expect((await grade('3', '--seeds', '1')).code).toBe(0);
   const { result } = await readLastRun(book.root, task);
-  expect(result?.typeSlips).toMatchObject([{ message: expect.stringContaining("'lenght'") as unknown }]);
+  expect(result?.typeErrors).toMatchObject([{ message: expect.stringContaining("'lenght'") as unknown }]);
   expect(result?.points).toBe(result?.maxPoints);
 });

@@ -1,6 +1,6 @@
 import { manualRunNodes } from '../../../harness/protocol/manual-run.ts';
 import { nodeFactoryOf, playableTasks } from '../../../protocols/index.ts';
-import type { RunSetup } from '../../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../../harness/protocol/run-setup.ts';
 import { serversMinOf, supportsByzantine, withByzantineServer } from '../../../learning/play/cluster-options.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { NODES_MAX } from '../../../learning/progress/played-run.ts';
@@ -30,28 +30,28 @@ async function formatAvailableTasks(context: CommandContext, ids: readonly strin
   return formatList(available.map(({ id }) => taskWord(id)));
 }
 
-interface StageArguments {
+interface SetupArguments {
   readonly servers: number | undefined;
   readonly byzantine: string | undefined;
 }
 
-/** Returns the cluster setup (stage) for `--servers` and `--byzantine`, or undefined for the protocol's default. */
-export async function resolveStage(
+/** Returns the cluster setup for `--servers` and `--byzantine`, or undefined for the protocol's default. */
+export async function resolveRunSetup(
   context: CommandContext,
   task: Pick<Task, 'id' | 'manifest'>,
-  { servers: count, byzantine }: StageArguments,
+  { servers: count, byzantine }: SetupArguments,
 ): Promise<RunSetup | undefined> {
   const { part } = task.manifest;
   const size: RunSetup | undefined =
     count === undefined ? undefined : { servers: requireInteger('--servers', count, serversMinOf(part), NODES_MAX) };
-  return byzantine === undefined ? size : { ...size, ...(await byzantineStage(context, task, byzantine, size)) };
+  return byzantine === undefined ? size : { ...size, ...(await byzantineSetup(context, task, byzantine, size)) };
 }
 
 /**
  * Makes one server Byzantine: the player can send forged messages from it in addition to its normal ones. Throws a
  * UsageError if the protocol does not support that.
  */
-async function byzantineStage(
+async function byzantineSetup(
   context: CommandContext,
   { id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>,
   byzantineServer: string,

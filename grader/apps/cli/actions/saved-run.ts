@@ -27,7 +27,7 @@ interface SavedRunArguments {
 
 /**
  * Reads and validates the run that `--schedule` names: the steps that a user chose on the `grade play` page, and the
- * cluster setup (`stage`).
+ * cluster setup (`runSetup`).
  */
 export async function readSavedRun(
   context: CommandContext,
@@ -40,16 +40,16 @@ export async function readSavedRun(
       "--schedule can't be combined with --seed or --test. The saved run already determines every step.",
     );
   const [text, label] = await readRunText(context, pathOrFragment, task);
-  const { puzzle: name, stage } = readRunSetup(text);
+  const { puzzle: name, runSetup } = readRunSetup(text);
   const puzzle = name === undefined ? undefined : await requirePuzzle(context, name, task);
   const schedule = readPlayedRun(text, label, {
     task: task.id,
-    nodes: manualRunNodeIds(task.manifest.part, stage),
+    nodes: manualRunNodeIds(task.manifest.part, runSetup),
     ...(puzzle && { puzzle }),
-    stage,
+    runSetup,
   });
   if (typeof schedule === 'string') throw new UsageError(schedule);
-  return { schedule, source: label, ...(stage && { stage }), ...(puzzle && { puzzle }) };
+  return { schedule, source: label, ...(runSetup && { runSetup }), ...(puzzle && { puzzle }) };
 }
 
 /** Reads a run from a file or URL fragment. Returns its JSON text and a label for messages. */

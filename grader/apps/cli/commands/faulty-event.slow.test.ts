@@ -33,7 +33,7 @@ function diagramsIn(page: string) {
     .map(({ diagram }) => diagram);
 }
 
-const markedIn = ({ moments, fault }: Diagram) => fault && moments[fault.moment]?.number;
+const markedIn = ({ rows, fault }: Diagram) => fault && rows[fault.row]?.number;
 
 const task6 = 'task-06-live-commitment';
 const cases = [
@@ -85,7 +85,7 @@ test.each(cases)(
     expect(event).toBeDefined();
     expect(out).toMatch(new RegExp(`▶ +#${event} `));
     // The report draws only the tail of a long run.
-    const firstDrawn = diagram?.moments.find(({ number }) => number !== undefined)?.number ?? 0;
+    const firstDrawn = diagram?.rows.find(({ number }) => number !== undefined)?.number ?? 0;
     expect(diagram && markedIn(diagram)).toBe(firstDrawn <= (event ?? 0) ? event : undefined);
     expect(diagramsIn('report.html')).toContainEqual(diagram);
 

@@ -126,7 +126,7 @@ test('an unwritten step points to its text first', async () => {
   expect(walkthrough.trim().split('\n').at(-1)).toMatchInlineSnapshot(
     `"  Write it, then grade again: npx grade task-01"`,
   );
-  await saveResult({ tests: [passing, unwritten], typeSlips: [{ line: 4, message: 'No such field.' }] });
+  await saveResult({ tests: [passing, unwritten], typeErrors: [{ line: 4, message: 'No such field.' }] });
   expect(await hint()).toMatch(/No such field[^]*npx grade hint task-01/);
 });
 

@@ -47,7 +47,7 @@ writeMistakeFile('X-TWO');
 const diagnosis = (mistake: string): Diagnosis => ({
   mistake,
   title: `${mistake} was made`,
-  signs: [
+  signals: [
     { kind: 'test', says: 'row 3 is wrong' },
     { kind: 'code', says: 'it is written so', line: 7 },
   ],

@@ -309,7 +309,7 @@ test('rejects an invalid or missing run file', async () => {
     [{ task: 'task-03-commitment', schedule: [] }, /^run.json is a run of task-03, not task-05/],
     [{ task, schedule: [start, { ...start, id: 2, choice: { do: 'start', node: 'S9' } }] }, /^Step 2 in run.json/],
     [{ task, schedule: [start, start] }, /^Step 2 in run.json/],
-    [{ task, stage: { servers: 1000 }, schedule: [start] }, /^run.json is not a saved run/],
+    [{ task, runSetup: { servers: 1000 }, schedule: [start] }, /^run.json is not a saved run/],
     [{ task, schedule: [{ ...start, choice: { do: 'toString' } }] }, /^Step 1 in run.json/],
   ] as const;
   for (const [savedRun, pattern] of refusals) {

@@ -13,7 +13,7 @@ import { reportLoadError } from '../actions/report-load-error.ts';
 import { openPage } from '../actions/open-page.ts';
 import { fuzzOption, taskArgument } from '../options.ts';
 import { pickUnsolvedPuzzle, listPuzzles, puzzleForLearner, requirePuzzle } from './puzzle.ts';
-import { requirePlayable, resolveStage } from '../actions/playable.ts';
+import { requirePlayable, resolveRunSetup } from '../actions/playable.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
@@ -82,8 +82,8 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
       const task = named ?? (await resolvePlayable());
       if (args.failure === true || args.fuzz === true) return finish(await playFailure(context, task));
       // The cluster setup from `--servers` and `--byzantine`.
-      const stage = await resolveStage(context, task, args);
-      return finish(await play(context, task, { ...(stage && { stage }) }));
+      const runSetup = await resolveRunSetup(context, task, args);
+      return finish(await play(context, task, { ...(runSetup && { runSetup }) }));
     },
   );
 

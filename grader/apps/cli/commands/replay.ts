@@ -183,7 +183,7 @@ async function replayPuzzle(
       `This run doesn't start with the puzzle's opening steps. Play it again: npx grade play --puzzle ${name}`,
     );
   const result = await withPuzzle(task, puzzle, (mutatedTask) =>
-    withReplayTask(mutatedTask, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
+    withReplayTask(mutatedTask, { schedule, source: name, runSetup: { checkers: [breaks] } }, (run) =>
       replay(context, run, { ...args, seed: 1, whole: true, isPuzzle: true }, withoutLines),
     ),
   );

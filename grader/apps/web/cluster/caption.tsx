@@ -49,8 +49,8 @@ export function Caption({
   endingCause,
   afterEnding,
 }: CaptionProps): JSX.Element {
-  const { moments, ending } = index.diagram;
-  const { lines = [], prints = [], number, at = 0 } = moments[describedRow] ?? {};
+  const { rows, ending } = index.diagram;
+  const { lines = [], prints = [], number, at = 0 } = rows[describedRow] ?? {};
   const sentence = sentenceOf(index, describedRow);
   const shownEnding = row === index.last ? ending : null;
   const cause = (shownEnding && endingCause) ?? causeAt(index, row);
@@ -125,7 +125,7 @@ function revealContent({ currentTarget }: { readonly currentTarget: HTMLDetailsE
 }
 
 function causeAt({ diagram: { fault } }: DiagramIndex, row: number): ShownCause | undefined {
-  if (fault?.moment !== row || fault.place === undefined) return undefined;
+  if (fault?.row !== row || fault.place === undefined) return undefined;
   return {
     place: fault.place,
     facts: [

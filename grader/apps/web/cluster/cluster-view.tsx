@@ -122,7 +122,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     return () => target?.removeEventListener('keydown', listener);
   }, [props.ownsPageKeys]);
 
-  const [fraction, timeMs] = isMotionReduced ? [0, diagram.moments[row]?.at ?? 0] : [cursor.fraction, playback.timeMs];
+  const [fraction, timeMs] = isMotionReduced ? [0, diagram.rows[row]?.at ?? 0] : [cursor.fraction, playback.timeMs];
   const frame = frameAt(index, { row, fraction, timeMs, stepwiseUntil });
   // After a pause between two events, the sentence stays the one that the viewer was reading, unless it must match the code.
   const areEventsTooFastToRead =
@@ -130,7 +130,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
   const describedRow = areEventsTooFastToRead ? rowToDescribe(index, row, timeMs) : row;
   const wrongReply = row === index.last ? diagram.ending?.wrongReply : undefined;
   // Beside the violation, the names of functions would read as an accusation.
-  const isAfterFault = describedRow === index.last && (diagram.fault?.moment ?? index.last) < index.last;
+  const isAfterFault = describedRow === index.last && (diagram.fault?.row ?? index.last) < index.last;
   // These parts change only from one row to the next, and the ring changes with each frame.
   const grid = useMemo(() => <LogGrid index={index} row={row} />, [index, ...gridInputsAt(index, row)]);
   const recentEvents = useMemo(
@@ -186,7 +186,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
                   isWrong: true,
                 })
               }
-              actor={diagram.moments[describedRow]?.node}
+              actor={diagram.rows[describedRow]?.node}
               selection={selection}
               isMoving={isMoving}
               onSelect={select}

@@ -17,7 +17,7 @@ export class CodeMarks {
 
   /** Whether a replay has covered all rows. */
   get isComplete(): boolean {
-    const last = this.#index.diagram.moments.at(-1);
+    const last = this.#index.diagram.rows.at(-1);
     return !last || this.#replayed.has(last);
   }
 
@@ -34,7 +34,7 @@ export class CodeMarks {
 
   /** Returns the learner's functions that ran in a row. Before a replay, it lacks those that continued after a wait. */
   functionsAt(rowIndex: number): readonly string[] {
-    const row = this.#index.diagram.moments[rowIndex];
+    const row = this.#index.diagram.rows[rowIndex];
     if (row?.node === undefined) return [];
     const { calls = [] } = row;
     const replayed = this.#replayed.get(row);

@@ -34,7 +34,7 @@ export function frameAt(index: DiagramIndex, moment: Moment): Frame {
 }
 
 function messagesAt(index: DiagramIndex, moment: Moment): readonly FrameMessage[] {
-  const { arrows, moments: rows } = index.diagram;
+  const { arrows, rows } = index.diagram;
   const messages: FrameMessage[] = [];
   arrows.forEach((arrow, i) => {
     const position = positionOf(arrow, moment, rows);

@@ -24,7 +24,7 @@ export function timeActionFor(
     case 'End':
       return () => playback.goTo(index.last);
     case 'v':
-      return () => playback.goTo(fault && cursor.row !== fault.moment ? fault.moment : index.last);
+      return () => playback.goTo(fault && cursor.row !== fault.row ? fault.row : index.last);
     default:
       return undefined;
   }

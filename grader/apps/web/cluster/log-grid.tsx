@@ -82,10 +82,10 @@ export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly
 
 /** Whether any leader of the run has marks, so that the grid keeps its height between two leaders. */
 function hasLeaderMarks(index: DiagramIndex, { leader }: Grid): boolean {
-  const { moments } = index.diagram;
+  const { rows } = index.diagram;
   return (
     leader !== undefined ||
-    index.milestones.some(({ row }) => index.at(moments[row]?.node ?? -1, row).summary?.peerIndexes)
+    index.milestones.some(({ row }) => index.at(rows[row]?.node ?? -1, row).summary?.peerIndexes)
   );
 }
 

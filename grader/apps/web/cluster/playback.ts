@@ -85,7 +85,7 @@ export class Playback {
   /** The simulated time at the cursor. */
   get timeMs(): number {
     const { row, fraction } = this.#cursor;
-    const at = this.index.diagram.moments[row]?.at ?? 0;
+    const at = this.index.diagram.rows[row]?.at ?? 0;
     return at + ((this.#timeAfter(row) ?? at) - at) * fraction;
   }
 
@@ -159,12 +159,12 @@ export class Playback {
   }
 
   #timeAfter(row: number): number | undefined {
-    return this.index.diagram.moments[row + 1]?.at ?? this.#source?.nextAt;
+    return this.index.diagram.rows[row + 1]?.at ?? this.#source?.nextAt;
   }
 
   /** Returns the real time from a row to the next, at normal speed. */
   #durationOf(row: number, nextAt: number): number {
-    const { at = 0, outcomes, mark } = this.index.diagram.moments[row] ?? {};
+    const { at = 0, outcomes, mark } = this.index.diagram.rows[row] ?? {};
     if (row < this.stepwiseUntil && row < this.index.last)
       return outcomes || (mark !== 'message' && mark !== 'write') ? ROW_DURATION_MS.notable : ROW_DURATION_MS.routine;
     const gap = nextAt - at;

@@ -36,8 +36,8 @@ export function RecentEvents({ index, marks, beforeRow }: RecentEventsProps): JS
     >
       {rows.map((row) => (
         <li key={row}>
-          <span class="event-number">{numberOf(index.diagram.moments[row])}</span>{' '}
-          <span class="recent-time">{index.diagram.moments[row]?.at} ms</span>{' '}
+          <span class="event-number">{numberOf(index.diagram.rows[row])}</span>{' '}
+          <span class="recent-time">{index.diagram.rows[row]?.at} ms</span>{' '}
           <span class="event-code">{marks?.has(row) && <CodeSymbol />}</span> <span>{sentenceOf(index, row)}</span>
         </li>
       ))}

@@ -8,7 +8,7 @@ import { Playback } from './playback.ts';
 /** Opens a finished run. A failing one opens at its faulty call or else at its end, and any other at its start. */
 export function playbackOf(diagram: Diagram): Playback {
   const playback = new Playback(new DiagramIndex(diagram));
-  playback.moveTo(diagram.fault?.moment ?? (diagram.ending ? playback.index.last : 0));
+  playback.moveTo(diagram.fault?.row ?? (diagram.ending ? playback.index.last : 0));
   return playback;
 }
 
@@ -33,8 +33,8 @@ export function RecordedRun({ onTakeOver, onGoToEnding, children, ...view }: Rec
   };
   return (
     <ClusterView {...view} menuOf={menu && (() => Promise.resolve(menu))}>
-      {fault && fault.moment !== index.last && (
-        <button type="button" aria-pressed={cursor.row === fault.moment} onClick={() => playback.goTo(fault.moment)}>
+      {fault && fault.row !== index.last && (
+        <button type="button" aria-pressed={cursor.row === fault.row} onClick={() => playback.goTo(fault.row)}>
           Go to the cause
         </button>
       )}

@@ -38,7 +38,7 @@ export function SequenceTab({ index, version, marks, row, onPick, onSelect }: Se
   const isPrinting = usePrinting();
   const layout = useMemo(
     () => new TimelineLayout(index.diagram, isPrinting ? PAPER.width : width),
-    [nodes.length, fault?.moment, fault?.should, width, isPrinting],
+    [nodes.length, fault?.row, fault?.should, width, isPrinting],
   );
   const [topRow, setTopRow] = useState(row);
   const updateTopRow = (): void => setTopRow(layout.rowAt(scroller.current?.scrollTop ?? 0));
@@ -53,7 +53,7 @@ export function SequenceTab({ index, version, marks, row, onPick, onSelect }: Se
   const model = useMemo(() => timelineAt(index, row, { first, last }), [index, version, row, first, last]);
   const extent = isPrinting ? { first, last } : { first: 0, last: index.last };
   const top = layout.topOf(extent.first);
-  const lastNumber = index.diagram.moments.findLast(({ number }) => number !== undefined)?.number ?? 0;
+  const lastNumber = index.diagram.rows.findLast(({ number }) => number !== undefined)?.number ?? 0;
   return (
     <div
       ref={element}

@@ -146,7 +146,7 @@ function Marks({ index, firstRow, onPick }: MarksProps): JSX.Element {
   const { ending, fault } = index.diagram;
   const marks: readonly { readonly row: number; readonly kind: string; readonly era?: number }[] = [
     ...index.milestones.filter(({ row }) => row >= firstRow).slice(-MARKS_MAX),
-    ...(fault ? [{ row: fault.moment, kind: 'cause' }] : []),
+    ...(fault ? [{ row: fault.row, kind: 'cause' }] : []),
     ...(ending ? [{ row: index.last, kind: 'failure' }] : []),
   ];
   return (

@@ -41,7 +41,7 @@ function shapeOf(
       </>
     );
   }
-  const marks = index.diagram.moments
+  const marks = index.diagram.rows
     .slice(arrow.from + 1, endRow)
     .flatMap(({ node }, i) => (node === undefined ? [] : [layout.pointOf(node, arrow.from + 1 + i)]));
   const route = shorten(routeArrow(start, end, marks, layout), HEAD.gap);

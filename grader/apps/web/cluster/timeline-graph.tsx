@@ -104,7 +104,7 @@ function Mark({
   relation,
   isWrong,
 }: Omit<TimelinePartProps, 'model'> & TimelineRow): JSX.Element | null {
-  const { node, mark, writes } = index.diagram.moments[row] as DiagramRow;
+  const { node, mark, writes } = index.diagram.rows[row] as DiagramRow;
   if (node === undefined) return null;
   const [x, y] = layout.pointOf(node, row);
   return (

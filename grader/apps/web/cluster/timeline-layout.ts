@@ -33,7 +33,7 @@ export class TimelineLayout implements Grid {
     this.hasTimes = width - this.lifelinesWidth >= TEXT_WIDTH.withTimes;
     this.hasTwoLines = width - this.lifelinesWidth < TEXT_WIDTH.oneLine;
     this.row = this.hasTwoLines ? ROW_HEIGHT.twoLines : ROW_HEIGHT.oneLine;
-    this.tallRow = fault?.should === undefined ? Infinity : fault.moment;
+    this.tallRow = fault?.should === undefined ? Infinity : fault.row;
   }
 
   topOf(row: number): number {

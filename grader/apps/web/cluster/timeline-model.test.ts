@@ -8,7 +8,7 @@ function runOf(rows: number, arrows: readonly Partial<Arrow>[]): DiagramIndex {
   return new DiagramIndex({
     nodes: [{ id: 'S1' }, { id: 'S2' }, { id: 'S3' }],
     eras: [],
-    moments: Array.from({ length: rows }, (_, at): DiagramRow => ({
+    rows: Array.from({ length: rows }, (_, at): DiagramRow => ({
       at,
       node: at % 3,
       mark: 'message',

@@ -42,7 +42,7 @@ export function timelineAt(index: DiagramIndex, cursor: number, { first, last }:
   const rows = rowsBetween(first, last).map((row) => ({
     row,
     relation: relationOf(row),
-    isWrong: row === fault?.moment || (row === index.last && ending?.isEvent === true),
+    isWrong: row === fault?.row || (row === index.last && ending?.isEvent === true),
   }));
   const arrows = new Set([
     ...rowsBetween(Math.max(0, first - ROWS_SEARCHED_MAX), last).flatMap((row) => index.sendsAt(row)),

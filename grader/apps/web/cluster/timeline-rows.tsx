@@ -11,13 +11,13 @@ interface TimelineRowsProps extends TimelinePartProps {
 
 /** Lists each row's number, time, node, event and effect, to the right of the lifelines. */
 export function TimelineRows({ index, layout, model, marks, onPick }: TimelineRowsProps): JSX.Element {
-  const { moments, nodes, fault } = index.diagram;
+  const { rows, nodes, fault } = index.diagram;
   return (
     <ol class="timeline-rows" start={model.first} translate={false}>
       {model.rows.map(({ row, relation, isWrong }) => {
-        const { at, node, label, effect } = moments[row] as DiagramRow;
+        const { at, node, label, effect } = rows[row] as DiagramRow;
         const name = nodes[node ?? -1]?.id;
-        const showsTime = layout.hasTimes && (at !== moments[row - 1]?.at || relation === 'now');
+        const showsTime = layout.hasTimes && (at !== rows[row - 1]?.at || relation === 'now');
         const reference = row === layout.tallRow ? `Correct code: ${fault?.should ?? ''}` : undefined;
         return (
           <li
@@ -27,7 +27,7 @@ export function TimelineRows({ index, layout, model, marks, onPick }: TimelineRo
             onClick={() => onPick(row)}
           >
             <p class="timeline-text" title={`${at} ms: ${[name, label, effect].filter(Boolean).join(' · ')}`}>
-              <span class="event-number">{numberOf(moments[row])}</span>{' '}
+              <span class="event-number">{numberOf(rows[row])}</span>{' '}
               {marks && <span class="event-code">{marks.has(row) && <CodeSymbol />}</span>}{' '}
               <span class="timeline-time">{showsTime && `${at} ms`}</span>{' '}
               <span class={name === undefined ? 'timeline-event is-remark' : 'timeline-event'}>

@@ -104,7 +104,9 @@ export function serveEngine(part: string, code: PlayCode): void {
         return send({ result: run.inspect(command.object) });
       case 'compare':
         return send({
-          result: await code.findDifference(run.schedule, current.setup.stage, run.hasFailed, () => send('heartbeat')),
+          result: await code.findDifference(run.schedule, current.setup.runSetup, run.hasFailed, () =>
+            send('heartbeat'),
+          ),
         });
       case 'label':
         return send({ result: await labelSteps(run, command.steps) });

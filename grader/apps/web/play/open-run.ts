@@ -14,9 +14,9 @@ export function openRun(
   point: StartingPoint,
   schedule: Schedule,
 ): Promise<void> {
-  const { stage, initialSteps, failed } = point;
+  const { runSetup, initialSteps, failed } = point;
   return session.open({
-    stage,
+    runSetup,
     hasClock: !puzzle,
     failedSchedule: failed?.schedule,
     schedule,
@@ -31,9 +31,9 @@ export async function startRun(session: PlaySession, setup: Setup, point: Starti
   if (!setup.puzzle && !prefersReducedMotion()) session.playback.run();
 }
 
-/** Omits the cluster settings (`stage`) for a puzzle, whose name implies them. */
-export function savedRunOf({ task, puzzle }: Setup, { stage }: StartingPoint, schedule: Schedule): PlayedRun {
-  return { task, ...(puzzle ? { puzzle: puzzle.name } : stage && { stage }), schedule };
+/** Omits the cluster settings (`runSetup`) for a puzzle, whose name implies them. */
+export function savedRunOf({ task, puzzle }: Setup, { runSetup }: StartingPoint, schedule: Schedule): PlayedRun {
+  return { task, ...(puzzle ? { puzzle: puzzle.name } : runSetup && { runSetup }), schedule };
 }
 
 export function downloadRun(run: PlayedRun): void {

@@ -51,11 +51,11 @@ export class PlayAddress {
     const named = text === '' ? startingPoints[0] : startingPoints.find(({ name }) => name === text);
     if (named) return this.#begin(named);
     const run = await decodeFragment(text);
-    const { stage } = readRunSetup(run);
+    const { runSetup } = readRunSetup(run);
     const [first = startingPoints[0], ...others] = startingPoints.filter((one) =>
-      isEqual(one.stage ?? null, stage ?? null),
+      isEqual(one.runSetup ?? null, runSetup ?? null),
     );
-    const target = { task, nodes: first.nodes, ...(puzzle ? { puzzle } : { stage: first.stage }) };
+    const target = { task, nodes: first.nodes, ...(puzzle ? { puzzle } : { runSetup: first.runSetup }) };
     const saved = readPlayedRun(run, 'The text after # in the URL', target, adviceForDamagedRun);
     const schedule = typeof saved === 'string' ? first.initialSteps : saved;
     // Several failures may have the same cluster.

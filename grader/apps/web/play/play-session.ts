@@ -88,7 +88,7 @@ export class PlaySession implements LiveSource, CodeSource {
   /** How many steps have been taken at the cursor. */
   get stepCount(): number {
     const { index, cursor } = this.playback;
-    return index.diagram.moments[cursor.row]?.stepCount ?? 0;
+    return index.diagram.rows[cursor.row]?.stepCount ?? 0;
   }
 
   /** Replaces the run, and pauses at its end. */
@@ -115,7 +115,7 @@ export class PlaySession implements LiveSource, CodeSource {
 
   /** Returns the last row of the first steps. */
   rowAfter(stepCount: number): number {
-    return this.playback.index.diagram.moments.findLastIndex((row) => (row.stepCount ?? 0) <= stepCount);
+    return this.playback.index.diagram.rows.findLastIndex((row) => (row.stepCount ?? 0) <= stepCount);
   }
 
   advance(untilMs?: number): Promise<void> {
@@ -180,13 +180,13 @@ export class PlaySession implements LiveSource, CodeSource {
   /** The steps must not lie after the cursor. */
   pathOf(steps: StepRange): Promise<CallPath | undefined> {
     return this.#recorder.pathOf(
-      { stage: this.#setup.stage, schedule: this.#schedule.slice(0, this.stepCount) },
+      { runSetup: this.#setup.runSetup, schedule: this.#schedule.slice(0, this.stepCount) },
       steps,
     );
   }
 
   activeSteps(): Promise<readonly ActiveStep[] | undefined> {
-    return this.#recorder.activeSteps({ stage: this.#setup.stage, schedule: this.#schedule });
+    return this.#recorder.activeSteps({ runSetup: this.#setup.runSetup, schedule: this.#schedule });
   }
 
   get #recorder(): CodeRecorder {

@@ -25,7 +25,7 @@ export function useCodeMarks(playback: Playback, source: CodeSource | undefined)
     if (!isPending || isRunning) return undefined;
     let isCurrent = true;
     const replay = async (): Promise<void> => {
-      const rows = [...index.diagram.moments];
+      const rows = [...index.diagram.rows];
       const active = await source.activeSteps().catch(() => undefined);
       if (!isCurrent) return;
       if (active) marks.add(rows, active);

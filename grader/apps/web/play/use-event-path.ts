@@ -36,8 +36,8 @@ export function useEventPath(
 }
 
 async function viewOfRow({ index: { diagram } }: Playback, row: number, source: CodeSource): Promise<PathView> {
-  const node = diagram.nodes[diagram.moments[row]?.node ?? -1]?.id;
-  const steps = stepsOfRows(diagram.moments)[row];
+  const node = diagram.nodes[diagram.rows[row]?.node ?? -1]?.id;
+  const steps = stepsOfRows(diagram.rows)[row];
   if (!steps || node === undefined) return { ...pathView(NO_LINES), title: 'There is no code to show for this event' };
   const path = await source.pathOf(steps).catch(() => undefined);
   return path && (path.node ?? node) === node

@@ -39,7 +39,7 @@ export function RunComparison({ playback, first, second }: RunComparisonProps): 
 
 /** Returns the first row in which two diagrams differ. */
 function findFirstDifference(a: Diagram, b: Diagram): number | undefined {
-  const length = Math.max(a.moments.length, b.moments.length);
-  for (let i = 0; i < length; i++) if (JSON.stringify(a.moments[i]) !== JSON.stringify(b.moments[i])) return i;
+  const length = Math.max(a.rows.length, b.rows.length);
+  for (let i = 0; i < length; i++) if (JSON.stringify(a.rows[i]) !== JSON.stringify(b.rows[i])) return i;
   return undefined;
 }

@@ -2,7 +2,6 @@ import { dirname, join } from 'node:path';
 import { Project, ts } from 'ts-morph';
 import type { FoundTypeError } from '../../results/model.ts';
 import { nearest } from '../../../base/text/nearest.ts';
-import { LINT_WARNING } from '../../results/type-errors.ts';
 import { maskComments } from '../../../base/source/mask-comments.ts';
 import { findMissingAwaits, findWronglyAsync } from './async-misuse.ts';
 import { functionsReaching, readContract } from './contract.ts';
@@ -130,7 +129,7 @@ function checkFile(path: string, { host, globals }: TypeCheckEnvironment): reado
     ...findWronglyAsync(contract).map(({ node, name }) =>
       errorAt(node, `${name} must not be async: contract.ts declares it synchronous.`, 'async-function'),
     ),
-    ...warnings.map(({ node, message, kind, effects }) => errorAt(node, message, kind ?? LINT_WARNING, effects)),
+    ...warnings.map(({ node, message, kind, effects }) => errorAt(node, message, kind ?? 'lint', effects)),
     ...diagnostics.flatMap((diagnostic) => {
       const message = reportableMessage(diagnostic, file, program, globals);
       return message === undefined || isRepeated(diagnostic.code, message) || isMissingImport(diagnostic)

@@ -119,8 +119,8 @@ export function createLedger(
       delete entry.provisional;
       entry.transcripts.length = 0;
     }
-    // `told` carries a run's transcript, `ended` a provisional verdict, and `end` the final result.
-    if (line.kind === 'told') entry.transcripts.push(line.run);
+    // `ended` carries a provisional verdict, and `end` the final result.
+    if (line.kind === 'transcript') entry.transcripts.push(line.run);
     if (line.kind === 'ended') entry.provisional = line;
     if (line.kind !== 'end') return true;
     const isFinal =
@@ -139,7 +139,7 @@ export function createLedger(
       ...(line.suiteProblems && { suiteProblems: line.suiteProblems }),
       ...(line.cases && { cases: line.cases }),
       ...(line.measurements && { measurements: line.measurements }),
-      ...(entry.transcripts.length > 0 && { told: entry.transcripts }),
+      ...(entry.transcripts.length > 0 && { transcripts: entry.transcripts }),
       runs: line.runs,
       events: line.events,
     };

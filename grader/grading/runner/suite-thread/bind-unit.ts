@@ -1,12 +1,11 @@
 import type { LoggedBinding } from '../../../explain/case-log.ts';
 import { InvariantError } from '../../../harness/kernel/invariant.ts';
-import { isStrict } from '../../../harness/suite/session/explainer.ts';
+import { isStrict } from '../../../harness/suite/suite-run/explainer.ts';
 import type { LoadedModule } from '../../../harness/protocol/node-factory.ts';
 import type { EndLine, TestLine } from '../../../harness/suite/outcome.ts';
 import { urlOfInstance, type SuiteBinding } from '../../../harness/suite/binding.ts';
 import { shortenTexts } from '../../../harness/suite/shorten-texts.ts';
-import type { RunningCaseLog } from './case-logs.ts';
-import { caseLogFor } from './case-logs.ts';
+import { caseLogFor, type RunningCaseLog } from './case-logs.ts';
 import { loadersOf } from '../compile/import-compiled.ts';
 import { SEPARATE_SUITE, type Job, type JobUnit } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';

@@ -1,4 +1,4 @@
-import { serversOf } from '../../cluster/circumstances.ts';
+import { serversOf } from '../../cluster/run-conditions.ts';
 import { instantDisk } from '../../disk/disk.ts';
 import type { Dimension } from './space.ts';
 

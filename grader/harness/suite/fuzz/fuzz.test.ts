@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { put, raftRules, raftSpace } from '../../../api/suite.ts';
 import { bindTo } from '../../../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../../../testing/harness/reference-parts.ts';
-import { generateRunConditions } from '../../cluster/circumstances.ts';
+import { generateRunConditions } from '../../cluster/run-conditions.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
 import { commonDimensions } from './dimensions.ts';
 import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';

@@ -1,7 +1,7 @@
 import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Rule } from '../../trace/checker.ts';
 import { tagged, type Row } from '../row.ts';
-import type { Session } from '../session.ts';
+import type { SuiteRun } from '../suite-run.ts';
 import type { Simulated } from '../simulate.ts';
 import type { Table } from '../table.ts';
 import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
@@ -65,34 +65,34 @@ export function defineSwarm(simulate: (simulated: Simulated) => Promise<void>) {
 }
 
 /** Creates `sample`, which checks a property's first `count` cases. Like a table's rows, they don't vary with `--seed`. */
-export function defineSample(session: Session) {
+export function defineSample(suiteRun: SuiteRun) {
   return async (target: FuzzTarget, count: number): Promise<void> => {
-    const { onlyScripts, onlySearches } = session.binding.options;
+    const { onlyScripts, onlySearches } = suiteRun.binding.options;
     if (onlyScripts || onlySearches) return;
     for (let seed = 1; seed <= count; seed++) {
-      await new GeneratedCase(session, target, seed).check();
+      await new GeneratedCase(suiteRun, target, seed).check();
     }
   };
 }
 
 /** Creates `fuzz`, the test behind `grade fuzz`. It checks the case of each seed of the search, or else of the first seed. */
-export function defineFuzz(session: Session) {
+export function defineFuzz(suiteRun: SuiteRun) {
   return async (targets: readonly FuzzTarget[]): Promise<void> => {
-    const { fuzzSeeds, options } = session.binding;
+    const { fuzzSeeds, options } = suiteRun.binding;
     const weighted = targets.flatMap((target) => Array<FuzzTarget>(target.weight).fill(target));
     const checkSeed = async (seed: number): Promise<void> => {
       const target = randomFor(seed, 'fuzz target').pick(weighted);
       const checks = [target.check, target.followUp, target.search, target.outlasting, target.sized];
       for (const check of checks.filter((one) => one !== undefined)) {
-        const generated = new GeneratedCase(session, { ...target, check }, seed);
+        const generated = new GeneratedCase(suiteRun, { ...target, check }, seed);
         await generated.check();
         if (options.tell === 'whole') await generated.rerun();
       }
     };
     for (const seed of fuzzSeeds?.() ?? [options.firstSeed]) {
-      const discardedBefore = session.record.discardedRuns.length;
+      const discardedBefore = suiteRun.record.discardedRuns.length;
       await checkSeed(seed);
-      if (session.record.discardedRuns.length > discardedBefore) session.binding.onDiscardedSeed?.(seed);
+      if (suiteRun.record.discardedRuns.length > discardedBefore) suiteRun.binding.onDiscardedSeed?.(seed);
     }
   };
 }

@@ -1,6 +1,6 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
-import type { Session } from '../session.ts';
+import type { SuiteRun } from '../suite-run.ts';
 import type { TestFailure } from '../test-failure.ts';
 import { recordChoices, replayChoices, type Choices } from './choices.ts';
 import { shrinkChoices } from './shrink-choices.ts';
@@ -33,14 +33,14 @@ const SHRINK_ATTEMPTS_PER_WEIGHT = 60;
 
 /** The case that one seed draws from a target. */
 export class GeneratedCase {
-  readonly #session: Session;
+  readonly #suiteRun: SuiteRun;
   readonly #target: FuzzTarget;
   readonly #seed: number;
   #choices: Choices = [];
   #isDiscarded = false;
 
-  constructor(session: Session, target: FuzzTarget, seed: number) {
-    this.#session = session;
+  constructor(suiteRun: SuiteRun, target: FuzzTarget, seed: number) {
+    this.#suiteRun = suiteRun;
     this.#target = target;
     this.#seed = seed;
   }
@@ -54,7 +54,7 @@ export class GeneratedCase {
     if (!referenceFailure) return failed;
     this.#isDiscarded = true;
     const { during = '', summary, got } = referenceFailure.failure;
-    this.#session.record.discardedRuns.push({
+    this.#suiteRun.record.discardedRuns.push({
       during,
       seed: this.#seed,
       summary: got === undefined ? summary : `${summary} (${got})`,
@@ -66,8 +66,8 @@ export class GeneratedCase {
   async check(): Promise<void> {
     const failed = await this.#findFailure();
     if (!failed) return;
-    const { untilFailure, withoutShrinking, tell } = this.#session.binding.options;
-    if (untilFailure || withoutShrinking || this.#session.needsOnlyVerdict) throw failed;
+    const { untilFailure, withoutShrinking, tell } = this.#suiteRun.binding.options;
+    if (untilFailure || withoutShrinking || this.#suiteRun.needsOnlyVerdict) throw failed;
     if (tell !== 'whole' && isShrinkable(failed)) await this.#shrink(failed);
     await this.rerun();
     // Code that keeps data outside its state may pass the second time.
@@ -77,11 +77,11 @@ export class GeneratedCase {
   /** Reruns the case as an ordinary part of the test, unless it was discarded because the reference fails it too. */
   async rerun(): Promise<void> {
     if (this.#isDiscarded) return;
-    await this.#session.caseRunner.runGenerated(this.#seed, () => this.#target.check(replayChoices(this.#choices)));
+    await this.#suiteRun.caseRunner.runGenerated(this.#seed, () => this.#target.check(replayChoices(this.#choices)));
   }
 
   async #shrink(original: TestFailure): Promise<void> {
-    const host = await this.#session.loader.loadSubmission([0]);
+    const host = await this.#suiteRun.loader.loadSubmission([0]);
     const callsMax = host.calls + SHRINK_CALLS_MAX;
     let attemptsLeft = SHRINK_ATTEMPTS_PER_WEIGHT * this.#target.weight;
     this.#choices = await shrinkChoices(this.#choices, {
@@ -97,7 +97,7 @@ export class GeneratedCase {
   }
 
   #attempt(random: Random, code: 'submission' | 'reference'): Promise<TestFailure | undefined> {
-    return this.#session.caseRunner.tryGenerated(this.#seed, () => this.#target.check(random), code);
+    return this.#suiteRun.caseRunner.tryGenerated(this.#seed, () => this.#target.check(random), code);
   }
 }
 

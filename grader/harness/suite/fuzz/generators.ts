@@ -1,4 +1,4 @@
-import { serversOf } from '../../cluster/circumstances.ts';
+import { serversOf } from '../../cluster/run-conditions.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Plain } from '../../node/plain.ts';

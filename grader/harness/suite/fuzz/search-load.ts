@@ -1,8 +1,8 @@
-import { clientsOf } from '../../cluster/circumstances.ts';
+import { clientsOf } from '../../cluster/run-conditions.ts';
+import type { Steps } from '../../cluster/search/steered-cluster.ts';
 import type { ObservedRun } from '../../cluster/reactions.ts';
 import type { Scenario } from '../../cluster/scenario.ts';
 import { RequestLog, type DirectRequest } from '../../cluster/search/request-log.ts';
-import type { Steps } from '../../cluster/search/steered-cluster.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Rounds } from './rounds.ts';
 

@@ -1,4 +1,4 @@
-import { serversOf } from '../../cluster/circumstances.ts';
+import { serversOf } from '../../cluster/run-conditions.ts';
 import type { Scenario } from '../../cluster/scenario.ts';
 import type { Held, SearchTarget } from '../../cluster/search/search-target.ts';
 import { fastDisk } from '../../disk/disk.ts';

@@ -36,7 +36,7 @@ test("a course's test keeps its name and title, even if a shipped test once had 
 });
 
 test('a mistake that only another test showed becomes unconfirmed', () => {
-  const [fitting, separate] = ['A', 'B'].map((mistake) => ({ mistake, title: mistake, signs: [] }));
+  const [fitting, separate] = ['A', 'B'].map((mistake) => ({ mistake, title: mistake, signals: [] }));
   const result = loadResult(stored({}, { diagnoses: [{ ...separate, foundIn: OLD }, fitting] }));
   expect([result?.diagnoses, result?.unconfirmedMistakes]).toEqual([[fitting], [separate]]);
 });

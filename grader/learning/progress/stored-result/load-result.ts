@@ -4,6 +4,7 @@ import { playableRun } from '../played-run.ts';
 import { getOwn } from '../task-records.ts';
 import { migrateResult } from './migrate-result.ts';
 import { migrateFailure, type StoredFailure } from './migrate-failure.ts';
+import { renameResultFields } from './rename-fields.ts';
 
 /*
  * A saved result may have been edited or damaged, so the fields that reports use are validated. Reports can do without
@@ -48,16 +49,16 @@ const cause = v.object({ function: text, contrasts: v.optional(v.array(contrast)
 const pathLine = v.object({ line: number, text, notes: texts });
 const calls = v.array(v.object({ functions: texts, lines: v.array(pathLine) }));
 const diagnoses = v.array(
-  v.object({ mistake: text, title: text, signs: v.array(v.object({ kind: text, says: text })) }),
+  v.object({ mistake: text, title: text, signals: v.array(v.object({ kind: text, says: text })) }),
 );
-const moments = v.array(v.object({ label: text, effect: v.optional(text), lines: texts }));
+const rows = v.array(v.object({ label: text, effect: v.optional(text), lines: texts }));
 
 const resultParts: OptionalParts<TaskResult> = {
   cause,
   scorecard: v.array(measurement),
   diagnoses,
   unconfirmedMistakes: diagnoses,
-  typeSlips: v.array(v.object({ line: number, message: text })),
+  typeErrors: v.array(v.object({ line: number, message: text })),
   steps: v.array(v.object({ title: text, functions: texts })),
   standIns: v.array(v.object({ task: text })),
   ignored: texts,
@@ -69,7 +70,7 @@ const testParts: OptionalParts<TestResult> = {
   step: number,
   output: texts,
   suiteFaults: v.array(v.object({ seed: number })),
-  diagram: v.object({ nodes: records, eras: texts, moments, arrows: records, partitions: records }),
+  diagram: v.object({ nodes: records, eras: texts, rows, arrows: records, partitions: records }),
 };
 
 const failureParts: OptionalParts<StoredFailure> = {
@@ -122,7 +123,8 @@ const failureParts: OptionalParts<StoredFailure> = {
  * Reads a result that any release has stored, in `.grade/`, a class or a browser. Returns it in today's shape and without
  * its invalid optional parts, or undefined if a required field is invalid.
  */
-export function loadResult(saved: unknown): TaskResult | undefined {
+export function loadResult(stored: unknown): TaskResult | undefined {
+  const saved = renameResultFields(stored);
   if (!v.is(requiredFields, saved)) return undefined;
   const result = withValidParts(saved as unknown as TaskResult, resultParts);
   const tests = result.tests.map((test) => ({

@@ -21,6 +21,6 @@ test('restores the fields that rows lacked before version 1.2', () => {
     { kind: 'links', at: 20, cut: [], up: [] },
     { kind: 'note', at: 20, text: 'S1 wins' },
   ]);
-  const moments = drawn.moments.map(({ opening: _opening, effectKind: _kind, prints: _prints, ...row }) => row);
-  expect(migrateDiagram({ ...drawn, moments, ending: null }).moments).toEqual(drawn.moments);
+  const rows = drawn.rows.map(({ opening: _opening, effectKind: _kind, prints: _prints, ...row }) => row);
+  expect(migrateDiagram({ ...drawn, rows, ending: null }).rows).toEqual(drawn.rows);
 });

@@ -10,12 +10,10 @@ import {
 type StoredRow = Omit<DiagramRow, 'opening'> & Partial<DiagramRow>;
 
 /** Completes the rows of a diagram that was stored before version 1.2, from their labels and lines. */
-export function migrateDiagram(
-  diagram: Omit<Diagram, 'moments'> & { readonly moments: readonly StoredRow[] },
-): Diagram {
+export function migrateDiagram(diagram: Omit<Diagram, 'rows'> & { readonly rows: readonly StoredRow[] }): Diagram {
   return {
     ...diagram,
-    moments: diagram.moments.map((row) => (isComplete(row) ? row : completeRow(row, diagram.nodes))),
+    rows: diagram.rows.map((row) => (isComplete(row) ? row : completeRow(row, diagram.nodes))),
   };
 }
 

@@ -12,13 +12,13 @@ import { citeRule } from '../views/rule-text.ts';
 /** Describes the failure that ends a drawn run, in the notation of a result's summary and with the diagram's value names. */
 export function diagramEndingOf(
   ending: RunEnding,
-  { firstRow, moments, lastRowByNode }: DrawnRun,
+  { firstRow, rows, lastRowByNode }: DrawnRun,
   { rename }: ValueNames,
   lastEvent: TraceEvent | undefined,
 ): DiagramEnding {
   const { summary, rule, nodes, isEvent, offendingEntry } = ending;
   const { got, expected } = describeDifference(ending);
-  const lastRow = firstRow + moments.length - 1;
+  const lastRow = firstRow + rows.length - 1;
   const reply = isEvent && lastEvent ? clientReplyIn(lastEvent) : undefined;
   return {
     summary: rename(readableText(summary)),

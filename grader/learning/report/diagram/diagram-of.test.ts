@@ -16,9 +16,9 @@ const cause = {
 };
 
 function markOf(failure: FailureFields, taskCause?: Cause) {
-  const { fault, moments = [] } =
+  const { fault, rows = [] } =
     diagramOf(fakeFailure({ summary: 'Broken.', trace: exampleTrace(), ...failure }), taskCause) ?? {};
-  return fault && [moments[fault.moment]?.number, fault.place, fault.did];
+  return fault && [rows[fault.row]?.number, fault.place, fault.did];
 }
 
 test('marks the faulty event, and describes the cause there only if it belongs to that event', () => {

@@ -59,7 +59,7 @@ export function diagramOfEvents(events: readonly TraceEvent[], ending?: RunEndin
   const names = new ValueNames(events, fault?.valueNames);
   const drawn = drawRun(events, names);
   const { firstRow: _firstRow, firstArrow: _firstArrow, lastRowByNode: _lastRowByNode, ...run } = drawn;
-  const faultyCall = ending && fault && locateFault(run.moments, fault, names);
+  const faultyCall = ending && fault && locateFault(run.rows, fault, names);
   return escapeDeep({
     ...run,
     ending: ending ? diagramEndingOf(ending, drawn, names, events.at(-1)) : null,
@@ -67,17 +67,17 @@ export function diagramOfEvents(events: readonly TraceEvent[], ending?: RunEndin
   });
 }
 
-/** Finds the row (`moment`) of the faulty event. The end of a long run may not include it. */
+/** Finds the row of the faulty event. The end of a long run may not include it. */
 function locateFault(rows: readonly DiagramRow[], fault: Fault, { rename }: ValueNames): FaultyCall | undefined {
   const mark = faultMarkOf(fault) ?? markOfCause(fault);
-  const moment = mark ? rows.findIndex(({ number }) => number === mark.event) : -1;
-  if (!mark || moment < 0) return undefined;
+  const row = mark ? rows.findIndex(({ number }) => number === mark.event) : -1;
+  if (!mark || row < 0) return undefined;
   const { place } = fault;
   // The place may be a slip in another function than the cause's.
   const cause = place?.function === undefined || place.function === mark.cause?.function ? mark.cause : undefined;
   const { did, should } = cause ?? {};
   return {
-    moment,
+    row,
     place: describePlace(fault, cause) ?? `event ${mark.event}`,
     ...(did !== undefined && { did: rename(did) }),
     ...(should !== undefined && { should: rename(should) }),

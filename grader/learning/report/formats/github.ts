@@ -16,7 +16,7 @@ export function githubAnnotations({ noGradeReason, gradesReferences, tasks }: Re
     .join('');
 }
 
-/** Annotates one task. `mistake` is its most likely diagnosis, and `mistake.signs` describes the evidence for it. */
+/** Annotates one task. `mistake` is its most likely diagnosis, and `mistake.signals` describes the evidence for it. */
 function annotationsOf({ id, file, problem, mistake, tests }: CardTask): readonly string[] {
   if (problem)
     return [annotation('error', { file, line: problem.line, title: `${id} can't be loaded` }, problem.message)];
@@ -41,7 +41,7 @@ function annotationsOf({ id, file, problem, mistake, tests }: CardTask): readonl
           annotation(
             'notice',
             { file, line: mistake.line, title: `${id}, most likely` },
-            `${mistake.title}\n${mistake.signs}`,
+            `${mistake.title}\n${mistake.signals}`,
           ),
         ]
       : []),

@@ -43,8 +43,8 @@ export interface CardTask {
   readonly file: string;
   /** The reason that no test could run, or null. */
   readonly problem: { readonly message: string; readonly line: number | null } | null;
-  /** The most likely mistake, or null. `signs` describes the evidence for it. */
-  readonly mistake: { readonly title: string; readonly signs: string; readonly line: number | null } | null;
+  /** The most likely mistake, or null. `signals` describes the evidence for it. */
+  readonly mistake: { readonly title: string; readonly signals: string; readonly line: number | null } | null;
   readonly tests: readonly CardTest[];
 }
 
@@ -135,13 +135,13 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
     mistake: mistake
       ? {
           title: escapeText(mistake.title),
-          signs: escapeText(mistake.signs.map(({ says }) => says).join('; ')),
+          signals: escapeText(mistake.signals.map(({ says }) => says).join('; ')),
           line,
         }
       : cause
         ? {
             title: escapeText(`the ${claimAboutCause(task)} ${cause.function}`),
-            signs: escapeText(cause.did ?? ''),
+            signals: escapeText(cause.did ?? ''),
             line,
           }
         : null,

@@ -5,8 +5,7 @@ import { escapeText } from '../../../base/text/escape.ts';
 import { renderTemplate } from './page.ts';
 import { diagramDataElement, loadViewer } from './pictures.ts';
 import { plural } from '../../../base/text/plural.ts';
-import type { ReplayedRun } from '../views/replayed-runs.ts';
-import { countRunEvents, isRunOfFailure, replayedRuns } from '../views/replayed-runs.ts';
+import { countRunEvents, isRunOfFailure, replayedRuns, type ReplayedRun } from '../views/replayed-runs.ts';
 import { transcriptAsLines } from '../views/transcript-columns.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 
@@ -32,22 +31,22 @@ function headingOf({ firstSeed }: RunResult, task: TaskResult | undefined): stri
   return task ? `${shortId(task.task)} ${escapeText(task.title)}, seed ${firstSeed}` : `Seed ${firstSeed}`;
 }
 
-/** Builds the template data for one run. `told` is the run's transcript, and `during` names its scenario. */
-function runView({ test, told, reference }: ReplayedRun): object {
-  const sides = [{ name: 'Your code', run: told }, ...(reference ? [{ name: 'The reference', run: reference }] : [])];
-  const fault = isRunOfFailure(told, test.failure) ? test.failure : undefined;
+/** Builds the template data for one run. `own` is the run's transcript, and `during` names its scenario. */
+function runView({ test, own, reference }: ReplayedRun): object {
+  const sides = [{ name: 'Your code', run: own }, ...(reference ? [{ name: 'The reference', run: reference }] : [])];
+  const fault = isRunOfFailure(own, test.failure) ? test.failure : undefined;
   const diagrams = sides.flatMap(({ name, run }) => {
-    const diagram = diagramOfTranscript(run, run === told ? fault : undefined);
+    const diagram = diagramOfTranscript(run, run === own ? fault : undefined);
     return diagram ? [{ name, diagram }] : [];
   });
   return {
     test: escapeText(titleOf(test)),
-    outcome: escapeText(told.ending?.summary ?? test.failure?.summary ?? 'Nothing went wrong.'),
+    outcome: escapeText(own.ending?.summary ?? test.failure?.summary ?? 'Nothing went wrong.'),
     during: escapeText(
-      `${told.during}${told.seed === undefined ? '' : `, seed ${told.seed}`}, ${plural(countRunEvents(told), 'event')}`,
+      `${own.during}${own.seed === undefined ? '' : `, seed ${own.seed}`}, ${plural(countRunEvents(own), 'event')}`,
     ),
     picture: diagrams.length > 0 ? diagramDataElement(diagrams) : '',
-    told: sides.map(({ name, run }) => ({
+    transcripts: sides.map(({ name, run }) => ({
       name: reference ? `${name}, every event` : 'Every event',
       lines: transcriptAsLines(run).map(escapeText),
     })),

@@ -11,6 +11,7 @@ import { encode } from '../../../harness/kernel/codec.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../../testing/browser.ts';
 import { exampleRun, exampleTrace, hostileText } from '../../../testing/example-run.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
+import { renameDiagramFields } from '../../progress/stored-result/rename-fields.ts';
 import { renderReport } from './page.ts';
 import { emptyWorkbook } from '../../study/workbook.ts';
 import { renderReplay } from './replay-page.ts';
@@ -84,7 +85,9 @@ async function writePage(text: Promise<string>, name: string): Promise<string> {
 
 /** A Figure 8 failure as the first releases stored it: without summaries, tokens, outcomes or cut links. */
 const earlierDiagram = migrateDiagram(
-  JSON.parse(readFileSync(new URL('../golden/earlier-diagram.json', import.meta.url), 'utf8')) as Diagram,
+  renameDiagramFields(
+    JSON.parse(readFileSync(new URL('../golden/earlier-diagram.json', import.meta.url), 'utf8')),
+  ) as Diagram,
 );
 
 /** Returns the row at the cursor of each run that is drawn. */
@@ -215,7 +218,7 @@ describe.runIf(report)('a run in a report', () => {
 
   test('sends keys to the focused or most visible run and ignores them in text inputs', async () => {
     const { page } = await openPage(
-      await writePage(renderReplay(resultOf({ told: [transcript, transcript] }), null, workbook), 'two.html'),
+      await writePage(renderReplay(resultOf({ transcripts: [transcript, transcript] }), null, workbook), 'two.html'),
       { viewport: { width: 1280, height: 800 } },
     );
     await expect.poll(() => rowsIn(page)).toEqual([0, 0]);
@@ -233,8 +236,10 @@ describe.runIf(report)('a run in a report', () => {
   });
 
   test('draws distant runs only for printing, each as a whole timeline', async () => {
-    const told = Array.from({ length: 6 }, () => ({ ...transcript, trace: longTrace }));
-    const { page } = await openPage(await writePage(renderReplay(resultOf({ told }), null, workbook), 'many.html'));
+    const transcripts = Array.from({ length: 6 }, () => ({ ...transcript, trace: longTrace }));
+    const { page } = await openPage(
+      await writePage(renderReplay(resultOf({ transcripts }), null, workbook), 'many.html'),
+    );
     await page.locator('.ring-node').first().waitFor();
     expect((await rowsIn(page)).length).toBeLessThan(6);
     await page.evaluate(
@@ -282,7 +287,7 @@ describe.runIf(report)('a run in a report', () => {
     await page.evaluate('for (const one of document.querySelectorAll("details:has(.viewer)")) one.open = true');
     for (const viewer of await page.locator('.viewer').all()) await viewer.scrollIntoViewIfNeeded();
     await page.locator('.viewer:has-text("diagram is damaged") + details .schedule').waitFor();
-    await expect.poll(() => rowsIn(page)).toEqual([earlierDiagram.fault?.moment]);
+    await expect.poll(() => rowsIn(page)).toEqual([earlierDiagram.fault?.row]);
     expect(await page.locator('.cluster-caption').textContent()).toMatch(/nextCommitIndex.*receives success/);
     await expect.poll(() => page.locator('.ring-node.is-leads').count()).toBeGreaterThan(0);
     expect(await page.locator('.log-grid thead').textContent()).toContain('commitIndex');
@@ -293,8 +298,8 @@ describe.runIf(report)('a run in a report', () => {
 
   test("compares a run with the reference's run of the same seed", async () => {
     const [mine, reference] = [
-      resultOf({ told: [transcript] }),
-      resultOf({ told: [{ ...transcript, trace: (trace as unknown[]).slice(0, -1) as typeof trace }] }),
+      resultOf({ transcripts: [transcript] }),
+      resultOf({ transcripts: [{ ...transcript, trace: (trace as unknown[]).slice(0, -1) as typeof trace }] }),
     ];
     const { page, problems } = await openPage(await writePage(renderReplay(mine, reference, workbook), 'replay.html'));
     await click(page, 'First difference');

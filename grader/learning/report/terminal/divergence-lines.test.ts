@@ -8,7 +8,9 @@ const second = { number: 7, at: 12, text: 'S1 gets a message that is long', more
 
 function compare(own: object, reference: object) {
   const resultOf = (run: object) =>
-    ({ tests: [{ name: 'elects', told: [{ during: 'a run', seed: 1, lines: [], ...run }] }] }) as unknown as TaskResult;
+    ({
+      tests: [{ name: 'elects', transcripts: [{ during: 'a run', seed: 1, lines: [], ...run }] }],
+    }) as unknown as TaskResult;
   return divergenceLines(resultOf(own), resultOf(reference), { paint: plain, width: 42 } as ReportOptions).slice(3);
 }
 

@@ -13,24 +13,26 @@ const LINES_SHOWN = 12;
 const INDENT = '  ';
 
 /**
- * Shows where each of the submission's runs diverges from the reference solution's run with the same seed. `told` is
- * the submission's transcript, and `told.during` names its scenario.
+ * Shows where each of the submission's runs diverges from the reference solution's run with the same seed. `own` is
+ * the submission's transcript, and `own.during` names its scenario.
  */
 export function divergenceLines(
   task: TaskResult,
   reference: TaskResult,
   { paint, width }: ReportOptions,
 ): readonly string[] {
-  return replayedRuns(task, reference).flatMap(({ test, told, reference: referenceRun }, i) => {
-    const during = escapeText(`${told.during}${told.seed === undefined ? '' : `, seed ${told.seed}`}`);
+  return replayedRuns(task, reference).flatMap(({ test, own, reference: referenceRun }, i) => {
+    const during = escapeText(`${own.during}${own.seed === undefined ? '' : `, seed ${own.seed}`}`);
     const head = [
       ...(i > 0 ? [''] : []),
       ...wrap(escapeText(titleOf(test)), width).map(paint.strong),
       ...wrap(during, width - INDENT.length).map((line) => INDENT + line),
     ];
     if (!referenceRun) return [...head, `${INDENT}The reference solution has no such run.`];
-    const [own, expected] = [linesByEvent(told), linesByEvent(referenceRun)];
-    const from = (own.length > expected.length ? own : expected).findIndex((_, n) => !isEqual(own[n], expected[n]));
+    const [actual, expected] = [linesByEvent(own), linesByEvent(referenceRun)];
+    const from = (actual.length > expected.length ? actual : expected).findIndex(
+      (_, n) => !isEqual(actual[n], expected[n]),
+    );
     if (from < 0) return [...head, `${INDENT}${paint.good('Your code does the same as the reference solution.')}`];
     const excerpt = (events: readonly (readonly TranscriptLine[])[]): readonly string[] => {
       const rest = events
@@ -43,7 +45,7 @@ export function divergenceLines(
     return [
       ...head,
       `${INDENT}The runs are identical up to this point. Then ${paint.bad('your code')}:`,
-      ...excerpt(own),
+      ...excerpt(actual),
       `${INDENT}and ${paint.good('the reference')}:`,
       ...excerpt(expected),
     ];

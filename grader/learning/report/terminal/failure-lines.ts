@@ -7,7 +7,7 @@ import { wrapHanging } from './wrap.ts';
 
 /** Formats a test failure. If `replayCommand` is given, it is printed instead of the run's events (`schedule`). */
 export function failureLines(failure: FailureView, width: number, replayCommand?: string): readonly string[] {
-  const { summary, facts, history, circumstances, schedule, output } = failure;
+  const { summary, facts, history, runSize, schedule, output } = failure;
   const lines: string[] = [];
   const append = (text: string): void => {
     for (const line of text.split('\n'))
@@ -16,8 +16,7 @@ export function failureLines(failure: FailureView, width: number, replayCommand?
   append(summary);
   for (const fact of facts) append(factLine(fact));
   if (history) lines.push('', ...historyLines(history, { width, paint: plain }), '');
-  if (circumstances !== '')
-    append(schedule.length > 0 && replayCommand === undefined ? `${circumstances}:` : circumstances);
+  if (runSize !== '') append(schedule.length > 0 && replayCommand === undefined ? `${runSize}:` : runSize);
   if (replayCommand === undefined) for (const line of logLines(schedule)) append(`  ${line}`);
   else append(`Step by step: ${replayCommand}`);
   if (output.length > 0) append(`${TEXT.itPrinted}:`);

@@ -34,13 +34,13 @@ export interface ReplayOptions extends ReportOptions {
 }
 
 /**
- * Formats a replay: one failing run event by event, its outcome, and the number of other failing tests. A test's `told`
+ * Formats a replay: one failing run event by event, its outcome, and the number of other failing tests. A test's `transcripts`
  * field holds the transcripts of its runs.
  */
 export function replayLines(result: RunResult, options: ReplayOptions): readonly string[] {
   return result.tasks.flatMap((task) => {
     if (task.problem) return taskLines(task, options);
-    const transcribed = task.tests.filter((test) => test.told?.length || isFailed(test));
+    const transcribed = task.tests.filter((test) => test.transcripts?.length || isFailed(test));
     if (transcribed.length === 0) {
       return [
         `With seed ${result.firstSeed}, nothing fails in ${plural(task.tests.length, 'test')} of ${shortId(task.task)}. --whole shows runs that pass.`,
@@ -72,19 +72,19 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
 
 /** Returns the counterexample if it is a cluster run, and otherwise the simplest failing run, if any. */
 function featuredTestName(task: TaskResult): string | undefined {
-  const runs = task.tests.filter(({ told }) => told?.length);
+  const runs = task.tests.filter(({ transcripts }) => transcripts?.length);
   return (counterexampleOf({ ...task, tests: runs }) ?? counterexampleOf(task) ?? task.tests.find(isFailed))?.name;
 }
 
 /** Formats a test's transcripts, followed by its failure. */
 function replayedLines(test: TestResult, options: ReplayOptions): readonly string[] {
-  const { failure, told = [] } = test;
+  const { failure, transcripts = [] } = test;
   const { width, paint, isFull, root } = options;
-  if (told.length === 0) return testLines(test, options);
+  if (transcripts.length === 0) return testLines(test, options);
   const cause = failure?.cause;
-  const failed = told.find((run) => isRunOfFailure(run, failure));
+  const failed = transcripts.find((run) => isRunOfFailure(run, failure));
   const mark = failure && failed && faultMarkOf(failure);
-  const runs = told.flatMap((run) => [
+  const runs = transcripts.flatMap((run) => [
     '',
     ...indented(describeRun(run, isFull), options),
     '',

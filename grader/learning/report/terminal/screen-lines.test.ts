@@ -183,7 +183,7 @@ describe('with a path', () => {
   const task: TaskResult = {
     ...taskOf({ ...failing('row', { ...row, example, path, rowCount: 4 }), step: 1 }),
     steps: [{ title: 'Count', functions: ['count'] }],
-    diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
+    diagnoses: [{ mistake: 'X', title: 'it forgets', signals: [] }],
   };
 
   test('the order is the step, the outcome, the example, the code, the mistake and the rule', () => {
@@ -257,8 +257,8 @@ describe('in a short window', () => {
   const task: TaskResult = {
     ...taskOf(failing('row', { ...row, example, path, place })),
     cause: { function: 'count' },
-    typeSlips: [{ line: 3, message: 'No such field.' }],
-    diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
+    typeErrors: [{ line: 3, message: 'No such field.' }],
+    diagnoses: [{ mistake: 'X', title: 'it forgets', signals: [] }],
   };
   const pagesAt = (columns: number, rows: number) =>
     pagesOf(screenBlocks(taskView(task, options.root), { ...options, width: columns }, true), { columns, rows }, plain);

@@ -3,12 +3,12 @@ import { escapeText } from '../../../base/text/escape.ts';
 
 /**
  * Lists the diagnoses of a solution with an injected bug, best first. Under each are the signals that support it
- * (`signs`), with their descriptions (`says`).
+ * (`signals`), with their descriptions (`says`).
  */
 export function signalLines(heading: string, diagnoses: readonly Diagnosis[]): readonly string[] {
-  const lines = diagnoses.flatMap(({ mistake, signs }) => [
+  const lines = diagnoses.flatMap(({ mistake, signals }) => [
     `  ${mistake}`,
-    ...signs.map(({ kind, says, line }) => `    [${kind}${line === undefined ? '' : `, line ${line}`}] ${says}`),
+    ...signals.map(({ kind, says, line }) => `    [${kind}${line === undefined ? '' : `, line ${line}`}] ${says}`),
   ]);
   return [heading, ...(lines.length > 0 ? lines : ['  no diagnosis'])].map(escapeText);
 }

@@ -161,11 +161,11 @@ function detailLines({ failure, sameAs }: TestView, width: number, replayCommand
   return sameAs ? wrap(`${capitalize(TEXT.sameAs)} “${sameAs.name}” above.`, width) : [];
 }
 
-/** Formats each likely mistake with the evidence for it (`signs`). */
+/** Formats each likely mistake with the evidence for it (`signals`). */
 function diagnosisLines(diagnoses: readonly DiagnosisView[], { width, paint }: ReportOptions): readonly string[] {
-  const lines = diagnoses.flatMap(({ lead, title, signs }) => [
+  const lines = diagnoses.flatMap(({ lead, title, signals }) => [
     ...wrap(`${lead}: ${title}`, width - 2).map((line) => `  ${paint.strong(line)}`),
-    ...wrapAfter('    ', `${plural(signs.length, 'sign')}: ${signs.join('; ')}`, width),
+    ...wrapAfter('    ', `${plural(signals.length, 'sign')}: ${signals.join('; ')}`, width),
   ]);
   return lines.length > 0 ? ['', ...lines] : [];
 }

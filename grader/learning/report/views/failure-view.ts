@@ -23,7 +23,7 @@ export interface FailureView {
   /** The client history of a linearizability violation, otherwise null. */
   readonly history: HistoryDiagram | null;
   /** Servers, seed and length of the run; empty for a table test. */
-  readonly circumstances: string;
+  readonly runSize: string;
   readonly schedule: readonly (LoggedEvent & { readonly time: string })[];
   /** Whether the schedule's events have times. A table row's calls don't. */
   readonly isTimed: boolean;
@@ -56,7 +56,7 @@ export function failureView(failure: Failure, root: string): FailureView {
     facts: factsOf(failure, root),
     others: (failure.rows ?? []).slice(1).map(otherRow),
     history: failure.history ? historyView(failure.history) : null,
-    circumstances: circumstancesOf(failure),
+    runSize: runSizeOf(failure),
     schedule,
     isTimed: isTimed(schedule),
     output: (failure.output ?? []).map(escapeText),
@@ -109,7 +109,7 @@ function otherRow(row: FailedRow): OtherRow {
   return { name: escapeText(row.name), got: escapeText(got), expected: escapeText(expected) };
 }
 
-function circumstancesOf(failure: Failure): string {
+function runSizeOf(failure: Failure): string {
   const { servers, seed, states } = failure;
   const parts = [
     servers !== undefined && plural(servers, 'server'),
@@ -132,5 +132,5 @@ function lengthOf({ event, events, shrunkFrom }: Failure): string {
  * input.
  */
 export function isRun(view: FailureView): boolean {
-  return view.isTimed && view.circumstances !== '';
+  return view.isTimed && view.runSize !== '';
 }

@@ -7,7 +7,7 @@ import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.t
 import { hintsFor } from './hint-sequence.ts';
 
 const task = 'task-05-a';
-const lostVote = { mistake: 'X', title: 'the vote is lost', signs: [] };
+const lostVote = { mistake: 'X', title: 'the vote is lost', signals: [] };
 const catalogue: Catalogue = {
   mistakes: [
     {
@@ -118,7 +118,7 @@ test.for([{ place: { ...call, function: 'toString' } }, {}])('the fix is the gen
 
 test('of two mistakes that behave alike, each gets its fix', () => {
   const other = { id: 'Y', task, file: '', title: 'the term is old', fix: 'Adopt the term.' };
-  const diagnoses = [lostVote, { mistake: 'Y', title: other.title, signs: [] }];
+  const diagnoses = [lostVote, { mistake: 'Y', title: other.title, signals: [] }];
   const both = { ...catalogue, mistakes: [...catalogue.mistakes, other] };
   expect(sequenceFor({}, { diagnoses }, { catalogue: both }).hints.at(-1)?.paragraphs).toEqual([
     'Fix them all.',
@@ -136,10 +136,10 @@ test('a mistake that is only a sentence has what a correct solution does, or els
 
 test('a type error gets the only hint if it is the cause, and its message is not repeated', () => {
   const error = { line: 4, message: 'your reply has no term.', kind: 'missing-field' } as const;
-  const { hints } = sequenceFor({}, { ...named, typeSlips: [{ ...error, isCause: true }] });
+  const { hints } = sequenceFor({}, { ...named, typeErrors: [{ ...error, isCause: true }] });
   expect(hints).toEqual([{ title: 'what to change', paragraphs: [expect.stringMatching(/^Correct line 4 first/)] }]);
   expect(JSON.stringify(hints)).not.toContain('no term');
-  expect(sequenceFor({}, { ...named, typeSlips: [error] }).hints).toHaveLength(2);
+  expect(sequenceFor({}, { ...named, typeErrors: [error] }).hints).toHaveLength(2);
 });
 
 const row = (name: string, actual = 1) => ({ during: name, rows: [{ name, mismatch: { kind: 'result', actual } }] });

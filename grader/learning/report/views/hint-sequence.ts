@@ -90,7 +90,7 @@ function hintsForMistake(
     hints: hints.length > 0 ? hints : [{ title: 'the likely mistake', paragraphs: [asSentence(title)] }],
     background: [
       isExplained && rule && `The rule: ${rule}`,
-      `What points to this mistake (${id}): ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
+      `What points to this mistake (${id}): ${diagnosis.signals.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
       symptom && `A typical symptom: ${symptom}`,
       why && `A common reason: ${why}`,
       source && `Source: ${source}`,

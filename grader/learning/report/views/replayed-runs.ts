@@ -3,21 +3,21 @@ import type { RunTranscript } from '../../../explain/run-transcript.ts';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
 
 /**
- * A run's transcript (`told`), paired with the reference solution's for the same test, scenario (`during`) and seed.
+ * A run's transcript (`own`), paired with the reference solution's for the same test, scenario (`during`) and seed.
  */
 export interface ReplayedRun {
   readonly test: TestResult;
-  readonly told: RunTranscript;
+  readonly own: RunTranscript;
   readonly reference: RunTranscript | undefined;
 }
 
 export function replayedRuns({ tests }: TaskResult, reference: TaskResult | undefined): readonly ReplayedRun[] {
   return tests.flatMap((test) => {
-    const referenceRuns = reference?.tests.find(({ name }) => name === test.name)?.told ?? [];
-    return (test.told ?? []).map((told) => ({
+    const referenceRuns = reference?.tests.find(({ name }) => name === test.name)?.transcripts ?? [];
+    return (test.transcripts ?? []).map((own) => ({
       test,
-      told,
-      reference: referenceRuns.find(({ during, seed }) => during === told.during && seed === told.seed),
+      own,
+      reference: referenceRuns.find(({ during, seed }) => during === own.during && seed === own.seed),
     }));
   });
 }

@@ -29,9 +29,9 @@ test('a slip takes the place of the catalogued mistake, in the report and in the
 });
 
 test('a type error that is the cause leaves no other name', () => {
-  const typeSlips = [{ line: 3, kind: 'slip', message: 'Write `of`.', isCause: true }] as const;
-  expect(namedMistakes({ ...result, typeSlips })).toEqual([]);
-  expect(hintsForSlip({ ...result, typeSlips })).toBeUndefined();
+  const typeErrors = [{ line: 3, kind: 'lint', message: 'Write `of`.', isCause: true }] as const;
+  expect(namedMistakes({ ...result, typeErrors })).toEqual([]);
+  expect(hintsForSlip({ ...result, typeErrors })).toBeUndefined();
 });
 
 test('a planned failure leaves the slip to the hints', () => {
@@ -42,9 +42,9 @@ test('a planned failure leaves the slip to the hints', () => {
 
 test("an error in TypeScript's own words has a hint, if it is the cause", () => {
   const error = { line: 3, message: 'No such field.' };
-  const hint = hintForTypeError({ ...diagnosed, typeSlips: [{ ...error, isCause: true }] });
+  const hint = hintForTypeError({ ...diagnosed, typeErrors: [{ ...error, isCause: true }] });
   expect(hint?.paragraphs).toEqual([expect.stringMatching(/^Correct line 3 first\. .*misspelled field/)]);
-  expect(hintForTypeError({ ...diagnosed, typeSlips: [error] })).toBeUndefined();
+  expect(hintForTypeError({ ...diagnosed, typeErrors: [error] })).toBeUndefined();
 });
 
 test.each([

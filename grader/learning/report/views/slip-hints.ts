@@ -28,7 +28,7 @@ export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
     return [
       {
         title: nameOfSlip(slip),
-        signs: [{ kind: 'code', says: 'the failure vanishes when this is corrected', line: slip.line }],
+        signals: [{ kind: 'code', says: 'the failure vanishes when this is corrected', line: slip.line }],
       },
     ];
   return causingTypeErrorOf(result) || overflowsStack(result) ? [] : (result.diagnoses ?? []);

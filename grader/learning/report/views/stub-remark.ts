@@ -2,7 +2,7 @@ import { hasPassingCode, isNotWritten } from '../../../grading/results/is-not-wr
 import { firstStepOf } from '../../../grading/results/lesson-steps.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { currentStep, stepProgress } from '../../../grading/results/step-progress.ts';
-import { LINT_WARNING, typeErrorsOf } from '../../../grading/results/type-errors.ts';
+import { typeErrorsOf } from '../../../grading/results/type-errors.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 
 const NOT_WRITTEN = 'Not written yet.';
@@ -12,7 +12,7 @@ export function stubRemarkOf(result: TaskResult): string {
   const { tests, steps = [] } = result;
   const typeErrors = typeErrorsOf(result);
   const stubLines = tests.filter(isNotWritten).map(({ failure }) => failure?.location?.line);
-  const leftover = typeErrors.find(({ kind, line }) => kind === LINT_WARNING && stubLines.includes(line));
+  const leftover = typeErrors.find(({ kind, line }) => kind === 'lint' && stubLines.includes(line));
   if (leftover) return `Line ${leftover.line} still calls notWritten.`;
   const faulty = [...new Set(typeErrors.flatMap(({ functions = [] }) => functions))];
   if (faulty.length > 0) return escapeText(`Fix first: ${faulty.join(', ')}.`);

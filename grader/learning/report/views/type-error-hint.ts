@@ -1,5 +1,5 @@
 import type { TaskResult, TypeDiagnostic } from '../../../grading/results/model.ts';
-import { causingTypeErrorOf, LINT_WARNING } from '../../../grading/results/type-errors.ts';
+import { causingTypeErrorOf } from '../../../grading/results/type-errors.ts';
 import type { Hint } from './hints.ts';
 
 const ADVICE: Readonly<Record<NonNullable<TypeDiagnostic['kind']>, string>> = {
@@ -10,8 +10,7 @@ const ADVICE: Readonly<Record<NonNullable<TypeDiagnostic['kind']>, string>> = {
   'missing-import': 'The helpers of `#harness` are not global. Import each one that your file uses.',
   'async-function':
     'An async function returns a promise, and a caller that expects a plain result does not wait for it. Remove `async` from the function, and every `await` in it.',
-  [LINT_WARNING]:
-    'In JavaScript, that code does not do what it appears to. Print its values with console.log, and compare them with what you meant.',
+  lint: 'In JavaScript, that code does not do what it appears to. Print its values with console.log, and compare them with what you meant.',
 };
 
 /** For an error in TypeScript's own words. */

@@ -133,7 +133,7 @@ export interface DiagnosisView {
   readonly lead: string;
   readonly title: string;
   /** Descriptions of the evidence for this mistake. */
-  readonly signs: readonly string[];
+  readonly signals: readonly string[];
 }
 
 const notes: Readonly<Record<Verdict, string>> = {
@@ -348,10 +348,10 @@ function failureKey({ summary, rule, finding, got, expected, location }: NonNull
   return JSON.stringify([summary, rule?.id, finding, got, expected, location]);
 }
 
-function diagnosisView({ title, signs }: NamedMistake, index: number): DiagnosisView {
+function diagnosisView({ title, signals }: NamedMistake, index: number): DiagnosisView {
   return {
     lead: index === 0 ? TEXT.mostLikely : 'Or',
     title: escapeText(title),
-    signs: signs.map(({ says, line }) => escapeText(withLine(says, line))),
+    signals: signals.map(({ says, line }) => escapeText(withLine(says, line))),
   };
 }

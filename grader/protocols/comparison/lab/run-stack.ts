@@ -1,4 +1,4 @@
-import { serversOf } from '../../../harness/cluster/circumstances.ts';
+import { serversOf } from '../../../harness/cluster/run-conditions.ts';
 import { defaultRunLimits, startCluster, type Cluster } from '../../../harness/cluster/cluster.ts';
 import { fastMachine } from '../../../harness/cluster/fleet.ts';
 import type { OpenNode } from '../../../harness/cluster/hosted-node.ts';
@@ -56,7 +56,7 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
     machine: fastMachine,
     manualTimers: [],
     exchangeStates: false,
-    ceilings: defaultRunLimits,
+    limits: defaultRunLimits,
     onEvent: (event) => {
       entries.onEvent(event);
       return recorder.onEvent(event);
@@ -64,7 +64,7 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
   });
   const noProgressReason = await new StackRunner(spec, cluster, entries).run();
   cluster.fleet.close();
-  const run = runOf(seed, recorder, cluster.fleet, cluster.ceiling);
+  const run = runOf(seed, recorder, cluster.fleet, cluster.exceeded);
   if (hasFailed(run)) return { run };
   return noProgressReason === undefined
     ? { run, trace: toLabTrace(spec, servers, recorder.trace.events, entries) }

@@ -1,6 +1,6 @@
 import type { DescribedRow } from '../../../explain/failure.ts';
 import type { Run } from '../../../harness/cluster/simulation.ts';
-import type { Evidence } from '../../../explain/story/evidence.ts';
+import type { StoryEvent } from '../../../explain/story/evidence.ts';
 import { storyOfEvidence } from '../../../explain/story/key-events.ts';
 import { Timeline } from '../../../explain/story/timeline.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
@@ -14,7 +14,7 @@ const REQUESTS = ['x', 'y'] as const;
 export function tellFailedAttack({ trace, servers }: Run, attack: Attack): DescribedRow {
   const timeline = new Timeline(trace.events);
   const correct = servers.filter((id) => !attack.faulty.includes(id));
-  const evidence: Evidence[] = [];
+  const evidence: StoryEvent[] = [];
   const facts = correct.includes(PRIMARY) ? [`The primary ${PRIMARY} is correct.`] : [];
   for (const request of REQUESTS) {
     const hasRequest = (value: unknown): boolean => presenceOf(request).read({ value }) !== undefined;

@@ -12,7 +12,7 @@ import type { CodeHost, Instance } from '../../../harness/cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../../../harness/protocol/registry.ts';
 import type { FailedRow, RowFacts } from '../../../harness/suite/failure-facts.ts';
 import type { Sizes } from './quorum-properties.ts';
-import type { Session } from '../../../harness/suite/session.ts';
+import type { SuiteRun } from '../../../harness/suite/suite-run.ts';
 import { TestFailure } from '../../../harness/suite/test-failure.ts';
 import { runRow } from '../../../harness/suite/table.ts';
 import type { Row } from '../../../harness/suite/row.ts';
@@ -37,16 +37,16 @@ const SHOWN_LINES = 60;
  * Creates the suite function `attacks`, which replays the submission's attacks on task 17's nodes and checks that each
  * breaks the claimed property.
  */
-export function defineAttacks(session: Session) {
+export function defineAttacks(suiteRun: SuiteRun) {
   return async function attacks({ rule, rows }: Attacked): Promise<void> {
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
-    const host = await session.loader.loadSubmission([0, 1]);
+    const host = await suiteRun.loader.loadSubmission([0, 1]);
     const failures: FailedCheck[] = [];
     for (const [i, row] of rows.entries()) {
-      session.reporter.progress(i, rows.length);
-      const failed = await new AttackCheck(session, host, row, rule).check();
+      suiteRun.reporter.progress(i, rows.length);
+      const failed = await new AttackCheck(suiteRun, host, row, rule).check();
       if (failed) failures.push(failed);
-      if (failed && session.isRerun) break;
+      if (failed && suiteRun.isRerun) break;
     }
     const [first] = failures;
     if (first)
@@ -62,14 +62,14 @@ interface FailedCheck {
 
 /** Checks the result of `findAttack` for one set of sizes. */
 class AttackCheck {
-  readonly #session: Session;
+  readonly #suiteRun: SuiteRun;
   readonly #host: CodeHost;
   readonly #sizes: AttackedSizes;
   readonly #rule: Rule;
   readonly #name: string;
 
-  constructor(session: Session, host: CodeHost, sizes: AttackedSizes, rule: Rule) {
-    this.#session = session;
+  constructor(suiteRun: SuiteRun, host: CodeHost, sizes: AttackedSizes, rule: Rule) {
+    this.#suiteRun = suiteRun;
     this.#host = host;
     this.#sizes = sizes;
     this.#rule = rule;
@@ -94,9 +94,9 @@ class AttackCheck {
     const run = await this.#run(scenarioOf(attack, this.#sizes, this.#name));
     const outcome = attackOutcomeOf(run, attack);
     const runLabel = { during: `${this.#name}: an attack on ${attack.breaks}`, seed: run.seed };
-    this.#session.reporter.transcript(run, runLabel, 'whole');
+    this.#suiteRun.reporter.transcript(run, runLabel, 'whole');
     const failed = this.#toFailure(checkAttackOutcome(attack, outcome, this.#sizes), run);
-    if (failed) this.#session.reporter.transcript(run, runLabel, 'shown');
+    if (failed) this.#suiteRun.reporter.transcript(run, runLabel, 'shown');
     else this.#recordRun(run, outcome);
     const describe = (): DescribedRow => ({
       eventLog: summarizeRun(run.trace.events, SHOWN_LINES),
@@ -108,12 +108,12 @@ class AttackCheck {
   async #callFindAttack(instance: Instance): Promise<unknown> {
     const { n, f, quorum, because } = this.#sizes;
     const row: Row = { name: this.#name, calls: [{ call: 'findAttack', args: [n, f, quorum] }], because };
-    const { calls } = await runRow(this.#session, this.#host, instance, row, this.#rule);
+    const { calls } = await runRow(this.#suiteRun, this.#host, instance, row, this.#rule);
     return calls.at(-1)?.result;
   }
 
   #run(scenario: ReturnType<typeof scenarioOf>): Promise<Run> {
-    const { part, options } = this.#session.binding;
+    const { part, options } = this.#suiteRun.binding;
     return runScenario({
       scenario,
       seed: options.firstSeed,
@@ -144,7 +144,7 @@ class AttackCheck {
   }
 
   #recordRun(run: Run, outcome: string): void {
-    this.#session.record.addRun(run.handled, { ...reachOf(run.trace.events), [`attacks on ${outcome}`]: 1 });
-    this.#session.record.addHash(digestOf(canonicalText([this.#name, run.trace.hash()])));
+    this.#suiteRun.record.addRun(run.handled, { ...reachOf(run.trace.events), [`attacks on ${outcome}`]: 1 });
+    this.#suiteRun.record.addHash(digestOf(canonicalText([this.#name, run.trace.hash()])));
   }
 }

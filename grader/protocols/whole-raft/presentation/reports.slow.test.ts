@@ -24,7 +24,7 @@ test('two leaders are explained by the votes, the wins and the crash, and by no 
 
   const diagram = diagramOf(failure);
   expect(diagram?.fault).toBeUndefined();
-  expect(JSON.stringify([story, failure.eventLog, diagram?.moments ?? '$'])).not.toContain('$');
+  expect(JSON.stringify([story, failure.eventLog, diagram?.rows ?? '$'])).not.toContain('$');
 });
 
 test('a thrown error has its line', async () => {

@@ -56,7 +56,7 @@ test.each([
 });
 
 const inStep2 = { kind: 'mutant', step: 2, isInCheckpoint: true, planted, mistake } as const;
-const broad: readonly Diagnosis[] = [{ mistake: 'NEW', title: '', signs: [{ kind: 'test', says: 'a test fails' }] }];
+const broad: readonly Diagnosis[] = [{ mistake: 'NEW', title: '', signals: [{ kind: 'test', says: 'a test fails' }] }];
 const NARROW = "Narrow NEW's signal “a test fails” to exclude this code";
 
 /** A result whose only failure is in step 2. */

@@ -46,7 +46,7 @@ function result(task: string, verdict: TestResult['verdict'], mistakeId?: string
     events: 1,
     ...(finding && { failure: fakeFailure({ summary: 'Not written.', finding }) }),
   };
-  const diagnoses = mistakeId === undefined ? [] : [{ mistake: mistakeId, title: mistakeId, signs: [] }];
+  const diagnoses = mistakeId === undefined ? [] : [{ mistake: mistakeId, title: mistakeId, signals: [] }];
   const cause = mistakeId === undefined ? undefined : { function: `function${mistakeId}` };
   return {
     task,

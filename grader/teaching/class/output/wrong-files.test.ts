@@ -36,7 +36,7 @@ const groups = groupUnnamedFailures({
     stored('alone', 1),
     stored('first of two', 2),
     stored('second', 2),
-    stored('named', 2, { diagnoses: [{ mistake: 'A', title: '', signs: [] }] }),
+    stored('named', 2, { diagnoses: [{ mistake: 'A', title: '', signals: [] }] }),
     stored('not loaded', 2, { problem: { kind: 'syntax', message: '' } }),
   ],
 });

@@ -28,8 +28,8 @@ export async function expectFigure(name: string, figure: string | RecordedFigure
 /** Returns JSON with a line for each row and each arrow, so that its diffs are readable. */
 function formatRuns(runs: readonly NamedDiagram[]): string {
   const list = (items: readonly unknown[]): string => `[\n${items.map((item) => JSON.stringify(item)).join(',\n')}\n]`;
-  const texts = runs.map(({ name, diagram: { moments, arrows, ...rest } }) => {
-    const fields = [JSON.stringify(rest).slice(1, -1), `"moments":${list(moments)}`, `"arrows":${list(arrows)}`];
+  const texts = runs.map(({ name, diagram: { rows, arrows, ...rest } }) => {
+    const fields = [JSON.stringify(rest).slice(1, -1), `"rows":${list(rows)}`, `"arrows":${list(arrows)}`];
     return `{"name":${JSON.stringify(name)},"diagram":{\n${fields.join(',\n')}}}`;
   });
   return `[${texts.join(',\n')}]\n`;

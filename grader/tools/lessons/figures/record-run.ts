@@ -37,7 +37,7 @@ export function recordRun(events: readonly TraceEvent[], excerpt: Excerpt, endin
   };
   return {
     ...diagram,
-    moments: withEarlierVotes(diagram, whole).map(reword),
+    rows: withEarlierVotes(diagram, whole).map(reword),
     // An example may inject a request of a client that the run doesn't have.
     arrows: diagram.arrows.filter(({ sender, receiver }) => sender >= 0 && receiver >= 0),
   };
@@ -48,12 +48,12 @@ function statement(text: string): Pick<DiagramRow, 'label' | 'opening'> {
 }
 
 /** Returns the excerpt's rows with the tallies of the whole run, which also count the votes of the set-up. */
-function withEarlierVotes({ nodes, moments }: Diagram, whole: Diagram): readonly DiagramRow[] {
-  return moments.map((row) => {
+function withEarlierVotes({ nodes, rows }: Diagram, whole: Diagram): readonly DiagramRow[] {
+  return rows.map((row) => {
     const changes = row.changes?.map((change) => {
       if (row.mark !== 'begin' && !change.tallies) return change;
       const { tallies } =
-        whole.moments
+        whole.rows
           .flatMap((one) => (one.at <= row.at ? (one.changes ?? []) : []))
           .findLast((one) => one.tallies && whole.nodes[one.node]?.id === nodes[change.node]?.id) ?? {};
       return tallies ? { ...change, tallies } : change;

@@ -39,11 +39,11 @@ test('prints its progress into a pipe, then a table, warnings and totals for a n
   `);
 });
 
-test('--signals lists the signals of each diagnosis, as `signs` in JSON', async () => {
+test('--signals lists the signals of each diagnosis, also in JSON', async () => {
   const { out } = await grade('dev', 'check', 'one', '--signals');
   expect(out).toContain('task-41: L41-HALF in reference\n  L41-HALF\n    [test] ');
   const json = await grade('dev', 'check', 'one', '--signals', '--brief', '--json');
-  expect(JSON.parse(json.out)).toHaveProperty('diagnosed.0.diagnoses.0.signs.0.kind', 'test');
+  expect(JSON.parse(json.out)).toHaveProperty('diagnosed.0.diagnoses.0.signals.0.kind', 'test');
 });
 
 /** Writes a file for the current test only. */

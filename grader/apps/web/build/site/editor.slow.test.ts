@@ -197,14 +197,14 @@ describe.runIf(hasBrowser())('in a browser', () => {
       {
         cause: { line: 53 },
         diagnoses: [{ mistake: 'L1-KEPT-VOTE' }],
-        typeSlips: [{ message: "Cannot find name 'location'." }],
+        typeErrors: [{ message: "Cannot find name 'location'." }],
       },
     ]);
 
     const { page } = await openSitePage(server);
     const { tasks } = await call<RunResult>(page, 'language.diagnoseRun', result, FAULTY + UNPARSEABLE);
     expect(tasks).toMatchObject([{ diagnoses: [{ mistake: 'L1-KEPT-VOTE' }] }]);
-    expect(tasks[0]?.typeSlips).toBeUndefined();
+    expect(tasks[0]?.typeErrors).toBeUndefined();
     await call(page, 'editor.setSource', FAULTY);
     // On a busy machine, the first diagnoses don't wait for the new worker.
     await expect.poll(() => call(page, 'language.diagnoseRun', result, FAULTY), { timeout: 120_000 }).toEqual(expected);

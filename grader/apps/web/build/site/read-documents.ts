@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import glob from 'fast-glob';
+import { renameFigureFields } from '../../../../learning/progress/stored-result/rename-fields.ts';
 import { FIGURE_FILES, isUnusedFigureFile, runFileOf } from '../../../../teaching/handout/figure-files.ts';
 import { withoutWalkthroughs } from '../../../../teaching/handout/learners-pages.ts';
 import { createCitationFilter } from '../../../../teaching/handout/withheld-names.ts';
@@ -85,7 +86,8 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
   const runs: Record<string, Uint8Array> = {};
   for (const file of figureFiles.filter((one) => !isUnusedFigureFile(one, pageTexts))) {
     const contents = await readFile(join(workbook, file));
-    if (runFiles.includes(file)) runs[basename(file)] = contents;
+    if (runFiles.includes(file))
+      runs[basename(file)] = Buffer.from(JSON.stringify(renameFigureFields(JSON.parse(contents.toString()))));
     else figures[file] = contents;
   }
   return { pages, sources, figures, runs };

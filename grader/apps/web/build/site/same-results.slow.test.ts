@@ -33,7 +33,7 @@ function commitmentWith(statement: string) {
 const BUGS = {
   'a wrong comparison': ['if (termAt(quorumIndex) > currentTerm) return commitIndex;', /L3-OLD-TERM/],
   'an error and a print': ['console.log("é", { quorumIndex }); throw new RangeError("no");', /"location":.*commitment/],
-  'a misspelt field': ['if (termAt(quorumIndex) !== view.curentTerm) return commitIndex;', /"typeSlips"/],
+  'a misspelt field': ['if (termAt(quorumIndex) !== view.curentTerm) return commitIndex;', /"typeErrors"/],
   'the real clock': [`${TERM_CHECK} Date.now();`, /G-NONDET/],
   "Temporal's clock": [`${TERM_CHECK} Temporal.Now.instant();`, /G-NONDET/],
   'a built-in that only browsers have': [`${TERM_CHECK} Math.sumPrecise([1]);`, /sumPrecise is not a function/],

@@ -18,7 +18,12 @@ export async function showHomeCluster(container: Element, engineScript: string):
     if (isStarting) return;
     isStarting = true;
     const schedule = startSteps(SERVER_COUNT);
-    await session.open({ stage: { servers: SERVER_COUNT }, hasClock: true, schedule, fixedStepCount: schedule.length });
+    await session.open({
+      runSetup: { servers: SERVER_COUNT },
+      hasClock: true,
+      schedule,
+      fixedStepCount: schedule.length,
+    });
     await session.advance(OPENING_MS);
     isStarting = false;
     if (!prefersReducedMotion()) playback.run();

@@ -11,7 +11,7 @@ import { fetchPackedJson } from '../assets.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
 import { backToTask, button, link, notice, pageUrl, type AppPage } from '../study/app-page.ts';
 import { solvedTaskIds } from '../study/solved-tasks.ts';
-import { clusterControls, stageOfQuery } from './cluster-controls.ts';
+import { clusterControls, runSetupOfQuery } from './cluster-controls.ts';
 import { loadLearnerCode } from './load-learner-code.ts';
 import { puzzlesAsset } from './play-data.ts';
 import { showCluster } from './show-cluster.tsx';
@@ -51,17 +51,17 @@ export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
 
   const code = await loadLearnerCode(page, task);
   if (!code) return;
-  const stage = stageOfQuery(part, query);
-  const setup = playSetupOf(task, code, { ...(stage && { stage }) });
-  const savedStage = readRunSetup(isFailedRun ? '' : await decodeFragment(fragment)).stage;
+  const runSetup = runSetupOfQuery(part, query);
+  const setup = playSetupOf(task, code, { ...(runSetup && { runSetup }) });
+  const savedSetup = readRunSetup(isFailedRun ? '' : await decodeFragment(fragment)).runSetup;
   const otherPoints = [
     ...(failed.length > 0 ? startingPointsOf(part, { failed }) : []),
     // A failed run stays in the URL after a later grading has replaced its result.
-    ...(savedStage ? startingPointsOf(part, { stage: savedStage }) : []),
+    ...(savedSetup ? startingPointsOf(part, { runSetup: savedSetup }) : []),
   ];
-  const hasOwnStage =
+  const hasOwnSetup =
     isFailedRun ||
-    (savedStage !== undefined && !setup.startingPoints.some((point) => isEqual(savedStage, point.stage)));
+    (savedSetup !== undefined && !setup.startingPoints.some((point) => isEqual(savedSetup, point.runSetup)));
   const hasChanged = isFailedRun && grading?.source !== workspace.sources()[task.id];
   const status = html('p', { role: 'status' }, [
     describeCode(task, code, {}),
@@ -77,7 +77,7 @@ export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
   });
   await showCluster(page, task, code, { ...setup, startingPoints: [...setup.startingPoints, ...otherPoints] }, [
     status,
-    ...(hasOwnStage ? [fromStart] : clusterControls(task, stage)),
+    ...(hasOwnSetup ? [fromStart] : clusterControls(task, runSetup)),
     backToTask(task),
   ]);
 }

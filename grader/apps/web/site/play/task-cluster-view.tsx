@@ -134,10 +134,10 @@ function Failure({
 
 /** Returns the row of the call that the summary lists, if the failure has a place. */
 function rowOfPlace({ test, playback }: RecordedFailure): number | undefined {
-  const { fault, moments } = playback.index.diagram;
+  const { fault, rows } = playback.index.diagram;
   const event = test.failure?.place?.number;
-  const row = event === undefined ? -1 : moments.findIndex(({ number }) => number === event);
-  return fault?.moment ?? (row < 0 ? undefined : row);
+  const row = event === undefined ? -1 : rows.findIndex(({ number }) => number === event);
+  return fault?.row ?? (row < 0 ? undefined : row);
 }
 
 /** Shows the clients' operations, if they are not linearizable. */

@@ -148,14 +148,14 @@ export class TaskCluster {
 
   /** Replays the failure with the code that failed, and stops at the event that was shown. */
   async takeOver({ source, playback: { index, cursor }, replay = {}, isPlanned }: RecordedFailure): Promise<void> {
-    const event = index.diagram.moments.slice(0, cursor.row + 1).findLast((row) => row.number !== undefined)?.number;
+    const event = index.diagram.rows.slice(0, cursor.row + 1).findLast((row) => row.number !== undefined)?.number;
     const live = await this.#start(source, replay, { findsCauses: !isPlanned });
     if (!live) return;
     const { session, setup } = live;
     const [point] = setup.startingPoints;
     await openRun(session, setup, point, point.failed?.schedule ?? []);
     const { diagram, last } = session.playback.index;
-    const row = event === undefined ? 0 : diagram.moments.findIndex(({ number }) => number === event);
+    const row = event === undefined ? 0 : diagram.rows.findIndex(({ number }) => number === event);
     // Nothing can be done after the step that fails.
     const lastOpenRow = diagram.ending ? session.rowAfter(session.schedule.length - 1) : last;
     session.playback.goTo(row < 0 ? lastOpenRow : Math.min(row, lastOpenRow));

@@ -15,7 +15,7 @@ export function start(references: Parts): void {
     const { run, shownAfterMs } = await performScript(script, (init) => openLive(program, init, []));
     const diagram = diagramOfEvents(run.trace.events);
     if (!diagram) throw new Error('The run has no events.');
-    return { diagram, firstRow: diagram.moments.findLastIndex(({ at }) => at <= shownAfterMs) };
+    return { diagram, firstRow: diagram.rows.findLastIndex(({ at }) => at <= shownAfterMs) };
   };
   self.addEventListener('message', ({ data }: MessageEvent<RaftScript>) => {
     void record(data)

@@ -25,7 +25,7 @@ export interface ClusterState {
 }
 
 export function clusterStateAt(index: DiagramIndex, row: number): ClusterState {
-  const timeMs = index.diagram.moments[row]?.at ?? 0;
+  const timeMs = index.diagram.rows[row]?.at ?? 0;
   const { nodes, messages, cutLinks } = frameAt(index, { row, fraction: 0, timeMs, stepwiseUntil: 0 });
   const { rows } = gridAt(index, row);
   const servers = nodes.map(({ id, role, eraName, timeout }, node): Server => ({

@@ -114,7 +114,12 @@ export class SceneGuide {
 
   #openRun(schedule: Schedule): Promise<void> {
     const fixedStepCount = (this.#checkpoints[0]?.schedule ?? schedule).length;
-    return this.session.open({ stage: { servers: this.scene.serverCount }, hasClock: true, schedule, fixedStepCount });
+    return this.session.open({
+      runSetup: { servers: this.scene.serverCount },
+      hasClock: true,
+      schedule,
+      fixedStepCount,
+    });
   }
 
   /** The reader may also make the scene's move in the ring. Any other action leaves the scene. */
@@ -122,7 +127,7 @@ export class SceneGuide {
     const { schedule, playback } = this.session;
     const { beat, row, schedule: before } = this.#latest;
     const [step, ...others] = schedule.slice(before.length);
-    const isAtBeat = others.length === 0 && step?.at === playback.index.diagram.moments[row]?.at;
+    const isAtBeat = others.length === 0 && step?.at === playback.index.diagram.rows[row]?.at;
     this.#hasActed = isAtBeat && !this.#isChanged && isSameAction(step?.choice, beat.next?.choice);
     this.#isChanged = !this.#hasActed;
     this.#checkedRow = row;
@@ -141,7 +146,7 @@ export class SceneGuide {
     const cluster = clusterStateAt(playback.index, row);
     const beat = this.scene.beats[this.#checkpoints.length]?.(cluster, this.#checkpoints[0]?.cluster ?? cluster);
     if (!beat) throw new Error('The last beat of a scene must not offer a move.');
-    const stepCount = playback.index.diagram.moments[row]?.stepCount;
+    const stepCount = playback.index.diagram.rows[row]?.stepCount;
     this.#checkpoints.push({ beat, cluster, row, schedule: schedule.slice(0, stepCount) });
     [this.#hasActed, this.#checkedRow] = [false, row];
     playback.goTo(row);

@@ -101,7 +101,7 @@ test.each<[string, Place | undefined, readonly number[]]>([
 test('a planned failure shows the same excerpt in the editor and the summary, but no marked line or mistake', () => {
   const result: TaskResult = {
     ...failingAt({ kind: 'line', proof: 'slip', line: 4 }),
-    diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
+    diagnoses: [{ mistake: 'X', title: 'it forgets', signals: [] }],
   };
   expect(viewOf(result)).toMatchObject({ marks: [{ line: 4 }], mistake: 'it forgets' });
   const { excerpt, counterexample, marks, mistake } = viewOf({ ...result, isPlannedFailure: true });
@@ -126,9 +126,9 @@ test('marks a lint warning that causes the failure with its message, and omits o
   const result: TaskResult = {
     ...failingWith({ summary: 'Wrong.' }),
     cause: { function: 'quorumMatch' },
-    typeSlips: [
-      { line: 4, kind: 'slip', message: 'Write `===`.', hasRun: true, isCause: true },
-      { line: 9, kind: 'slip', message: 'Write `of`.', hasRun: false },
+    typeErrors: [
+      { line: 4, kind: 'lint', message: 'Write `===`.', hasRun: true, isCause: true },
+      { line: 9, kind: 'lint', message: 'Write `of`.', hasRun: false },
     ],
   };
   const { marks, typeErrors } = viewOf(withPlace(result));

@@ -123,7 +123,7 @@ beforeAll(() => {
   copyFileSync(join(import.meta.dirname, '../../../../..', TASK, 'contract.ts'), join(folder, 'contract.ts'));
   const functions = bodies.map((body, i) => `function case${i}() { ${body} }`);
   writeFileSync(join(folder, 'part.ts'), [HEAD, ...functions, TAIL].join('\n'));
-  warnings = findTypeErrors(join(folder, 'part.ts')).filter(({ kind }) => kind === 'slip');
+  warnings = findTypeErrors(join(folder, 'part.ts')).filter(({ kind }) => kind === 'lint');
 });
 
 test.each(WARNINGS)('warns of %s', (code, message) => {

@@ -18,12 +18,12 @@ export interface PerformedScript {
 
 /** Makes real Raft nodes follow the script, by choosing timeouts and deliveries. Throws if they can't. */
 export async function performScript(script: RaftScript, open: OpenNode): Promise<PerformedScript> {
-  const stage = { servers: script.serverCount, atOnce: { timers: [] } };
-  const run = await openManualRun(SCRIPT_PART, open, stage);
+  const runSetup = { servers: script.serverCount, atOnce: { timers: [] } };
+  const run = await openManualRun(SCRIPT_PART, open, runSetup);
   const currentTerms = new Map<number, number>();
   let shownAfterMs = 0;
   try {
-    await run.play(initialSchedule(SCRIPT_PART, stage));
+    await run.play(initialSchedule(SCRIPT_PART, runSetup));
     for (const [i, termScript] of script.terms.entries()) {
       const { leader, voters, rounds } = termScript;
       const term = i + 1;

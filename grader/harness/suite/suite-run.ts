@@ -2,29 +2,29 @@ import type { SuiteBinding } from './binding.ts';
 import type { Lookahead, RunId, Simulated } from './lookahead.ts';
 import type { PassedRun } from './outcome.ts';
 import { PaceChooser } from './pace.ts';
-import { CaseRunner } from './session/case-runner.ts';
-import { CodeLoader } from './session/code-loader.ts';
-import type { Explainer } from './session/explainer.ts';
-import { SessionState, type SessionHosts } from './session/session-state.ts';
-import type { TestRecord } from './session/test-record.ts';
-import { TestReporter } from './session/test-reporter.ts';
-import { TestRunner } from './session/test-runner.ts';
+import { CaseRunner } from './suite-run/case-runner.ts';
+import { CodeLoader } from './suite-run/code-loader.ts';
+import type { Explainer } from './suite-run/explainer.ts';
+import { SuiteRunState, type SuiteHosts } from './suite-run/suite-run-state.ts';
+import type { TestRecord } from './suite-run/test-record.ts';
+import { TestReporter } from './suite-run/test-reporter.ts';
+import { TestRunner } from './suite-run/test-runner.ts';
 
 /** Gives `table`, `simulate` and the other test functions what they need to run one suite file on one submission. */
-export class Session {
+export class SuiteRun {
   readonly loader: CodeLoader;
   readonly reporter: TestReporter;
   readonly caseRunner: CaseRunner;
   readonly testRunner: TestRunner;
   readonly paceChooser = new PaceChooser();
-  readonly #state: SessionState;
+  readonly #state: SuiteRunState;
 
   constructor(
     binding: SuiteBinding,
-    hosts: SessionHosts,
-    createExplainer: (state: SessionState, reporter: TestReporter) => Explainer,
+    hosts: SuiteHosts,
+    createExplainer: (state: SuiteRunState, reporter: TestReporter) => Explainer,
   ) {
-    const state = new SessionState(binding, hosts);
+    const state = new SuiteRunState(binding, hosts);
     this.#state = state;
     this.loader = new CodeLoader(state, hosts.onTrial);
     this.reporter = new TestReporter(state, (run, reported) => explainer.transcribe(run, reported));

@@ -3,7 +3,7 @@ import type { FailureFacts } from '../failure-facts.ts';
 import type { Measurement, TranscriptHead, TestVerdict } from '../outcome.ts';
 import { scenarioQueryFor } from '../scenario-query.ts';
 import type { Explainer } from './explainer.ts';
-import type { SessionState } from './session-state.ts';
+import type { SuiteRunState } from './suite-run-state.ts';
 
 export interface TestOutcome {
   readonly verdict: TestVerdict;
@@ -13,10 +13,10 @@ export interface TestOutcome {
 
 /** Emits the current test's progress, transcripts and result. */
 export class TestReporter {
-  readonly #state: SessionState;
+  readonly #state: SuiteRunState;
   readonly #transcribe: Explainer['transcribe'];
 
-  constructor(state: SessionState, transcribe: Explainer['transcribe']) {
+  constructor(state: SuiteRunState, transcribe: Explainer['transcribe']) {
     this.#state = state;
     this.#transcribe = transcribe;
   }
@@ -54,7 +54,7 @@ export class TestReporter {
   }
 
   #emitTranscript(run: TranscriptHead): void {
-    this.#state.binding.emit({ kind: 'told', test: this.#state.testName, run });
+    this.#state.binding.emit({ kind: 'transcript', test: this.#state.testName, run });
   }
 
   #withScenario(failure: FailureFacts): FailureFacts {

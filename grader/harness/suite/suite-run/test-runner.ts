@@ -12,7 +12,7 @@ import { runBackwards } from '../shared-runs.ts';
 import { TestFailure, HostTerminated, RowCheckError } from '../test-failure.ts';
 import type { CaseRunner } from './case-runner.ts';
 import { isStrict, type Explainer } from './explainer.ts';
-import type { SessionState } from './session-state.ts';
+import type { SuiteRunState } from './suite-run-state.ts';
 import { TestRecord } from './test-record.ts';
 import type { TestReporter, TestOutcome } from './test-reporter.ts';
 
@@ -20,13 +20,13 @@ type TestBody = () => Promise<void>;
 
 /** Takes each test from its start to its result: the body, and then its explanation or measurements. */
 export class TestRunner {
-  readonly #state: SessionState;
+  readonly #state: SuiteRunState;
   readonly #caseRunner: CaseRunner;
   readonly #reporter: TestReporter;
   readonly #explainer: Explainer;
   #hasFailedTest = false;
 
-  constructor(state: SessionState, caseRunner: CaseRunner, reporter: TestReporter, explainer: Explainer) {
+  constructor(state: SuiteRunState, caseRunner: CaseRunner, reporter: TestReporter, explainer: Explainer) {
     this.#state = state;
     this.#caseRunner = caseRunner;
     this.#reporter = reporter;

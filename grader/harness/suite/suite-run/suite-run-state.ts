@@ -9,7 +9,7 @@ import { TestRecord } from './test-record.ts';
  * The hosts that execute the submission, the reference solution, and trials (`onTrial`): reruns that mix the
  * two to find the faulty function.
  */
-export interface SessionHosts {
+export interface SuiteHosts {
   readonly submissionHost: CodeHost;
   readonly reference?: CodeHost | undefined;
   readonly onTrial?: CodeHost | undefined;
@@ -17,16 +17,16 @@ export interface SessionHosts {
 
 type StateOverrides = Partial<
   Pick<
-    SessionState,
+    SuiteRunState,
     'binding' | 'host' | 'record' | 'isRerun' | 'checksOutputs' | 'caseSeed' | 'lookahead' | 'listedScenarios'
   >
 >;
 
 /**
- * The state that the parts of a session share. A test's body takes no arguments, so it is rerun with other code or
+ * The state that the parts of a suite's run share. A test's body takes no arguments, so it is rerun with other code or
  * options by overriding fields here. Don't keep a field's value beyond one run of the body.
  */
-export class SessionState {
+export class SuiteRunState {
   binding: SuiteBinding;
   /** Executes the code under test: the submission, except in a rerun. */
   host: MonitoredCodeHost;
@@ -51,7 +51,7 @@ export class SessionState {
   /** Set while a body runs only to list its scenarios. The list ends where the body first needs the submission. */
   listedScenarios: Simulated[] | undefined;
 
-  constructor(binding: SuiteBinding, { submissionHost, reference, onTrial }: SessionHosts) {
+  constructor(binding: SuiteBinding, { submissionHost, reference, onTrial }: SuiteHosts) {
     this.binding = binding;
     this.host = this.monitor(submissionHost);
     this.referenceHost = reference && !binding.isReference ? this.monitor(reference) : undefined;

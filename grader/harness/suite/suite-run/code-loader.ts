@@ -2,14 +2,14 @@ import type { CodeHost, Instance } from '../../cluster/code-host.ts';
 import type { MonitoredCodeHost } from '../monitored-code-host.ts';
 import { StandInCodeHost } from '../stand-in-code-host.ts';
 import { failureOfFault } from '../test-failure.ts';
-import type { SessionState } from './session-state.ts';
+import type { SuiteRunState } from './suite-run-state.ts';
 
 /** Loads the code that a test runs. */
 export class CodeLoader {
-  readonly #state: SessionState;
+  readonly #state: SuiteRunState;
   readonly #unmonitoredTrialHost: CodeHost | undefined;
 
-  constructor(state: SessionState, trialHost: CodeHost | undefined) {
+  constructor(state: SuiteRunState, trialHost: CodeHost | undefined) {
     this.#state = state;
     this.#unmonitoredTrialHost = trialHost;
   }

@@ -4,7 +4,7 @@ import { CHECK_OUTPUTS } from '../contract/check-outputs.ts';
 import type { Contract } from '../contract/shapes.ts';
 import type { FailureFacts } from '../failure-facts.ts';
 import { catchFailure, HostTerminated, TestFailure } from '../test-failure.ts';
-import type { SessionState } from './session-state.ts';
+import type { SuiteRunState } from './suite-run-state.ts';
 
 /*
  * Checks, checkers and supplied code rely on the contract's types, so a malformed output makes them throw, often long
@@ -14,7 +14,7 @@ import type { SessionState } from './session-state.ts';
  */
 
 /** Runs a test's body, and replaces a crash that a malformed output caused with a failure at that output. */
-export async function runAndLocateMalformedOutput(state: SessionState, body: () => Promise<void>): Promise<void> {
+export async function runAndLocateMalformedOutput(state: SuiteRunState, body: () => Promise<void>): Promise<void> {
   const { binding, host, testName, isRerun } = state;
   const before = { record: state.record.copy(), printed: host.printed };
   try {
@@ -39,7 +39,7 @@ export async function runAndLocateMalformedOutput(state: SessionState, body: () 
   }
 }
 
-function shouldCheckOutputs(thrown: unknown, { binding, host, caseSeed, needsOnlyVerdict }: SessionState): boolean {
+function shouldCheckOutputs(thrown: unknown, { binding, host, caseSeed, needsOnlyVerdict }: SuiteRunState): boolean {
   // In `grade fuzz`, each generated case is checked separately, so the whole search is not repeated.
   if (thrown instanceof HostTerminated || (binding.options.search && caseSeed === undefined)) return false;
   if (!(thrown instanceof TestFailure)) return true;

@@ -2,14 +2,14 @@ import type { SuiteOptions } from '../binding.ts';
 import type { PaceChooser } from '../pace.ts';
 import { catchFailure, type TestFailure } from '../test-failure.ts';
 import { runAndLocateMalformedOutput } from './malformed-output.ts';
-import type { SessionState } from './session-state.ts';
+import type { SuiteRunState } from './suite-run-state.ts';
 
 /** Runs the body of a test or of a generated case, and repeats it if it may have failed because of the pace or a malformed output. */
 export class CaseRunner {
-  readonly #state: SessionState;
+  readonly #state: SuiteRunState;
   readonly #paceChooser: PaceChooser;
 
-  constructor(state: SessionState, paceChooser: PaceChooser) {
+  constructor(state: SuiteRunState, paceChooser: PaceChooser) {
     this.#state = state;
     this.#paceChooser = paceChooser;
   }
