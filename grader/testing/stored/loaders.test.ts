@@ -34,11 +34,11 @@ const readJson = (...path: string[]): unknown => JSON.parse(readFileSync(join(..
 const entriesIn = (root: string, name: string) =>
   (readJson(root, `.grade/${name}.json`) as { tasks: Record<string, unknown> }).tasks;
 
-/** What a migration must keep of a result. */
 /** Up to 1.4.0, the rows were stored as `moments`. */
 const rowCountOf = (diagram: Partial<Record<'rows' | 'moments', readonly unknown[]>> = {}) =>
   (diagram.rows ?? diagram.moments)?.length;
 
+/** What a migration must keep of a result. */
 function essenceOf({ points, maxPoints, tests, diagnoses }: TaskResult) {
   return {
     points,

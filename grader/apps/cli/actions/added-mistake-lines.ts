@@ -1,3 +1,4 @@
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { mistakeFilesOf } from '../../../teaching/authoring/add-mistake/mistake-files.ts';
 import { formatList } from '../../../base/text/format-list.ts';
 import { wrap } from '../../../learning/report/terminal/wrap.ts';
@@ -61,7 +62,7 @@ function describeVerdict({ verdict, mistake, shown }: AddedMistake): readonly st
     case 'named':
       return [
         "The file's report now says:",
-        `  Most likely: ${mistake.title}`,
+        `  ${TEXT.mostLikely}: ${mistake.title}`,
         ...(verdict.others.length > 0
           ? [
               `It collides with ${formatList(verdict.others)}, so both are named. A row that tells them apart would name one.`,

@@ -1,3 +1,4 @@
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { DrillQueue, NEW_QUESTIONS_MAX, type RatedAnswer } from '../../../learning/study/drill-queue.ts';
 import type { StudyHistory } from '../../../learning/study/history.ts';
 import type { DrillPlan } from '../../../learning/study/plan-drill.ts';
@@ -77,7 +78,7 @@ async function askQuestion(
   print(gradeLines(reviews, at, options));
   for (;;) {
     const input = await ask(
-      '  How did it go? 1 to 4, q to quit> ',
+      `  ${TEXT.howDidItGo} 1 to 4, q to quit> `,
       (text) => isQuit(text) || parseGrade(text) !== undefined,
     );
     if (input.kind !== 'line') return input.kind === 'interrupted' ? 'interrupted' : 'quit';

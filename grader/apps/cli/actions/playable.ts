@@ -1,4 +1,5 @@
 import { manualRunNodes } from '../../../harness/protocol/manual-run.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { nodeFactoryOf, playableTasks } from '../../../protocols/index.ts';
 import type { RunSetup } from '../../../harness/protocol/run-setup.ts';
 import { serversMinOf, supportsByzantine, withByzantineServer } from '../../../learning/play/cluster-options.ts';
@@ -16,7 +17,7 @@ export function isPlayable({ manifest }: Pick<Task, 'manifest'>): boolean {
 
 export async function explainUnplayable(context: CommandContext, { id }: Pick<Task, 'id'>): Promise<string> {
   const others = await formatAvailableTasks(context, playableTasks());
-  return `${shortId(id)} can't be played, because its code does not run inside a single server. Playable tasks: ${others}.`;
+  return `${shortId(id)} ${TEXT.cannotBePlayed} Playable tasks: ${others}.`;
 }
 
 export async function requirePlayable(context: CommandContext, task: Pick<Task, 'id' | 'manifest'>): Promise<void> {

@@ -10,6 +10,7 @@ import { readLastRun, readLastRunOf } from '../../../learning/progress/last-run.
 import type { Task } from '../../../grading/results/model.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { describeMissingRun } from './describe-missing-run.ts';
 import { isGradingAlias } from '../aliases.ts';
 import type { CommandContext } from '../command-context.ts';
@@ -32,7 +33,7 @@ export async function resolveTasks(context: CommandContext, selectors: readonly 
     const { withClosestAnswers } = await import('./look-up.ts');
     throw new UsageError(await withClosestAnswers(context, 'common mistakes', message));
   }
-  if (chosen.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
+  if (chosen.length === 0) throw new UsageError(TEXT.noTasks);
   const unusable = broken.filter(({ id }) => chosen.includes(id));
   if (unusable.length > 0) throw new Error(unusable.map(({ message }) => message).join('\n'));
   return tasks.filter(({ id }) => chosen.includes(id));

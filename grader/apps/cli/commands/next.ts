@@ -1,5 +1,6 @@
 import { findChangedTasks } from '../../../learning/progress/changed-files.ts';
 import { setCurrentTask, readProgress } from '../../../learning/progress/progress.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { readTaskGoal } from '../../../learning/study/read-lesson.ts';
 import { readHistory } from '../../../learning/study/read-history.ts';
 import { stateOf } from '../../../learning/study/next-question.ts';
@@ -58,7 +59,7 @@ async function showNext(
   ]);
   for (const warning of [...broken.map(({ message }) => message), ...(problem === null ? [] : [problem])])
     terminal.note(warning);
-  if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
+  if (tasks.length === 0) throw new UsageError(TEXT.noTasks);
   const changed = await findChangedTasks(root, tasks, progress);
   const statuses = taskStatuses(tasks, progress, changed);
   const electives = electiveStatuses(statuses);

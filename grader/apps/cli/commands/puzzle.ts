@@ -1,3 +1,4 @@
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { playableTasks } from '../../../protocols/index.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { nearest } from '../../../base/text/nearest.ts';
@@ -21,7 +22,7 @@ const LIST_HINT = 'Run `npx grade play --list` to list the puzzles.';
 export async function pickUnsolvedPuzzle(context: CommandContext, task: Task | undefined): Promise<Puzzle | string> {
   const entries = await orderedPuzzlesOf(context, task);
   if (entries.length === 0)
-    throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST_HINT}` : 'This workbook has no puzzles.');
+    throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST_HINT}` : TEXT.noPuzzles);
   return nextPuzzle(entries) ?? `You have solved every puzzle${task ? ` of ${shortId(task.id)}` : ''}. ${LIST_HINT}`;
 }
 

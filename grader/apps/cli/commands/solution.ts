@@ -18,6 +18,7 @@ import { wrap } from '../../../learning/report/terminal/wrap.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../base/usage-error.ts';
+import { describeUnsolved } from '../../../learning/report/views/shared-texts.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
 import { taskArgument } from '../options.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
@@ -146,7 +147,7 @@ export async function whyHidden(
   if (best >= maxPoints) return null;
   const name = shortId(id);
   return (
-    `${name} is not solved yet: your best is ${best} of ${plural(maxPoints, 'point')}. The solution unlocks at full points. ` +
+    `${describeUnsolved(name, best, plural(maxPoints, 'point'))} The solution unlocks at full points. ` +
     `For a hint: npx grade hint ${name}.${hasArchive(root) ? '' : ` To see it anyway: npx grade solution ${name}${step === undefined ? '' : ` --step ${step}`} --reveal`}`
   );
 }

@@ -5,6 +5,7 @@ import { currentElective, nextTask, taskStatuses } from '../../../learning/progr
 import { completionText } from '../../../learning/report/views/progress-text.ts';
 import { shortId } from '../../../grading/workbook/task-id.ts';
 import { UsageError } from '../../../base/usage-error.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
 import { offerLostWork } from '../actions/lost-work.ts';
@@ -59,7 +60,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
 async function selectTaskToWatch(context: CommandContext, selectors: readonly string[]): Promise<Task | null> {
   if (selectors.length === 0) {
     const [{ tasks }, progress] = await Promise.all([context.loadTasks(), readProgress(context.root)]);
-    if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
+    if (tasks.length === 0) throw new UsageError(TEXT.noTasks);
     const statuses = taskStatuses(tasks, progress);
     return (currentElective(statuses) ?? nextTask(statuses))?.task ?? null;
   }

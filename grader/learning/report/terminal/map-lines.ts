@@ -109,10 +109,7 @@ function nextLines(
   { paint, width }: ReportOptions,
 ): readonly string[] {
   const next = nextTask(rows);
-  if (!next)
-    return rows.length === 0
-      ? ['There are no tasks in this workbook yet.']
-      : wrap(completionText(rows), width).map(paint.good);
+  if (!next) return rows.length === 0 ? [TEXT.noTasks] : wrap(completionText(rows), width).map(paint.good);
   const { task } = next;
   const text =
     `Next: ${shortId(task.id)} ${task.manifest.title}. Open ${taskFolder(task.id)}/${task.manifest.file} ` +

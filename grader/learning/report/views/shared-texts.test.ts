@@ -9,15 +9,22 @@ const root = join(import.meta.dirname, '../../../..');
 
 const SCREENS = [
   'grader/learning/{report,play,progress}/**/*.ts',
-  'grader/apps/web/**/*.{ts,tsx,css}',
+  'grader/apps/{cli,web}/**/*.{ts,tsx,css}',
   'templates/*.hbs',
   'templates/{report,site}/*',
 ];
 /** A shorter phrase often recurs by chance, so it counts only if `TEXT` has it. */
 const WORDS_MIN = 4;
 
-/** Clauses that belong to different sentences in each file. */
-const EXCEPTIONS: readonly string[] = ['in … or its helpers', "it can't be read", 'it is not a regular file'];
+/** Clauses that belong to different sentences in each file, or that one file has with a link inside. */
+const EXCEPTIONS: readonly string[] = [
+  'in … or its helpers',
+  "it can't be read",
+  'it is not a regular file',
+  'all tasks and electives',
+  'search for bugs that the tests missed',
+  'follow the ten-day route',
+];
 
 /** Stands for an interpolated value. */
 const VALUE = '…';
@@ -67,7 +74,9 @@ test('no sentence, label or heading of the screens is spelled in two files', () 
   });
   const repeated = [...Map.groupBy(uses, ({ phrase }) => phrase)].filter(([, { length }]) => length > 1);
 
-  const unexpected = repeated.filter(([phrase]) => !EXCEPTIONS.includes(phrase));
+  // Each command describes its own options, and words its own usage errors.
+  const isUsageText = (all: typeof uses): boolean => all.every(({ file }) => file.startsWith('grader/apps/cli/'));
+  const unexpected = repeated.filter(([phrase, all]) => !EXCEPTIONS.includes(phrase) && !isUsageText(all));
   expect(unexpected.map(([phrase, all]) => `${phrase}: ${all.map(({ file }) => file).join(', ')}`)).toEqual([]);
   expect(files).not.toEqual([]);
 });

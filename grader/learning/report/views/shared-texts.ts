@@ -23,9 +23,11 @@ export const TEXT = {
   startOver: 'Start over',
   startingCluster: 'Starting the cluster…',
   compilingCode: 'Compiling your code…',
+  cannotBePlayed: "can't be played, because its code does not run inside a single server.",
   infiniteLoop: 'Is there an infinite loop?',
 
   // Progress
+  noTasks: 'There are no tasks in this workbook yet.',
   eachMarkIsAStep: 'Each mark is a step',
   anyOrder: 'the grader uses reference code for the tasks you skip.',
   notCounted: 'not counted in the total',
@@ -39,6 +41,8 @@ export const TEXT = {
   practiseInterview: 'Practise interview questions',
   askAll: 'Ask all, due or not',
   drillFinished: 'That is all for now',
+  howDidItGo: 'How did it go?',
+  noPuzzles: 'This workbook has no puzzles.',
   nothingAnswered: 'No questions answered.',
   par: 'Par is the length of the shortest known solution.',
 } as const;
@@ -52,6 +56,10 @@ export function introduceStepDiff(sign: RemovalSign): string {
 
 export function introduceFixDiff(sign: RemovalSign): string {
   return `The bug (${sign}) and its fix (+) in code`;
+}
+
+export function describeUnsolved(subject: string, best: number, outOf: string): string {
+  return `${subject} is not solved yet: your best is ${best} of ${outOf}.`;
 }
 
 export function pointToStep({ number, title }: { readonly number: number; readonly title: string }): string {

@@ -1,5 +1,6 @@
 import { plural } from '../../../../base/text/plural.ts';
 import { taskTitle } from '../../../../grading/workbook/task-title.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
 import { PLAY_INDEX_ASSET, type PlayIndex } from '../play/play-data.ts';
@@ -33,10 +34,7 @@ startPage(async (page) => {
   }
 
   const reason = task
-    ? notice(
-        `“${taskTitle(task)}” can't be played, because its code does not run inside a single server. Choose a task below.`,
-        [backToTask(task)],
-      )
+    ? notice(`“${taskTitle(task)}” ${TEXT.cannotBePlayed} Choose a task below.`, [backToTask(task)])
     : name !== null && unknownTaskNotice(name);
   app.replaceChildren(
     ...(reason ? [reason] : []),

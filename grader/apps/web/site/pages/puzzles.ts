@@ -17,7 +17,7 @@ const GROUPS = {
 
 startPage(async (page) => {
   const { puzzles } = await fetchJson<PlayIndex>(PLAY_INDEX_ASSET);
-  if (puzzles.length === 0) return page.app.replaceChildren(notice('This workbook has no puzzles.'));
+  if (puzzles.length === 0) return page.app.replaceChildren(notice(TEXT.noPuzzles));
   const render = (): void => page.app.replaceChildren(...renderPuzzles(page, puzzles));
   page.workspace.subscribe(({ kind }) => kind === 'records' && render());
   render();

@@ -1,6 +1,7 @@
 import { taskStatuses } from '../../../../learning/progress/task-status.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { plural } from '../../../../base/text/plural.ts';
+import { describeUnsolved } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson, siteUrl } from '../assets.ts';
 import {
@@ -80,7 +81,7 @@ function waitUntilUnlocked({ app, book, workspace }: AppPage, task: Task, subjec
     const check = (): void => {
       const [status] = taskStatuses([task], workspace.progress());
       if (!status || status.best === status.max) return unlock();
-      const message = `This task is not solved yet: your best is ${status.best} of ${plural(status.max, 'point')}. The solutions unlock at full points. If you are stuck, grade your code and take a hint.`;
+      const message = `${describeUnsolved('This task', status.best, plural(status.max, 'point'))} The solutions unlock at full points. If you are stuck, grade your code and take a hint.`;
       const reveal = book.allowsReveal ? [button('See the solution anyway', confirmReveal)] : [];
       app.replaceChildren(notice(message, [backToTask(task), ...reveal]));
     };

@@ -96,7 +96,7 @@ export class DrillPanel {
       answer,
       html('p', { class: 'aside' }, ['Lesson: ', link(question.lesson.title, lessonUrl(question.lesson))]),
       html('div', { 'class': 'grades', 'role': 'group', 'aria-labelledby': 'how' }, [
-        html('p', { id: 'how', class: 'aside' }, 'How did it go? The question returns in:'),
+        html('p', { id: 'how', class: 'aside' }, `${TEXT.howDidItGo} The question returns in:`),
         ...buttons,
       ]),
     );
