@@ -75,7 +75,7 @@ export type {
   Workload,
 } from '../protocols/comparison/lab.ts';
 export { benchmarkStack } from '../protocols/comparison/helpers/benchmark.ts';
-export { buildReport, type SamplePair } from '../protocols/comparison/helpers/build-report.ts';
+export { buildReport, type SamplePair } from '../protocols/comparison/helpers/benchmark.ts';
 export { countDistinct, sumBy } from '../protocols/comparison/helpers/counting.ts';
 export { phasesOf, type PhaseMessage, type RunPhase } from '../protocols/comparison/helpers/phases.ts';
 export { readMessage, type MessageFacts } from '../protocols/comparison/helpers/read-message.ts';
@@ -136,8 +136,8 @@ export type {
 export { isFromMajority } from '../protocols/paxos/majority.ts';
 export { keyOf, SearchQueue } from '../protocols/paxos/models/search-tools.ts';
 export type { Adversaries, Behaviour } from '../harness/node/behaviour.ts';
-export type { Goal, LoneAttack, LoneAttackStep, System } from '../protocols/byzantine-faults/attack.ts';
-export type { Classified, FaultClass, Observation } from '../protocols/byzantine-faults/observations.ts';
+export type { Goal, LoneAttack, LoneAttackStep, System } from '../protocols/byzantine-faults/parts.ts';
+export type { Classified, FaultClass, Observation } from '../protocols/byzantine-faults/parts.ts';
 export type { Addressed, Heard, LiesAtHand, ShellPart, View } from '../harness/adversary/shell-part.ts';
 export { suppliedFaults } from '../harness/adversary/supplied-faults.ts';
 export type { FaultsPart, Transport } from '../protocols/byzantine-faults/parts.ts';
@@ -165,7 +165,7 @@ export type {
 } from '../protocols/pbft/evidence.ts';
 export type { PbftContext, PbftPart, PbftParts } from '../protocols/pbft/parts.ts';
 export type { PbftClientState, PbftConfig, PbftState } from '../protocols/pbft/state.ts';
-export { replicasOf, subsetsOf } from '../protocols/pbft/threshold/attack.ts';
+export { replicasOf, subsetsOf } from '../protocols/pbft/threshold/parts.ts';
 export type {
   Attack,
   AttackStep,
@@ -175,7 +175,7 @@ export type {
   SplitWitness,
   SystemModel,
   ThresholdPart,
-} from '../protocols/pbft/threshold/attack.ts';
+} from '../protocols/pbft/threshold/parts.ts';
 export type {
   Precommit,
   Prevote,
@@ -187,7 +187,7 @@ export type {
 } from '../protocols/tendermint/messages.ts';
 export type { TendermintContext, TendermintPart, TendermintParts } from '../protocols/tendermint/parts.ts';
 export type { TendermintConfig, ValidatorState } from '../protocols/tendermint/state.ts';
-export { votingPower } from '../protocols/tendermint/voting-power.ts';
+export { votingPower } from '../protocols/tendermint/parts.ts';
 export type { ChangeReply, ChangeRequest, MembershipContext, MembershipPart } from '../protocols/membership/parts.ts';
 export type { Configuration, MembershipEntry, MembershipState } from '../protocols/membership/state.ts';
 export type {

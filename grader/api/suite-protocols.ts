@@ -2,7 +2,7 @@
 
 // Raft
 export { isReadResult, raftRounds, raftSpace } from '../protocols/raft/space.ts';
-export { figure7, logOf, staleFields } from '../protocols/raft/data.ts';
+export { figure7, logOf, staleFields } from '../protocols/raft/script.ts';
 export {
   allHoldEntry1,
   figure7Peers,
@@ -18,18 +18,18 @@ export {
   drawFollowerLog,
   drawIndex,
   drawLaterTerm,
-} from '../protocols/raft/generators.ts';
-export { raftCoreSpace } from '../protocols/raft/core-space.ts';
+} from '../protocols/raft/generated-logs.ts';
+export { raftCoreSpace } from '../protocols/raft/space.ts';
 export { drawOperations, sessionDimensions } from '../protocols/raft/generated-commands.ts';
-export { drawStoredValue, oddKeys, withFieldsReversed } from '../protocols/raft/generated-values.ts';
+export { drawStoredValue, oddKeys, withFieldsReversed } from '../protocols/raft/generated-commands.ts';
 export { drawStableLeader } from '../protocols/raft/stable-leader.ts';
 export { raftRules } from '../protocols/raft/rules.ts';
 export { raftSizes } from '../protocols/raft/sizes.ts';
 export { isResultCode } from '../harness/node/kv.ts';
-export { drawLogCommand, drawLeaderships, type Leadership } from '../protocols/raft/generators.ts';
+export { drawLogCommand, drawLeaderships, type Leadership } from '../protocols/raft/generated-logs.ts';
 export { expectedOutcomes } from '../protocols/raft/checkers/committed-history.ts';
 export { drawRequests, drawKvOperations } from '../protocols/raft/generated-commands.ts';
-export { drawSimilarValue } from '../protocols/raft/generated-values.ts';
+export { drawSimilarValue } from '../protocols/raft/generated-commands.ts';
 
 // Paxos
 export { ballotText, isBelow as isBelowBallot, orderOf } from '../protocols/paxos/ballots.ts';
@@ -41,7 +41,7 @@ export { bothPropose, canLearn, learns, onlyHears, propose } from '../protocols/
 export { paxosSizes } from '../protocols/paxos/sizes.ts';
 
 // PBFT
-export { replicasOf } from '../protocols/pbft/threshold/attack.ts';
+export { replicasOf } from '../protocols/pbft/threshold/parts.ts';
 export { primaryOf } from '../protocols/pbft/assemble.ts';
 export { pbftSpace } from '../protocols/pbft/space.ts';
 export { pbftRules } from '../protocols/pbft/rules.ts';

@@ -1,6 +1,6 @@
 // `#harness/suite`: the names that any hidden suite may need. docs/AUTHORING-REFERENCE.md describes them.
 
-import type { Table as AnyTable } from '../harness/suite/table.ts';
+import type { Table as AnyTable } from '../harness/suite/verbs/table.ts';
 import type {
   CallOutcome as AnyOutcome,
   Row as AnyRow,
@@ -25,8 +25,8 @@ export {
 } from './bind-suite.ts';
 
 // Simulations and models
-export type { Explored } from '../harness/suite/explore.ts';
-export type { Simulated } from '../harness/suite/simulate.ts';
+export type { Explored } from '../harness/suite/verbs/explore.ts';
+export type { Simulated } from '../harness/suite/verbs/simulate.ts';
 export type { Scenario, ScriptStep } from '../harness/cluster/scenario.ts';
 export {
   ask,
@@ -42,15 +42,15 @@ export {
   slowDisk,
   timeout,
   wait,
-} from '../harness/suite/script.ts';
-export { inOrder } from '../harness/suite/situations.ts';
-export { crashesAfterWrites } from '../harness/suite/crashes-after-writes.ts';
-export { requireProgress } from '../harness/suite/require-progress.ts';
-export { writesOvertaken } from '../harness/suite/writes-overtaken.ts';
+} from '../harness/suite/scenarios/script.ts';
+export { inOrder } from '../harness/suite/scenarios/situations.ts';
+export { crashesAfterWrites } from '../harness/suite/scenarios/write-scenarios.ts';
+export { requireProgress } from '../harness/suite/scenarios/require-progress.ts';
+export { writesOvertaken } from '../harness/suite/scenarios/write-scenarios.ts';
 
 // Generated cases
 export { shuffled, type Random } from '../harness/kernel/random.ts';
-export { commonDimensions } from '../harness/suite/fuzz/dimensions.ts';
+export { commonDimensions } from '../harness/suite/fuzz/space.ts';
 export type { FuzzTarget } from '../harness/suite/fuzz/generated-case.ts';
 export { drawCluster, drawCounter, drawList, drawSubset, edgeValues } from '../harness/suite/fuzz/generators.ts';
 export {
@@ -69,9 +69,9 @@ export { describeDifferences } from '../harness/protocol/value-differences.ts';
 export { plainProblem, type CheckResult, type Problem } from '../harness/suite/problem.ts';
 export { wrong, type WrongFact } from '../harness/trace/wrong-fact.ts';
 export { attributeToCall, differingFieldPath } from '../protocols/wrong-facts.ts';
-export { overlapping, sentBy } from '../harness/suite/row-helpers.ts';
+export { overlapping, sentBy } from '../harness/suite/row.ts';
 export { inSteps } from '../harness/suite/steps.ts';
-export { persistsBeforeReply } from '../harness/suite/persists-before-reply.ts';
+export { persistsBeforeReply } from '../harness/suite/row.ts';
 export { allOf, lookup, tagged } from '../harness/suite/row.ts';
 export type { Call } from '../harness/suite/fixture.ts';
 

@@ -1,10 +1,9 @@
 import { isEqual } from '../harness/kernel/plain.ts';
-import type { Mutable } from '../base/mutable.ts';
+import type { Mutable } from '../base/utility-types.ts';
 import { isKvRequest } from '../harness/node/kv.ts';
 import { isClient, type NodeId } from '../harness/node/node.ts';
 import type { ClientRequest } from '../harness/protocol/stall.ts';
-import type { TraceEvent } from '../harness/trace/events.ts';
-import { isNumberedEvent } from '../harness/trace/numbered-events.ts';
+import { isNumberedEvent, type TraceEvent } from '../harness/trace/events.ts';
 
 /**
  * Lists the requests that servers have handled since their last crash. If a client is `waiting`, these are only the

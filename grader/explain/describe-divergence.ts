@@ -9,8 +9,7 @@ import { sentenceOfEvents } from './diagram/excerpt.ts';
 import { ValueNames } from './diagram/value-names.ts';
 import type { DescribedRun } from './failure.ts';
 import { storyOfDivergence, tellEvent } from './story/key-events.ts';
-import { withoutOutput } from './transcript/clip-output.ts';
-import { narrate, summarizeRun } from './transcript/narrate.ts';
+import { withoutOutput, narrate, summarizeRun } from './transcript/narrate.ts';
 import { encodeTraceTail } from './transcript/trace-tail.ts';
 
 /** How many lines before the difference are shown in detail. */

@@ -1,7 +1,7 @@
 import { explainHistory } from '../harness/checkers/linearizability/explain.ts';
 import { failedIn, operationsIn } from '../harness/checkers/linearizability/history.ts';
 import type { Run } from '../harness/cluster/simulation.ts';
-import type { RunFailure } from '../harness/protocol/later-code.ts';
+import type { RunFailure } from '../harness/protocol/presentation.ts';
 import { presentationOfTrace } from '../harness/protocol/registry.ts';
 import type { FailedRunCase, FailedSimulation } from '../harness/suite/failed-case.ts';
 import { isMinimal, isUnmetExpectation } from '../harness/suite/failed-run.ts';

@@ -7,7 +7,7 @@ import type { FailedRunCase, FailedSimulation, RepeatCase } from '../harness/sui
 import { countEvents, failureOfRun, isUnmetExpectation } from '../harness/suite/failed-run.ts';
 import type { TranscriptHead } from '../harness/suite/outcome.ts';
 import { isStrict, type Explainer } from '../harness/suite/suite-run/explainer.ts';
-import type { CaseLog } from './case-log.ts';
+import type { CaseLog } from './counterexamples.ts';
 import type { CauseSearchResult } from './cause/describe-cause.ts';
 import { findCause } from './cause/find-cause.ts';
 import { repeatRow } from './cause/repeat-row.ts';

@@ -1,7 +1,6 @@
 import { isEndlessLoop } from '../harness/cluster/code-error.ts';
 import { isEqual } from '../harness/kernel/plain.ts';
-import type { CaseLog } from './case-log.ts';
-import { mayBeSimplest, simplestFailure } from './counterexamples.ts';
+import { mayBeSimplest, simplestFailure, type CaseLog } from './counterexamples.ts';
 import type { Failure } from './failure.ts';
 import { withCaveat } from './caveats.ts';
 import type { SuiteRunState } from '../harness/suite/suite-run/suite-run-state.ts';

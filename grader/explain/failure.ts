@@ -1,6 +1,6 @@
-import type { ExclusiveUnion } from '../base/exclusive-union.ts';
-import type { Json } from '../harness/kernel/codec.ts';
-import type { LaterCode } from '../harness/protocol/later-code.ts';
+import type { ExclusiveUnion } from '../base/utility-types.ts';
+import type { Json } from '../harness/kernel/json.ts';
+import type { LaterCode } from '../harness/protocol/presentation.ts';
 import type { FailedCase } from '../harness/suite/failed-case.ts';
 import type {
   AbortFacts,

@@ -2,9 +2,7 @@ import type { Run } from '../harness/cluster/simulation.ts';
 import { isEqual } from '../harness/kernel/plain.ts';
 import { type NodeId, isClient } from '../harness/node/node.ts';
 import type { StepEvent } from '../harness/trace/typed-events.ts';
-import { eventKeyOf } from '../harness/trace/event-key.ts';
-import type { TraceEvent } from '../harness/trace/events.ts';
-import { isNumberedEvent } from '../harness/trace/numbered-events.ts';
+import { eventKeyOf, isNumberedEvent, type TraceEvent } from '../harness/trace/events.ts';
 import type { Cause } from './findings.ts';
 
 /*

@@ -1,5 +1,4 @@
-import { chainFactsOf } from './chain/chain-facts.ts';
-import { ExecutionGraph, type Step } from './chain/execution-graph.ts';
+import { chainFactsOf, ExecutionGraph, type Step } from './chain/execution-graph.ts';
 import { findLeads } from './chain/find-leads.ts';
 import { passesOn } from './chain/link.ts';
 import type { Failure } from './failure.ts';

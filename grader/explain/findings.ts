@@ -1,11 +1,14 @@
 import type { SourceLocation } from '../harness/cluster/code-error.ts';
 import type { CallAction } from '../harness/cluster/trial-data.ts';
+import type { Json } from '../harness/kernel/json.ts';
+import { isRecord } from '../harness/kernel/plain.ts';
+import { actionOf, type Action } from '../harness/trace/action-of.ts';
+import type { EmittedEffect } from '../harness/trace/events.ts';
 import type { RunPicture } from './diagram/picture.ts';
 import type { StoredNames } from './diagram/value-names.ts';
-import type { Json } from '../harness/kernel/codec.ts';
-import type { CondensedEvent } from './transcript/condense-trace.ts';
 import type { CallPath, ChainFacts, PathLine } from './recorder/call-path.ts';
 import type { Slip } from './slips/slip.ts';
+import type { CondensedEvent } from './transcript/condense-trace.ts';
 
 /** What the search for the faulty code has found. Any kind of failure may have these fields. */
 export interface CodeFindings {
@@ -167,4 +170,12 @@ export interface Deviation {
   readonly value?: Json;
   /** For a changed field or a missing effect: what the reference does, such as `set votedFor to S1`. */
   readonly action?: string;
+}
+
+const EFFECT_KINDS: readonly unknown[] = ['send', 'reply', 'answer', 'apply', 'decide', 'persist', 'timer'];
+
+/** Identifies a deviation's extra or missing effect. Returns undefined if the deviation has stored none. */
+export function actionOfDeviation({ value }: Deviation): Action | undefined {
+  if (!isRecord(value) || !EFFECT_KINDS.includes(value['kind'])) return undefined;
+  return value['kind'] === 'timer' ? { kind: 'timer', with: {} } : actionOf(value as unknown as EmittedEffect);
 }

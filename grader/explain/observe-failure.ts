@@ -1,5 +1,5 @@
 import { isEndlessLoop, type SourceLocation } from '../harness/cluster/code-error.ts';
-import type { FailedTest } from './case-log.ts';
+import type { FailedTest } from './counterexamples.ts';
 import { findMissingAction } from './cause/find-missing-action.ts';
 import { storyOf } from './story/key-events.ts';
 import { findFaultyEvent, spansOperation } from './faulty-event.ts';

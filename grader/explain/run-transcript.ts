@@ -1,6 +1,6 @@
 import type { Run } from '../harness/cluster/simulation.ts';
-import { endSentence } from '../base/text/end-sentence.ts';
-import { encode, type Json } from '../harness/kernel/codec.ts';
+import { endSentence } from '../base/text/grammar.ts';
+import { encode, type Json } from '../harness/kernel/json.ts';
 import type { TranscriptHead } from '../harness/suite/outcome.ts';
 import type { EntryPlace, Rule } from '../harness/trace/checker.ts';
 import { explainStall, type Stall } from './explain-stall.ts';

@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import type { Protocol } from '../harness/protocol/protocol.ts';
+import { validateProtocol, type Protocol } from '../harness/protocol/protocol.ts';
 import { checkersNamed, nodeFactoryOf, useProtocols } from '../harness/protocol/registry.ts';
-import { validateProtocol } from '../harness/protocol/validate-protocol.ts';
 import { Broken } from '../harness/trace/checker.ts';
 import { defineChecker } from '../harness/trace/define-checker.ts';
 import { bindTo } from '../testing/harness/fake-binding.ts';

@@ -1,6 +1,5 @@
 import { useProtocols } from '../harness/protocol/registry.ts';
-import type { Protocol } from '../harness/protocol/protocol.ts';
-import { validateProtocol } from '../harness/protocol/validate-protocol.ts';
+import { validateProtocol, type Protocol } from '../harness/protocol/protocol.ts';
 import * as all from './all.ts';
 
 /**

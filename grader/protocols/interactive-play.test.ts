@@ -10,9 +10,9 @@ import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import { nodeFactoryOf, playableTasks, taskOf } from '../harness/protocol/registry.ts';
 import type { RunSetup } from '../harness/protocol/run-setup.ts';
 import type { NodeProgram } from '../harness/node/node.ts';
-import { referencesIn } from '../grading/workbook/reference-in.ts';
+import { referencesIn } from '../grading/workbook/solutions.ts';
 import { protocols } from './index.ts';
-import { isElective, taskNumber } from '../grading/workbook/task-id.ts';
+import { isElective, taskNumber } from '../grading/workbook/task-names.ts';
 
 const references = referencesIn(fileURLToPath(new URL('../..', import.meta.url)));
 const playable = protocols.flatMap(({ factories }) =>

@@ -7,7 +7,7 @@ import { runScenario } from '../harness/cluster/simulation.ts';
 import { explainStall } from '../explain/explain-stall.ts';
 import { storyOf } from '../explain/story/key-events.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
-import { ask, connect, crash, restart, wait } from '../harness/suite/script.ts';
+import { ask, connect, crash, restart, wait } from '../harness/suite/scenarios/script.ts';
 import { wrong } from '../harness/trace/wrong-fact.ts';
 import { multiPaxosParts, paxosParts, pbftParts, referenceParts } from '../testing/harness/reference-parts.ts';
 import { openWith } from '../testing/harness/small-cluster.ts';

@@ -1,4 +1,4 @@
-import { encode, type Json } from '../harness/kernel/codec.ts';
+import { encode, type Json } from '../harness/kernel/json.ts';
 import type { NodeEvent } from '../harness/node/node.ts';
 import { freshRaftState, type RaftState } from '../protocols/raft/state.ts';
 import type { StateCopy, TraceEvent } from '../harness/trace/events.ts';

@@ -9,8 +9,7 @@ import type { Failure } from '../explain/failure.ts';
 import { sandboxForTests } from '../grading/isolate/testing/sandbox-for-tests.ts';
 import { counterexampleOf } from '../grading/results/counterexample.ts';
 import type { TaskResult } from '../grading/results/model.ts';
-import { run } from '../grading/runner/run-once.ts';
-import type { RunnerRequest } from '../grading/runner/node-runner.ts';
+import { run, type RunnerRequest } from '../grading/runner/node-runner.ts';
 import { toolkitIn } from '../grading/runner/toolkit.ts';
 import { discover } from '../grading/workbook/discover.ts';
 

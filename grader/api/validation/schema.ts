@@ -1,5 +1,5 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
-import { suggestion, unknownFields } from '../../base/text/unknown-fields.ts';
+import { suggestion, unknownFields } from '../../base/text/typos.ts';
 
 export interface Context {
   /** Where the value is, such as `table.rows[2].calls[0]`. */

@@ -1,5 +1,5 @@
-import { unknownFields } from '../../base/text/unknown-fields.ts';
-import type { defineTable } from '../../harness/suite/table.ts';
+import { unknownFields } from '../../base/text/typos.ts';
+import type { defineTable } from '../../harness/suite/verbs/table.ts';
 import { callFields, rowFields } from './verb-schemas.ts';
 
 type TableVerb = ReturnType<typeof defineTable>;

@@ -1,14 +1,35 @@
 import type { NodeInit } from '../../harness/cluster/hosted-node.ts';
+import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
+import type { DeclaredCase } from '../../harness/suite/outcome.ts';
+import type { Simulated } from '../../harness/suite/verbs/simulate.ts';
 import type { SuiteRun } from '../../harness/suite/suite-run.ts';
+import type { Table } from '../../harness/suite/verbs/table.ts';
 import { verbSchemas } from './verb-schemas.ts';
-import { casesOf } from './declared-cases.ts';
 
 /*
  * Test suites are compiled without type checking, and the suite functions ("verbs") ignore most unknown fields, so a typo
  * can leave a test that checks nothing. `grade dev check` therefore validates their arguments while it grades the
  * reference solution. Unlike a type check, this also sees empty lists and values that were built by helpers or spreads.
  */
+
+const scenarioCase = ({ name, tags = [] }: Scenario): DeclaredCase => ({ kind: 'scenario', name, tags });
+const unnamedRows = (): readonly DeclaredCase[] => [{ kind: 'row' }];
+
+/**
+ * For each suite function, lists the table-test rows and scenarios in its validated argument. The definition of a known
+ * learner mistake can refer to these cases by name or tag.
+ */
+const casesOf: Partial<Record<keyof typeof verbSchemas, (argument: never) => readonly DeclaredCase[]>> = {
+  table: ({ rows }: Table) => rows.map(({ name, tags = [] }) => ({ kind: 'row', name, tags })),
+  simulate: ({ scenario }: Simulated) => [scenarioCase(scenario)],
+  traces: ({ scenario }: Simulated) => [scenarioCase(scenario)],
+  simulateAll: ({ scenarios }: { readonly scenarios: readonly Scenario[] }) => scenarios.map(scenarioCase),
+  compare: unnamedRows,
+  loneAttack: unnamedRows,
+  expectViolation: unnamedRows,
+  attacks: unnamedRows,
+};
 
 type VerbName = keyof typeof verbSchemas;
 type Verbs = Record<VerbName, (...args: never[]) => Promise<unknown>> & Pick<SuiteRun, 'test'>;

@@ -1,6 +1,6 @@
 import type { Discovery } from '../../grading/results/model.ts';
 import { commands, commandWords, isCommand, type CommandWord } from './command-table.ts';
-import { slugOf } from '../../grading/workbook/task-id.ts';
+import { slugOf } from '../../grading/workbook/task-names.ts';
 
 /* The words that people guess before they have read the help. Unlike a command, an alias yields to a task's name. */
 

@@ -6,8 +6,7 @@ import { availableCommands, commands, COMPLETE_FLAG, isCommand } from './command
 import { formats } from '../../learning/report/formats/formats.ts';
 import { hasArchive } from '../../grading/workbook/archive.ts';
 import { UsageError } from '../../base/usage-error.ts';
-import { helpHeaderLines } from './help/help-header.ts';
-import { collectHelpFooter } from './help/help-footer.ts';
+import { helpHeaderLines, collectHelpFooter } from './help.ts';
 import { suggestName } from './suggest-name.ts';
 import type { CommandContext } from './command-context.ts';
 import { version } from '../../../package.json';

@@ -1,4 +1,4 @@
-import { correctTypo } from '../../base/text/nearest.ts';
+import { correctTypo } from '../../base/text/typos.ts';
 
 const WORD_LENGTH_MIN = 2;
 const TWO_TYPOS_LENGTH_MIN = 7;

@@ -1,6 +1,6 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decode, encode, type Json } from '../../harness/kernel/codec.ts';
+import { decode, encode, type Json } from '../../harness/kernel/json.ts';
 import { isObject, isRecord } from '../../harness/kernel/plain.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import { FileLockedError } from '../../base/system/platform.ts';

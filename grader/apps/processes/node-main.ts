@@ -1,5 +1,4 @@
-import type { CompiledNodeCode } from './host-in-realm.ts';
-import { runTaskNode, type NodeSettings } from './run-node.ts';
+import { runTaskNode, type CompiledNodeCode, type NodeSettings } from './run-node.ts';
 
 /**
  * The entry point of each node process in `grade cluster`. Its only argument is JSON with the compiled code to run

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encode } from '../../harness/kernel/codec.ts';
+import { encode } from '../../harness/kernel/json.ts';
 import type { Message, NodeProgram } from '../../harness/node/node.ts';
 import { DiskProblem } from './node-disk.ts';
 import { forwarding } from './testing/programs.ts';

@@ -3,15 +3,22 @@ import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { escapeText } from '../../base/text/escape.ts';
-import { describeLog } from './describe-log.ts';
+import { describeLog, statusOfState } from './server-state.ts';
 import { linKv } from './lin-kv.ts';
 import { formatNodeError } from './format-fault.ts';
 import { LiveServer } from './live-server.ts';
 import { DiskProblem, type NodeDisk } from './node-disk.ts';
 import type { RealTime } from './real-time.ts';
-import { extractMessage, replyBody, extractReply, requestBody } from './peer-bodies.ts';
-import { errorBody, parseLine, type Body, type Envelope } from './wire.ts';
-import { statusOfState } from './server-status.ts';
+import {
+  extractMessage,
+  replyBody,
+  extractReply,
+  requestBody,
+  errorBody,
+  parseLine,
+  type Body,
+  type Envelope,
+} from './wire.ts';
 
 /** Limit on queued work. Further input lines are dropped, as a network might drop them. */
 const MAX_QUEUE_LENGTH = 50_000;

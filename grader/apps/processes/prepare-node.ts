@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { CompiledNodeCode } from './host-in-realm.ts';
+import type { CompiledNodeCode } from './run-node.ts';
 import type { LoadProblem, ReplacedPart, Task } from '../../grading/results/model.ts';
 import { prepareEarlierParts } from '../../grading/runner/parent/prepare-job.ts';
 import type { Toolkit } from '../../grading/runner/toolkit.ts';

@@ -1,13 +1,17 @@
+import '../../protocols/index.ts';
+import { Console } from 'node:console';
 import { join } from 'node:path';
-import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
-import { hostInRealm, type CompiledNodeCode } from './host-in-realm.ts';
-import { exitCodes, type ExitCode } from '../../grading/results/exit-code.ts';
-import { formatLoadFault } from './format-fault.ts';
 import { LINE_CHARACTERS_MAX, readLines } from '../../grading/isolate/read-lines.ts';
+import { exitCodes, type ExitCode } from '../../grading/results/exit-code.ts';
+import { importCompiled, loadersOf, type CompiledParts } from '../../grading/runner/compile/import-compiled.ts';
+import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
+import { disableStepLimits } from '../../harness/cluster/step-limits.ts';
+import { urlOfInstance } from '../../harness/suite/binding.ts';
+import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
+import { formatLoadFault } from './format-fault.ts';
 import { openNodeDisk } from './node-disk.ts';
 import { NodeSession } from './node-session.ts';
 import { realTime, slowTime, type SlowClock } from './real-time.ts';
-import { takeOverStdio, type Stdio } from './take-over-stdio.ts';
 
 export interface NodeSettings {
   /** The folder for the disk file, which is named after the server. */
@@ -76,4 +80,60 @@ export async function serve({ open, stdio, settings, outputClosed }: ServeOption
 /** The default folder for node disks. */
 export function nodeFolder(root: string): string {
   return join(root, '.grade', 'node');
+}
+
+/**
+ * The compiled code for a task's node. `submission` is the URL of the learner's compiled module. The node's other
+ * modules come from the learner's earlier solutions (`own`) or the reference solutions (`references`).
+ */
+export interface CompiledNodeCode extends CompiledParts {
+  readonly task: string;
+  /** Name of the node module that the task implements. */
+  readonly part: string;
+  readonly exports: readonly string[];
+  readonly submissionFile: string;
+  readonly submission: string;
+}
+
+/**
+ * Creates a code host, which loads the compiled code and creates nodes from it. This one runs the code in the current
+ * JavaScript realm, without a sandbox.
+ */
+function hostInRealm({ references, own, submission, ...taskInfo }: CompiledNodeCode): RealmCodeHost {
+  disableStepLimits();
+  return new RealmCodeHost({
+    ...taskInfo,
+    submission: (instance) => importCompiled(urlOfInstance(submission, instance)),
+    ...loadersOf({ references, ...(own && { own }) }),
+  });
+}
+
+export interface Stdio {
+  /** Writes a line to the real standard output. */
+  readonly writeLine: (line: string) => void;
+  /** Writes a line to standard error. */
+  readonly log: (line: string) => void;
+}
+
+/**
+ * Reserves standard output for the protocol by redirecting `console` and `process.stdout.write` to standard error.
+ * Calls `onReaderGone` if either stream fails, as when its reader exits.
+ */
+export function takeOverStdio(onReaderGone: () => void): Stdio {
+  const { stdout, stderr } = process;
+  const write = stdout.write.bind(stdout);
+  for (const stream of [stdout, stderr]) {
+    stream.removeAllListeners('error');
+    stream.on('error', onReaderGone);
+  }
+  stdout.write = stderr.write.bind(stderr);
+  globalThis.console = new Console(stderr, stderr);
+  return {
+    writeLine: (line) => {
+      write(`${line}\n`);
+    },
+    log: (line) => {
+      stderr.write(`${line}\n`);
+    },
+  };
 }

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 import type { ManifestTest, Task } from '../../grading/results/model.ts';
-import { pathIn } from '../../base/system/path-in.ts';
+import { pathIn } from '../../base/system/relative-paths.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 
 /** Returns the task of a file in `hidden/`, and the tests that it lists for that suite. Throws if there are none. */

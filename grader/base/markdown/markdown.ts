@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import type { default as Markdown, MarkdownIt, Token } from 'markdown-it';
 import { checkoutUrl } from '../system/checkout-url.ts';
+import { escapeText } from '../text/escape.ts';
 
 /** A block-level element, such as a paragraph, a list item or a table cell. */
 export interface Block {
@@ -54,7 +55,7 @@ export function parseMarkdown(markdown: string): MarkdownDocument {
   return { blocks, source: (start, end) => lines.slice(start, end).join('\n').trim() };
 }
 
-export function parseInline(markdown: string): readonly Token[] {
+function parseInline(markdown: string): readonly Token[] {
   return parser().parseInline(markdown, {})[0]?.children ?? [];
 }
 
@@ -70,4 +71,14 @@ export function linkTargets(markdown: string): readonly string[] {
     .flatMap(({ children }) => children ?? [])
     .flatMap((token) => token.attrGet('href') ?? token.attrGet('src') ?? [])
     .map((target) => parser().utils.lib.mdurl.decode(String(target)));
+}
+
+/** Converts inline Markdown to terminal-safe text. Drops emphasis and link targets; code keeps its backticks. */
+export function inlineText(markdown: string): string {
+  return escapeText(parseInline(markdown).map(plainText).join('').trim());
+}
+
+function plainText({ type, markup, content }: Token): string {
+  if (type === 'softbreak' || type === 'hardbreak') return ' ';
+  return type === 'code_inline' ? markup + content + markup : content;
 }

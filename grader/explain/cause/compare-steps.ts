@@ -1,13 +1,11 @@
 import { isEqual, isRecord, isObject } from '../../harness/kernel/plain.ts';
-import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
+import { eventKeyOf, type EmittedEffect, type TraceEvent } from '../../harness/trace/events.ts';
 import { comparableValue } from '../../harness/protocol/value-text.ts';
 import { describeClientReply, describeApplied, describeMessageFrom, describeReply } from '../transcript/describe.ts';
 import { adapterOf } from '../../harness/protocol/registry.ts';
 import { formatTrigger } from '../transcript/describe-event.ts';
-import type { StepRecord } from './step-record.ts';
-import { delayMatchingSends, hoistDelayedSends, withoutOmissions } from './normalize-steps.ts';
-import { eventKeyOf } from '../../harness/trace/event-key.ts';
-import { toBoundedJson } from '../../harness/kernel/bounded-json.ts';
+import { delayMatchingSends, hoistDelayedSends, withoutOmissions, type StepRecord } from './step-record.ts';
+import { toBoundedJson } from '../../harness/kernel/json.ts';
 import type { Cause, Contrast, Deviation } from '../findings.ts';
 
 /**

@@ -1,13 +1,15 @@
 import type { Breakpoint } from '../../harness/cluster/calls.ts';
+import type { CallAction } from '../../harness/cluster/trial-data.ts';
+import type { ProtocolAdapter } from '../../harness/protocol/adapter.ts';
 import { adapterOf } from '../../harness/protocol/registry.ts';
-import { formatTrigger } from '../transcript/describe-event.ts';
-import type { Cause } from '../findings.ts';
-import type { StepDifference } from './compare-steps.ts';
-import { describeSuspiciousOrder } from './action-order.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
+import { eventKeyOf } from '../../harness/trace/events.ts';
 import { numberInFailedRun } from '../faulty-event.ts';
-import type { RerunOutcome, TrialResult } from './trials.ts';
+import type { Cause, ReportedAction } from '../findings.ts';
+import { formatTrigger } from '../transcript/describe-event.ts';
+import type { StepDifference } from './compare-steps.ts';
 import { isSameCall, type TrialCall } from './trial-code-host.ts';
-import { eventKeyOf } from '../../harness/trace/event-key.ts';
+import type { RerunOutcome, TrialResult } from './trials.ts';
 
 export interface CauseSearchResult {
   readonly cause: Cause;
@@ -83,4 +85,67 @@ export function toCauseFields({
   ...fields
 }: StepDifference): Omit<StepDifference, 'of' | 'stepNumber' | 'otherDoesLess'> {
   return fields;
+}
+
+/** Longer sequences are too long to be a useful hint. */
+const LINES_MAX = 9;
+
+/**
+ * Lists the actions of a call to a learner's function if their order may be the bug: it persisted (`write`) or sent
+ * (`leave`) before changing the state, sent before persisting, or changed the state after other handlers did during its
+ * wait (`meanwhile`). Otherwise returns undefined. Implementation-defined fields (`freeFields`) are ignored.
+ */
+export function describeSuspiciousOrder(
+  actions: readonly CallAction[],
+  { freeFields, value }: Pick<ProtocolAdapter, 'freeFields' | 'value'>,
+): readonly ReportedAction[] | undefined {
+  const visible = actions.filter((one) => !('field' in one) || !freeFields.includes(one.field));
+  const comesBefore = (kind: CallAction['kind'], other: CallAction['kind']): boolean => {
+    const first = visible.findIndex((one) => one.kind === kind);
+    return first >= 0 && visible.findLastIndex((one) => one.kind === other) > first;
+  };
+  const mayBeWrong =
+    comesBefore('write', 'change') ||
+    comesBefore('leave', 'change') ||
+    comesBefore('leave', 'write') ||
+    comesBefore('meanwhile', 'change');
+  // Drop a trailing wait and merge consecutive ones.
+  const lines = visible.filter(
+    ({ kind }, i) => kind !== 'wait' || (i < visible.length - 1 && visible[i + 1]?.kind !== 'wait'),
+  );
+  return mayBeWrong && lines.length <= LINES_MAX ? lines.map((one) => describeAction(one, value)) : undefined;
+}
+
+function describeAction(action: CallAction, formatField: ProtocolAdapter['value']): ReportedAction {
+  if (action.kind === 'wait') return { kind: 'wait', did: 'waits' };
+  if (!('field' in action)) return { kind: action.kind, did: action.says, ...(action.at && { line: action.at.line }) };
+  const { kind, field, value } = action;
+  return {
+    kind,
+    field,
+    did: `${kind === 'meanwhile' ? 'meanwhile, ' : ''}${field} becomes ${formatField?.(field, value) ?? inlineValue(value ?? null)}`,
+  };
+}
+
+/**
+ * Describes a timer that only one of two versions of a call sets: the submission's, or the reference's. Traces don't
+ * record timers, so their first visible difference comes at a later event.
+ */
+export function compareTimers(
+  { timers: actual = [] }: TrialCall,
+  { timers: expected = [] }: TrialCall,
+): Required<Pick<Cause, 'did' | 'should' | 'deviations'>> | undefined {
+  const missing = expected.find((name) => !actual.includes(name));
+  const extra = actual.find((name) => !expected.includes(name));
+  const name = missing ?? extra;
+  // With both, the timers may merely have different names.
+  if (name === undefined || (missing !== undefined && extra !== undefined)) return undefined;
+  const [sets, doesNotSet, value] = [`starts the ${name} timer`, `does not start the ${name} timer`, { kind: 'timer' }];
+  return missing === undefined
+    ? { did: sets, should: doesNotSet, deviations: [{ kind: 'extra-effect', value }] }
+    : {
+        did: doesNotSet,
+        should: sets,
+        deviations: [{ kind: 'missing-effect', value, action: `start or reset the ${name} timer` }],
+      };
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import * as pushing from '../../../solutions/task-07-apply-channel/accepted/callback-push.ts';
 import { bindTo } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
-import { REPLACE_FUNCTIONS_HOOK } from '../../harness/cluster/exchange.ts';
+import { REPLACE_FUNCTIONS_HOOK } from '../../harness/cluster/wrap-functions.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import type { RequestVote, RequestVoteReply } from '../../protocols/raft/messages.ts';
 import type { RaftContext } from '../../protocols/raft/parts.ts';

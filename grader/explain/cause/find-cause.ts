@@ -3,10 +3,9 @@ import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import { firstDifference, matchesReference } from './compare-steps.ts';
-import { compareTimers } from './compare-timers.ts';
+import { compareTimers, describeFaultyCall, toCauseFields, type CauseSearchResult } from './describe-cause.ts';
 import { findFaultyEvent } from '../faulty-event.ts';
 import { findHarmfulWait } from './find-wait.ts';
-import { describeFaultyCall, toCauseFields, type CauseSearchResult } from './describe-cause.ts';
 import {
   CALLS_MAX,
   Trials,

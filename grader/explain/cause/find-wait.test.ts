@@ -4,7 +4,7 @@ import * as sticky from '../../../solutions/task-05-election-restriction/accepte
 import { bindTo } from '../../testing/harness/fake-binding.ts';
 import type { ElectionPart } from '../../protocols/raft/parts.ts';
 import { put } from '../../protocols/raft/script.ts';
-import { writesOvertaken } from '../../harness/suite/writes-overtaken.ts';
+import { writesOvertaken } from '../../harness/suite/scenarios/write-scenarios.ts';
 
 /**
  * Finds the cause after injecting a bug into a design that stores votes privately and harmlessly awaits its write when

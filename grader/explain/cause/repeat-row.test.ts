@@ -3,7 +3,7 @@ import '../../protocols/index.ts';
 import { freshRaftState } from '../../protocols/raft/state.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { firstDifference } from '../../explain/cause/compare-steps.ts';
-import type { StepRecord } from '../../explain/cause/step-record.ts';
+import type { StepRecord } from './step-record.ts';
 import { TestFailure } from '../../harness/suite/test-failure.ts';
 import { repeatRow } from './repeat-row.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';

@@ -1,11 +1,11 @@
-import { RowFailure } from '../../harness/suite/table.ts';
+import { RowFailure } from '../../harness/suite/verbs/table.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { TestFailure } from '../../harness/suite/test-failure.ts';
 import { describeCall, withExplicitArguments } from '../example/describe-row.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';
-import type { StepRecord } from '../../explain/cause/step-record.ts';
+import type { StepRecord } from './step-record.ts';
 import type { Reproducer } from '../../explain/cause/trials.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 

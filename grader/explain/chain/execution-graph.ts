@@ -1,4 +1,5 @@
 import type { NodeId } from '../../harness/node/node.ts';
+import type { ChainFacts } from '../recorder/call-path.ts';
 import type { Execution, Operand, Recording, StateChange } from '../recorder/recording.ts';
 import { overlaps, type StatePath } from '../recorder/state-paths.ts';
 import { isInRanges, type Expression, type Statement } from '../recorder/statements.ts';
@@ -154,4 +155,18 @@ export function operandOf({ operands }: Step, { slot }: Expression): Operand | u
 
 export function isInside({ call, caller }: Step, entry: Step): boolean {
   return call === entry.call || (caller !== undefined && isInside(caller, entry));
+}
+
+/** Summarizes a chain's steps as data, against which the diagnosis checks a mistake. */
+export function chainFactsOf(graph: ExecutionGraph, chain: readonly Step[]): ChainFacts {
+  const waits = chain.flatMap((step) => (graph.isInterrupted(step) ? step : (graph.interruptionBefore(step) ?? [])));
+  return {
+    functions: [...new Set(chain.flatMap(functionsOf))],
+    changed: [...new Set(chain.flatMap(({ changes }) => changes.map(({ path }) => path.join('.'))))],
+    changedDuringWait: [...new Set(waits.flatMap((wait) => wait.changesMeanwhile.map(({ path }) => String(path[0]))))],
+  };
+}
+
+function functionsOf({ statement, caller }: Step): readonly string[] {
+  return [statement.function, ...(caller ? functionsOf(caller) : [])];
 }

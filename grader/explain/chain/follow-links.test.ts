@@ -2,11 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { formatLines, graphOfCalls } from '../testing/explain-calls.ts';
 import type { Call } from '../testing/record-calls.ts';
-import { describeLink } from './describe-link.ts';
+import { describeLink, isPassedCheck, passesOn, type ReachedLink } from './link.ts';
 import type { ExecutionGraph } from './execution-graph.ts';
 import { startsOf, type Lead } from './find-leads.ts';
 import { followLinks } from './follow-links.ts';
-import { isPassedCheck, passesOn, type ReachedLink } from './link.ts';
 
 /** Returns the five nearest lines that say something, in the order in which they produced their values. */
 function nearestLines(graph: ExecutionGraph, links: readonly ReachedLink[]) {

@@ -1,8 +1,9 @@
 import type { EraRole, DiagramValue, MessageToken, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
-import type { HistoryDiagram } from './history-diagram.ts';
 import type { StateChange } from '../../harness/protocol/state-change.ts';
-import type { Opening } from '../transcript/opening.ts';
 import type { EntryPlace } from '../../harness/trace/checker.ts';
+import type { Link } from '../../harness/trace/events.ts';
+import type { Opening } from '../transcript/opening.ts';
+import type { HistoryDiagram } from './history-diagram.ts';
 
 /**
  * The data from which the cluster view and the sequence diagram draw a run: one row per event, and arrows for messages.
@@ -194,4 +195,45 @@ export interface DiagramEnding {
   readonly wrongReply?: { readonly server: string; readonly text: string };
   /** The last row of each node involved. Their causal history explains the failure. */
   readonly causes: readonly number[];
+}
+
+/**
+ * Consecutive steps of one node. Step 0 handles the event with the number `event`. A completed write has no number, so
+ * step n is the node's nth one since that event.
+ */
+export interface StepRange {
+  readonly event: number;
+  readonly first: number;
+  readonly last: number;
+}
+
+/** Returns the steps that each row shows. Undefined for a row without steps, or before its node's first numbered event. */
+export function stepsOfRows(rows: readonly DiagramRow[]): readonly (StepRange | undefined)[] {
+  const latest = new Map<number | undefined, StepRange>();
+  return rows.map(({ node, number, writeCount = 0 }) => {
+    const before = writeCount > 0 ? latest.get(node) : undefined;
+    const steps =
+      number === undefined
+        ? before && { event: before.event, first: before.last + 1, last: before.last + writeCount }
+        : { event: number, first: 0, last: writeCount };
+    if (steps) latest.set(node, steps);
+    return steps;
+  });
+}
+
+/**
+ * Returns each node's partition group number, or null if the cut links don't form disjoint groups (a one-way cut, or a
+ * node connected to both sides).
+ */
+export function groupsOf(nodes: readonly string[], cut: readonly Link[]): readonly number[] | null {
+  const isCut = (from: string, to: string): boolean => cut.some(([a, b]) => a === from && b === to);
+  const groups: number[] = [];
+  for (const node of nodes) {
+    const first = nodes.findIndex((other) => other === node || (!isCut(node, other) && !isCut(other, node)));
+    groups.push(nodes[first] === node ? Math.max(-1, ...groups) + 1 : (groups[first] as number));
+  }
+  const isClean = nodes.every((from, i) =>
+    nodes.every((to, j) => from === to || isCut(from, to) === (groups[i] !== groups[j])),
+  );
+  return isClean ? groups : null;
 }

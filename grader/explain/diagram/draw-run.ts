@@ -1,8 +1,8 @@
 import { isClient, type Message, type NodeEvent } from '../../harness/node/node.ts';
-import type { TraceEvent } from '../../harness/trace/events.ts';
+import { isNumberedEvent, isNumberedNodeEvent, type TraceEvent } from '../../harness/trace/events.ts';
 import { formatChange } from '../../harness/protocol/state-change.ts';
 import { adapterOf } from '../../harness/protocol/registry.ts';
-import { describeDisk } from '../transcript/describe.ts';
+import { describeDisk, describeBehaviour } from '../transcript/describe.ts';
 import {
   describeEffect,
   describePrints,
@@ -12,11 +12,18 @@ import {
   rawChangesOf,
   type EventDescription,
 } from '../transcript/describe-event.ts';
-import { describeBehaviour } from '../transcript/narrate-behaviour.ts';
 import { describeBeginning } from '../transcript/transcript.ts';
-import { isNumberedEvent, isNumberedNodeEvent } from '../../harness/trace/numbered-events.ts';
 import type { ReceivedVote } from '../../harness/protocol/diagram-adapter.ts';
-import type { DiagramPatch, RowKind, DiagramRow, NodeChange, Partition, RunningTimer, Arrow } from './diagram.ts';
+import {
+  groupsOf,
+  type DiagramPatch,
+  type RowKind,
+  type DiagramRow,
+  type NodeChange,
+  type Partition,
+  type RunningTimer,
+  type Arrow,
+} from './diagram.ts';
 import {
   labelOf,
   replyLabelOf,
@@ -29,11 +36,10 @@ import {
 } from './labels.ts';
 import { NodeChanges, type Change } from './node-changes.ts';
 import { outcomesOf } from './node-state.ts';
-import { groupsOf } from './partition.ts';
 import { MessageTracker } from './message-tracker.ts';
-import { OwnVotes } from './own-votes.ts';
+import { OwnVotes } from './votes.ts';
 import { messageIn, ValueNames } from './value-names.ts';
-import type { Mutable } from '../../base/mutable.ts';
+import type { Mutable } from '../../base/utility-types.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 type RowDraft = Mutable<DiagramRow> & { lines: string[]; rawLines: string[]; results?: readonly string[] };

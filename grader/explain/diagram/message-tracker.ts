@@ -1,5 +1,5 @@
 import { canonicalText } from '../../harness/kernel/plain.ts';
-import type { Mutable } from '../../base/mutable.ts';
+import type { Mutable } from '../../base/utility-types.ts';
 import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import type { NodeEvent } from '../../harness/node/node.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';

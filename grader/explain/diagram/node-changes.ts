@@ -2,7 +2,7 @@ import type { DiagramValue, EraOf, NodeSummary, ReceivedVote } from '../../harne
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Fields, NodeChange, RunningTimer } from './diagram.ts';
 import { eraRoleOf, fieldsOf, summaryOf } from './node-state.ts';
-import { VoteTallies, formatTally } from './vote-tallies.ts';
+import { VoteTallies, formatTally } from './votes.ts';
 
 type FieldValues = Readonly<Record<string, DiagramValue>>;
 

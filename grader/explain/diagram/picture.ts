@@ -8,7 +8,7 @@ import { gridAt, type Grid, type GridEntry, type GridRow, spanAt } from './grid-
 import type { Tally, DiagramNode } from './diagram.ts';
 import { voteOf } from './labels.ts';
 import { ValueNames } from './value-names.ts';
-import { VoteTallies, formatTally } from './vote-tallies.ts';
+import { VoteTallies, formatTally } from './votes.ts';
 
 /** The cluster view's grid at the end of a run, reduced to a small table of text. */
 export interface RunPicture {

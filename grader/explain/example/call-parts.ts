@@ -7,9 +7,8 @@ import {
   withShortHashes,
   type SignedMessage,
 } from '../../harness/protocol/value-text.ts';
-import { digest } from '../../harness/signing/digest.ts';
-import { simulatedSigner } from '../../harness/signing/simulated.ts';
-import { describeMessage } from '../../explain/transcript/describe.ts';
+import { digest, simulatedSigner } from '../../harness/signing/simulated-crypto.ts';
+import { describeMessage } from '../transcript/describe.ts';
 import { digestedIn, signedMessagesIn } from './digest-names.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { describeArguments, describeField } from './describe-row.ts';

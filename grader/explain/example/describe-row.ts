@@ -1,9 +1,9 @@
-import { valueAt } from '../../harness/cluster/condition.ts';
+import { valueAt } from '../../harness/cluster/script-step.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { describeSide, differencesOf } from '../../harness/protocol/value-differences.ts';
 import { isSigned, notationOf, valueText } from '../../harness/protocol/value-text.ts';
-import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { simulatedSigner } from '../../harness/signing/simulated-crypto.ts';
 import { describeMessage } from '../transcript/describe.ts';
 import { adapterOf } from '../../harness/protocol/registry.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';

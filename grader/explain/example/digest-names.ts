@@ -3,7 +3,7 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import { findInPresentations } from '../../harness/protocol/registry.ts';
 import { isHash, isSigned, withShortHashes, type SignedMessage } from '../../harness/protocol/value-text.ts';
 import type { DigestedValue } from '../../harness/protocol/adapter.ts';
-import { digest } from '../../harness/signing/digest.ts';
+import { digest } from '../../harness/signing/simulated-crypto.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 
 /** For digests of values that no message reveals. Suites call their values A, B and C. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import '../../protocols/index.ts';
 import { signedBy } from '../../protocols/pbft/script.ts';
-import { digest } from '../../harness/signing/digest.ts';
+import { digest } from '../../harness/signing/simulated-crypto.ts';
 import { digestNamesOf } from './digest-names.ts';
 import { exampleOf } from './example.ts';
 import type { Call } from '../../harness/suite/fixture.ts';

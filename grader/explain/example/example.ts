@@ -6,10 +6,9 @@ import type { ShownLine } from '../../harness/suite/problem.ts';
 import type { DescribedRow, ExampleLine } from '../failure.ts';
 import { timeColumn } from '../transcript/event-log.ts';
 import { partsOf } from './call-parts.ts';
-import { countingPrefix, foldCounting } from './counting.ts';
+import { countingPrefix, foldCounting, foldCalls } from './fold-calls.ts';
 import { renamerOf, digestNamesOf } from './digest-names.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
-import { foldCalls } from './fold-calls.ts';
 import {
   describeStateField,
   distinctionsOf,

@@ -1,6 +1,5 @@
 import type { Action } from '../../harness/trace/action-of.ts';
-import { actionOfDeviation } from '../action-of-deviation.ts';
-import type { Cause, Deviation } from '../findings.ts';
+import { actionOfDeviation, type Cause, type Deviation } from '../findings.ts';
 import type { Execution } from '../recorder/recording.ts';
 
 /**

@@ -5,7 +5,7 @@ import { withoutRepeatedOrigins, type RecordedCase } from '../recorder/recorded-
 import type { StepPosition } from '../recorder/recording.ts';
 import { overlaps, type StatePath } from '../recorder/state-paths.ts';
 import type { FoundWrite } from './find-writes.ts';
-import type { FailureListing } from './failure-listing.ts';
+import type { FailureListing } from './list-call.ts';
 import { describeListedLine, withBlockStarts, type ListedLine } from './listed-line.ts';
 
 const ORIGINS_PER_LINE_MAX = 2;

@@ -1,14 +1,13 @@
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
-import { actionOfDeviation } from '../action-of-deviation.ts';
+import { actionOfDeviation, type Cause, type Deviation, type Place } from '../findings.ts';
 import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { followLinks } from '../chain/follow-links.ts';
 import type { Link, ReachedLink } from '../chain/link.ts';
-import { outcomeLinks, startLinks } from '../chain/start-links.ts';
-import { replaces, stateInputsOf } from '../chain/state-inputs.ts';
-import type { Cause, Deviation, Place } from '../findings.ts';
+import { outcomeLinks, startLinks } from '../chain/find-leads.ts';
+import { replaces, stateInputsOf } from '../chain/inputs-of.ts';
 import type { StatePath } from '../recorder/state-paths.ts';
 import { localNameOf } from '../recorder/statements.ts';
-import type { TurnStates } from '../recorder/turn-states.ts';
+import type { TurnStates } from '../recorder/turns.ts';
 
 /** Data from outside a call matters only if it is this near to the wrong value. */
 const DISTANCE_MAX = 4;

@@ -6,9 +6,9 @@ import type { ReachedLink } from '../chain/link.ts';
 import type { Failure } from '../failure.ts';
 import type { Place } from '../findings.ts';
 import { localNameOf, spansLine } from '../recorder/statements.ts';
-import type { TurnStates } from '../recorder/turn-states.ts';
+import type { TurnStates } from '../recorder/turns.ts';
 import { findSlip, type SlipSearch } from '../slips/find-slip.ts';
-import type { Suspect } from '../slips/suspect.ts';
+import type { Suspect } from '../slips/slip.ts';
 import {
   callAround,
   findCall,

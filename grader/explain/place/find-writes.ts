@@ -1,9 +1,9 @@
 import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import type { ReachedLink } from '../chain/link.ts';
-import { createsOnDemand } from '../chain/links-of.ts';
-import { replaces, stateInputsOf } from '../chain/state-inputs.ts';
+import { createsOnDemand } from '../chain/follow-links.ts';
+import { replaces, stateInputsOf } from '../chain/inputs-of.ts';
 import { overlaps, type StatePath } from '../recorder/state-paths.ts';
-import type { Leftover } from '../recorder/turn-states.ts';
+import type { Leftover } from '../recorder/turns.ts';
 import type { PlaceSearch } from './find-place.ts';
 
 /*

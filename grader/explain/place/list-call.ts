@@ -1,10 +1,18 @@
-import { describeLink, describeWait } from '../chain/describe-link.ts';
 import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
-import { isComputedCall, isPassedCheck, passesOn, type Link, type ReachedLink } from '../chain/link.ts';
-import { createsOnDemand } from '../chain/links-of.ts';
+import { createsOnDemand } from '../chain/follow-links.ts';
+import {
+  describeLink,
+  describeWait,
+  isComputedCall,
+  isPassedCheck,
+  passesOn,
+  type Link,
+  type ReachedLink,
+} from '../chain/link.ts';
 import { JAVASCRIPT_ERRORS } from '../recorder/javascript-errors.ts';
 import { spansLine } from '../recorder/statements.ts';
 import { choosePass, type Pass } from './choose-pass.ts';
+import type { FoundWrite } from './find-writes.ts';
 import type { ListedLine } from './listed-line.ts';
 
 /** The number of key lines: those nearest to the wrong value. They show their operands, and are folded last. */
@@ -259,4 +267,13 @@ function briefNote(graph: ExecutionGraph, step: Step, source: readonly string[])
   if (statement.kind !== 'condition' || isTruthy === undefined) return effect?.text;
   // After `if (…) return;`, a bare `false` would read as the result.
   return source[statement.lastLine - 1]?.trimEnd().endsWith('{') ? String(isTruthy) : `condition is ${isTruthy}`;
+}
+
+export interface FailureListing extends Listing {
+  /** Set for the one line of another call that threw or loops. */
+  readonly stops?: true;
+  /** Set for the lines around an earlier write. */
+  readonly write?: FoundWrite;
+  /** See `CallPath`. */
+  readonly isAside?: true;
 }

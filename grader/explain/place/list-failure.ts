@@ -5,11 +5,10 @@ import { followLinks } from '../chain/follow-links.ts';
 import type { Link, ReachedLink } from '../chain/link.ts';
 import { ENDLESS_WAIT } from '../recorder/running-statement.ts';
 import { localNameOf, spansLine } from '../recorder/statements.ts';
-import type { FailureListing } from './failure-listing.ts';
+import { listCall, type FailureListing } from './list-call.ts';
 import { linksOfCall } from './find-call.ts';
 import type { FoundPlace, PlaceSearch } from './find-place.ts';
 import { leftoverWrites, writeReadLater, writesBefore } from './find-writes.ts';
-import { listCall } from './list-call.ts';
 import { isListed, listReader, withWrites } from './list-writes.ts';
 import type { ListedLine } from './listed-line.ts';
 

@@ -2,8 +2,7 @@ import { isInside, type ExecutionGraph, type Step } from '../chain/execution-gra
 import { followLinks } from '../chain/follow-links.ts';
 import type { Link } from '../chain/link.ts';
 import type { FoundWrite } from './find-writes.ts';
-import { listCall } from './list-call.ts';
-import type { FailureListing } from './failure-listing.ts';
+import { listCall, type FailureListing } from './list-call.ts';
 import { indentOf, type ListedLine } from './listed-line.ts';
 
 /** The condition above a write is folded before the key lines of the listed call. */

@@ -1,5 +1,5 @@
 import { clip } from '../../harness/protocol/value-text.ts';
-import type { LinkText } from '../chain/describe-link.ts';
+import type { LinkText } from '../chain/link.ts';
 import type { Step } from '../chain/execution-graph.ts';
 import type { PathLine } from '../recorder/call-path.ts';
 import { joinLines, TEXT_LENGTH_MAX } from '../recorder/executed-lines.ts';

@@ -1,7 +1,7 @@
 import { describeEffect } from '../../harness/cluster/call-recorder.ts';
 import { describeTimer, isSleep, type Effect } from '../../harness/cluster/hosted-node.ts';
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { absent, diffValues, type Difference } from '../../harness/protocol/diff-values.ts';
+import { absent, diffValues, type Difference } from '../../harness/protocol/value-differences.ts';
 import { actionOf, simpleFieldsOf } from '../../harness/trace/action-of.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Action } from '../../harness/trace/wrong-fact.ts';

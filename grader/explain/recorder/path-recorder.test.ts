@@ -1,10 +1,10 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { afterEach, describe, expect, test } from 'vitest';
-import { noteOf } from '../../learning/report/views/path-view.ts';
+import { noteOf } from '../../learning/report/views/failure/path-view.ts';
 import { insertPathHooks } from '../../grading/runner/compile/insert-path-hooks.ts';
 import { setStepObserver, stepObserver } from '../../harness/cluster/step-observer.ts';
-import type { Callable } from '../../harness/cluster/exchange.ts';
+import type { Callable } from '../../harness/cluster/wrap-functions.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { executedLines, describeExecutedLine } from './executed-lines.ts';
 import { connectRecorder } from './path-recorder.ts';

@@ -1,8 +1,8 @@
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
-import type { StepRange } from '../diagram/row-steps.ts';
+import type { StepRange } from '../diagram/diagram.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
+import { isNumberedEvent } from '../../harness/trace/events.ts';
 import type { Reproducer } from '../cause/trials.ts';
 import { Timeline } from '../story/timeline.ts';
 import type { Correction } from './correct-value.ts';
@@ -16,10 +16,9 @@ import {
   type StateRead,
   type StepPosition,
 } from './recording.ts';
-import { turnsByNode, type RunTurn } from './run-turns.ts';
+import { turnsByNode, TurnStates, type RunTurn, type TurnState } from './turns.ts';
 import { valueAt, type StatePath } from './state-paths.ts';
 import type { SourceOutline } from './statements.ts';
-import { TurnStates, type TurnState } from './turn-states.ts';
 
 /** The first rerun records this many turns, so that a short case needs no second one. */
 const FIRST_TURNS = 40;

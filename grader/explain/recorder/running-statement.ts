@@ -1,14 +1,27 @@
+import type { Mutable } from '../../base/utility-types.ts';
 import type { Effect } from '../../harness/cluster/hosted-node.ts';
-import type { Mutable } from '../../base/mutable.ts';
 import { isObject } from '../../harness/kernel/plain.ts';
+import { copyText, type Copy } from '../../harness/protocol/safe-copy.ts';
 import { clip } from '../../harness/protocol/value-text.ts';
 import { describeEffects } from './describe-actions.ts';
-import { describeStatement, summarizeStatement, type StatedValues } from './describe-statement.ts';
-import { findPitfall } from './find-pitfall.ts';
-import { NOTE_LENGTH_MAX, type Execution, type Operand, type StateChange, type Wait } from './recording.ts';
-import { copyText, type Copy } from '../../harness/protocol/safe-copy.ts';
+import { describeStatement, summarizeStatement, type StatedValues, type ObservedValues } from './describe-statement.ts';
+import {
+  isPitfallKind,
+  JAVASCRIPT_ERRORS,
+  type JavaScriptError,
+  type PitfallKind,
+  type SeenExpression,
+} from './javascript-errors.ts';
+import {
+  NOTE_LENGTH_MAX,
+  type Execution,
+  type Operand,
+  type StateChange,
+  type Wait,
+  type Pitfall,
+} from './recording.ts';
 import { pathKeyOf } from './state-paths.ts';
-import { expressionsIn, type Statement } from './statements.ts';
+import { expressionsIn, inEvaluationOrder, operandsOf, type Statement, type Expression } from './statements.ts';
 
 /** How many changes and effects a note names, and how many of each are kept as data. */
 const ACTIONS_MAX = 4;
@@ -138,4 +151,41 @@ function truncateItems<Item extends { readonly text: string }>(items: readonly I
 
 function bounded(text: string): string {
   return clip(text, NOTE_LENGTH_MAX);
+}
+
+const PITFALL_KINDS = Object.keys(JAVASCRIPT_ERRORS).filter(isPitfallKind);
+const VALUE_LENGTH = 40;
+
+/** Finds a pitfall of JavaScript that took effect in one execution of a statement. */
+function findPitfall(statement: Statement, { slots, result }: ObservedValues): Pitfall | undefined {
+  const { expression } = statement;
+  if (!expression) return undefined;
+  const copyOf = ({ slot = -1, literal }: Expression): Copy | undefined =>
+    literal === undefined ? slots.get(slot) : { value: literal, isComplete: true };
+  const seenOf = (one: Expression): SeenExpression => ({
+    kind: one.kind,
+    operator: one.operator ?? '',
+    own: copyOf(one),
+    operands: operandsOf(one).map(copyOf),
+  });
+  const [subject = expression] =
+    expression.kind === 'await' || expression.operator === 'void' ? operandsOf(expression) : [];
+  const whole = { ...statement, subject: seenOf(subject), result: result?.value };
+  const inWhole = PITFALL_KINDS.find((kind) => pitfallOf(kind).inStatement?.(whole));
+  if (inWhole) return { kind: inWhole };
+  for (const one of inEvaluationOrder(expression)) {
+    const seen = seenOf(one);
+    const found = PITFALL_KINDS.find((kind) => pitfallOf(kind).inExpression?.(seen));
+    if (!found) continue;
+    return {
+      kind: found,
+      slot: one.slot,
+      value: one.kind === 'call' ? copyText(seen.own?.value, VALUE_LENGTH) : undefined,
+    };
+  }
+  return undefined;
+}
+
+function pitfallOf(kind: PitfallKind): NonNullable<JavaScriptError['pitfall']> {
+  return JAVASCRIPT_ERRORS[kind].pitfall;
 }

@@ -2,7 +2,7 @@ import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-gr
 import type { Link } from '../chain/link.ts';
 import { sourceOf } from '../recorder/describe-statement.ts';
 import { isInRanges, operandsOf, type Expression } from '../recorder/statements.ts';
-import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
+import { codeOf, expressionsOf, lineOf, type Suspect } from './slip.ts';
 
 /** Finds a step that ended a `case`, after which the next case ran too. */
 export function fallThroughsAt(graph: ExecutionGraph, step: Step): readonly Suspect[] {

@@ -4,7 +4,7 @@ import type { Recording } from '../recorder/recording.ts';
 import { fallThroughsAt, removalsInLoopAt, returnsInLoopAt } from './control-slips.ts';
 import type { Correction } from '../recorder/correct-value.ts';
 import { replicatedTimesAt, staleReadsAt } from './state-slips.ts';
-import type { Suspect } from './suspect.ts';
+import type { Suspect } from './slip.ts';
 import { falsyValuesIn, orderedUndefinedIn, pitfallsIn, postfixValuesIn } from './value-slips.ts';
 
 /*

@@ -4,7 +4,7 @@ import type { ReachedLink } from '../chain/link.ts';
 import { sourceOf } from '../recorder/describe-statement.ts';
 import { overlaps, type StatePath } from '../recorder/state-paths.ts';
 import { variableOf } from '../recorder/statements.ts';
-import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
+import { codeOf, expressionsOf, lineOf, type Suspect } from './slip.ts';
 
 /** Finds a call of `ctx.now()` on which a later change of the state machine depends. */
 export function replicatedTimesAt(link: ReachedLink): readonly Suspect[] {

@@ -2,7 +2,7 @@ import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-gr
 import { sourceOf } from '../recorder/describe-statement.ts';
 import { inEvaluationOrder, operandsOf, variableOf, type Expression } from '../recorder/statements.ts';
 import { isSlipKind } from '../recorder/javascript-errors.ts';
-import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
+import { codeOf, expressionsOf, lineOf, type Suspect } from './slip.ts';
 
 /** Log indices and terms start at 1, so a truth test is right for them, as it is for a size or an order. */
 const ZERO_MEANS_NONE = /^(index|term|termAt|length|size|compare)$|^(?!find(Last)?Index$)\w+(Index|Term)$/;

@@ -3,7 +3,7 @@ import { isClient } from '../../harness/node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import { copiesOf } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { withOutputOnOneLine, withoutOutput } from '../transcript/clip-output.ts';
+import { withOutputOnOneLine, withoutOutput } from '../transcript/narrate.ts';
 import { adapterOf } from '../../harness/protocol/registry.ts';
 import { changesOf, describePrints, descriptionOf } from '../transcript/describe-event.ts';
 import { condenseTrace, type CondensedEvent } from '../transcript/condense-trace.ts';

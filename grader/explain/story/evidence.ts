@@ -1,11 +1,10 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import { presentationOfTrace, adapterOf } from '../../harness/protocol/registry.ts';
-import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import { isNumberedEvent, type StateCopy, type TraceEvent } from '../../harness/trace/events.ts';
 import type { Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { changesOf } from '../transcript/describe-event.ts';
-import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import type { Timeline } from './timeline.ts';
 import { readSubject, type ValueChange } from './value-history.ts';
 

@@ -1,20 +1,18 @@
 import type { Run } from '../../harness/cluster/simulation.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import type { TraceEvent } from '../../harness/trace/events.ts';
+import { isNumberedEvent, type TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { traceTail } from '../transcript/trace-tail.ts';
-import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 import { attempt } from '../attempt.ts';
 import { explainStall } from '../explain-stall.ts';
 import type { Story } from '../findings.ts';
-import { missingTransitions } from './continuity.ts';
+import { changesOf } from '../transcript/describe-event.ts';
+import { traceTail } from '../transcript/trace-tail.ts';
 import { describeLoneEffect, unfinishedStepOf, describeUnfinishedStep } from './describe-evidence.ts';
-import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type StoryEvent, isInvocation } from './evidence.ts';
-import { forgeryIn } from './forgeries.ts';
+import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, isInvocation, type StoryEvent } from './evidence.ts';
+import { forgeryIn, storedNaN } from './invalid-values.ts';
 import { tellStory } from './narrator.ts';
 import { Selection } from './selection.ts';
 import { stallEvidence } from './stall-evidence.ts';
-import { storedNaN } from './stored-nan.ts';
 import { Timeline } from './timeline.ts';
 import { violationEvidence } from './violation-evidence.ts';
 
@@ -168,4 +166,42 @@ export function tellEvent(events: readonly TraceEvent[], position: number): stri
   ]);
   const { sentence, details = [] } = tellStory(timeline, selection.describe(), undefined).keyEvents?.[0] ?? {};
   return sentence && `${event.at} ms: ${sentence}${details.length > 0 ? ` (${details.join('; ')})` : ''}`;
+}
+
+const COUNTERPARTS = { crash: 'restart', pause: 'resume', restart: 'crash', resume: 'pause' } as const;
+
+/**
+ * Returns the events without which the `told` ones would be impossible: the restart after a crash, the
+ * crash before a restart, and likewise for pauses. A restart comes with what the node's code did in it.
+ */
+function missingTransitions(timeline: Timeline, told: readonly TraceEvent[]): readonly TraceEvent[] {
+  const events = new Set(told);
+  // The loop also visits the events that it adds.
+  for (const event of events) {
+    if (!('node' in event)) continue;
+    const at = timeline.positionOf(event);
+    const isOwn =
+      (kind: TraceEvent['kind']) =>
+      (other: TraceEvent): boolean =>
+        other.kind === kind && 'node' in other && other.node === event.node;
+    const previous = (kind: TraceEvent['kind']): TraceEvent | undefined =>
+      timeline.events.slice(0, at).findLast(isOwn(kind));
+    const next = (kind: TraceEvent['kind']): TraceEvent | undefined => timeline.events.slice(at).find(isOwn(kind));
+    const needed = [
+      (event.kind === 'crash' || event.kind === 'pause') && next(COUNTERPARTS[event.kind]),
+      (event.kind === 'restart' || event.kind === 'resume') && previous(COUNTERPARTS[event.kind]),
+      event.kind === 'restart' && ifEventfulStart(next('step')),
+      isStart(event) && previous('restart'),
+    ];
+    for (const other of needed) if (other) events.add(other);
+  }
+  return [...events].filter((event) => !told.includes(event));
+}
+
+function isStart(event: TraceEvent): boolean {
+  return event.kind === 'step' && event.event.kind === 'start';
+}
+
+function ifEventfulStart(event: TraceEvent | undefined): TraceEvent | undefined {
+  return event?.kind === 'step' && isStart(event) && changesOf(event).length > 0 ? event : undefined;
 }

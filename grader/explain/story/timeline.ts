@@ -2,9 +2,8 @@ import { findEmission } from '../diagram/message-tracker.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { EffectOwners } from '../../harness/trace/effect-owners.ts';
-import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import { isNumberedEvent, type StateCopy, type TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
 
 /** A node's memory and disk at some point of a run. A node that is down has only its disk. */
 export interface NodeData {

@@ -1,11 +1,11 @@
 import type { RunViolation } from '../../harness/cluster/judge.ts';
-import { isRecord } from '../../harness/kernel/plain.ts';
+import { isRecord, isEqual } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import { presentationOfTrace } from '../../harness/protocol/registry.ts';
 import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
-import { copiesOf, presenceOf, type Subject } from '../../harness/trace/subject.ts';
+import { copiesOf, presenceOf, membersOf, type Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { describeKvReply } from '../transcript/narrate-kv.ts';
+import { describeKvReply } from '../transcript/describe-kv.ts';
 import {
   describeCopies,
   evidenceOf,
@@ -13,9 +13,9 @@ import {
   lastCrashOf,
   lastCrashWithUnwrittenChange,
   partitionOf,
+  isInvocation,
   type StoryEvent,
   type Explanation,
-  isInvocation,
 } from './evidence.ts';
 import {
   deliveriesBehind,
@@ -28,7 +28,6 @@ import {
 import type { Timeline } from './timeline.ts';
 import { historyOf, readSubject, type ValueChange } from './value-history.ts';
 import { findWitnesses } from './witnesses.ts';
-import { writesOfValueRead } from './written-value.ts';
 
 /** Enough for two majorities of three servers, together with the violation itself. */
 const WITNESSES_MAX = 3;
@@ -229,4 +228,31 @@ function lastExchange(timeline: Timeline, step: TraceEvent): StepEvent | undefin
   return timeline
     .stepsBefore(step)
     .findLast(({ node, event }) => node === step.node && 'from' in event && event.from === from);
+}
+
+/** Two are enough to show a write that took effect twice. */
+const WRITES_MAX = 2;
+
+/** If the timeline ends with a client's read, returns the last entries that wrote its value, each at its first apply. */
+function writesOfValueRead({ events }: Timeline): readonly TraceEvent[] {
+  const last = events.at(-1);
+  if (last?.kind !== 'leave' || last.departure.kind !== 'answer') return [];
+  const { request, reply } = last.departure;
+  const result = isRecord(reply) ? reply['result'] : undefined;
+  if (!isRecord(request) || !isRecord(result) || result['type'] !== 'read_ok') return [];
+  // Designs wrap a command in different ways. A compare-and-set may call its value `to`.
+  const writesValue = (data: unknown): boolean =>
+    (isRecord(data) && data['key'] === request['key'] && isEqual(data['value'] ?? data['to'], result['value'])) ||
+    membersOf(data).some(([, member]) => writesValue(member));
+  const byIndex = new Map<number, TraceEvent>();
+  for (const event of events) {
+    const effect = event.kind === 'leave' ? event.departure : undefined;
+    if (effect?.kind !== 'apply' || byIndex.has(effect.index) || isRejection(effect.result)) continue;
+    if (writesValue(effect.entry)) byIndex.set(effect.index, event);
+  }
+  return [...byIndex.values()].slice(-WRITES_MAX);
+}
+
+function isRejection(result: unknown): boolean {
+  return isRecord(result) && (result['ok'] === false || result['type'] === 'error');
 }

@@ -2,7 +2,7 @@ import type { WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { fakeFailure } from '../../testing/fake-failure.ts';
 import { ExecutionGraph } from '../chain/execution-graph.ts';
 import { findPlace, type FoundPlace, type PlaceSearch } from '../place/find-place.ts';
-import type { FailureListing } from '../place/failure-listing.ts';
+import type { FailureListing } from '../place/list-call.ts';
 import { listFailure } from '../place/list-failure.ts';
 import type { ListedLine } from '../place/listed-line.ts';
 import { recordCalls, type Call, type RecordedCalls } from './record-calls.ts';

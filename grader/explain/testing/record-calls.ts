@@ -3,7 +3,7 @@ import { transformSync } from 'esbuild';
 import { expect, onTestFinished } from 'vitest';
 import { toScript } from '../../grading/runner/compile/compile-script.ts';
 import { insertPathHooks } from '../../grading/runner/compile/insert-path-hooks.ts';
-import type { Callable } from '../../harness/cluster/exchange.ts';
+import type { Callable } from '../../harness/cluster/wrap-functions.ts';
 import { setStepObserver, stepObserver } from '../../harness/cluster/step-observer.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
@@ -12,7 +12,7 @@ import { connectRecorder } from '../recorder/path-recorder.ts';
 import { CONTROL_RECORDER, isRecording, type Recording } from '../recorder/recording.ts';
 import type { Statement } from '../recorder/statements.ts';
 import type { Correction } from '../recorder/correct-value.ts';
-import { TurnStates, type TurnState } from '../recorder/turn-states.ts';
+import { TurnStates, type TurnState } from '../recorder/turns.ts';
 
 export type Call = readonly [name: string, input?: unknown, node?: string];
 

@@ -1,15 +1,20 @@
 import type { Message, NodeEvent, NodeId } from '../../harness/node/node.ts';
-import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import {
+  isNumberedEvent,
+  isNumberedNodeEvent,
+  eventKeyOf,
+  type EmittedEffect,
+  type StateCopy,
+  type TraceEvent,
+} from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { formatChange, type StateChange } from '../../harness/protocol/state-change.ts';
 import { describeDisk } from './describe.ts';
 import { adapterOf } from '../../harness/protocol/registry.ts';
 import { describeAdversaries, describeEffect, descriptionOf, formatTrigger } from './describe-event.ts';
 import { narrate } from './narrate.ts';
-import { isNumberedEvent, isNumberedNodeEvent } from '../../harness/trace/numbered-events.ts';
 import type { TranscriptEntry } from './transcript.ts';
 import { EffectOwners } from '../../harness/trace/effect-owners.ts';
-import { eventKeyOf } from '../../harness/trace/event-key.ts';
 
 /** One entry of a condensed transcript: an event with its state changes and effects. */
 export interface CondensedEvent extends TranscriptEntry {

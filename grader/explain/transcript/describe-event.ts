@@ -1,4 +1,4 @@
-import { capitalize } from '../../base/text/capitalize.ts';
+import { capitalize } from '../../base/text/grammar.ts';
 import { isClient, type Message, type NodeEvent, type NodeId } from '../../harness/node/node.ts';
 import { action, fieldChange, type StateChange } from '../../harness/protocol/state-change.ts';
 import { inlineValue } from '../../harness/protocol/value-text.ts';
@@ -16,8 +16,8 @@ import {
   describeReply,
   describeReplyAfter,
   describeRequest,
+  describeBehaviour,
 } from './describe.ts';
-import { describeBehaviour } from './narrate-behaviour.ts';
 import {
   clientReplyLead,
   internalTimerOpening,

@@ -3,7 +3,7 @@ import { CLIENTS_STOP_NOTE } from '../../harness/trace/notes.ts';
 import type { NodeEvent } from '../../harness/node/node.ts';
 import type { AppendEntries, InstallSnapshot } from '../../protocols/raft/messages.ts';
 import { freshRaftState, type RaftState } from '../../protocols/raft/state.ts';
-import { logOf } from '../../protocols/raft/data.ts';
+import { logOf } from '../../protocols/raft/script.ts';
 import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import { describeMessage } from './describe.ts';
 import { logLines } from './event-log.ts';

@@ -1,10 +1,10 @@
 import { isClient } from '../../harness/node/node.ts';
+import { adapterOf } from '../../harness/protocol/registry.ts';
 import { formatChange } from '../../harness/protocol/state-change.ts';
 import { inlineValue, valueText } from '../../harness/protocol/value-text.ts';
 import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { withClippedOutput } from './clip-output.ts';
-import { adapterOf } from '../../harness/protocol/registry.ts';
+import { changesOf, describeAdversaries, descriptionOf } from './describe-event.ts';
 import {
   describeApplied,
   describeClientReply,
@@ -12,7 +12,6 @@ import {
   describeOutcome,
   describeRequest,
 } from './describe.ts';
-import { changesOf, describeAdversaries, descriptionOf } from './describe-event.ts';
 import { logLines, type LoggedEvent } from './event-log.ts';
 
 /** Returns the lines that describe an event in a summary; none if it is insignificant. */
@@ -189,4 +188,23 @@ function isTurningPoint(event: TraceEvent): boolean {
     default:
       return event.kind !== 'network' && event.kind !== 'written';
   }
+}
+
+/** Returns the event with at most `linesMax` printed lines, followed by the number of the others. */
+function withClippedOutput(event: TraceEvent, linesMax: number): TraceEvent {
+  // A note in place of a single line would save nothing.
+  if (event.kind !== 'step' || event.output.length <= linesMax + 1) return event;
+  const note = `(${event.output.length - linesMax} more lines, shown by grade replay)`;
+  return { ...event, output: [...event.output.slice(0, linesMax), note] };
+}
+
+/** Returns the event with its prints joined and cut to `lengthMax` characters. */
+export function withOutputOnOneLine(event: TraceEvent, lengthMax: number): TraceEvent {
+  if (event.kind !== 'step' || event.output.length === 0) return event;
+  const line = event.output.map((one) => one.trim()).join(' ');
+  return { ...event, output: [line.length > lengthMax ? `${line.slice(0, lengthMax)}…` : line] };
+}
+
+export function withoutOutput(event: TraceEvent): TraceEvent {
+  return event.kind === 'step' && event.output.length > 0 ? { ...event, output: [] } : event;
 }

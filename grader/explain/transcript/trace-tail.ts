@@ -1,7 +1,6 @@
-import { encode, type Json } from '../../harness/kernel/codec.ts';
+import { encode, type Json } from '../../harness/kernel/json.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
-import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import { isNumberedEvent, type StateCopy, type TraceEvent } from '../../harness/trace/events.ts';
 
 /** A failure includes at most this many trace events, taken from the end of the run. */
 const TRACE_EVENTS_MAX = 600;

@@ -1,7 +1,6 @@
 import type { Milliseconds } from '../../harness/node/node.ts';
 import { formatChange } from '../../harness/protocol/state-change.ts';
-import type { TraceEvent } from '../../harness/trace/events.ts';
-import { isNumberedEvent } from '../../harness/trace/numbered-events.ts';
+import { isNumberedEvent, type TraceEvent } from '../../harness/trace/events.ts';
 import { describeDisk } from './describe.ts';
 import { describeAdversaries, descriptionOf, rawChangesOf } from './describe-event.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { tryStat } from '../../base/system/try-stat.ts';
+import { tryStat } from '../../base/system/path-lookup.ts';
 
 /** A relative path or `#alias` after `from`, `import` or `require`. Packages are covered by the lock file. */
 const IMPORT = /\b(?:from|import|require)(?:[\s(]|\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/.*\n)*(['"`])([.#].*?)\1/g;

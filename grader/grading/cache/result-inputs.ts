@@ -3,7 +3,7 @@ import type { Task } from '../results/model.ts';
 import { globWorkbook, loadArchive } from '../workbook/archive.ts';
 import { createImportFinder } from './find-imports.ts';
 import { mutantOutcomesFiles } from '../workbook/mutant-outcomes.ts';
-import { referencesIn } from '../workbook/reference-in.ts';
+import { referencesIn } from '../workbook/solutions.ts';
 import { listFiles, takeSnapshot, type Snapshot } from './snapshot.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 

@@ -10,8 +10,7 @@ import { toolkitIn } from '../runner/toolkit.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { ARCHIVE_PATH, packArchive } from '../workbook/archive.ts';
-import { ENTRIES_PER_TASK_MAX, ENTRY_BYTES_MAX } from './entries.ts';
-import { withCache, type CacheRequest, type Grade } from './with-cache.ts';
+import { ENTRIES_PER_TASK_MAX, ENTRY_BYTES_MAX, withCache, type CacheRequest, type Grade } from './with-cache.ts';
 
 const ALL = ['task-first', 'task-second', 'task-capstone'];
 const listed = { name: 'works', suite: 'unit', points: 1, source: '' };

@@ -1,5 +1,5 @@
 import { counterexampleOf, type FailedTestResult } from '../results/counterexample.ts';
-import { isNotWritten } from '../results/is-not-written.ts';
+import { isNotWritten } from '../results/verdicts.ts';
 import type { Diagnosis, LoadProblem, TaskResult } from '../results/model.ts';
 
 /** The classification of a task's latest result, which determines what `grade hint` shows. */

@@ -6,7 +6,7 @@ import type { TaskResult, TestResult } from '../results/model.ts';
 import { mutantOutcomeOf } from '../results/mutant-outcome.ts';
 import { withRecorded } from '../../testing/recorded-result.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
-import { confirmMistakes } from './confirm-mistakes.ts';
+import { confirmMistakes } from './name-mistakes.ts';
 
 /** A test of step 1 with these failing rows. `a=2` is the row `a` with the wrong value 2. */
 function table(name: string, ...failing: readonly string[]): TestResult {

@@ -1,18 +1,17 @@
+import type { Failure } from '../../explain/failure.ts';
+import type { Rule } from '../../harness/trace/checker.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
+import { testsSoFar } from '../results/lesson-steps.ts';
 import type { FoundTypeError, TaskResult, TestResult } from '../results/model.ts';
-import { withPlace } from '../results/place.ts';
-import { withStoppingLine } from '../results/stopping-line.ts';
-import { withBlamedStep } from './blamed-step.ts';
+import { withPlace, withStoppingLine } from '../results/place.ts';
 import { withDeclarationLine, findHiddenStateCause } from './cause.ts';
-import { findFailingLaterStep } from './failing-later-step.ts';
+import { withBlamedStep, findFailingLaterStep } from './later-steps.ts';
 import { withLeftoverStubs } from './leftover-stubs.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
 import { withUnconfirmedMistakes } from './mistakes-to-check.ts';
 import { nameMistakes } from './name-mistakes.ts';
 import { failureToDiagnose } from './needs-diagnosis.ts';
 import { withTypeErrors } from './rank-type-errors.ts';
-import { reattributeRules } from './reattribute-rules.ts';
-import { testsSoFar } from '../results/current-step.ts';
 
 /** Ten times the longest reference solution. Analysing much more would keep the learner waiting too long. */
 const SOURCE_LENGTH_MAX = 32 * 1024;
@@ -90,4 +89,33 @@ async function focusOnHiddenState(result: TaskResult, source: string): Promise<T
 
 function isHiddenState({ failure }: TestResult): boolean {
   return failure?.kind === 'divergence';
+}
+
+/**
+ * Corrects the protocol rule that each failed table test cites. A table row is written for one rule but can fail
+ * because of another. Violations in simulated runs are certain and stay unchanged.
+ */
+export function reattributeRules(tests: readonly TestResult[]): readonly TestResult[] {
+  return tests.map((test) => {
+    const { failure } = test;
+    if (!failure?.rule || failure.kind === 'violation') return test;
+    const failures = tests.filter(({ step }) => step === test.step).flatMap((other) => other.failure ?? []);
+    return { ...test, failure: { ...failure, rule: selectRule(failure.rule, failure.cause, failures) } };
+  });
+}
+
+/**
+ * Picks a violated rule that governs a field in which the code differs from the reference solution. A rule lists the
+ * fields that it governs in `about`.
+ */
+function selectRule(rule: Rule, cause: Failure['cause'], failures: readonly Failure[]): Rule {
+  // Another function's rule may be about another role.
+  const violatedRules = failures
+    .filter((other) => other.cause?.function === cause?.function)
+    .flatMap((other) => other.rule ?? []);
+  for (const field of cause?.fields ?? []) {
+    const match = [rule, ...violatedRules].find(({ about }) => about?.includes(field));
+    if (match) return match;
+  }
+  return rule;
 }

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { isNotWritten } from '../results/is-not-written.ts';
+import { isNotWritten } from '../results/verdicts.ts';
 import type { RunResult, Task, FoundTypeError } from '../results/model.ts';
 import { decodeText } from '../../base/text/decode-text.ts';
 import { diagnoseTask, type TaskDiagnosisOptions } from './diagnose-task.ts';

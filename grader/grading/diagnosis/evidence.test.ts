@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encode } from '../../harness/kernel/codec.ts';
+import { encode } from '../../harness/kernel/json.ts';
 import type { FailedRow } from '../../harness/suite/failure-facts.ts';
 import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';

@@ -1,4 +1,4 @@
-import { decode } from '../../harness/kernel/codec.ts';
+import { decode } from '../../harness/kernel/json.ts';
 import { attempt } from '../../explain/attempt.ts';
 import type { Failure } from '../../explain/failure.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stubRemarkOf } from '../../learning/report/views/stub-remark.ts';
+import { stubRemarkOf } from '../../learning/report/views/next-view.ts';
 import { fakeFailure } from '../../testing/fake-failure.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { withLeftoverStubs } from './leftover-stubs.ts';

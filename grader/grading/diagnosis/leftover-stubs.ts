@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { counterexampleOf } from '../results/counterexample.ts';
-import { testsSoFar } from '../results/current-step.ts';
+import { testsSoFar } from '../results/lesson-steps.ts';
 import type { TaskResult, TypeDiagnostic } from '../results/model.ts';
 import { replaceTypeErrors, typeErrorsOf } from '../results/type-errors.ts';
 import { maskComments } from '../../base/source/mask-comments.ts';

@@ -1,6 +1,6 @@
 import { basename, dirname, join } from 'node:path';
 import type { BuildFailure } from 'esbuild';
-import { unknownFields } from '../../base/text/unknown-fields.ts';
+import { unknownFields } from '../../base/text/typos.ts';
 import type { MutantOutcome } from '../results/mutant-outcome.ts';
 import { bundleToDataUrl } from '../../base/system/bundle-to-data-url.ts';
 import { globWorkbook, archivePlugin } from '../workbook/archive.ts';

@@ -1,8 +1,8 @@
-import { isRewritten } from '../results/begun-steps.ts';
+import { isRewritten } from '../results/planned-failure.ts';
 import { behavesAsCheckpoint, equalsCheckpoint } from '../results/checkpoint-outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
-import { plural } from '../../base/text/plural.ts';
+import { plural } from '../../base/text/grammar.ts';
 import { createComparer, type Comparison } from './compare-outcomes.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
 

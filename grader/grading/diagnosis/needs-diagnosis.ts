@@ -1,5 +1,5 @@
 import { counterexampleOf, type FailedTestResult } from '../results/counterexample.ts';
-import { hasPassingCode, isNotWritten } from '../results/is-not-written.ts';
+import { hasPassingCode, isNotWritten } from '../results/verdicts.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 
 /** What is known about a test, which may still be running. */

@@ -6,7 +6,7 @@ import type { Diagnosis, TaskResult } from '../results/model.ts';
 import { readEvidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 import { rankMistakes, type EvidenceFor } from './rank-mistakes.ts';
-import { hasCheckpoints, testsSoFar } from '../results/current-step.ts';
+import { hasCheckpoints, testsSoFar } from '../results/lesson-steps.ts';
 
 const DIAGNOSES_MAX = 3;
 

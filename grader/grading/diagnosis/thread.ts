@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parentPort } from 'node:worker_threads';
-import { isSolved } from '../results/is-conclusive.ts';
+import { isSolved } from '../results/verdicts.ts';
 import type { FoundTypeError, RunResult, TaskResult } from '../results/model.ts';
 import { replaceTypeErrors } from '../results/type-errors.ts';
 import { checkoutUrl } from '../../base/system/checkout-url.ts';

@@ -9,7 +9,7 @@ import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { RunResult } from '../results/model.ts';
 import { runVariants, type Variant } from '../../testing/harness/variants.ts';
 import { discover } from '../workbook/discover.ts';
-import { referenceIn } from '../workbook/reference-in.ts';
+import { referenceIn } from '../workbook/solutions.ts';
 import { diagnose } from './diagnose.ts';
 import { loadMistakes } from './load-mistakes.ts';
 import { taskFolder } from '../workbook/task-folders.ts';

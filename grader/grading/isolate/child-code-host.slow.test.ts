@@ -3,13 +3,13 @@ import { bindSuite } from '../../api/bind-suite.ts';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import type { TestLine } from '../../harness/suite/outcome.ts';
-import type { Simulated } from '../../harness/suite/simulate.ts';
-import type { Table } from '../../harness/suite/table.ts';
+import type { Simulated } from '../../harness/suite/verbs/simulate.ts';
+import type { Table } from '../../harness/suite/verbs/table.ts';
 import { lookup } from '../../harness/suite/row.ts';
 import { sampleSize } from '../../testing/sample.ts';
 import { ChildCodeHost } from './child-code-host.ts';
 import { unsandboxedHost } from './sandbox.ts';
-import type { HostLimits } from './host-limits.ts';
+import type { HostLimits } from './host-process.ts';
 import type { HostedCode } from './protocol.ts';
 import { compileHost, type CompiledTestSubmission } from './testing/compiled.ts';
 

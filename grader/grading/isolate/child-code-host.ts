@@ -1,12 +1,6 @@
+import { SourceMap } from 'node:module';
 import { basename } from 'node:path';
-import type { NodeInit, HostedNode } from '../../harness/cluster/hosted-node.ts';
-import { encode } from '../../harness/kernel/codec.ts';
-import {
-  failureOfTermination,
-  notRunAfterLoading,
-  notRunAfterStops,
-  SLOW_START,
-} from '../../harness/suite/termination.ts';
+import type { SourceLocation } from '../../harness/cluster/code-error.ts';
 import {
   swappableTasks,
   type CodeHost,
@@ -15,15 +9,22 @@ import {
   type PureCall,
   type PureOutcome,
 } from '../../harness/cluster/code-host.ts';
+import type { NodeInit, HostedNode } from '../../harness/cluster/hosted-node.ts';
+import { encode } from '../../harness/kernel/json.ts';
+import {
+  failureOfTermination,
+  notRunAfterLoading,
+  notRunAfterStops,
+  SLOW_START,
+} from '../../harness/suite/termination.ts';
 import { HostTerminated } from '../../harness/suite/test-failure.ts';
 import { Connection, type DisconnectReason } from './connection.ts';
-import type { HostCommand } from './sandbox.ts';
-import type { HostLimits } from './host-limits.ts';
-import { scriptNameOf } from './script-name.ts';
-import { createLocationMapper } from './source-locations.ts';
-import type { Configuration, HostedCode, NamedScript } from './protocol.ts';
+import type { HostLimits } from './host-process.ts';
+import type { Configuration, HostedCode, NamedScript, Script } from './protocol.ts';
 import { readLoadFault, readPureOutcome, type LocationMapper } from './read-responses.ts';
 import { openRemoteNode } from './remote-node.ts';
+import type { HostCommand } from './sandbox.ts';
+import { scriptNameOf } from './script-name.ts';
 
 /** The number of concurrent simulation runs: enough that many steps share each round trip to the child process. */
 const CONCURRENCY = 32;
@@ -180,4 +181,25 @@ export class ChildCodeHost implements CodeHost {
     const limitMs = kind === 'slow' ? limits.testMsMax : limits.heartbeatTimeoutMs;
     return new HostTerminated(...failureOfTermination({ kind, isLoading, limitMs, file }));
   }
+}
+
+/** The number of wrapper lines that precede a script when it is evaluated. */
+const WRAPPER_LINES = 1;
+
+/**
+ * Returns a function that maps locations in compiled scripts to the learner's sources. `scripts` is keyed by the names
+ * in stack traces.
+ */
+function createLocationMapper(scripts: ReadonlyMap<string, Script>): LocationMapper {
+  const maps = new Map<string, SourceMap>();
+  return ({ file, line, column }: SourceLocation) => {
+    const script = scripts.get(file);
+    if (!script || line <= WRAPPER_LINES || column < 1) return undefined;
+    let map = maps.get(file);
+    if (!map)
+      maps.set(file, (map = new SourceMap(JSON.parse(script.map) as ConstructorParameters<typeof SourceMap>[0])));
+    const entry = map.findEntry(line - WRAPPER_LINES - 1, column - 1);
+    if (!('originalLine' in entry)) return undefined;
+    return { file: script.file, line: entry.originalLine + 1, column: entry.originalColumn + 1 };
+  };
 }

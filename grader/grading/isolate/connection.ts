@@ -1,8 +1,7 @@
 import type { TerminationKind } from '../../harness/suite/termination.ts';
-import type { Json } from '../../harness/kernel/codec.ts';
+import type { Json } from '../../harness/kernel/json.ts';
 import type { HostCommand } from './sandbox.ts';
-import type { HostLimits } from './host-limits.ts';
-import { startHostProcess, type HostProcess } from './host-process.ts';
+import { startHostProcess, type HostLimits, type HostProcess } from './host-process.ts';
 import type { HostRequest, NumberedRequest } from './protocol.ts';
 import { requireArray, MalformedResponse, readJson, requireRecord, text } from './read-json.ts';
 

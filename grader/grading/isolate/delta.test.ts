@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { encode } from '../../harness/kernel/codec.ts';
+import { encode } from '../../harness/kernel/json.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import { applyDelta, deltaOf } from './delta.ts';
 

@@ -1,4 +1,4 @@
-import { decode, encode, type Json } from '../../harness/kernel/codec.ts';
+import { decode, encode, type Json } from '../../harness/kernel/json.ts';
 import { frozenCopy, isObject, setOwnField } from '../../harness/kernel/plain.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import { MalformedResponse, requireArray, requireCount, requireRecord, text } from './read-json.ts';

@@ -32,7 +32,7 @@ export function evaluateTrusted(code: string, name: string, harness: object): Lo
 type MakeModule = (harness: object) => LoadedModule;
 
 /**
- * Wraps compiled code, which reads `$harness` and defines `$exports`, in a function. `source-locations.ts` relies on
+ * Wraps compiled code, which reads `$harness` and defines `$exports`, in a function. `child-code-host.ts` relies on
  * the number of lines added before the code.
  */
 function wrapInFunction(code: string, globals: readonly string[], name: string): string {

@@ -1,11 +1,24 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import type { Duplex, Readable } from 'node:stream';
 import type { TerminationKind } from '../../harness/suite/termination.ts';
-import type { HostCommand } from './sandbox.ts';
-import type { HostLimits } from './host-limits.ts';
 import { usageFromProc, usageOf, type ProcessUsage } from './process-usage.ts';
 import { readLines } from './read-lines.ts';
-import { createWatchdog } from './watchdog.ts';
+import type { HostCommand } from './sandbox.ts';
+import { createWatchdog, type WatchdogLimits } from './watchdog.ts';
+
+/**
+ * Resource limits for the process hosting a submission. Startup ends with its first response, and the heartbeat timeout
+ * applies only while a response is due.
+ */
+export interface HostLimits extends WatchdogLimits {
+  /** CPU time per test. */
+  readonly testMsMax: number;
+  readonly residentMbMax: number;
+  /** The limit for stdout and stderr combined. The submission's console output is captured separately. */
+  readonly outputBytesMax: number;
+  /** After this many terminations, the submission's remaining tests are skipped. */
+  readonly abnormalExitsMax: number;
+}
 
 const POLL_MS = 50;
 const SAVED_OUTPUT_LENGTH = 10_000;

@@ -4,7 +4,7 @@ import { installCompartmentGuard, outsideMicrotasks, takeGuardViolation } from '
 import type { NodeInit, Effect, HostedNode, StepInput, StepOutput } from '../../harness/cluster/hosted-node.ts';
 import { createGuardedGlobals } from '../../harness/cluster/guarded-globals.ts';
 import * as harness from '../../api/harness.ts';
-import { decode, encode } from '../../harness/kernel/codec.ts';
+import { decode, encode } from '../../harness/kernel/json.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import type { PureCall } from '../../harness/cluster/code-host.ts';

@@ -6,11 +6,11 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { HostTerminated } from '../../harness/suite/test-failure.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { ChildCodeHost } from './child-code-host.ts';
-import type { HostLimits } from './host-limits.ts';
+import type { HostLimits } from './host-process.ts';
 import { compileHost } from './testing/compiled.ts';
 import { watchSandboxes } from './testing/sandboxed-processes.ts';
 import { sandboxForTests } from './testing/sandbox-for-tests.ts';
-import { findNodeFiles } from './node-files.ts';
+import { findNodeFiles } from './sandbox.ts';
 
 /**
  * These tests assume that a submission has escaped hardened JavaScript and controls its host process. The sandbox must

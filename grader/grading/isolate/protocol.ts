@@ -1,4 +1,4 @@
-import type { Json } from '../../harness/kernel/codec.ts';
+import type { Json } from '../../harness/kernel/json.ts';
 import type { Instance } from '../../harness/cluster/code-host.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Delta } from './delta.ts';

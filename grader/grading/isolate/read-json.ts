@@ -1,4 +1,4 @@
-import type { Json } from '../../harness/kernel/codec.ts';
+import type { Json } from '../../harness/kernel/json.ts';
 
 /** Exceeds the encoded depth of any valid plain data, which is limited to 200 levels. */
 const DEPTH_MAX = 700;

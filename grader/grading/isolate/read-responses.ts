@@ -6,7 +6,7 @@ import {
   type ThrownError,
 } from '../../harness/cluster/code-error.ts';
 import type { Effect, StepOutput } from '../../harness/cluster/hosted-node.ts';
-import { decode, type Json } from '../../harness/kernel/codec.ts';
+import { decode, type Json } from '../../harness/kernel/json.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { LoadFault, PureOutcome } from '../../harness/cluster/code-host.ts';

@@ -7,7 +7,7 @@ import {
   type StepInput,
   type StepOutput,
 } from '../../harness/cluster/hosted-node.ts';
-import { decode, encode, type Json } from '../../harness/kernel/codec.ts';
+import { decode, encode, type Json } from '../../harness/kernel/json.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Connection } from './connection.ts';

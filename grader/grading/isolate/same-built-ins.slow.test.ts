@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { run } from '../runner/run-once.ts';
+import { run } from '../runner/node-runner.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../workbook/discover.ts';
 import { runInCompartments } from './testing/run-in-compartments.ts';

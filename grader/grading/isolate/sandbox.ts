@@ -1,8 +1,7 @@
-import { accessSync, constants, realpathSync } from 'node:fs';
+import { accessSync, constants, realpathSync, existsSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
 import { platform, requiredEnvironment } from '../../base/system/platform.ts';
 import { simulationFlags } from '../../base/system/v8-flags.ts';
-import { findNodeFiles } from './node-files.ts';
 import { usageFlags } from './process-usage.ts';
 import { adviceWithoutLinux, probeSandbox } from './sandbox-probe.ts';
 
@@ -127,4 +126,20 @@ function isExecutable(file: string): boolean {
   } catch {
     return false;
   }
+}
+
+/** The files that this build of Node.js needs besides its executable. */
+export interface NodeFiles {
+  readonly libraries: readonly string[];
+  /** Built-in modules that distributions such as Debian keep in separate files. */
+  readonly builtins: readonly string[];
+}
+
+export function findNodeFiles(): NodeFiles {
+  const { sharedObjects } = process.report.getReport() as unknown as { readonly sharedObjects: readonly string[] };
+  const builtins = JSON.stringify(process.config).match(/(?<="NODE_SHARED_BUILTIN_\w+_PATH=)[^"]+/g) ?? [];
+  return {
+    libraries: sharedObjects.filter((path) => isAbsolute(path) && !path.endsWith('.node')),
+    builtins: builtins.filter((path) => existsSync(path)),
+  };
 }

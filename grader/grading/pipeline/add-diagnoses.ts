@@ -1,5 +1,5 @@
 import type { DiagnosisWorker } from '../diagnosis/diagnosis-worker.ts';
-import { isSolved } from '../results/is-conclusive.ts';
+import { isSolved } from '../results/verdicts.ts';
 import type { RunResult, Task, TaskResult } from '../results/model.ts';
 import { messageOf } from '../../base/text/message-of.ts';
 

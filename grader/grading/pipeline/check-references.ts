@@ -1,15 +1,15 @@
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
-import { isConclusive } from '../results/is-conclusive.ts';
+import { isConclusive } from '../results/verdicts.ts';
 import type { RunResult, Task } from '../results/model.ts';
 import {
   failedTestsOf,
   findReferenceFaults,
   withoutFaultyVerdicts,
   type ReferenceFault,
-} from '../results/reference-faults.ts';
-import { referenceIn } from '../workbook/reference-in.ts';
-import { shortId } from '../workbook/task-id.ts';
+} from '../results/reference-results.ts';
+import { referenceIn } from '../workbook/solutions.ts';
+import { shortId } from '../workbook/task-names.ts';
 import type { RunTests } from './run-tests.ts';
 
 /**

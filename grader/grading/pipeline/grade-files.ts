@@ -6,7 +6,7 @@ import { confirmFailures } from './check-references.ts';
 import type { RunTests } from './run-tests.ts';
 import type { RunResult, Task } from '../results/model.ts';
 import type { RunListener } from '../runner/parent/round.ts';
-import type { RunRequest } from '../runner/run-once.ts';
+import type { RunRequest } from '../runner/node-runner.ts';
 
 export interface GradingRequest extends CacheRequest {
   /** Whose files the tasks have. */

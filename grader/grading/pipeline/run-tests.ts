@@ -1,7 +1,7 @@
 import { UsageError } from '../../base/usage-error.ts';
 import { sandboxedHost } from '../isolate/sandbox.ts';
 import type { RunResult, Task, TaskResult } from '../results/model.ts';
-import type { RunRequest } from '../runner/run-once.ts';
+import type { RunRequest } from '../runner/node-runner.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 

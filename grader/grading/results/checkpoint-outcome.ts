@@ -1,6 +1,6 @@
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import { digestOf } from '../../harness/trace/trace.ts';
-import { isFailed } from './current-step.ts';
+import { isFailed } from './lesson-steps.ts';
 import type { CheckpointOutcome, TaskResult, TestResult } from './model.ts';
 
 type SteppedResult = Pick<TaskResult, 'steps' | 'tests'>;

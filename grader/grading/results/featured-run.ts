@@ -1,6 +1,6 @@
 import { counterexampleOf, failedTestsOf, type FailedTestResult } from './counterexample.ts';
 import type { TaskResult, TestResult } from './model.ts';
-import { testsSoFar } from './current-step.ts';
+import { testsSoFar } from './lesson-steps.ts';
 
 /** A run that was not shrunk can be too long to follow, however few servers it has. */
 const READABLE_EVENTS_MAX = 200;

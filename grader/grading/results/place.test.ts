@@ -3,8 +3,7 @@ import type { Failure } from '../../explain/failure.ts';
 import type { Place } from '../../explain/findings.ts';
 import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import type { TaskResult, TestResult } from './model.ts';
-import { lineToOpen, placeOf, withPlace } from './place.ts';
-import { withStoppingLine } from './stopping-line.ts';
+import { lineToOpen, placeOf, withPlace, withStoppingLine } from './place.ts';
 
 const SOURCE = 'const index = 7;\r\nconst entry = log[index];\r\nreturn entry.term;\r\n';
 const location = { file: '/book/tasks/log.ts', line: 3, column: 14 };

@@ -1,5 +1,5 @@
-import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import type { Place } from '../../explain/findings.ts';
+import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import { counterexampleOf, type FailedTestResult } from './counterexample.ts';
 import type { Cause, TaskResult } from './model.ts';
 import { withReliableCause } from './reliable-cause.ts';
@@ -74,7 +74,7 @@ function functionPlaceOf({ failure }: FailedTestResult, name: string | undefined
 }
 
 /** Returns the line of the graded file that threw, loops for ever, or was running when the time ran out. */
-export function stoppingPlaceOf({ verdict, failure }: FailedTestResult, file: string): Place | undefined {
+function stoppingPlaceOf({ verdict, failure }: FailedTestResult, file: string): Place | undefined {
   const { error, finding, location } = failure;
   // A capstone's error may come from an earlier task's file.
   if (!location || fileNameOf(location.file) !== fileNameOf(file)) return undefined;
@@ -87,4 +87,26 @@ export function stoppingPlaceOf({ verdict, failure }: FailedTestResult, file: st
 
 function fileNameOf(path: string): string {
   return path.replace(/^.*[/\\]/, '');
+}
+
+/** A minified file would otherwise fill the report. */
+const LINE_LENGTH_MAX = 400;
+
+const STOP_NOTES: Readonly<Partial<Record<Place['proof'], string>>> = {
+  'throw': 'throws',
+  'endless-loop': 'this loop never ends',
+  'timeout': 'was running when the time ran out',
+};
+
+/** Quotes the line at which the counterexample stopped, if it has no listing. A timeout, for example, can't be rerun. */
+export function withStoppingLine(result: TaskResult, source = ''): TaskResult {
+  const test = counterexampleOf(result);
+  const stop = test && stoppingPlaceOf(test, result.file);
+  if (!test || !stop || test.failure.path?.excerpt.length) return result;
+  const { line = 0, proof } = stop;
+  const text = source.split(/\r\n|[\n\r\u2028\u2029]/)[line - 1]?.trim() ?? '';
+  if (text === '' || text.length > LINE_LENGTH_MAX) return result;
+  const stoppingLine = { line, lastLine: line, text, depth: 0, notes: [STOP_NOTES[proof] ?? ''] };
+  const failure = { ...test.failure, stoppingLine };
+  return { ...result, tests: result.tests.map((other) => (other === test ? { ...test, failure } : other)) };
 }

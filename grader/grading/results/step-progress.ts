@@ -1,6 +1,6 @@
 import { failedTestsOf } from './counterexample.ts';
 import type { TaskResult, TaskStep } from './model.ts';
-import { firstOpenStep, stepOfTest } from './current-step.ts';
+import { firstOpenStep, stepOfTest } from './lesson-steps.ts';
 
 /**
  * A step is `planned` while it breaks the simple version that the lesson asked for. It is `untested` if it is not the

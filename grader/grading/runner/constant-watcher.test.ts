@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { wrapModuleFunctions } from '../../harness/cluster/exchange.ts';
+import { wrapModuleFunctions } from '../../harness/cluster/wrap-functions.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
-import { exportConstantsSource } from './compile/export-constants.ts';
-import { exportReplacerSource } from './compile/export-replacer.ts';
+import { exportConstantsSource, exportReplacerSource } from './compile/export-hooks.ts';
 import { parseCode } from './compile/parse-code.ts';
 import { ConstantWatcher } from './constant-watcher.ts';
 

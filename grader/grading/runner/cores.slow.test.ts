@@ -7,7 +7,7 @@ import { isFullRun } from '../../testing/sample.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { withPrints } from '../../testing/with-prints.ts';
 import { discover } from '../workbook/discover.ts';
-import { referenceIn } from '../workbook/reference-in.ts';
+import { referenceIn } from '../workbook/solutions.ts';
 import type { Backend } from './backend.ts';
 import { processBackend, type RunnerRequest } from './node-runner.ts';
 import { createRunner } from './runner.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { failedTestsOf } from '../results/counterexample.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
-import { referenceIn } from '../workbook/reference-in.ts';
+import { referenceIn } from '../workbook/solutions.ts';
 
 const ELECTION = 'task-05-election-restriction';
 

@@ -1,7 +1,7 @@
 import type { TestLine, UnreachedCode } from '../../harness/suite/outcome.ts';
 import { FUZZ_TEST, type FuzzProgress } from '../results/fuzz-test.ts';
 import type { RunResult, Task } from '../results/model.ts';
-import { run, type RunRequest } from './run-once.ts';
+import { run, type RunRequest } from './node-runner.ts';
 
 export interface FuzzRequest extends Pick<RunRequest, 'root' | 'toolkit' | 'limits' | 'signal'> {
   /** A task that has the fuzz test. */

@@ -5,7 +5,7 @@ import type { EndLine, TestLine, PassedRun } from '../../harness/suite/outcome.t
 import type { LineFindings } from '../../explain/findings.ts';
 import type { HangReport } from '../../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
-import type { HostLimits } from '../isolate/host-limits.ts';
+import type { HostLimits } from '../isolate/host-process.ts';
 import type { ManifestTest, TaskStep } from '../results/model.ts';
 
 /** File descriptor on which the child writes its lines: the first after the three standard ones. */

@@ -1,4 +1,4 @@
-import type { HostLimits } from '../isolate/host-limits.ts';
+import type { HostLimits } from '../isolate/host-process.ts';
 import type { WatchdogLimits } from '../isolate/watchdog.ts';
 
 /**

@@ -1,10 +1,12 @@
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { HostCommand } from '../isolate/sandbox.ts';
+import type { RunResult } from '../results/model.ts';
 import type { Backend } from './backend.ts';
-import { ignoredFiles } from './parent/ignored-files.ts';
-import { superviseChild } from './parent/supervise-child.ts';
 import { codeHostLimits, defaultLimits } from './limits.ts';
+import { ignoredFiles } from './parent/ignored-files.ts';
+import type { RunListener } from './parent/round.ts';
+import { superviseChild } from './parent/supervise-child.ts';
 import { createRunner, type Runner, type RunnerSettings } from './runner.ts';
 import type { Toolkit } from './toolkit.ts';
 import { newWorkFolder, removeAbandoned } from './work-folder.ts';
@@ -46,4 +48,16 @@ export function processBackend({
     ignoredFiles: (task) => ignoredFiles(task, host !== undefined),
     close: () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }),
   };
+}
+
+export interface RunRequest extends RunnerRequest, RunListener {}
+
+/** Grades the tasks once in child processes and returns a result for every listed test. */
+export async function run(request: RunRequest): Promise<RunResult> {
+  const runner = openRunner(request);
+  try {
+    return await runner.grade(request);
+  } finally {
+    await runner.close();
+  }
 }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { scorecardView } from '../../learning/report/views/scorecard-view.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
 import { isFullRun } from '../../testing/sample.ts';
-import { referenceIn } from '../workbook/reference-in.ts';
+import { referenceIn } from '../workbook/solutions.ts';
 
 const reference = readFileSync(referenceIn(root, 'whole-raft') ?? '', 'utf8');
 const allTests = { wanted: () => true };

@@ -7,7 +7,7 @@ import type { TaskResult, TestResult } from '../results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../workbook/discover.ts';
-import { run } from './run-once.ts';
+import { run } from './node-runner.ts';
 
 /** Grades task 3 with a majority that is one too small, a mistake of step 1 that breaks the later steps too. */
 async function gradeFaultyQuorum(options: Partial<SuiteOptions>) {

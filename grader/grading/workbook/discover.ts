@@ -3,12 +3,11 @@ import { readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import glob from 'fast-glob';
 import { loadArchive } from './archive.ts';
-import { parseAddedTests, parseManifest, withOutcomes } from './manifest.ts';
+import { parseAddedTests, parseManifest, withOutcomes, withEarlierTasks } from './manifest.ts';
 import type { BrokenTask, Discovery, Task } from '../results/model.ts';
-import { referenceIn } from './reference-in.ts';
-import { compareTaskIds, isCopyOf } from './task-id.ts';
+import { referenceIn } from './solutions.ts';
+import { compareTaskIds, isCopyOf } from './task-names.ts';
 import { outcomesFile, TASK_AND_SIBLING_FOLDERS, TASK_FOLDERS, taskFolder, taskIdOf } from './task-folders.ts';
-import { withEarlierTasks } from './with-earlier-tasks.ts';
 
 export interface Workbook {
   /** The workbook's folder. */

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { loadStarter } from '../../teaching/authoring/starter-of.ts';
 import { discover } from './discover.ts';
 import { inspectSource } from './inspect-source.ts';
-import { referencesIn } from './reference-in.ts';
+import { referencesIn } from './solutions.ts';
 
 const stub = "export function a() { return notWritten('a'); }";
 

@@ -1,6 +1,6 @@
-import type { ManifestTest, TaskManifest } from '../results/model.ts';
-import { nameOfTest, titleOf } from '../results/test-title.ts';
 import { messageOf } from '../../base/text/message-of.ts';
+import type { ManifestTest, TaskManifest, Task } from '../results/model.ts';
+import { nameOfTest, titleOf } from '../results/test-title.ts';
 
 /** The suites that an edition with only public tests includes. */
 export function publicSuitesOf({ publicSuites = ['unit'] }: TaskManifest): readonly string[] {
@@ -179,4 +179,17 @@ function isNonEmptyString(value: unknown): value is string {
 /** Returns the names of the tests that may simulate clusters. A task can name their suites freely. */
 export function simulatedTestNames({ tests }: TaskManifest): readonly string[] {
   return tests.filter(({ suite }) => suite !== 'unit' && suite !== 'exhaustive').map(({ name }) => name);
+}
+
+const KEY_VALUE_PARTS = ['store', 'wholeRaft'];
+
+/** Whether the task's module can serve Maelstrom's lin-kv workload. */
+export function hasKeyValueNode({ manifest }: Task): boolean {
+  return KEY_VALUE_PARTS.includes(manifest.part);
+}
+
+/** Resolves the manifest's `own`: the earlier tasks whose learner solutions this task's tests also run. */
+export function withEarlierTasks(task: Task, tasks: readonly Task[]): Task {
+  const { own } = task.manifest;
+  return own ? { ...task, own: tasks.filter(({ id }) => own.includes(id)) } : task;
 }

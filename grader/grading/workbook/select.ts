@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
-import { resolveSymlinks } from '../../base/system/resolve-symlinks.ts';
-import { isCounted, shortId, slugOf } from './task-id.ts';
+import { resolveSymlinks } from '../../base/system/path-lookup.ts';
+import { isCounted, shortId, slugOf } from './task-names.ts';
 import { taskFolder } from './task-folders.ts';
 
 export interface Selection {

@@ -1,4 +1,4 @@
-import { isElective } from './task-id.ts';
+import { isElective } from './task-names.ts';
 
 // Paths and patterns are relative to the workbook, with forward slashes.
 

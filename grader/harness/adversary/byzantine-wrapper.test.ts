@@ -7,11 +7,10 @@ import type { Behaviour } from '../node/behaviour.ts';
 import type { Context, Message, NodeEvent, NodeProgram } from '../node/node.ts';
 import type { Signed } from '../node/signing.ts';
 import { signedWithin } from '../signing/signed-content.ts';
-import { simulatedSigner } from '../signing/simulated.ts';
+import { simulatedSigner } from '../signing/simulated-crypto.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { flipBit } from './bit-flip.ts';
+import { flipBit, type ForgeryOptions } from './forger.ts';
 import { wrapByzantine } from './byzantine-wrapper.ts';
-import type { ForgeryOptions } from './forger.ts';
 
 type Vote = Signed<{ type: 'vote'; value: string; by: string }>;
 

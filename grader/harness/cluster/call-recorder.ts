@@ -1,6 +1,6 @@
 import { isEqual } from '../kernel/plain.ts';
 import type { StateCopy } from '../trace/events.ts';
-import { short } from '../kernel/short.ts';
+import { short } from '../kernel/abridged-text.ts';
 import { locate } from './code-error.ts';
 import { stackTraceOf } from './stack-trace.ts';
 import type { Effect } from './hosted-node.ts';

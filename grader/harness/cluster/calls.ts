@@ -3,7 +3,7 @@
  * the same number in the next run. Only active while an observer is set.
  */
 
-import { wrapModuleFunctions, type Callable, type Module } from './exchange.ts';
+import { wrapModuleFunctions, type Callable, type Module } from './wrap-functions.ts';
 
 /** The call before which the debugger should stop. */
 export interface Breakpoint {

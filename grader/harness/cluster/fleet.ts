@@ -1,7 +1,7 @@
 import type { DiskOptions } from '../disk/disk.ts';
 import { defined, invariant, InvariantError } from '../kernel/invariant.ts';
 import { LatencyModel } from '../kernel/latency-model.ts';
-import type { Mutable } from '../../base/mutable.ts';
+import type { Mutable } from '../../base/utility-types.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import { randomFor } from '../kernel/random.ts';
 import type { Adversaries } from '../node/behaviour.ts';

@@ -1,4 +1,4 @@
-import type { Mutable } from '../../base/mutable.ts';
+import type { Mutable } from '../../base/utility-types.ts';
 import { frozenCopy, isEqual, thawedCopy } from '../kernel/plain.ts';
 import { randomFor, type Random } from '../kernel/random.ts';
 import {

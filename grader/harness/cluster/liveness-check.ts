@@ -5,8 +5,7 @@ import type { StateCopy } from '../trace/events.ts';
 import { wrong } from '../trace/wrong-fact.ts';
 import type { Cluster } from './cluster.ts';
 import type { Judge } from './judge.ts';
-import type { ProtocolView } from './scenario.ts';
-import type { ServerSnapshot } from './stages.ts';
+import type { ProtocolView, ServerSnapshot } from './scenario.ts';
 
 /** How often progress is checked, in virtual milliseconds. */
 export const POLL_INTERVAL_MS = 20;

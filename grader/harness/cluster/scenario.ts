@@ -5,11 +5,9 @@ import type { Adversaries } from '../node/behaviour.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
-import type { Condition } from './condition.ts';
 import type { MachineOptions } from './fleet.ts';
 import type { Reactions } from './reactions.ts';
-import type { ScriptStep } from './script-step.ts';
-import type { ServerSnapshot } from './stages.ts';
+import type { Condition, ScriptStep } from './script-step.ts';
 import type { Search } from './search/search-target.ts';
 
 export type { ScriptStep };
@@ -170,4 +168,28 @@ export interface ProtocolView {
   readonly liveness: Rule;
   /** Required for scenarios that end idle. */
   readonly convergence?: Convergence;
+}
+
+/** The current state and disk contents of a running server. */
+export interface ServerSnapshot<State, Disk = State> {
+  readonly id: NodeId;
+  readonly state: State;
+  readonly disk: Disk;
+}
+
+/**
+ * Describes where a request is stuck, by listing the servers that have reached each stage of its processing. `stages`
+ * maps a label to its test. With the labels `stored on` and `applied on`, the result might be
+ * `entry 3; stored on S1, S2; applied on no server`.
+ */
+export function describeStages<Server extends Pick<ServerSnapshot<unknown>, 'id'>>(
+  subject: string,
+  servers: readonly Server[],
+  stages: Readonly<Record<string, (server: Server) => boolean>>,
+): string {
+  const clauses = Object.entries(stages).map(([label, hasReached]) => {
+    const ids = servers.filter(hasReached).map(({ id }) => id);
+    return `${label} ${ids.join(', ') || 'no server'}`;
+  });
+  return [subject, ...clauses].join('; ');
 }

@@ -1,7 +1,8 @@
 import type { FaultAction } from '../fault-injection/fault-schedule.ts';
+import { isEqual } from '../kernel/plain.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 import type { Rule } from '../trace/checker.ts';
-import type { Condition } from './condition.ts';
+import type { StateCopy } from '../trace/events.ts';
 
 /**
  * One step of a scenario's script, the fixed sequence of actions and assertions with which a simulation starts. Steps
@@ -40,3 +41,30 @@ export type ScriptStep =
   | { readonly do: 'expect'; readonly all: readonly Condition[]; readonly otherwise: string; readonly rule: Rule }
   /** Adds a note to the printed account of the run. */
   | { readonly do: 'note'; readonly text: string };
+
+/** A constraint on the value at a path in a node's state, such as `commitIndex`, `log.length` or `matchIndex.S3`. */
+export interface FieldCondition {
+  readonly field: string;
+  readonly is?: unknown;
+  readonly atLeast?: number;
+  readonly atMost?: number;
+}
+
+/** A constraint on a specific node's state. */
+export interface Condition extends FieldCondition {
+  readonly node: NodeId;
+}
+
+/** Returns the value at a dotted path, such as `log.length` or `matchIndex.S3`. */
+export function valueAt(state: StateCopy, path: string): unknown {
+  let value: unknown = state;
+  for (const key of path.split('.')) value = (value as Record<string, unknown> | null | undefined)?.[key];
+  return value;
+}
+
+export function conditionHolds(condition: FieldCondition, state: StateCopy): boolean {
+  const value = valueAt(state, condition.field);
+  if ('is' in condition && !isEqual(value, condition.is)) return false;
+  if (condition.atLeast !== undefined && !(typeof value === 'number' && value >= condition.atLeast)) return false;
+  return condition.atMost === undefined || (typeof value === 'number' && value <= condition.atMost);
+}

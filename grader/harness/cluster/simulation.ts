@@ -11,7 +11,7 @@ import type { Link, StateCopy } from '../trace/events.ts';
 import type { Trace } from '../trace/trace.ts';
 import { wrong } from '../trace/wrong-fact.ts';
 import { defaultRunLimits, startCluster, type RunLimitExceeded, type RunLimits, type Cluster } from './cluster.ts';
-import { conditionHolds, valueAt, type Condition } from './condition.ts';
+import { conditionHolds, valueAt, type Condition } from './script-step.ts';
 import { checkConvergence } from './convergence-check.ts';
 import {
   generateRunConditions,

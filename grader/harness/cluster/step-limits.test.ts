@@ -1,7 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { takeGuardViolation } from './guard.ts';
-import { countItems } from './input-size.ts';
-import { checkEffectCount, countIteration, resetStepLimits } from './step-limits.ts';
+import { countItems, checkEffectCount, countIteration, resetStepLimits } from './step-limits.ts';
 
 const WORK_MAX = 50_000;
 const COST = 20;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { REPLACE_FUNCTIONS_HOOK } from './exchange.ts';
+import { REPLACE_FUNCTIONS_HOOK } from './wrap-functions.ts';
 import { setActiveTrialCalls, TrialCalls, trialModule } from './trial.ts';
 
 // Test files share a process, and a run in an earlier file may have left its trial active.

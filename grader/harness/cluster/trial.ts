@@ -1,8 +1,8 @@
 import type { Context } from '../node/node.ts';
-import { withOverrides } from '../node/with-overrides.ts';
+import { withOverrides } from '../node/context-overrides.ts';
 import { numberOfNextCall } from './calls.ts';
 import type { CallRecorder } from './call-recorder.ts';
-import { wrapModuleFunctions, type Callable, type Module } from './exchange.ts';
+import { wrapModuleFunctions, type Callable, type Module } from './wrap-functions.ts';
 import { NodeContext } from './node-context.ts';
 import type { RecordedCall, Trial } from './trial-data.ts';
 

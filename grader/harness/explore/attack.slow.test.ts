@@ -11,7 +11,7 @@ import type { PbftContext, PbftPart } from '../../protocols/pbft/parts.ts';
 import type { PrePrepare } from '../../protocols/pbft/messages.ts';
 import { pbftFactory } from '../../protocols/pbft/factory.ts';
 import { pbftMessages, forgeriesOf, requestOf } from '../../protocols/pbft/script.ts';
-import { say } from '../suite/script.ts';
+import { say } from '../suite/scenarios/script.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { explore, type Exploration } from './explore.ts';
 import type { Goal, Model } from './model.ts';

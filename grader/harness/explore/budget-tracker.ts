@@ -1,5 +1,4 @@
-import type { CostId, InputId } from './ids.ts';
-import { Interner } from './interner.ts';
+import { Interner, type CostId, type InputId } from './ids.ts';
 import { ABSENT, PairTable } from './pair-table.ts';
 
 /** A named limit on how often an event, such as a crash, may occur on one path of the model checker's search. */

@@ -1,8 +1,15 @@
 import { defined } from '../kernel/invariant.ts';
 import { NO_COST, type Budget, type BudgetTracker, type EnabledInput } from './budget-tracker.ts';
 import type { EnabledInputs } from './enabled-inputs.ts';
-import type { CostId, Id, LocalStateId, MessageId, RunRequest, TransitionId } from './ids.ts';
-import { Interner } from './interner.ts';
+import {
+  Interner,
+  type CostId,
+  type Id,
+  type LocalStateId,
+  type MessageId,
+  type RunRequest,
+  type TransitionId,
+} from './ids.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 import { ABSENT, PairTable } from './pair-table.ts';
 import type { StateEquivalence } from './state-equivalence.ts';

@@ -2,8 +2,7 @@ import { defined, InvariantError } from '../kernel/invariant.ts';
 import { canonicalText } from '../kernel/plain.ts';
 import { Broken, citedRule, ignoresEventKind, type Checker, type Rule, type Violation } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import type { TransitionId } from './ids.ts';
-import { Interner } from './interner.ts';
+import { Interner, type TransitionId } from './ids.ts';
 import type { Transition } from './local-state.ts';
 import { ABSENT, PairTable } from './pair-table.ts';
 

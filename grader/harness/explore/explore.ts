@@ -1,4 +1,4 @@
-import { conditionHolds } from '../cluster/condition.ts';
+import { conditionHolds } from '../cluster/script-step.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import { defined } from '../kernel/invariant.ts';

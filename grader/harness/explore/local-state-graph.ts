@@ -1,4 +1,4 @@
-import { conditionHolds } from '../cluster/condition.ts';
+import { conditionHolds } from '../cluster/script-step.ts';
 import { isSleep, type NodeInit, type HostedNode, type OpenNode, type StepInput } from '../cluster/hosted-node.ts';
 import { clientsOf, serversOf } from '../cluster/run-conditions.ts';
 import { defined } from '../kernel/invariant.ts';
@@ -6,8 +6,14 @@ import { canonicalText, frozenCopy, isEqual } from '../kernel/plain.ts';
 import type { Adversaries } from '../node/behaviour.ts';
 import { isClient, type Milliseconds, type NodeEvent, type NodeId, type RequestId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
-import type { InputId, LocalStateId, MessageId, RunRequest, TransitionId } from './ids.ts';
-import { Interner } from './interner.ts';
+import {
+  Interner,
+  type InputId,
+  type LocalStateId,
+  type MessageId,
+  type RunRequest,
+  type TransitionId,
+} from './ids.ts';
 import type { NodeInput, LocalState, Transition, Envelope, Request, Suspension } from './local-state.ts';
 import type { Model, Stale } from './model.ts';
 import { NodeRun, type Caller, type CrashPoint, type Sent } from './node-run.ts';

@@ -1,6 +1,5 @@
 import { defined } from '../kernel/invariant.ts';
-import type { Id, MessageId } from './ids.ts';
-import { Interner } from './interner.ts';
+import { Interner, type Id, type MessageId } from './ids.ts';
 import { ABSENT, PairTable } from './pair-table.ts';
 
 export type QueueId = Id<'queue'>;

@@ -1,6 +1,6 @@
 import { validateAdversaries } from '../adversary/validate-adversaries.ts';
 import { serversOf } from '../cluster/run-conditions.ts';
-import { conditionHolds, valueAt, type Condition, type FieldCondition } from '../cluster/condition.ts';
+import { conditionHolds, valueAt, type Condition, type FieldCondition } from '../cluster/script-step.ts';
 import type { Adversaries } from '../node/behaviour.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 import type { Rule } from '../trace/checker.ts';

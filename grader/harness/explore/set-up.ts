@@ -1,4 +1,4 @@
-import { conditionHolds, type Condition } from '../cluster/condition.ts';
+import { conditionHolds, type Condition } from '../cluster/script-step.ts';
 import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { InputId, LocalStateId, MessageId, TransitionId } from './ids.ts';

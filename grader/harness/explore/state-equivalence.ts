@@ -2,8 +2,7 @@ import { defined } from '../kernel/invariant.ts';
 import { canonicalText } from '../kernel/plain.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { EnabledInputs } from './enabled-inputs.ts';
-import type { InputId, LocalStateId, MessageId, RunRequest } from './ids.ts';
-import { Interner } from './interner.ts';
+import { Interner, type InputId, type LocalStateId, type MessageId, type RunRequest } from './ids.ts';
 import { BudgetTracker, type Budget } from './budget-tracker.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 

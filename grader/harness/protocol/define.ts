@@ -2,9 +2,8 @@
  * The harness treats parts, states and messages as untyped data. Each function here type-checks a definition against a
  * protocol's own types, and returns it with the harness's interface. Nothing is validated at run time.
  */
-import type { Condition } from '../cluster/condition.ts';
-import type { Convergence, ProtocolView } from '../cluster/scenario.ts';
-import type { ServerSnapshot } from '../cluster/stages.ts';
+import type { Condition } from '../cluster/script-step.ts';
+import type { Convergence, ProtocolView, ServerSnapshot } from '../cluster/scenario.ts';
 import type { NodeId } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { ProtocolTypes } from '../trace/typed-events.ts';

@@ -1,5 +1,5 @@
 import { isRecord } from '../kernel/plain.ts';
-import { simulatedSigner } from '../signing/simulated.ts';
+import { simulatedSigner } from '../signing/simulated-crypto.ts';
 import { isSigned, type SignedMessage } from './value-text.ts';
 
 /** Any signer can verify any signature, so the name is arbitrary. */

@@ -1,10 +1,9 @@
-import type { Message } from '../node/node.ts';
-import type { Subject } from '../trace/subject.ts';
+import type { Message, NodeEvent, NodeId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { Subject } from '../trace/subject.ts';
 import type { BeginEvent } from '../trace/typed-events.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { ProtocolAdapter } from './adapter.ts';
-import type { LaterCode, RunFailure } from './later-code.ts';
 import type { ObservationInput } from './observations.ts';
 import type { StallExplainer } from './stall.ts';
 
@@ -43,4 +42,31 @@ export interface ProtocolPresentation {
    * Extracts observations: lists of facts about the nodes' behaviour, which diagnosis matches against known mistakes.
    */
   readonly observe?: (input: ObservationInput) => object;
+}
+
+/** How a run failed. */
+export type RunFailure =
+  | { readonly kind: 'violation' | 'stall'; readonly rule: string; readonly nodes: readonly NodeId[] }
+  | { readonly kind: 'throw'; readonly node: NodeId; readonly event: NodeEvent | undefined }
+  /** `repeated` took the place of the run's last event in a repetition. */
+  | { readonly kind: 'divergence'; readonly repeated: TraceEvent | undefined }
+  | { readonly kind: 'limit' };
+
+/** A whole node runs all of its code in every test, so a run may use code that a later lesson step adds. */
+export interface LaterCode {
+  /** The latest step whose code evidently ran. */
+  readonly step: number;
+  /** Set if the failure itself is in what that step adds. Otherwise the bug may belong to any step. */
+  readonly symptom?: Symptom;
+}
+
+export interface Symptom {
+  readonly kind:
+    | 'throws-on-entries'
+    | 'fails-on-snapshot'
+    | 'snapshot-differs'
+    | 'result-after-snapshot'
+    | 'repeated-snapshots'
+    | 'needs-discarded-entry';
+  readonly node: NodeId;
 }

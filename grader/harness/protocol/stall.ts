@@ -1,4 +1,4 @@
-import { short } from '../kernel/short.ts';
+import { short } from '../kernel/abridged-text.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 import type { Emission, ProtocolTypes } from '../trace/typed-events.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';

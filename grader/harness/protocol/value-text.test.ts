@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import '../../protocols/index.ts';
-import { simulatedSigner } from '../signing/simulated.ts';
+import { simulatedSigner } from '../signing/simulated-crypto.ts';
 import { comparableValue, valueText } from './value-text.ts';
 
 const { sign } = simulatedSigner('S2');

@@ -1,5 +1,5 @@
 import { canonicalText, isRecord } from '../kernel/plain.ts';
-import { short } from '../kernel/short.ts';
+import { short } from '../kernel/abridged-text.ts';
 import type { Message } from '../node/node.ts';
 import type { Signed } from '../node/signing.ts';
 import { findInPresentations } from './registry.ts';

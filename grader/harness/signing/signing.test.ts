@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { decode, encode } from '../kernel/codec.ts';
+import { decode, encode } from '../kernel/json.ts';
 import { NotPlain } from '../kernel/plain.ts';
 import type { Signed } from '../node/signing.ts';
-import { digest } from './digest.ts';
+import { digest, simulatedSigner } from './simulated-crypto.ts';
 import { signedWithin } from './signed-content.ts';
-import { simulatedSigner } from './simulated.ts';
 
 const ids = ['S1', 'S2', 'C1'];
 

@@ -132,7 +132,7 @@ export interface SuiteOptions {
   readonly onlyScripts?: true;
   /** Skips the scenarios that have no `search`, and all samples. */
   readonly onlySearches?: true;
-  /** Counts the failing runs of each scenario, instead of failing the test. See `hit-counts.ts`. */
+  /** Counts the failing runs of each scenario, instead of failing the test. See `reach.ts`. */
   readonly countsHits?: true;
   /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */
   readonly validateWith?: readonly string[];

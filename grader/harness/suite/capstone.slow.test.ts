@@ -10,7 +10,7 @@ import type { RaftState } from '../../protocols/raft/state.ts';
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { LearnerPart, SuiteBinding } from './binding.ts';
 import { raftRules } from '../../protocols/raft/rules.ts';
-import type { Simulated } from './simulate.ts';
+import type { Simulated } from './verbs/simulate.ts';
 import type { Row } from './row.ts';
 
 const file = fileURLToPath(import.meta.url);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { RaftContext } from '../../protocols/raft/parts.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
-import { REPLACE_FUNCTIONS_HOOK, type Callable } from '../cluster/exchange.ts';
+import { REPLACE_FUNCTIONS_HOOK, type Callable } from '../cluster/wrap-functions.ts';
 import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { Row } from './row.ts';

@@ -1,5 +1,5 @@
 import { reportCaveat, requireSynchronous } from '../cluster/caveats.ts';
-import type { Callable } from '../cluster/exchange.ts';
+import type { Callable } from '../cluster/wrap-functions.ts';
 import { andThen } from '../node/eventually.ts';
 import { isMessage, type NodeProgram } from '../node/node.ts';
 import type { LoadedModule, NodeFactory, Parts, ReturnRules } from '../protocol/node-factory.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { decode } from '../kernel/codec.ts';
+import { decode } from '../kernel/json.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { gradeCode, root } from '../../testing/grade-code.ts';
 import type { SuiteOptions } from './binding.ts';

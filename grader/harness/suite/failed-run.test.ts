@@ -3,7 +3,7 @@ import type { CommitmentPart } from '../../protocols/raft/parts.ts';
 import { put } from '../../protocols/raft/script.ts';
 import { bindTo } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
-import { decode } from '../kernel/codec.ts';
+import { decode } from '../kernel/json.ts';
 import { defined } from '../kernel/invariant.ts';
 import { knownCheckers } from '../protocol/registry.ts';
 import { Broken } from '../trace/checker.ts';

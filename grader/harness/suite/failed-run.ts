@@ -1,11 +1,12 @@
-import { endSentence } from '../../base/text/end-sentence.ts';
+import { endSentence } from '../../base/text/grammar.ts';
+import type { RunLimitExceeded } from '../cluster/cluster.ts';
+import type { ProtocolView } from '../cluster/scenario.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { defined } from '../kernel/invariant.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
-import { isNumberedEvent, isNumberedNodeEvent } from '../trace/numbered-events.ts';
-import { describeExceededLimit } from './exceeded-limit.ts';
+import { isNumberedEvent, isNumberedNodeEvent, type TraceEvent } from '../trace/events.ts';
 import type { FailedRunCase, FailedSimulation, RunOrigin } from './failed-case.ts';
-import type { CommonRunFacts, StallFacts, ViolationFacts } from './failure-facts.ts';
+import type { CommonRunFacts, StallFacts, ViolationFacts, LimitFacts } from './failure-facts.ts';
 import { TestFailure, failureOfFault } from './test-failure.ts';
 
 /** Returns the failure that ends the test. `part` is the submission's. */
@@ -81,3 +82,55 @@ export function countEvents({ trace, broken, error }: Run): number {
   const failedAt = error?.event && isNumberedNodeEvent(error.event) ? 1 : 0;
   return trace.events.slice(0, broken?.step).filter(isNumberedEvent).length + failedAt;
 }
+
+/** Explains a run that was stopped at one of its limits. */
+function describeExceededLimit(
+  exceeded: RunLimitExceeded,
+  events: readonly TraceEvent[],
+  { liveness, describeStorm }: ProtocolView,
+): Pick<LimitFacts, 'summary' | 'finding' | 'got' | 'expected'> {
+  const isStorm = exceeded.kind === 'queue' || exceeded.kind === 'messages';
+  const got = (isStorm ? describeStorm?.(events) : undefined) ?? describeMostFrequent(events);
+  return {
+    summary: `${isStorm ? 'Message storm' : 'Livelock'}: the run was stopped at ${describeLimit(exceeded)}.`,
+    finding: isStorm ? 'MESSAGE-STORM' : 'LIVELOCK',
+    ...(got !== undefined && { got }),
+    expected: `progress (${liveness.source}) with far fewer ${isStorm ? 'messages' : 'events'}`,
+  };
+}
+
+export function describeLimit({ kind, limit }: RunLimitExceeded): string {
+  const units = {
+    events: 'events',
+    simultaneous: 'events without any time passing',
+    messages: 'messages',
+    queue: 'messages and timers pending at once',
+  };
+  return `more than ${limit} ${units[kind]}`;
+}
+
+function describeMostFrequent(events: readonly TraceEvent[]): string | undefined {
+  const nodesByActivity = new Map<string, string[]>();
+  for (const event of events) {
+    const activity = activityOf(event);
+    if (activity === undefined || !('node' in event)) continue;
+    nodesByActivity.getOrInsertComputed(activity, () => []).push(event.node);
+  }
+  const [top] = [...nodesByActivity].sort(([, a], [, b]) => b.length - a.length);
+  if (!top) return undefined;
+  const [activity, nodes] = top;
+  return `${[...new Set(nodes)].sort().join(', ')} ${activity} ${nodes.length} times in ${events.at(-1)?.at} ms`;
+}
+
+function activityOf(event: TraceEvent): string | undefined {
+  if (event.kind === 'step' && event.event.kind === 'timer') return `handled the timer “${event.event.name}”`;
+  if (event.kind === 'written') return 'wrote to disk';
+  return event.kind === 'leave' && event.departure.kind === 'send' ? `sent ${event.departure.message.type}` : undefined;
+}
+
+/**
+ * Explains why a submission behaved differently with a fresh module instance and a copied state. A run can't
+ * distinguish the two causes.
+ */
+export const HIDDEN_STATE_EXPLANATION =
+  'Perhaps your code keeps data outside the state, such as in a module-level variable. Or it compares objects with === or includes, or changes an object that two state fields share.';

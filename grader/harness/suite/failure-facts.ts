@@ -1,4 +1,4 @@
-import type { ExclusiveUnion } from '../../base/exclusive-union.ts';
+import type { ExclusiveUnion } from '../../base/utility-types.ts';
 import type { Breakpoint } from '../cluster/calls.ts';
 import type { Fault, SourceLocation } from '../cluster/code-error.ts';
 import type { Schedule } from '../cluster/schedule.ts';

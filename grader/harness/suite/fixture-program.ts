@@ -1,12 +1,12 @@
-import { valueAt } from '../cluster/condition.ts';
-import { faultOf } from '../cluster/code-error.ts';
-import { frozenCopy, isRecord, thawedCopy } from '../kernel/plain.ts';
+import { reportCaveat } from '../cluster/caveats.ts';
+import { faultOf, FAULT_NAME_LENGTH_MAX } from '../cluster/code-error.ts';
+import { valueAt } from '../cluster/script-step.ts';
+import { frozenCopy, isRecord, thawedCopy, isObject } from '../kernel/plain.ts';
+import { sendRepliesAsMessages } from '../node/context-overrides.ts';
 import type { Context, Message, NodeId, NodeProgram } from '../node/node.ts';
-import { sendRepliesAsMessages } from '../node/replies-as-messages.ts';
+import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
-import type { LoadedModule } from '../protocol/node-factory.ts';
-import { dropStrayProperties } from './stray-properties.ts';
 
 type Handler = (...args: unknown[]) => unknown;
 
@@ -118,4 +118,21 @@ function mutate(value: unknown): void {
   else if (value instanceof Set) value.clear();
   else if (Array.isArray(value)) value.push('changed');
   else Object.assign(value, { changed: true });
+}
+
+/**
+ * Deletes the properties that code has set on the Maps and Sets of a state, as with `map[key] = value`. A cluster loses
+ * them whenever it copies the state. An example can't make such a copy, which would hide the aliasing that it tests.
+ */
+export function dropStrayProperties(value: unknown): void {
+  if (!isObject(value) || Object.isFrozen(value)) return;
+  if (!(value instanceof Map || value instanceof Set)) return Object.values(value).forEach(dropStrayProperties);
+  const [kind, methods] = value instanceof Map ? ['Map', 'set and get'] : ['Set', 'add and has'];
+  for (const key of Object.keys(value)) {
+    Reflect.deleteProperty(value, key);
+    reportCaveat({
+      text: `Your code stored “${key.slice(0, FAULT_NAME_LENGTH_MAX)}” as a property of a ${kind}, which is lost when the state is copied between events. Use ${methods} instead of […].`,
+    });
+  }
+  for (const item of value.values()) dropStrayProperties(item);
 }

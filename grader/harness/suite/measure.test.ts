@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { bindTo } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import type { SuiteBinding } from './binding.ts';
-import type { Measured } from './simulate.ts';
+import type { Measured } from './verbs/simulate.ts';
 
 const { commitment } = referenceParts;
 const neverCommits = { ...commitment, nextCommitIndex: () => 0 };

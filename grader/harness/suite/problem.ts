@@ -1,5 +1,4 @@
-import { toBoundedJson } from '../kernel/bounded-json.ts';
-import type { Json } from '../kernel/codec.ts';
+import { toBoundedJson, type Json } from '../kernel/json.ts';
 import type { Milliseconds } from '../node/node.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 

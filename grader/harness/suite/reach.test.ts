@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
-import { TraceBuilder } from '../../testing/harness/trace-builder.ts';
-import { logOf } from '../../protocols/raft/data.ts';
-import type { TraceEvent } from '../../harness/trace/events.ts';
-import { reachOf } from './reach.ts';
 import '../../protocols/index.ts';
+import { expect, test } from 'vitest';
+import { logOf } from '../../protocols/raft/script.ts';
+import { TraceBuilder } from '../../testing/harness/trace-builder.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import { reachOf, hitCountsIn, toReach } from './reach.ts';
 
 const log = logOf(1, 1);
 const events = (trace: TraceBuilder): readonly TraceEvent[] => trace.events;
@@ -68,4 +68,16 @@ test('counts only replies with success: false as refusals', () => {
   expect(reachOf([reply({ success: false }), reply({ success: true }), reply(null), reply({})])).toEqual({
     refusals: 1,
   });
+});
+
+test('counts come back by scenario, apart from other coverage counters', () => {
+  const [first, second] = [
+    { runs: 5, hits: 3, events: 80 },
+    { runs: 1, hits: 0, events: 7 },
+  ];
+  const reach = { 'a leader changed': 4, ...toReach('S1 says "no", [twice]', first), ...toReach('b', second) };
+  expect([...hitCountsIn(reach)]).toEqual([
+    ['S1 says "no", [twice]', first],
+    ['b', second],
+  ]);
 });

@@ -1,8 +1,7 @@
-import { valueAt } from '../cluster/condition.ts';
+import { valueAt } from '../cluster/script-step.ts';
 import { wrapByzantine } from '../adversary/byzantine-wrapper.ts';
-import { trackAsyncCalls } from '../cluster/async-calls.ts';
+import { trackAsyncCalls, requireSynchronous, takeCaveat } from '../cluster/caveats.ts';
 import { beginStep } from '../cluster/calls.ts';
-import { requireSynchronous, takeCaveat } from '../cluster/caveats.ts';
 import { setOutputSource, takeOutput } from '../cluster/console/output.ts';
 import { faultOf, loadFaultOf } from '../cluster/code-error.ts';
 import { inAsyncNodeCode, inNodeCode, installGuard, throwSearchLimit, takeGuardViolation } from '../cluster/guard.ts';

@@ -1,8 +1,10 @@
+import type { ArgumentSpec } from '../cluster/code-host.ts';
+import type { Message, NodeId } from '../node/node.ts';
 import { valueText } from '../protocol/value-text.ts';
 import type { EmittedEffect } from '../trace/events.ts';
+import { wrong } from '../trace/wrong-fact.ts';
 import type { Call } from './fixture.ts';
-import type { ArgumentSpec } from '../cluster/code-host.ts';
-import type { CheckResult, Facts, ShownLine } from './problem.ts';
+import type { CheckResult, Facts, ShownLine, Problem } from './problem.ts';
 
 /**
  * Represents a non-serializable argument in a row (one case of a table-driven test). The process that runs the
@@ -142,5 +144,42 @@ export function allOf<Outcomes>(
       if (problem !== undefined) return problem;
     }
     return undefined;
+  };
+}
+
+/** Lets the row's next call start while this one awaits a write or a timer. */
+export function overlapping(call: Call): Call {
+  return { ...call, mayWait: true, defersWrites: true, timers: 0 };
+}
+
+export interface SentMessage<Content> {
+  readonly to: NodeId;
+  readonly message: Content;
+}
+
+/** Returns what these calls sent, in order. With `type`, returns only the messages of that type. */
+export function sentBy<Content = Message>(
+  outcomes: readonly Pick<CallOutcome, 'effects'>[],
+  type?: string,
+): readonly SentMessage<Content>[] {
+  return outcomes
+    .flatMap(({ effects }) => effects)
+    .filter((effect) => effect.kind === 'send')
+    .filter(({ message }) => type === undefined || message.type === type)
+    .map(({ to, message }) => ({ to, message: message as Content }));
+}
+
+/** Checks that a row's last call writes to disk before it replies. Further writes may follow the reply. */
+export function persistsBeforeReply(outcomes: readonly CallOutcome[]): Problem | undefined {
+  const kinds = outcomes.at(-1)?.effects.map(({ kind }) => kind) ?? [];
+  const write = kinds.indexOf('persist');
+  if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
+  return {
+    kind: 'reply-before-write',
+    message:
+      write < 0
+        ? 'it did not write to disk; it must persist its state before replying'
+        : 'it did not write to disk before replying',
+    wrong: wrong.disk(),
   };
 }

@@ -1,4 +1,4 @@
-import { shortestQuery } from '../../base/text/shortest-query.ts';
+import { shortestQuery } from '../../base/text/shell-arguments.ts';
 import type { FailureFacts } from './failure-facts.ts';
 import type { TestRecord } from './suite-run/test-record.ts';
 

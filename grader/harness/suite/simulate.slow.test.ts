@@ -17,7 +17,7 @@ import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { SuiteBinding } from './binding.ts';
 import { diagramOf } from '../../learning/report/diagram/diagram-of.ts';
 import { raftRules } from '../../protocols/raft/rules.ts';
-import type { Simulated } from './simulate.ts';
+import type { Simulated } from './verbs/simulate.ts';
 
 const file = fileURLToPath(import.meta.url);
 const { commitment, election, follower } = referenceParts;

@@ -5,8 +5,8 @@ import { TraceBuilder } from '../../testing/harness/trace-builder.ts';
 import type { Situation } from '../cluster/scenario.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { TestLine } from './outcome.ts';
-import { crash, wait } from './script.ts';
-import { inOrder } from './situations.ts';
+import { crash, wait } from './scenarios/script.ts';
+import { inOrder } from './scenarios/situations.ts';
 
 const file = import.meta.filename;
 

@@ -9,11 +9,11 @@ import type { RaftContext } from '../../protocols/raft/parts.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import type { Call } from './fixture.ts';
 import type { LoadedModule } from '../protocol/node-factory.ts';
-import { logOf } from '../../protocols/raft/data.ts';
+import { logOf } from '../../protocols/raft/script.ts';
 import { wrong } from '../trace/wrong-fact.ts';
 import { plainProblem } from './problem.ts';
 import { inSteps } from './steps.ts';
-import type { Table } from './table.ts';
+import type { Table } from './verbs/table.ts';
 import { lookup, type Row } from './row.ts';
 
 const file = fileURLToPath(import.meta.url);

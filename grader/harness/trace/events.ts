@@ -84,3 +84,25 @@ export type TraceEvent =
 export function isFaultEvent({ kind }: TraceEvent): boolean {
   return kind === 'crash' || kind === 'restart' || kind === 'pause' || kind === 'resume' || kind === 'links';
 }
+
+/**
+ * Whether reports count and number this event: crashes, restarts, and steps other than starts and write completions.
+ */
+export function isNumberedEvent(event: TraceEvent): boolean {
+  return event.kind === 'step' ? isNumberedNodeEvent(event.event) : event.kind === 'crash' || event.kind === 'restart';
+}
+
+export function isNumberedNodeEvent({ kind }: NodeEvent): boolean {
+  return kind !== 'start' && kind !== 'durable';
+}
+
+const KEY_LENGTH_MAX = 120;
+
+/** Identifies an event without its payload, so that corresponding events of two similar runs have equal keys. */
+export function eventKeyOf(event: NodeEvent): string {
+  const parts: string[] = [event.kind];
+  if (event.kind === 'message') parts.push(event.from, event.message.type);
+  if (event.kind === 'reply') parts.push(event.from, event.request.type);
+  if (event.kind === 'timer') parts.push(event.name);
+  return parts.join('/').slice(0, KEY_LENGTH_MAX);
+}

@@ -1,4 +1,4 @@
-import { isNotWritten } from '../../grading/results/is-not-written.ts';
+import { isNotWritten } from '../../grading/results/verdicts.ts';
 import type { TaskResult } from '../../grading/results/model.ts';
 import { anchorOf } from '../report/views/view.ts';
 import type { FailedRun } from './play-setup.ts';

@@ -8,14 +8,13 @@ import { initialSchedule, playManualRun } from '../../harness/protocol/manual-ru
 import { checkersNamed, nodeFactoryOf, playableTasks } from '../../harness/protocol/registry.ts';
 import { readPlayedRun } from '../progress/played-run.ts';
 import { DiagramIndex } from '../../explain/diagram/diagram-index.ts';
-import { leaderIn } from '../../apps/web/cluster/frame-node.ts';
-import { frameAt } from '../../apps/web/cluster/frame.ts';
+import { leaderIn, frameAt } from '../../apps/web/cluster/frame.ts';
 import { gridAt } from '../../explain/diagram/grid-model.ts';
 import { sentenceOf } from '../../explain/diagram/sentence.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import type { Puzzle } from '../../grading/workbook/puzzle.ts';
 import type { Workload } from './autopilot.ts';
-import { explainStandstill } from './explain-standstill.ts';
+import { explainStandstill } from './progress-monitor.ts';
 import { startingPointsOf } from './play-setup.ts';
 import { LiveRun, type LiveRunSetup } from './live-run.ts';
 import '../../protocols/index.ts';

@@ -12,9 +12,8 @@ import { describeTimer } from '../../explain/transcript/describe-event.ts';
 import type { DiagramPatch, RunningTimer } from '../../explain/diagram/diagram.ts';
 import { escapeText } from '../../base/text/escape.ts';
 import { Autopilot, type Workload } from './autopilot.ts';
-import { MessagesInFlight } from './messages-in-flight.ts';
+import { MessagesInFlight, Rescheduler, type Reschedule } from './messages-in-flight.ts';
 import { formatFull, OfferedActions, type Action, type OfferedAction } from './offered-actions.ts';
-import { Rescheduler, type Reschedule } from './rescheduler.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { ProgressMonitor, type Standstill } from './progress-monitor.ts';
 

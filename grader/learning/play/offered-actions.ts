@@ -7,9 +7,8 @@ import { describeMessage, describeReply, describeRequest } from '../../explain/t
 import { describeTimer } from '../../explain/transcript/describe-event.ts';
 import { labelOf, replyLabelOf } from '../../explain/diagram/labels.ts';
 import type { ValueNames } from '../../explain/diagram/value-names.ts';
-import { plural } from '../../base/text/plural.ts';
-import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts';
-import { DELAY_MS } from './rescheduler.ts';
+import { plural } from '../../base/text/grammar.ts';
+import { DELAY_MS, type MessageInFlight, type MessagesInFlight } from './messages-in-flight.ts';
 
 /** How many past messages per node are offered for another delivery. */
 const REDELIVERIES_MAX = 6;

@@ -9,12 +9,12 @@ import { initialSchedule, openManualRun, playManualRun, playRandomSteps } from '
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { referencesFor } from '../../harness/suite/realm-code-host.ts';
 import type { Task } from '../../grading/results/model.ts';
-import { run as gradeTasks } from '../../grading/runner/run-once.ts';
+import { run as gradeTasks } from '../../grading/runner/node-runner.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { withStubs } from '../../teaching/authoring/checkpoints/rewrite-source.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../../grading/workbook/discover.ts';
-import { referenceIn } from '../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../grading/workbook/solutions.ts';
 import { compileLearnerFiles } from './compile-learner-files.ts';
 import { failedRuns } from './failed-runs.ts';
 import { createPlayCode, type LearnerModules, type PlayCode } from './play-code.ts';

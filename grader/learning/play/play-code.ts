@@ -2,7 +2,7 @@ import * as harness from '../../api/harness.ts';
 import { connectRecorder } from '../../explain/recorder/path-recorder.ts';
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import type { Schedule } from '../../harness/cluster/schedule.ts';
-import type { StepRange } from '../../explain/diagram/row-steps.ts';
+import type { StepRange } from '../../explain/diagram/diagram.ts';
 import { compareWithReference } from '../../explain/cause/compare-with-reference.ts';
 import { findCause } from '../../explain/cause/find-cause.ts';
 import { repeatRun } from '../../explain/cause/repeat-run.ts';

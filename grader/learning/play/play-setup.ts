@@ -8,7 +8,7 @@ import type { PlayableRun } from '../../harness/suite/failure-facts.ts';
 import type { Task, TaskManifest } from '../../grading/results/model.ts';
 import { HARNESS_NAME } from '../../grading/runner/compile/harness-name.ts';
 import { escapeText } from '../../base/text/escape.ts';
-import { formatList } from '../../base/text/format-list.ts';
+import { formatList } from '../../base/text/grammar.ts';
 import { toPuzzleView, type LearnerPuzzle, type PuzzleView } from '../../grading/workbook/puzzle.ts';
 
 /**

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import { hashSubmission, lastRunFile } from './changed-files.ts';
 import { hasFuzzTest } from '../../grading/results/fuzz-test.ts';
-import { isConclusive } from '../../grading/results/is-conclusive.ts';
+import { isConclusive } from '../../grading/results/verdicts.ts';
 import { toSaveFailure, type SaveFailure } from './task-store.ts';
 import type { Results, Task, TaskResult } from '../../grading/results/model.ts';
 import { withGradingVersion, withoutOutdatedLines, WORKBOOK_VERSION } from '../../grading/results/other-version.ts';

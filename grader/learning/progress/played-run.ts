@@ -3,7 +3,7 @@ import type { Choice, Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { RunSetup } from '../../harness/protocol/run-setup.ts';
-import { shortId } from '../../grading/workbook/task-id.ts';
+import { shortId } from '../../grading/workbook/task-names.ts';
 import { tryParseJson } from '../../base/try-parse-json.ts';
 import { recordOf } from '../../base/schema.ts';
 import { renameRunFields } from './stored-result/rename-fields.ts';

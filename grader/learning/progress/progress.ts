@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { isConclusive } from '../../grading/results/is-conclusive.ts';
+import { isConclusive } from '../../grading/results/verdicts.ts';
 import { openTaskStore, toSaveFailure, type SaveFailure } from './task-store.ts';
 import type { ByTask } from './task-records.ts';
 import { isTaskProgress, progressAfterRun, withCurrentTask } from './scores.ts';
 import type { Progress, RunResult, Task } from '../../grading/results/model.ts';
 import { currentElective, taskStatuses } from './task-status.ts';
-import { isElective } from '../../grading/workbook/task-id.ts';
+import { isElective } from '../../grading/workbook/task-names.ts';
 
 export function readProgress(root: string): Promise<Progress> {
   return openTaskStore(progressFile(root), isTaskProgress).read();

@@ -3,7 +3,7 @@ import { lstat, open, writeFile } from 'node:fs/promises';
 import { backUp } from './backup.ts';
 import { comparableText } from './file-contents.ts';
 import { isWork, type WorkFile } from './kept-work.ts';
-import { differingLines } from '../../base/text/differing-lines.ts';
+import { differingLines } from '../../base/text/line-diff.ts';
 import { messageOf } from '../../base/text/message-of.ts';
 import { replaceFile } from '../../base/system/replace-file.ts';
 import { isReleasedStarter } from '../../grading/workbook/released-starters.ts';

@@ -1,6 +1,6 @@
-import { isInterruptedPass } from '../../grading/results/is-conclusive.ts';
+import { isInterruptedPass } from '../../grading/results/verdicts.ts';
 import type { Progress, Task, TaskProgress, TaskResult } from '../../grading/results/model.ts';
-import { isElective } from '../../grading/workbook/task-id.ts';
+import { isElective } from '../../grading/workbook/task-names.ts';
 import type { ByTask } from './task-records.ts';
 import { taskStatuses } from './task-status.ts';
 import { stepRecordOf } from './step-arrival.ts';

@@ -1,7 +1,7 @@
 import { digestOf } from '../../harness/trace/trace.ts';
 import { behavesAsCheckpoint, hasOutcomes, testsUnlikeCheckpoint } from '../../grading/results/checkpoint-outcome.ts';
 import { counterexampleOf, suspectedStep } from '../../grading/results/counterexample.ts';
-import { firstFailedStep, firstOpenStep, hasCheckpoints } from '../../grading/results/current-step.ts';
+import { firstFailedStep, firstOpenStep, hasCheckpoints } from '../../grading/results/lesson-steps.ts';
 import type { TaskProgress, TaskResult } from '../../grading/results/model.ts';
 import {
   hasPlannedMistake,
@@ -9,7 +9,7 @@ import {
   mayBePlannedFailure,
   trapQuestionOf,
 } from '../../grading/results/planned-failure.ts';
-import { isNotWritten } from '../../grading/results/is-not-written.ts';
+import { isNotWritten } from '../../grading/results/verdicts.ts';
 
 /** Adds whether the current step used to pass, or is not begun. `stored` is the progress before this grading. */
 export function withStepHistory(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {

@@ -1,5 +1,5 @@
 import type { Progress, Task } from '../../grading/results/model.ts';
-import { countedTasks, isElective } from '../../grading/workbook/task-id.ts';
+import { countedTasks, isElective } from '../../grading/workbook/task-names.ts';
 
 /** The learner's progress on one task. */
 export interface TaskStatus {

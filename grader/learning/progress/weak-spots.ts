@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import type { TaskResult } from '../../grading/results/model.ts';
 import { getOwn, type ByTask } from './task-records.ts';
-import { isSolved } from '../../grading/results/is-conclusive.ts';
-import { firstOpenStep } from '../../grading/results/current-step.ts';
+import { isSolved } from '../../grading/results/verdicts.ts';
+import { firstOpenStep } from '../../grading/results/lesson-steps.ts';
 import { likelyMistakeId } from '../../grading/results/likely-mistake.ts';
 import { hasPlannedMistake } from '../../grading/results/planned-failure.ts';
 import { recordOf, typeGuard } from '../../base/schema.ts';

@@ -5,7 +5,7 @@ import { forwardReason, type StudyHistory } from '../study/history.ts';
 import type { Question } from '../study/questions.ts';
 import type { NextTaskAdvice } from './terminal/next-lines.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
-import { isElective } from '../../grading/workbook/task-id.ts';
+import { isElective } from '../../grading/workbook/task-names.ts';
 
 /** Serializes interview questions with their answers and review state. `due` is null for a question never asked. */
 export function jsonQuestions(questions: readonly Question[], history: StudyHistory): string {

@@ -3,7 +3,7 @@ import type { NumberedQuestion } from '../study/quiz/question.ts';
 import { TOPICS } from '../study/quiz/quiz-topics.ts';
 import type { Quiz } from '../study/quiz/quiz.ts';
 import { documentOf } from './json-study.ts';
-import { figureLines } from './terminal/quiz-figure-lines.ts';
+import { figureLines } from './terminal/study/quiz-lines.ts';
 import { assumptionBlocks, quizCommand, settingBlocks, type SettingBlock } from './views/quiz-texts.ts';
 
 const QUIZ_HEADING = '# Consensus quiz';

@@ -1,5 +1,5 @@
 import type { Walkthrough } from './terminal/hint-lines.ts';
-import { hintedStep } from './views/hinted-step.ts';
+import { hintedStep } from './views/hints.ts';
 import type { Task, TaskResult } from '../../grading/results/model.ts';
 import { walkthroughOf } from '../study/folds.ts';
 import { readLesson } from '../study/read-lesson.ts';

@@ -5,10 +5,10 @@ import { escapeText } from '../../base/text/escape.ts';
 import { exitCodeOf } from '../../grading/results/exit-code.ts';
 import { fakeFailure, type FailureFields } from '../../testing/fake-failure.ts';
 import { taskMap } from './terminal/map-lines.ts';
-import { plain } from './terminal/paint.ts';
+import { plain } from './terminal/layout/paint.ts';
 import { runLines } from './terminal/run-lines.ts';
 import { taskLines } from './terminal/task-lines.ts';
-import { widthOf, wrap } from './terminal/wrap.ts';
+import { widthOf, wrap } from './terminal/layout/wrap.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
 

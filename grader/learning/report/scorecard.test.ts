@@ -6,7 +6,7 @@ import { taskResult } from '../../grading/runner/parent/task-result.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { readLastRun, saveLastRun } from '../progress/last-run.ts';
-import { plain } from './terminal/paint.ts';
+import { plain } from './terminal/layout/paint.ts';
 import { screenLines } from './terminal/screen-lines.ts';
 import { taskView } from './views/view.ts';
 

@@ -1,8 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import glob from 'fast-glob';
-import { inlineText } from '../../base/markdown/inline-text.ts';
-import { parseMarkdown, tableRows } from '../../base/markdown/markdown.ts';
+import { inlineText, parseMarkdown, tableRows } from '../../base/markdown/markdown.ts';
 
 /** A page of `tasks/comparisons`: a table that compares several subjects, with one row per aspect. */
 export interface Comparison {

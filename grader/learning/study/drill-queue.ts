@@ -1,8 +1,35 @@
-import { forwardReason, type ForwardReason, type ReviewLookup, type StudyHistory } from './history.ts';
-import { isDue, nextDue, nextQuestion } from './next-question.ts';
-import type { DrillPlan } from './plan-drill.ts';
+import { forwardReason, type StudyHistory, type ForwardReason, type ReviewLookup } from './history.ts';
+import { coreFirst, shuffleQuestions, isDue, nextDue, nextQuestion } from './next-question.ts';
 import type { Question } from './questions.ts';
 import type { Grade, Review } from './review.ts';
+import type { CardSelection } from './search/card-search.ts';
+
+export interface DrillPlan<Q extends Question> {
+  /** In the order in which to ask them. */
+  readonly questions: readonly Q[];
+  /** The questions to ask first, whether or not they are due. */
+  readonly required?: readonly Q[];
+}
+
+export interface DrillOptions {
+  readonly asksAll: boolean;
+  readonly shuffleSeed?: number | undefined;
+}
+
+export function planDrill<Q extends Question>(
+  { questions: selected, best }: CardSelection<Q>,
+  { reviewOf }: StudyHistory,
+  { asksAll, shuffleSeed }: DrillOptions,
+): DrillPlan<Q> {
+  if (shuffleSeed !== undefined) {
+    const questions = shuffleQuestions(selected, shuffleSeed);
+    return { questions, required: questions.filter((one) => asksAll || best.includes(one)) };
+  }
+  const questions = coreFirst(selected);
+  // The least recently asked questions come first, so that an interrupted rehearsal continues where it stopped.
+  const askedAtMs = (question: Q): number => new Date(reviewOf(question)?.asked ?? 0).getTime();
+  return { questions, required: asksAll ? questions.toSorted((a, b) => askedAtMs(a) - askedAtMs(b)) : best };
+}
 
 /** New questions are due again the next day, so this limit keeps that day's drill short. */
 export const NEW_QUESTIONS_MAX = 10;

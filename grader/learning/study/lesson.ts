@@ -1,6 +1,6 @@
 import type { Task } from '../../grading/results/model.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
-import { taskLabel } from '../../grading/workbook/task-title.ts';
+import { taskLabel } from '../../grading/workbook/task-names.ts';
 
 /** A page that has interview questions: a task's lesson, or one without a task. */
 export interface Lesson {

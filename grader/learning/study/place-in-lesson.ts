@@ -1,7 +1,7 @@
 import { readProgress } from '../progress/progress.ts';
 import { withStepHistory } from '../progress/step-arrival.ts';
 import type { ByTask } from '../progress/task-records.ts';
-import { firstOpenStep } from '../../grading/results/current-step.ts';
+import { firstOpenStep } from '../../grading/results/lesson-steps.ts';
 import type { Results, RunResult, TaskResult } from '../../grading/results/model.ts';
 import { readLesson } from './read-lesson.ts';
 import type { Workbook } from '../../grading/workbook/discover.ts';

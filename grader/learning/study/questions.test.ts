@@ -11,7 +11,7 @@ import { NEW_QUESTIONS_MAX } from './drill-queue.ts';
 import { forwardReason } from './history.ts';
 import { coreFirst, isDue } from './next-question.ts';
 import { readAllQuestions, readQuestions } from './questions.ts';
-import { readReviews } from './review-store.ts';
+import { readReviews } from './history-store.ts';
 import { searchQuestions } from './search-questions.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));

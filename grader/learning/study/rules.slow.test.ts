@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import glob from 'fast-glob';
 import { expect, test } from 'vitest';
-import { citeRule } from '../report/views/rule-text.ts';
+import { citeRule } from '../report/views/failure/rule-text.ts';
 import { readGlossary, withRules } from './glossary.ts';
 import { allRules } from './rules.ts';
 import { searchGlossary } from './search-glossary.ts';

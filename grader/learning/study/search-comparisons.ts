@@ -2,8 +2,8 @@ import type { Comparison } from './comparison.ts';
 import { createSearch } from './search/create-search.ts';
 import { isQuestion, subjectOf } from './search/is-question.ts';
 import type { GlossaryNames } from './search/search-entry.ts';
-import { correctTypo } from '../../base/text/nearest.ts';
-import { isJoiningWord, keyOf, wordsOf } from './words.ts';
+import { correctTypo } from '../../base/text/typos.ts';
+import { isJoiningWord, keyOf, wordsOf } from './search/words.ts';
 
 /** Finds comparisons by exact name or title, or else by what they compare. Returns a message if none matches. */
 export function searchComparisons(

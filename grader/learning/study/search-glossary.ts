@@ -2,8 +2,8 @@ import type { Rule } from '../../harness/trace/checker.ts';
 import { entryNames, type Concept } from './glossary.ts';
 import { createSearch } from './search/create-search.ts';
 import { isQuestion, subjectOf } from './search/is-question.ts';
-import { correctTypo } from '../../base/text/nearest.ts';
-import { keyOf, wordsOf } from './words.ts';
+import { correctTypo } from '../../base/text/typos.ts';
+import { keyOf, wordsOf } from './search/words.ts';
 
 const CONJUNCTION = / (?:and|or|vs\.?|versus) /i;
 

@@ -1,11 +1,11 @@
 import type { Task } from '../../grading/results/model.ts';
-import { isCounted, shortId, slugOf, taskNumber } from '../../grading/workbook/task-id.ts';
+import { isCounted, shortId, slugOf, taskNumber } from '../../grading/workbook/task-names.ts';
 import { listLessons, type Lesson } from './lesson.ts';
 import type { Question } from './questions.ts';
-import { findCards, type CardSelection } from './search/find-cards.ts';
+import { findCards, type CardSelection } from './search/card-search.ts';
 import type { GlossaryNames } from './search/search-entry.ts';
-import { correctTypo } from '../../base/text/nearest.ts';
-import { isJoiningWord, wordsOf } from './words.ts';
+import { correctTypo } from '../../base/text/typos.ts';
+import { isJoiningWord, wordsOf } from './search/words.ts';
 
 const CORE = 'core';
 const TASK_NUMBER = /^(?:task-?)?(\d{1,3})$/;

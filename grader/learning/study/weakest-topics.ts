@@ -1,8 +1,8 @@
 import { getOwn } from '../progress/task-records.ts';
 import { openWrongAnswers, practiceOf } from '../progress/weak-spots.ts';
-import { sum } from '../../base/sum.ts';
+import { sum } from '../../base/arithmetic.ts';
 import { escapeText } from '../../base/text/escape.ts';
-import { formatList } from '../../base/text/format-list.ts';
+import { formatList } from '../../base/text/grammar.ts';
 import { explainsMistake } from './explains-mistake.ts';
 import { isReviewedSince, type StudyHistory } from './history.ts';
 import { listLessons, type Lesson } from './lesson.ts';

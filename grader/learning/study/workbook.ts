@@ -8,7 +8,7 @@ import { readComparisons, type Comparison } from './comparison.ts';
 import { readGlossary, type GlossaryEntry } from './glossary.ts';
 import { readLesson } from './read-lesson.ts';
 import { readAllQuestions, type Question } from './questions.ts';
-import { readHistory } from './read-history.ts';
+import { readHistory } from './history-store.ts';
 import { describeWeakestTopics } from './weakest-topics.ts';
 
 /** A workbook's tasks and study material, and the learner's progress. */

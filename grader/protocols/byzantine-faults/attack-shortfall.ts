@@ -1,11 +1,11 @@
-import { formatList } from '../../base/text/format-list.ts';
+import { formatList } from '../../base/text/grammar.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import type { Term } from '../raft/state.ts';
 import type { RaftTypes } from '../raft/trace-types.ts';
-import type { Goal } from './attack.ts';
+import type { Goal } from './parts.ts';
 
 /*
  * Each requirement here follows from the goal's checker, so it holds for every attack. None says how to meet it.

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import * as reference from '../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { faultsBinding } from '../../testing/harness/faults-binding.ts';
-import type { Classified, Observation } from './observations.ts';
+import type { Classified, Observation } from './parts.ts';
 import { classOf, classRow, everyHistory } from './class-rows.ts';
 import { faultsRules } from './rules.ts';
 

@@ -1,5 +1,5 @@
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
-import type { Classified, FaultClass, Observation } from './observations.ts';
+import type { Classified, FaultClass, Observation } from './parts.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import { plainProblem, type CheckResult } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';

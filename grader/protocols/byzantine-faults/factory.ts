@@ -4,7 +4,7 @@ import type { Behaviour } from '../../harness/node/behaviour.ts';
 import type { View } from '../../harness/adversary/shell-part.ts';
 import type { FaultsPart } from './parts.ts';
 import type { Context, Message, NodeId } from '../../harness/node/node.ts';
-import { digest } from '../../harness/signing/digest.ts';
+import { digest } from '../../harness/signing/simulated-crypto.ts';
 import { bindExport } from '../../harness/suite/fixture-program.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { paxosFactory } from '../paxos/factory.ts';

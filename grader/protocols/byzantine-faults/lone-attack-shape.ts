@@ -1,6 +1,6 @@
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
 import { behaviourKinds } from '../../harness/node/behaviour.ts';
-import type { Goal, LoneAttack, LoneAttackStep } from './attack.ts';
+import type { Goal, LoneAttack, LoneAttackStep } from './parts.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { PathKey } from '../../harness/trace/wrong-fact.ts';
 

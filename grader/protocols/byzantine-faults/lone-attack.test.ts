@@ -7,7 +7,7 @@ import { wrapByzantine } from '../../harness/adversary/byzantine-wrapper.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';
 import { randomFor, type Random } from '../../harness/kernel/random.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
-import type { Goal, LoneAttack, LoneAttackStep } from './attack.ts';
+import type { Goal, LoneAttack, LoneAttackStep } from './parts.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { runAttack, goals } from './lone-attack.ts';
 import { faultsRules } from './rules.ts';

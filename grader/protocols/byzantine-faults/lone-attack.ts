@@ -11,7 +11,7 @@ import type { NodeInit, HostedNode } from '../../harness/cluster/hosted-node.ts'
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run, type SimulationOptions } from '../../harness/cluster/simulation.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
-import type { Goal, LoneAttack } from './attack.ts';
+import type { Goal, LoneAttack } from './parts.ts';
 import type { Checker, Rule } from '../../harness/trace/checker.ts';
 import { summarizeRun } from '../../explain/transcript/narrate.ts';
 import { reachOf } from '../../harness/suite/reach.ts';

@@ -1,4 +1,4 @@
-import { formatList } from '../../base/text/format-list.ts';
+import { formatList } from '../../base/text/grammar.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import type { ExampleLine } from '../../explain/failure.ts';
@@ -6,9 +6,8 @@ import type { EmittedEffect, Link, TraceEvent } from '../../harness/trace/events
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { describeAdversaries, listLinks } from '../../explain/transcript/describe-event.ts';
 import { describeMessage, describeReply, describeRequest } from '../../explain/transcript/describe.ts';
-import { lastIndexOf } from '../raft/accessors.ts';
-import type { RaftTypes } from '../raft/trace-types.ts';
-import type { Goal, LoneAttackStep } from './attack.ts';
+import { lastIndexOf, type RaftTypes } from '../raft/trace-types.ts';
+import type { Goal, LoneAttackStep } from './parts.ts';
 
 /** A run of an attack's script. */
 export interface ScriptRun {

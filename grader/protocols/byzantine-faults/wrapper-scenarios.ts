@@ -6,7 +6,7 @@ import type { RowFacts } from '../../harness/suite/failure-facts.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 import { summarizeRun } from '../../explain/transcript/narrate.ts';
 import { reachOf } from '../../harness/suite/reach.ts';
-import { CountedSeeds } from '../../harness/suite/counted-seeds.ts';
+import { CountedSeeds } from '../../harness/suite/verbs/counted-seeds.ts';
 import { runAttack, goals } from './lone-attack.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { victimFactory } from './factory.ts';

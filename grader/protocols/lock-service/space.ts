@@ -1,5 +1,4 @@
-import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
-import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
+import { commonDimensions, type ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { raftSpace, reportOfRaft } from '../raft/space.ts';
 import { increment } from './client.ts';
 import { lockInvariants } from './rules.ts';

@@ -4,11 +4,10 @@ import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { wrongEntry } from '../raft/checkers/subjects.ts';
-import { lastIndexOf, termOf } from '../raft/accessors.ts';
+import { lastIndexOf, termOf } from '../raft/trace-types.ts';
 import { configurationAt, formatConfiguration, formatMembers, isSameMembership } from './configuration.ts';
 import { membershipRules } from './rules.ts';
-import type { Configuration, ServerState } from './state.ts';
-import type { MembershipTypes } from './trace-types.ts';
+import type { Configuration, ServerState, MembershipTypes } from './state.ts';
 
 type Step = StepEvent<MembershipTypes>;
 

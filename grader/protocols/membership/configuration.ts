@@ -1,4 +1,4 @@
-import { short } from '../../harness/kernel/short.ts';
+import { short } from '../../harness/kernel/abridged-text.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Index } from '../raft/state.ts';
 import type { Configuration, MembershipState } from './state.ts';

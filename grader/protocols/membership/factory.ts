@@ -5,15 +5,19 @@ import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { defineFactory, defineView } from '../../harness/protocol/define.ts';
 import { put } from '../raft/script.ts';
 import { leaderOf, raftView } from '../raft/view.ts';
-import { assembleMembership } from './assemble.ts';
+import { assembleMembership, withCheckedAppend } from './assemble.ts';
 import { configurationAt } from './configuration.ts';
 import type { MembershipParts } from './parts.ts';
 import { membershipInvariants, membershipRules } from './rules.ts';
 import { addServer, removeServer } from './script.ts';
-import { freshMembershipState, membershipDurableFields, type MembershipState, type ServerState } from './state.ts';
-import { withCheckedAppend } from './checked-part.ts';
+import {
+  freshMembershipState,
+  membershipDurableFields,
+  type MembershipState,
+  type ServerState,
+  type MembershipTypes,
+} from './state.ts';
 import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
-import type { MembershipTypes } from './trace-types.ts';
 import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 export const membershipFactory: NodeFactory = defineFactory<MembershipParts>({

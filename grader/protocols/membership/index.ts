@@ -2,8 +2,7 @@ import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { membershipCheckers } from './checkers.ts';
 import { membershipFactory } from './factory.ts';
-import { configurationSubject, membershipAdapter } from './presentation.ts';
-import { explainMembershipStall } from './stall.ts';
+import { configurationSubject, membershipAdapter, explainMembershipStall } from './presentation.ts';
 
 /** Raft with single-server membership changes, for the `membership` elective. */
 export const membership = {

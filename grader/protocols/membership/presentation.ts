@@ -1,15 +1,16 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { ProtocolAdapter } from '../../harness/protocol/adapter.ts';
+import type { StalledRun, StuckNode } from '../../harness/protocol/stall.ts';
 import { action } from '../../harness/protocol/state-change.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { raftAdapter } from '../raft/adapter.ts';
 import { raftOutcomes, raftSummary } from '../raft/cluster-view.ts';
+import { explainRaftStall } from '../raft/stall.ts';
 import { configurationAt, formatConfiguration, formatMembers } from './configuration.ts';
 import { isChangeRequest } from './parts.ts';
-import type { Configuration, MembershipEntry } from './state.ts';
-import type { MembershipTypes } from './trace-types.ts';
+import type { Configuration, MembershipEntry, MembershipTypes } from './state.ts';
 
 const configurationOf = (state: StateCopy): Configuration => state['configuration'] as Configuration;
 
@@ -76,3 +77,12 @@ export const membershipAdapter: ProtocolAdapter = {
     return { ...raftAdapter.fields(state, eraOf), members: formatConfiguration(configuration) };
   },
 };
+
+/** Adds the configuration that the stuck server uses, because it decides which servers form a majority. */
+export function explainMembershipStall(run: StalledRun<MembershipTypes>): StuckNode | undefined {
+  const stuck = explainRaftStall(run);
+  const server = run.reachable.find(({ id }) => id === stuck?.node);
+  if (!stuck || !server) return stuck;
+  const configuration = `${server.id} uses the configuration ${formatConfiguration(server.state.configuration)}.`;
+  return { ...stuck, situation: [...stuck.situation, configuration] };
+}

@@ -1,8 +1,7 @@
 import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { ObservedRun } from '../../harness/cluster/reactions.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
-import type { ConfigurationSpace, Level } from '../../harness/suite/fuzz/space.ts';
+import { commonDimensions, type ConfigurationSpace, type Level } from '../../harness/suite/fuzz/space.ts';
 import { put } from '../raft/script.ts';
 import { raftRounds, raftSpace, reportOfRaft } from '../raft/space.ts';
 import { configurationAt } from './configuration.ts';

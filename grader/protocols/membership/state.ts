@@ -7,6 +7,7 @@ import {
   type RaftState,
   type Term,
 } from '../raft/state.ts';
+import type { RaftTypes } from '../raft/trace-types.ts';
 
 /** The servers that count towards a majority. Raft thesis §4.1. */
 export interface Configuration {
@@ -47,3 +48,8 @@ export function freshMembershipState(id: NodeId, peers: readonly NodeId[]): Memb
 
 /** A server's state, typed for both the membership part and Raft's parts. Raft's parts treat commands as opaque, so they accept `configure` entries. */
 export type ServerState = MembershipState & RaftState;
+
+export interface MembershipTypes extends RaftTypes {
+  readonly state: Readonly<ServerState>;
+  readonly disk: RaftTypes['disk'] & Pick<ServerState, 'baseConfiguration' | 'log'>;
+}

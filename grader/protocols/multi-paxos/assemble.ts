@@ -1,4 +1,4 @@
-import { memoizeMachineDigest } from '../raft/digest.ts';
+import { memoizeMachineDigest } from '../raft/state-machine.ts';
 import { andThen, type Eventually } from '../../harness/node/eventually.ts';
 import type { Context, NodeEvent, NodeId, NodeProgram } from '../../harness/node/node.ts';
 import type { Nack } from '../paxos/messages.ts';

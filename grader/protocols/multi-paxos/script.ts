@@ -1,5 +1,5 @@
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
-import { timeout } from '../../harness/suite/script.ts';
+import { timeout } from '../../harness/suite/scenarios/script.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { Plain } from '../../harness/node/plain.ts';

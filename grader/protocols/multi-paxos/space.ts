@@ -1,7 +1,6 @@
 import { serversOf } from '../../harness/cluster/run-conditions.ts';
-import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
+import { commonDimensions, type ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
-import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import type { Refusal } from '../raft/messages.ts';
 import { raftSpace } from '../raft/space.ts';
 import type { Command } from '../raft/state.ts';

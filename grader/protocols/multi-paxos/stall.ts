@@ -1,5 +1,5 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { short } from '../../harness/kernel/abridged-text.ts';
 import {
   describeReceived,
   labelByType,

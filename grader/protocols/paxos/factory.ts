@@ -1,16 +1,31 @@
-import { paxosView } from './view.ts';
+import type { Lies } from '../../harness/node/behaviour.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
+import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
+import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { assemblePaxos, paxosContext } from './assemble.ts';
 import { orderOf } from './ballots.ts';
-import { paxosForgeries } from './forgeries.ts';
+import type { Accept, Accepted, Prepare, PromiseReply } from './messages.ts';
 import { createPaxosModel, type PaxosModelSpec } from './models/create-model.ts';
 import type { PaxosParts } from './parts.ts';
-import { freshAcceptor, freshProposer, paxosDurableFields, type Ballot } from './state.ts';
-import { propose } from './script.ts';
-import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
-import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
-import { defineFactory } from '../../harness/protocol/define.ts';
-import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 import { paxosInvariants } from './rules.ts';
+import { propose } from './script.ts';
+import { freshAcceptor, freshProposer, paxosDurableFields, type Ballot } from './state.ts';
+import { paxosView } from './view.ts';
+
+/**
+ * The replies that a Byzantine acceptor can forge: a promise for any ballot that hides its vote, or an acceptance that
+ * never happened.
+ */
+const paxosForgeries: Lies = {
+  grant: (request, behaviour) => {
+    if (request.type === 'prepare')
+      return { type: 'promise', n: (request as Prepare).n, acceptedN: null, acceptedV: null } satisfies PromiseReply;
+    if (behaviour !== 'forge-ack' || request.type !== 'accept') return undefined;
+    const { n, v } = request as Accept;
+    return { type: 'accepted', n, v } satisfies Accepted;
+  },
+};
 
 /** The modules ("parts") that form a node, and the task that implements each. */
 const nodeTasks = {

@@ -1,5 +1,5 @@
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
-import { ask, timeout } from '../../harness/suite/script.ts';
+import { ask, timeout } from '../../harness/suite/scenarios/script.ts';
 import type { Goal, Possibility } from '../../harness/explore/model.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';

@@ -3,8 +3,8 @@ import type { ObservedRun, Reaction } from '../../harness/cluster/reactions.ts';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { CLUSTER_SIZES, type Size, type SizeTable } from '../../harness/suite/fuzz/sizes.ts';
-import { requireProgress } from '../../harness/suite/require-progress.ts';
-import { crash, heal, restart, wait } from '../../harness/suite/script.ts';
+import { requireProgress } from '../../harness/suite/scenarios/require-progress.ts';
+import { crash, heal, restart, wait } from '../../harness/suite/scenarios/script.ts';
 import { paxosInvariants, paxosRules } from './rules.ts';
 import { asks, learns, onlyHears, retry } from './script.ts';
 

@@ -1,6 +1,5 @@
-import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
+import { commonDimensions, type ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
-import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { propose } from './script.ts';
 import { parseBallot } from './ballots.ts';
 import type { AcceptorState } from './state.ts';

@@ -1,7 +1,7 @@
 import { andThen } from '../../harness/node/eventually.ts';
 import { isClient, type Context, type NodeEvent, type NodeProgram } from '../../harness/node/node.ts';
 import type { Signed } from '../../harness/node/signing.ts';
-import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/context-overrides.ts';
 import { assemblePbft, pbftContext } from './assemble.ts';
 import {
   advance,

@@ -8,7 +8,7 @@ import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
 import { pbftFactory } from './factory.ts';
 import { messagesForA, messagesForB, requestA, requestB } from '../../testing/harness/pbft-trace-builder.ts';
 import { invoke, invokes, put, signedBy } from './script.ts';
-import { say, wait } from '../../harness/suite/script.ts';
+import { say, wait } from '../../harness/suite/scenarios/script.ts';
 import { transcriptOf } from '../../explain/transcript/transcript.ts';
 import { reachOf } from '../../harness/suite/reach.ts';
 import type { Message } from '../../harness/node/node.ts';

@@ -1,11 +1,9 @@
 import { andThen } from '../../harness/node/eventually.ts';
 import { isClient, type Context, type NodeEvent, type NodeId, type NodeProgram } from '../../harness/node/node.ts';
-import type { Plain } from '../../harness/node/plain.ts';
-import { copyOf } from '../../harness/node/plain.ts';
+import { copyOf, type Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
-import { digest } from '../../harness/signing/digest.ts';
-import { simulatedSigner } from '../../harness/signing/simulated.ts';
-import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
+import { digest, simulatedSigner } from '../../harness/signing/simulated-crypto.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/context-overrides.ts';
 import { applyMachineOp } from './machine.ts';
 import { isPbftMessage, type Invoke, type Invoked, type PbftMessage, type PbftReply } from './messages.ts';
 import type { PbftContext, PbftPart, PbftParts } from './parts.ts';

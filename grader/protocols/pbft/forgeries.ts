@@ -1,6 +1,6 @@
 import type { Lies } from '../../harness/node/behaviour.ts';
 import type { Message, NodeId } from '../../harness/node/node.ts';
-import { digest } from '../../harness/signing/digest.ts';
+import { digest } from '../../harness/signing/simulated-crypto.ts';
 import { isPbftMessage, type PbftCommit, type PbftPrepare, type PbftReply, type PbftRequest } from './messages.ts';
 
 /** The result in a Byzantine replica's forged replies. */

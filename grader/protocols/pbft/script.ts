@@ -1,13 +1,12 @@
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
-import { ask } from '../../harness/suite/script.ts';
+import { ask } from '../../harness/suite/scenarios/script.ts';
 import type { ForgedMessage } from '../../harness/explore/model.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Invoke, PbftCommit, PbftPrepare, PbftRequest, PrePrepare } from './messages.ts';
 import type { MachineOp } from './machine.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
-import { digest } from '../../harness/signing/digest.ts';
-import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { digest, simulatedSigner } from '../../harness/signing/simulated-crypto.ts';
 
 export { digest };
 

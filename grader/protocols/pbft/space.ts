@@ -3,9 +3,13 @@ import type { ObservedRun } from '../../harness/cluster/reactions.ts';
 import type { ServerReport } from '../../harness/cluster/search/search-target.ts';
 import { shuffled, type Random } from '../../harness/kernel/random.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
+import {
+  commonDimensions,
+  type ConfigurationSpace,
+  type Level,
+  type Settings,
+} from '../../harness/suite/fuzz/space.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
-import type { ConfigurationSpace, Level, Settings } from '../../harness/suite/fuzz/space.ts';
 import { drawAdversaries } from './adversaries.ts';
 import { primaryOf } from './assemble.ts';
 import { invoke, put } from './script.ts';

@@ -1,4 +1,4 @@
-import { short } from '../../harness/kernel/short.ts';
+import { short } from '../../harness/kernel/abridged-text.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import {
   describeReceived,
@@ -11,7 +11,7 @@ import {
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
 import { inlineValue } from '../../harness/protocol/value-text.ts';
-import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { simulatedSigner } from '../../harness/signing/simulated-crypto.ts';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { digestText, requestKey } from './accessors.ts';
 import { primaryOf } from './assemble.ts';

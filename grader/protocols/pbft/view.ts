@@ -3,7 +3,7 @@ import type { NodeId } from '../../harness/node/node.ts';
 import { isPbftMessage, type Invoke, type PbftMessage } from './messages.ts';
 import { formatSlot } from './accessors.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
-import { describeStages } from '../../harness/cluster/stages.ts';
+import { describeStages } from '../../harness/cluster/scenario.ts';
 import { sendsIn } from '../../harness/trace/typed-events.ts';
 
 /** Returns the PBFT messages sent in a trace, in order. */

@@ -3,14 +3,13 @@ import { isKvRequest } from '../../harness/node/kv.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { ReplyText } from '../../harness/protocol/adapter.ts';
 import { defineAdapter } from '../../harness/protocol/define.ts';
-import { formatIfDefined, type Cell, type EraOf } from '../../harness/protocol/diagram-adapter.ts';
-import { formatEntryRange } from '../../harness/protocol/entry-spans.ts';
+import { formatIfDefined, formatEntryRange, type Cell, type EraOf } from '../../harness/protocol/diagram-adapter.ts';
 import { action, fieldChange, type StateChange } from '../../harness/protocol/state-change.ts';
 import { comparableValue, inlineValue } from '../../harness/protocol/value-text.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { describeClientReply } from '../../explain/transcript/describe.ts';
-import { describeKvReply, describeOperation } from '../../explain/transcript/narrate-kv.ts';
-import { snapshotIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
+import { describeKvReply, describeOperation } from '../../explain/transcript/describe-kv.ts';
+import { snapshotIndexOf, type RaftStateCopy, type RaftDisk, type RaftTypes } from './trace-types.ts';
 import { raftOutcomes, raftReplyToken, raftSummary, raftToken } from './cluster-view.ts';
 import { commandNotation, commandText } from './command-text.ts';
 import { formatLogTerms, logFieldChange, truncatedFrom } from './log-change.ts';
@@ -23,7 +22,6 @@ import type {
   RequestVoteReply,
 } from './messages.ts';
 import type { LogEntry } from './state.ts';
-import type { RaftTypes } from './trace-types.ts';
 
 /** Fields whose changes are printed as `old → new`. */
 const scalarFields = ['currentTerm', 'votedFor', 'commitIndex'] as const;

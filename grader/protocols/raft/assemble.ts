@@ -1,5 +1,5 @@
-import { memoizeMachineDigest } from './digest.ts';
-import type { Mutable } from '../../base/mutable.ts';
+import { memoizeMachineDigest, createExecute } from './state-machine.ts';
+import type { Mutable } from '../../base/utility-types.ts';
 import { andThen } from '../../harness/node/eventually.ts';
 import { isKvRequest, type KvRequest } from '../../harness/node/kv.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
@@ -21,7 +21,6 @@ import { defaultApplyChannel, defaultLivePart } from './default-parts.ts';
 import { freshRaftState, raftDurableFields, type Command, type RaftState } from './state.ts';
 import { electionTiming, resetElectionTimer } from '../../harness/node/timing.ts';
 import { isProposalOutcome, withClients } from './store.ts';
-import { createExecute } from './execute.ts';
 
 /** The maximum ratio between the speeds of two servers' clocks. A lease must allow for it (Raft thesis §6.4.1). */
 export const clockDriftMax = 1.5;

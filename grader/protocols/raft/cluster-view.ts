@@ -3,16 +3,17 @@ import { isKvRequest } from '../../harness/node/kv.ts';
 import type { Message } from '../../harness/node/node.ts';
 import {
   formatIfDefined,
+  formatEntryRange,
+  spansOf,
   type EraOf,
   type LogRow,
   type MessageToken,
   type NodeSummary,
 } from '../../harness/protocol/diagram-adapter.ts';
-import { formatEntryRange, spansOf } from '../../harness/protocol/entry-spans.ts';
 import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { lastIndexOf, snapshotIndexOf, type RaftStateCopy } from './accessors.ts';
+import { lastIndexOf, snapshotIndexOf, type RaftStateCopy } from './trace-types.ts';
 import { deletionFrom, logOutcomes } from './log-change.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
 

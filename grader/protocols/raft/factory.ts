@@ -1,17 +1,43 @@
-import { raftView } from './view.ts';
-import type { raftCheckers } from './checkers/index.ts';
-import { resolveRaftParts, assembleRaftCluster } from './assemble.ts';
-import { raftForgeries } from './forgeries.ts';
-import { put } from './script.ts';
+import type { Lies } from '../../harness/node/behaviour.ts';
 import type { KvOperation } from '../../harness/node/kv.ts';
-import type { LeaderPart, RaftParts } from './parts.ts';
-import { raftDurableFields, type RaftState } from './state.ts';
-import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { isClient } from '../../harness/node/node.ts';
-import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
-import { uncompactedLog } from './log.ts';
+import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { findLostQuorum } from '../../harness/protocol/obstacle.ts';
+import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { resolveRaftParts, assembleRaftCluster } from './assemble.ts';
+import type { raftCheckers } from './checkers/index.ts';
+import { uncompactedLog } from './log.ts';
+import type { AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply } from './messages.ts';
+import type { LeaderPart, RaftParts } from './parts.ts';
+import { put } from './script.ts';
+import { raftDurableFields, type RaftState } from './state.ts';
+import { raftView } from './view.ts';
+
+/**
+ * The messages that a Byzantine Raft server can forge. Raft trusts its peers, so each can violate a property of Fig. 3.
+ */
+const raftForgeries: Lies = {
+  // Vote for every candidate, or acknowledge entries without storing them.
+  grant: (request, behaviour) => {
+    if (behaviour === 'double-vote' && request.type === 'RequestVote')
+      return { term: (request as RequestVote).term, voteGranted: true } satisfies RequestVoteReply;
+    if (behaviour === 'forge-ack' && request.type === 'AppendEntries')
+      return { term: (request as AppendEntries).term, success: true } satisfies AppendEntriesReply;
+    return undefined;
+  },
+  // Send different commands under the same indices and terms.
+  contradict: (message) => {
+    if (message.type !== 'AppendEntries') return undefined;
+    const append = message as AppendEntries;
+    return append.entries.length === 0
+      ? undefined
+      : ({
+          ...append,
+          entries: append.entries.map((entry) => ({ ...entry, command: { op: 'put', key: 'x', value: 'a lie' } })),
+        } as AppendEntries);
+  },
+};
 
 /** The modules ("parts") that form a Raft node, and the task that implements each. */
 const tasks = {

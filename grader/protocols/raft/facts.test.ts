@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { Condition } from '../../harness/cluster/condition.ts';
+import type { Condition } from '../../harness/cluster/script-step.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
 import { explainStall } from '../../explain/explain-stall.ts';
 import { wrongFactOf } from '../../explain/wrong-fact-of.ts';
 import { nodeFactoryOf } from '../../harness/protocol/registry.ts';
-import { persistsBeforeReply } from '../../harness/suite/persists-before-reply.ts';
+import { persistsBeforeReply } from '../../harness/suite/row.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
@@ -15,9 +15,8 @@ import { durability } from './checkers/durability.ts';
 import { electionSafety } from './checkers/election-safety.ts';
 import { replicationProgress } from './checkers/replication-progress.ts';
 import { replyShape } from './checkers/reply-shape.ts';
-import { logOf } from './data.ts';
+import { logOf, allHoldEntry1, put, stepsWithin } from './script.ts';
 import type { RequestVote } from './messages.ts';
-import { allHoldEntry1, put, stepsWithin } from './script.ts';
 import { freshRaftState } from './state.ts';
 
 describe('checks of rows', () => {

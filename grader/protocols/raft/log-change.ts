@@ -1,7 +1,7 @@
-import { formatEntryRange } from '../../harness/protocol/entry-spans.ts';
+import { formatEntryRange } from '../../harness/protocol/diagram-adapter.ts';
 import { fieldChange, type StateChange } from '../../harness/protocol/state-change.ts';
 import { inlineValue } from '../../harness/protocol/value-text.ts';
-import { firstDifference, lastIndexOf, termOf, type RaftStateCopy } from './accessors.ts';
+import { firstDifference, lastIndexOf, termOf, type RaftStateCopy } from './trace-types.ts';
 import type { Index } from './state.ts';
 
 /** Returns the index of the first entry that a step deleted or replaced, if any. */

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { logOf } from './data.ts';
+import { logOf } from './script.ts';
 import { lastDurableIndex } from './replication.ts';
 import { uncompactedLog } from './log.ts';
 import type { RaftContext } from './parts.ts';
-import { entryOf, firstDifference, lastIndexOf, termOf } from './accessors.ts';
+import { entryOf, firstDifference, lastIndexOf, termOf } from './trace-types.ts';
 import { freshRaftState, type RaftState } from './state.ts';
 
 const stateOf = (fields: Partial<RaftState>): RaftState => ({ ...freshRaftState(), ...fields });

@@ -1,6 +1,6 @@
 import { andThen, type Eventually } from '../../harness/node/eventually.ts';
 import type { Context, NodeId } from '../../harness/node/node.ts';
-import { withOverrides } from '../../harness/node/with-overrides.ts';
+import { withOverrides } from '../../harness/node/context-overrides.ts';
 import type { RaftMessage } from './messages.ts';
 import type { LeaderPart } from './parts.ts';
 import type { Index, RaftState } from './state.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { buildMixes } from '../../teaching/authoring/mixes.ts';
+import { buildMixes } from '../../teaching/authoring/variants.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';

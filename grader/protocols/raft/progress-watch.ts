@@ -1,9 +1,9 @@
-import { conditionHolds, type Condition } from '../../harness/cluster/condition.ts';
+import { conditionHolds, type Condition } from '../../harness/cluster/script-step.ts';
 import type { ObservedRun, Reaction } from '../../harness/cluster/reactions.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
-import { lastIndexOf, type RaftStateCopy } from './accessors.ts';
+import { lastIndexOf, type RaftStateCopy } from './trace-types.ts';
 import type { RaftMessage } from './messages.ts';
 
 /** A condition that a healthy cluster must reach. `otherwise` states the requirement. */

@@ -3,8 +3,8 @@ import type { ObservedRun, Reaction, Reactions } from '../../harness/cluster/rea
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { crash, note, restart, wait } from '../../harness/suite/script.ts';
-import { lastIndexOf, snapshotIndexOf, termOf, type RaftDisk, type RaftStateCopy } from './accessors.ts';
+import { crash, note, restart, wait } from '../../harness/suite/scenarios/script.ts';
+import { lastIndexOf, snapshotIndexOf, termOf, type RaftDisk, type RaftStateCopy } from './trace-types.ts';
 import { commandText } from './command-text.ts';
 import type { AppendEntries, ClientCommand } from './messages.ts';
 import { ProgressWatch, type Goal, type Stage } from './progress-watch.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { gradeCode, root } from '../../testing/grade-code.ts';
-import { designsIn } from '../../grading/workbook/designs-in.ts';
+import { designsIn } from '../../grading/workbook/solutions.ts';
 
 const TASK = 'task-10-linearizable-kv';
 const FAILOVER_TEST = 'makes progress with a majority and catches up after a partition';

@@ -2,11 +2,10 @@ import type { Scenario, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { shuffled, type Random } from '../../harness/kernel/random.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { drawCluster, drawList } from '../../harness/suite/fuzz/generators.ts';
-import { connect, note, wait } from '../../harness/suite/script.ts';
+import { connect, note, wait } from '../../harness/suite/scenarios/script.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
-import { logOf } from './data.ts';
+import { logOf, put, stepsWithin } from './script.ts';
 import { raftRules } from './rules.ts';
-import { put, stepsWithin } from './script.ts';
 import type { Index } from './state.ts';
 
 /** One heartbeat interval, a reply that is already in flight, and a round trip. */

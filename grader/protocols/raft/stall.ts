@@ -1,4 +1,4 @@
-import { short } from '../../harness/kernel/short.ts';
+import { short } from '../../harness/kernel/abridged-text.ts';
 import { isClient } from '../../harness/node/node.ts';
 import {
   describeReceived,
@@ -9,8 +9,7 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
-import { lastIndexOf, termOf } from './accessors.ts';
-import type { RaftTypes } from './trace-types.ts';
+import { lastIndexOf, termOf, type RaftTypes } from './trace-types.ts';
 import { findStuckFact } from './stuck-fact.ts';
 
 type Server = FinalNode<RaftTypes>;

@@ -1,9 +1,8 @@
 import type { FinalNode, StalledRun, TimedDelivery } from '../../harness/protocol/stall.ts';
 import { simpleFieldsOf } from '../../harness/trace/action-of.ts';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
-import { lastIndexOf, snapshotIndexOf, termOf } from './accessors.ts';
+import { lastIndexOf, snapshotIndexOf, termOf, type RaftTypes } from './trace-types.ts';
 import type { AppendEntries, InstallSnapshot } from './messages.ts';
-import type { RaftTypes } from './trace-types.ts';
 
 type Server = FinalNode<RaftTypes>;
 type Run = StalledRun<RaftTypes>;

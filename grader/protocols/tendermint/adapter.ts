@@ -4,7 +4,7 @@ import { signatureText, type DigestedValue, type ProtocolAdapter } from '../../h
 import { formatIfDefined } from '../../harness/protocol/diagram-adapter.ts';
 import { action, fieldChange, type StateChange } from '../../harness/protocol/state-change.ts';
 import { isSignedWithOnly, valueText, inlineValue } from '../../harness/protocol/value-text.ts';
-import { digest } from '../../harness/signing/digest.ts';
+import { digest } from '../../harness/signing/simulated-crypto.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { idText, parseTimerName, proposerOf } from './accessors.ts';

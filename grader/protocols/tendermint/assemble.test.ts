@@ -6,7 +6,7 @@ import { openLive } from '../../harness/cluster/live-node.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
-import { say, wait } from '../../harness/suite/script.ts';
+import { say, wait } from '../../harness/suite/scenarios/script.ts';
 import { signedBy } from '../pbft/script.ts';
 import { assembleTendermint } from './assemble.ts';
 import { tendermintFactory } from './factory.ts';

@@ -2,9 +2,8 @@ import { andThen } from '../../harness/node/eventually.ts';
 import type { Context, NodeEvent, NodeId, NodeProgram } from '../../harness/node/node.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
-import { digest } from '../../harness/signing/digest.ts';
-import { simulatedSigner } from '../../harness/signing/simulated.ts';
-import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
+import { digest, simulatedSigner } from '../../harness/signing/simulated-crypto.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/context-overrides.ts';
 import {
   answerGossipRequest,
   requestMissedMessages,

@@ -3,8 +3,7 @@ import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { tendermintCheckers } from './checkers/index.ts';
 import { tendermintFactory } from './factory.ts';
 import { isTendermintState, tendermintAdapter } from './adapter.ts';
-import { explainExcessFaults } from './excess-faults.ts';
-import { explainDisagreement } from './lock-history.ts';
+import { explainExcessFaults, explainDisagreement } from './explain-failure.ts';
 import { observeTendermint } from './observations.ts';
 import { explainTendermintStall } from './stall.ts';
 

@@ -3,7 +3,7 @@ import type { Signed } from '../../harness/node/signing.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
 import { emissionOf, type TypedEvent } from '../../harness/trace/typed-events.ts';
 import { ownMessage, type TendermintVote } from './messages.ts';
-import type { TendermintTypes } from './trace-types.ts';
+import type { TendermintTypes } from './state.ts';
 
 /** Facts about correct validators, extracted from failing runs to diagnose mistakes. */
 export interface TendermintObservations {

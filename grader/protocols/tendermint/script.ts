@@ -1,13 +1,13 @@
 import type { ForgedMessage } from '../../harness/explore/model.ts';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
-import { timeout } from '../../harness/suite/script.ts';
+import { timeout } from '../../harness/suite/scenarios/script.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Precommit, Prevote, Proposal, Step, TendermintMessage } from './messages.ts';
 import { timerNameOf } from './accessors.ts';
 import type { TendermintConfig } from './state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
-import { digest } from '../../harness/signing/digest.ts';
+import { digest } from '../../harness/signing/simulated-crypto.ts';
 import { signedBy } from '../pbft/script.ts';
 import { serversOf } from '../../harness/cluster/run-conditions.ts';
 

@@ -4,9 +4,13 @@ import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import type { Random } from '../../harness/kernel/random.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
-import type { ConfigurationSpace, Level, Settings } from '../../harness/suite/fuzz/space.ts';
-import { restart, wait } from '../../harness/suite/script.ts';
+import {
+  commonDimensions,
+  type ConfigurationSpace,
+  type Level,
+  type Settings,
+} from '../../harness/suite/fuzz/space.ts';
+import { restart, wait } from '../../harness/suite/scenarios/script.ts';
 import { drawAdversaries, drawFaulty } from '../pbft/adversaries.ts';
 import { startWith } from './script.ts';
 import type { TendermintConfig, ValidatorState } from './state.ts';

@@ -1,4 +1,4 @@
-import { short } from '../../harness/kernel/short.ts';
+import { short } from '../../harness/kernel/abridged-text.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import {
   listSenders,
@@ -10,14 +10,14 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
-import { digest } from '../../harness/signing/digest.ts';
+import { digest } from '../../harness/signing/simulated-crypto.ts';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { authenticated } from '../pbft/stall.ts';
 import { idText, isQuorum, powerOf, proposerOf, timerNameOf } from './accessors.ts';
 import { isValidValue, validatorsOf } from './assemble.ts';
 import { isPastLastHeight, messagesIn } from './gossip.ts';
 import { isTendermintMessage, type Step } from './messages.ts';
-import type { TendermintTypes } from './trace-types.ts';
+import type { TendermintTypes } from './state.ts';
 
 const MESSAGE_ORDER: readonly unknown[] = ['proposal', 'prevote', 'precommit'];
 /** The fields that a script tests to see progress. A run's final phase tests none. */

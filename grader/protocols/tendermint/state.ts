@@ -1,6 +1,7 @@
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
+import type { ProtocolTypes } from '../../harness/trace/typed-events.ts';
 import type { Step, TendermintMessage } from './messages.ts';
 
 /**
@@ -83,4 +84,16 @@ export function freshValidator(validators: readonly NodeId[]): ValidatorState {
     heard: {},
     later: [],
   };
+}
+
+export interface Decision {
+  readonly height: number;
+  readonly value: Plain;
+  readonly id: string;
+}
+
+/** Messages stay untyped, because Byzantine validators send malformed ones. Narrow them with `isTendermintMessage`. */
+export interface TendermintTypes extends ProtocolTypes {
+  readonly state: Readonly<ValidatorState>;
+  readonly decision: Decision;
 }

@@ -1,6 +1,5 @@
 import { defineView } from '../../harness/protocol/define.ts';
-import type { ValidatorState } from './state.ts';
-import type { TendermintTypes } from './trace-types.ts';
+import type { ValidatorState, TendermintTypes } from './state.ts';
 
 /**
  * Defines liveness for Tendermint simulations: every correct validator must eventually decide the last height. There

@@ -12,7 +12,7 @@ import { describeView } from './presentation.ts';
 import { viewChangeInvariants, viewChangeRules } from './rules.ts';
 import { freshReplica, type Replica } from './state.ts';
 import type { Context } from '../../harness/node/node.ts';
-import { withOverrides } from '../../harness/node/with-overrides.ts';
+import { withOverrides } from '../../harness/node/context-overrides.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
 
 /** An equivocating replica also hides its certificates, and drops a request from its NEW-VIEW. */

@@ -1,5 +1,5 @@
 import { signatureText } from '../../harness/protocol/adapter.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { short } from '../../harness/kernel/abridged-text.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { defineAdapter } from '../../harness/protocol/define.ts';
 import { action, fieldChange, type StateChange } from '../../harness/protocol/state-change.ts';

@@ -1,8 +1,7 @@
 import { serversOf } from '../../harness/cluster/run-conditions.ts';
 import { shuffled } from '../../harness/kernel/random.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
-import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
-import type { ConfigurationSpace, Level } from '../../harness/suite/fuzz/space.ts';
+import { commonDimensions, type ConfigurationSpace, type Level } from '../../harness/suite/fuzz/space.ts';
 import { drawAdversaries } from '../pbft/adversaries.ts';
 import { invoke, put } from '../pbft/script.ts';
 import { isByzantineQuorum, reportOfPbft } from '../pbft/space.ts';

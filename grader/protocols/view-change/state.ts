@@ -9,7 +9,7 @@ import type {
   StableCheckpoint,
   ViewPrePrepare,
 } from './messages.ts';
-import type { Mutable } from '../../base/mutable.ts';
+import type { Mutable } from '../../base/utility-types.ts';
 
 /** The part of a replica's state that the view change uses. */
 export interface ViewChangeState {

@@ -8,7 +8,7 @@ import {
   type NodeId,
   type NodeProgram,
 } from '../../harness/node/node.ts';
-import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/context-overrides.ts';
 import { primaryOf } from '../pbft/assemble.ts';
 import type { ClientCommand } from '../raft/messages.ts';
 import { isWireMessage, type Received, type WireMessage, type VrMessage } from './messages.ts';

@@ -6,7 +6,7 @@ import { wrong } from '../../harness/trace/wrong-fact.ts';
 import type { Command } from '../raft/state.ts';
 import { describeStatus, formatLog } from './presentation.ts';
 import { vrRules } from './rules.ts';
-import type { VrTypes } from './trace-types.ts';
+import type { VrTypes } from './state.ts';
 
 /** An operation, and the replica and view in which it was first seen to be committed. */
 interface Committed {

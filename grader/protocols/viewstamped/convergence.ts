@@ -1,7 +1,7 @@
 import type { Convergence } from '../../harness/cluster/scenario.ts';
 import { describeStatus } from './presentation.ts';
 import type { Replica } from './state.ts';
-import { raftConvergence } from '../raft/convergence.ts';
+import { raftConvergence } from '../raft/view.ts';
 
 /** Every replica must enter the primary's view and execute the primary's whole log. */
 export const vrConvergence: Convergence<Replica> = {

@@ -10,8 +10,7 @@ import { isActivePrimary } from './normal-operation.ts';
 import type { VrPart, VrParts } from './parts.ts';
 import { describeStatus } from './presentation.ts';
 import { vrInvariants, vrRules } from './rules.ts';
-import { freshReplica, type Replica } from './state.ts';
-import type { VrTypes } from './trace-types.ts';
+import { freshReplica, type Replica, type VrTypes } from './state.ts';
 import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 type States = ReadonlyMap<NodeId, Replica>;

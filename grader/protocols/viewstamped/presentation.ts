@@ -1,16 +1,14 @@
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { short } from '../../harness/kernel/abridged-text.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { defineAdapter } from '../../harness/protocol/define.ts';
-import { formatIfDefined } from '../../harness/protocol/diagram-adapter.ts';
-import { spansOf } from '../../harness/protocol/entry-spans.ts';
+import { formatIfDefined, spansOf } from '../../harness/protocol/diagram-adapter.ts';
 import { action, fieldChange, type StateChange } from '../../harness/protocol/state-change.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { isWireMessage } from './messages.ts';
 import { isActivePrimary } from './normal-operation.ts';
-import type { Replica } from './state.ts';
-import type { VrTypes } from './trace-types.ts';
+import type { Replica, VrTypes } from './state.ts';
 
 const OPERATIONS_SHOWN = 8;
 

@@ -1,5 +1,4 @@
-import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
-import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
+import { commonDimensions, type ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { put } from '../raft/script.ts';
 import { vrInvariants } from './rules.ts';
 import { isActivePrimary } from './normal-operation.ts';

@@ -1,5 +1,5 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { short } from '../../harness/kernel/abridged-text.ts';
 import {
   describeReceived,
   describeSent,
@@ -15,7 +15,7 @@ import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { primaryOf } from '../pbft/assemble.ts';
 import { isActivePrimary } from './normal-operation.ts';
 import { describeStatus } from './presentation.ts';
-import type { VrTypes } from './trace-types.ts';
+import type { VrTypes } from './state.ts';
 
 type Replica = FinalNode<VrTypes>;
 

@@ -1,4 +1,5 @@
 import type { NodeId, RequestId } from '../../harness/node/node.ts';
+import type { ProtocolTypes } from '../../harness/trace/typed-events.ts';
 import type { Command, Machine } from '../raft/state.ts';
 
 /** The part of a replica's state that view changes and recovery use. A crash erases all of it. VR Revisited, Fig. 2. */
@@ -49,4 +50,8 @@ export function freshReplica(id: NodeId, peers: readonly NodeId[], incarnation =
     executed: 0,
     machine: {},
   };
+}
+
+export interface VrTypes extends ProtocolTypes {
+  readonly state: Readonly<Replica>;
 }

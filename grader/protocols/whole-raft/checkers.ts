@@ -5,7 +5,7 @@ import { isClient, type NodeId } from '../../harness/node/node.ts';
 import { Broken, citedRule } from '../../harness/trace/checker.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
-import { describeKvReply } from '../../explain/transcript/narrate-kv.ts';
+import { describeKvReply } from '../../explain/transcript/describe-kv.ts';
 import { applyOrder } from '../raft/checkers/apply-order.ts';
 import { electionSafety, recordLeader, type LeadersByTerm } from '../raft/checkers/election-safety.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';

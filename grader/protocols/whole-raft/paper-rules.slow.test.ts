@@ -6,7 +6,7 @@ import type { UnnamedMutant } from '../../grading/workbook/mutant-types.ts';
 import { gradeVariants } from '../../tools/measurements/grade-variants.ts';
 import { root } from '../../testing/grade-code.ts';
 import { sample, WIDE_STRIDE } from '../../testing/sample.ts';
-import { designsIn } from '../../grading/workbook/designs-in.ts';
+import { designsIn } from '../../grading/workbook/solutions.ts';
 
 /** `grade dev check` uses seed 1. */
 const FIRST_SEED = 2001;

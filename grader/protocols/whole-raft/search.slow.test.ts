@@ -6,7 +6,7 @@ import { suiteOptionsForReplay } from '../../apps/cli/options.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { readRealBugs } from '../../tools/measurements/real-bugs.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
-import { designsIn } from '../../grading/workbook/designs-in.ts';
+import { designsIn } from '../../grading/workbook/solutions.ts';
 
 const WITH_ELECTIONS = 'has one leader per term under partitions and lost messages';
 const WITH_PARTITIONS = 'applies the same entries everywhere under partitions and lost messages';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
 import { notWritten, type Context, type NodeEvent } from '../../harness/node/node.ts';
-import { crash, restart, wait } from '../../harness/suite/script.ts';
+import { crash, restart, wait } from '../../harness/suite/scenarios/script.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import { wholeRaftFactory } from './factory.ts';
 

@@ -3,8 +3,7 @@ import { canonicalText, frozenCopy } from '../../harness/kernel/plain.ts';
 import type { KvOperation, KvOutcome, KvRequest } from '../../harness/node/kv.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { defineView } from '../../harness/protocol/define.ts';
-import { raftConvergence } from '../raft/convergence.ts';
-import { raftView } from '../raft/view.ts';
+import { raftConvergence, raftView } from '../raft/view.ts';
 import type { WholeRaftTypes } from './trace-types.ts';
 
 type State = WholeRaftTypes['state'];

@@ -1,7 +1,6 @@
 import { hasFailingRows } from '../../grading/results/mutant-outcome.ts';
-import { needsOnlySignature } from './grading-modes.ts';
+import { needsOnlySignature, type Variant } from './variant.ts';
 import { withTestsToRecord } from './record-mutants.ts';
-import type { Variant } from './variant.ts';
 
 /** For a task that builds on earlier ones, how many combinations (mixes) of their solutions `--brief` tries. */
 const BRIEF_MIXES = 2;

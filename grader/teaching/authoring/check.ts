@@ -1,4 +1,4 @@
-import { isNotWritten } from '../../grading/results/is-not-written.ts';
+import { isNotWritten } from '../../grading/results/verdicts.ts';
 import type { TaskResult, TestResult } from '../../grading/results/model.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
 import {
@@ -11,7 +11,7 @@ import {
 import { addedTestAdvice } from './diagnosis-advice.ts';
 import type { Recognition } from './recognition.ts';
 import type { GradedVariant, Variant } from './variant.ts';
-import { isFailed } from '../../grading/results/current-step.ts';
+import { isFailed } from '../../grading/results/lesson-steps.ts';
 import { counterexampleOf } from '../../grading/results/counterexample.ts';
 import { titleNamed, titleOf } from '../../grading/results/test-title.ts';
 

@@ -5,8 +5,8 @@ import { fieldsOf, lineOf, nodesIn } from '../../grading/diagnosis/syntax/value-
 import type { Task } from '../../grading/results/model.ts';
 import { entryNames, type GlossaryEntry } from '../../learning/study/glossary.ts';
 import { allRules } from '../../learning/study/rules.ts';
-import { formatList } from '../../base/text/format-list.ts';
-import { pathIn } from '../../base/system/path-in.ts';
+import { formatList } from '../../base/text/grammar.ts';
+import { pathIn } from '../../base/system/relative-paths.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
 import type { GradedVariant } from './variant.ts';
 

@@ -1,11 +1,11 @@
-import { optionsByMode } from './grading-modes.ts';
+import { optionsByMode } from './variant.ts';
 import type { Task, TaskResult } from '../../grading/results/model.ts';
 import { UsageError } from '../../base/usage-error.ts';
 import { escapeText } from '../../base/text/escape.ts';
 import type { RunTests } from '../../grading/pipeline/run-tests.ts';
 import { suiteOptions } from '../../grading/pipeline/suite-options.ts';
-import { isConclusive } from '../../grading/results/is-conclusive.ts';
-import { shortId } from '../../grading/workbook/task-id.ts';
+import { isConclusive } from '../../grading/results/verdicts.ts';
+import { shortId } from '../../grading/workbook/task-names.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 
 /** Ctrl-C has ended a grading whose results are of no use unless they are complete. */

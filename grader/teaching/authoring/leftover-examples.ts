@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import glob from 'fast-glob';
 import type { Task } from '../../grading/results/model.ts';
-import { formatList } from '../../base/text/format-list.ts';
-import { pathIn } from '../../base/system/path-in.ts';
+import { formatList } from '../../base/text/grammar.ts';
+import { pathIn } from '../../base/system/relative-paths.ts';
 
 /** A file that still has example text from `grade dev new`. */
 export interface Leftover {

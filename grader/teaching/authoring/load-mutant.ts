@@ -5,7 +5,7 @@ import { openLive } from '../../harness/cluster/live-node.ts';
 import type { Parts } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf, taskOf } from '../../protocols/index.ts';
 import { bundleToDataUrl } from '../../base/system/bundle-to-data-url.ts';
-import { referencesIn } from '../../grading/workbook/reference-in.ts';
+import { referencesIn } from '../../grading/workbook/solutions.ts';
 
 /** Name of the virtual module through which the bundler loads the mutated source. */
 const MUTANT_MODULE = 'planted';

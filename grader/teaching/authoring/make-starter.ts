@@ -1,8 +1,8 @@
 import type { TaskManifest } from '../../grading/results/model.ts';
-import { formatList } from '../../base/text/format-list.ts';
+import { formatList } from '../../base/text/grammar.ts';
 import { UsageError } from '../../base/usage-error.ts';
 import { taskFolder, taskSubpath } from '../../grading/workbook/task-folders.ts';
-import { isElective, taskNumber } from '../../grading/workbook/task-id.ts';
+import { isElective, taskNumber } from '../../grading/workbook/task-names.ts';
 import {
   parseContract,
   type ContractFunction,

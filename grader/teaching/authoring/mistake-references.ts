@@ -1,6 +1,6 @@
 import { ts } from 'ts-morph';
 import { OVERLAP_TAG } from '../../harness/suite/row.ts';
-import { suggestion } from '../../base/text/unknown-fields.ts';
+import { suggestion } from '../../base/text/typos.ts';
 import type { TestResult } from '../../grading/results/model.ts';
 import { hasNameOrTitle, titleOf } from '../../grading/results/test-title.ts';
 

@@ -1,9 +1,10 @@
 import type { LoadedMistake } from '../../grading/diagnosis/load-mistakes.ts';
 import { NAMED_MAX } from '../../grading/diagnosis/match-signatures.ts';
+import { hasFailingRows } from '../../grading/results/mutant-outcome.ts';
 import { titleNamed } from '../../grading/results/test-title.ts';
+import { canonicalText } from '../../harness/kernel/plain.ts';
 import { describeVariant } from './check.ts';
 import { recordAdvice } from './diagnosis-advice.ts';
-import { findCollisions } from './signature-collisions.ts';
 import type { GradedVariant } from './variant.ts';
 
 type CheckedMistake = Pick<LoadedMistake, 'id' | 'task' | 'outcomes'>;
@@ -37,4 +38,20 @@ function unshownWarning({ id, task }: CheckedMistake, mutants: readonly GradedVa
   if (task === null || mutants.length === 0 || !mutants.every(isUnshown)) return undefined;
   const tests = new Set(mutants.map(({ result }) => `“${titleNamed(result.counterexample ?? '', result.tests)}”`));
   return `${task}: a learner's report names ${id} for none of its mutants. It shows the failure of ${[...tests].join(' or ')}, which matches none of the mistake's signals. Record its mutants with \`npx grade dev outcomes --mistake ${id}\`, or add a signal for that failure; weight 0 is enough.`;
+}
+
+/** Returns the groups of a task's mistakes that have mutants which give the same wrong values in the same rows. */
+function findCollisions<Recorded extends Pick<LoadedMistake, 'id' | 'task' | 'outcomes'>>(
+  mistakes: readonly Recorded[],
+): readonly (readonly Recorded[])[] {
+  const entries = mistakes.flatMap((mistake) =>
+    (mistake.outcomes ?? [])
+      .filter(hasFailingRows)
+      .map(({ rows }) => ({ mistake, key: canonicalText([mistake.task, rows]) })),
+  );
+  const groups = Map.groupBy(entries, ({ key }) => key)
+    .values()
+    .map((group) => [...new Set(group.map(({ mistake }) => mistake))])
+    .filter(({ length }) => length > 1);
+  return [...new Map(groups.map((group) => [group.map(({ id }) => id).join(), group])).values()];
 }

@@ -1,24 +1,23 @@
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
 import { loadCatalogue, loadMistakes, type LoadedMistake } from '../../grading/diagnosis/load-mistakes.ts';
-import { nearest } from '../../base/text/nearest.ts';
+import { nearest } from '../../base/text/typos.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { messageOf } from '../../base/text/message-of.ts';
 import { UsageError } from '../../base/usage-error.ts';
 import { globWorkbook } from '../../grading/workbook/archive.ts';
-import { checklistProblems } from './checklist-problems.ts';
 import {
+  checklistProblems,
   comparisonProblems,
   contentProblems,
   unknownMistakeProblems,
   missingMutantProblems,
   affectsProblems,
   type MutantLabel,
-} from './contents.ts';
+} from './content-problems.ts';
 import { loadStarter } from './starter-of.ts';
-import { buildMixes } from './mixes.ts';
+import { buildMixes, buildVariants } from './variants.ts';
 import { readMutantFiles, type MutantFile } from './mutant-files.ts';
-import { buildVariants } from './variants.ts';
 import { SOLUTION_FOLDERS } from '../../grading/workbook/task-folders.ts';
 import { missingCheckpointMutantProblems, plannedMistakeProblems } from './checkpoints/step-problems.ts';
 import type { Variant } from './variant.ts';

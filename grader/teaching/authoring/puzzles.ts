@@ -1,12 +1,13 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { codeLinesOf } from '../../base/source/mask-comments.ts';
+import { hunksOf, lineDiff, type Hunk } from '../../base/text/line-diff.ts';
 import { loadMistakes } from '../../grading/diagnosis/load-mistakes.ts';
-import type { Puzzle, PuzzleSolution } from '../../grading/workbook/puzzle.ts';
 import { loadArchive } from '../../grading/workbook/archive.ts';
-import { codeDiff } from './code-diff.ts';
 import type { PuzzlePlan } from '../../grading/workbook/mutant-types.ts';
-import { mutateDesigns } from './mutate-design.ts';
+import type { Puzzle, PuzzleSolution } from '../../grading/workbook/puzzle.ts';
 import { solutionFolder } from '../../grading/workbook/task-folders.ts';
+import { mutateDesigns } from './mutate-design.ts';
 
 /** A puzzle without its solution. In a puzzle, a player chooses steps until buggy code violates an invariant. */
 export interface PlannedPuzzle {
@@ -87,4 +88,9 @@ export async function writePuzzleSolutions(root: string, task: string, solutions
 
 function solutionsPath(root: string, task: string): string {
   return join(root, solutionFolder(task), 'puzzles.json');
+}
+
+/** Compares two sources without their comments and blank lines, which the hunks' line numbers don't count either. */
+export function codeDiff(first: string, second: string): readonly Hunk[] {
+  return hunksOf(lineDiff(codeLinesOf(first).join('\n'), codeLinesOf(second).join('\n')));
 }

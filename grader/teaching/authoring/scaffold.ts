@@ -2,9 +2,9 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import glob from 'fast-glob';
 import type { HelperOptions } from 'handlebars';
-import { capitalize } from '../../base/text/capitalize.ts';
+import { capitalize } from '../../base/text/grammar.ts';
 import type { TaskManifest } from '../../grading/results/model.ts';
-import { slugOf, shortId, taskNumber } from '../../grading/workbook/task-id.ts';
+import { slugOf, shortId, taskNumber } from '../../grading/workbook/task-names.ts';
 import {
   ELECTIVES,
   SOLUTION_FOLDERS,

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Task } from '../../grading/results/model.ts';
-import { referenceIn } from '../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../grading/workbook/solutions.ts';
 import { archiveKey, loadArchive } from '../../grading/workbook/archive.ts';
 
 /**

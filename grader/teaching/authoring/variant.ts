@@ -1,5 +1,7 @@
+import { selectShard, type Shard } from '../../base/shard.ts';
 import type { LoadedMistake } from '../../grading/diagnosis/load-mistakes.ts';
 import type { Task, TaskResult } from '../../grading/results/model.ts';
+import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { Recognition } from './recognition.ts';
 
 /**
@@ -61,4 +63,40 @@ export interface GradedVariant {
   readonly recognition?: Recognition;
   /** For the reference solution: messages about unknown tests, table-test rows and tags in the mistake definitions. */
   readonly mistakeProblems?: readonly string[];
+}
+
+/** How much `grade dev check` finds out about a variant's failures. */
+type GradingMode = 'allFailures' | 'asLearner' | 'verdictsOnly' | 'killOnly';
+
+export function modeOf(variant: Variant): GradingMode {
+  const { kind, step, isKillOnly, task } = variant;
+  if (isKillOnly) return 'killOnly';
+  if (kind === 'do-nothing' || kind === 'unnamed-mutant' || needsOnlySignature(variant)) return 'verdictsOnly';
+  return !task.manifest.checkpoints || (kind === 'mutant' && step === undefined) ? 'allFailures' : 'asLearner';
+}
+
+/** Whether the mutant's diagnosis is the same without traces and without the faulty function. */
+export function needsOnlySignature({ mistake }: Variant): boolean {
+  return mistake !== undefined && !mistake.signals && !mistake.affects && !mistake.fitsChain;
+}
+
+export function optionsByMode(options: SuiteOptions): Readonly<Record<GradingMode, SuiteOptions>> {
+  const verdictsOnly: SuiteOptions = { ...options, withoutReport: true, withoutCauses: true, withoutShrinking: true };
+  return {
+    allFailures: { ...options, withoutReport: true, shrinksAll: true },
+    asLearner: options,
+    verdictsOnly,
+    killOnly: { ...verdictsOnly, untilFailure: true },
+  };
+}
+
+/** The reference validates the suites, and the checkpoints' points are compared with each other. */
+const IN_EVERY_SHARD: ReadonlySet<Variant['kind']> = new Set(['starter', 'reference', 'checkpoint']);
+
+/** Selects a task's variants for `--shard`. A mistake's mutants share a shard, because `mistakeWarnings` needs them all. */
+export function shardVariants(shard: Shard | null, variants: readonly Variant[]): readonly Variant[] {
+  const divided = variants.filter(({ kind }) => !IN_EVERY_SHARD.has(kind));
+  const groups = Map.groupBy(divided, (variant) => variant.planted?.mistake ?? variant);
+  const selected = new Set(selectShard(shard, [...groups.values()]).flat());
+  return variants.filter((variant) => IN_EVERY_SHARD.has(variant.kind) || selected.has(variant));
 }

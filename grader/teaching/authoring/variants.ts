@@ -1,18 +1,20 @@
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { messageOf } from '../../base/text/message-of.ts';
+import type { LoadedMistake } from '../../grading/diagnosis/load-mistakes.ts';
 import type { ManifestTest, Task } from '../../grading/results/model.ts';
 import { nameOfTest } from '../../grading/results/test-title.ts';
-import { designsIn, REFERENCE } from '../../grading/workbook/designs-in.ts';
-import { applyMutant, mutantName } from './mutant.ts';
 import type { Mutant, UnnamedMutant } from '../../grading/workbook/mutant-types.ts';
-import type { MutantFile } from './mutant-files.ts';
-import { mutateDesign } from './mutate-design.ts';
-import { loadStarter } from './starter-of.ts';
+import { designsIn, REFERENCE } from '../../grading/workbook/solutions.ts';
 import { solutionFolder } from '../../grading/workbook/task-folders.ts';
-import type { LoadedMistake } from '../../grading/diagnosis/load-mistakes.ts';
-import { messageOf } from '../../base/text/message-of.ts';
+import { shortId } from '../../grading/workbook/task-names.ts';
+import { randomFor, shuffled } from '../../harness/kernel/random.ts';
 import { loadCheckpoints } from './checkpoints/load-checkpoints.ts';
 import { mutateCheckpoint, stepVariants, type DraftVariant } from './checkpoints/step-variants.ts';
+import type { MutantFile } from './mutant-files.ts';
+import { applyMutant, mutantName } from './mutant.ts';
+import { mutateDesign } from './mutate-design.ts';
+import { loadStarter } from './starter-of.ts';
 import type { Variant } from './variant.ts';
 
 export interface Variants {
@@ -193,4 +195,27 @@ function inheritedStep(
       .some((mutant) => (mutant.step === undefined ? isMain(other.file) : mutant.step === step)),
   );
   return isMain(file) || !isStepTested ? step : undefined;
+}
+
+/**
+ * Builds compatibility checks for a task that runs on the learner's solutions to earlier tasks (`own`). Each check, or
+ * mix, combines the task's reference solution with one correct solution (design) of each earlier task, chosen by the
+ * seed. Every design appears in some mix, because code that a task accepts must work in the tasks that build on it.
+ */
+export function buildMixes(root: string, { own = [], ...task }: Task, seed: number): readonly Variant[] {
+  const submission = designsIn(root, task.id)?.get(REFERENCE);
+  if (submission === undefined) return [];
+  const choices = own.map((earlier) => ({
+    earlier,
+    designs: shuffled([...(designsIn(root, earlier.id) ?? [])], randomFor(seed, earlier.id)),
+  }));
+  const count = Math.max(0, ...choices.map(({ designs }) => designs.length));
+  return Array.from({ length: count }, (_, nth) => {
+    const parts = choices.flatMap(({ earlier, designs }) => {
+      const [design, file] = designs[nth % designs.length] ?? [];
+      return design === undefined || file === undefined ? [] : [{ design, task: { ...earlier, submission: file } }];
+    });
+    const design = parts.map((part) => `${shortId(part.task.id)} ${part.design}`).join(', ');
+    return { kind: 'mix', design, task: { ...task, submission, own: parts.map((part) => part.task) } };
+  });
 }

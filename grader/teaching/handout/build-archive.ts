@@ -1,13 +1,12 @@
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
 import type { Task } from '../../grading/results/model.ts';
-import { designsIn, designText } from '../../grading/workbook/designs-in.ts';
+import { designsIn, designText, referencesIn } from '../../grading/workbook/solutions.ts';
 import { FUZZ_FILE } from '../../grading/workbook/fuzz-targets.ts';
-import { referencesIn } from '../../grading/workbook/reference-in.ts';
 import { globWorkbook, archiveKey, type WorkbookArchive } from '../../grading/workbook/archive.ts';
 import { loadCodeChanges } from '../../grading/workbook/load-code-changes.ts';
 import { loadMutantOutcomes } from '../../grading/workbook/mutant-outcomes.ts';
-import { withoutDiff } from '../../grading/workbook/without-diff.ts';
+import { withoutDiff } from '../../grading/workbook/puzzle.ts';
 import { loadPuzzles } from '../authoring/puzzles.ts';
 import { loadStarter } from '../authoring/starter-of.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';

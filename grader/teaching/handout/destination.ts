@@ -4,7 +4,7 @@ import glob from 'fast-glob';
 import { zipSync } from 'fflate';
 import { blobSource, readZip } from '../../base/system/read-zip.ts';
 import { writeFileWithParents } from '../../base/system/replace-file.ts';
-import { tryStat } from '../../base/system/try-stat.ts';
+import { tryStat } from '../../base/system/path-lookup.ts';
 import { isExecutable } from './edition.ts';
 import { DISPOSABLE_FILES, type EarlierFiles } from './find-losses.ts';
 

@@ -4,11 +4,11 @@ import { readAllQuestions, type Question } from '../../learning/study/questions.
 import { searchQuestions } from '../../learning/study/search-questions.ts';
 import type { WorkbookArchive } from '../../grading/workbook/archive.ts';
 import { FUZZ_FILE } from '../../grading/workbook/fuzz-targets.ts';
-import { hasKeyValueNode } from '../../grading/workbook/key-value-node.ts';
+import { hasKeyValueNode } from '../../grading/workbook/manifest.ts';
 import type { Puzzle } from '../../grading/workbook/puzzle.ts';
-import { referencesIn } from '../../grading/workbook/reference-in.ts';
+import { referencesIn } from '../../grading/workbook/solutions.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
-import { isElective, shortId } from '../../grading/workbook/task-id.ts';
+import { isElective, shortId } from '../../grading/workbook/task-names.ts';
 
 /** The parts of the workbook that a hand-out or a site may leave out. */
 export interface EditionFeatures {

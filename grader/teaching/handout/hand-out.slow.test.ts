@@ -27,7 +27,7 @@ import { readLastRun } from '../../learning/progress/last-run.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { findFileLinks } from '../authoring/contents.ts';
+import { findFileLinks } from '../authoring/content-problems.ts';
 import { ARCHIVE_PATH } from '../../grading/workbook/archive.ts';
 import { availableCommands } from '../../apps/cli/command-table.ts';
 import type { Task } from '../../grading/results/model.ts';

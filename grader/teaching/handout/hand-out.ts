@@ -1,11 +1,29 @@
 import { readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
-import { isInstalledPackage } from '../../bin/locate.js';
-import { PACKED_SOURCES } from '../../bin/packed-sources.js';
+import { transform } from 'esbuild';
+import { NODE_TARGET } from '../../base/node-version.js';
 import { findFiles, type FilePatterns } from '../../base/system/find-files.ts';
-import { publicSuitesOf } from '../../grading/workbook/manifest.ts';
+import { isInstalledPackage } from '../../bin/locate.js';
+import { PACKED_SOURCES, withPackedCode } from '../../bin/packed-sources.js';
 import type { Task } from '../../grading/results/model.ts';
-import { maxPointsOf } from '../../grading/results/total-points.ts';
+import { maxPointsOf } from '../../grading/results/points.ts';
+import { discover } from '../../grading/workbook/discover.ts';
+import { publicSuitesOf } from '../../grading/workbook/manifest.ts';
+import { REWORDED_TESTS_PATH, rewordedTestsOf } from '../../grading/workbook/reworded-tests.ts';
+import { referencesIn } from '../../grading/workbook/solutions.ts';
+import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../../grading/workbook/task-folders.ts';
+import { countedTasks, shortId } from '../../grading/workbook/task-names.ts';
+import { adaptCommands, type CommandAdapter } from './adapt-commands.ts';
+import { buildArchive } from './build-archive.ts';
+import {
+  adaptExample,
+  canRun,
+  featuresOfArchive,
+  readEditionContents,
+  type EditionContents,
+} from './edition-commands.ts';
+import type { Edition } from './edition.ts';
+import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
 import {
   createPageAdapter,
   createStatementAdapter,
@@ -14,26 +32,8 @@ import {
   withTaskList,
   type HandoutPoints,
 } from './learners-pages.ts';
-import { adaptCommands, type CommandAdapter } from './adapt-commands.ts';
-import {
-  adaptExample,
-  canRun,
-  featuresOfArchive,
-  readEditionContents,
-  type EditionContents,
-} from './edition-commands.ts';
-import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
-import { pruneLockFile } from './lock-for-learners.ts';
-import { manifestForLearners } from './manifest-for-learners.ts';
-import { packSource } from './pack-source.ts';
-import type { Edition } from './edition.ts';
-import { buildArchive } from './build-archive.ts';
+import { pruneLockFile, manifestForLearners } from './learners-dependencies.ts';
 import { createCitationFilter, withheldNamesOf } from './withheld-names.ts';
-import { discover } from '../../grading/workbook/discover.ts';
-import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../../grading/workbook/task-folders.ts';
-import { referencesIn } from '../../grading/workbook/reference-in.ts';
-import { REWORDED_TESTS_PATH, rewordedTestsOf } from '../../grading/workbook/reworded-tests.ts';
-import { countedTasks, shortId } from '../../grading/workbook/task-id.ts';
 
 const MAINTAINER_FILES = [
   'grader/{tools,testing}/**',
@@ -232,4 +232,12 @@ async function collectPlainFiles(
   }
   const pageTexts = [...files].flatMap(([path, contents]) => (path.endsWith('.md') ? [contents.toString()] : []));
   return new Map([...files].filter(([path]) => !isUnusedFigureFile(path, pageTexts)));
+}
+
+/** Makes a source of the grader unreadable, apart from the types that a learner's editor needs. */
+export async function packSource(source: string): Promise<string> {
+  const { ts } = await import('ts-morph');
+  const { outputText } = ts.transpileDeclaration(source, { compilerOptions: { removeComments: true, strict: true } });
+  const { code } = await transform(source, { loader: 'ts', format: 'esm', target: NODE_TARGET, minify: true });
+  return withPackedCode(outputText, code);
 }

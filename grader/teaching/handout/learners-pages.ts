@@ -2,9 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { posix } from 'node:path';
 import type { Task } from '../../grading/results/model.ts';
 import { isWalkthrough, withoutFolds } from '../../learning/study/folds.ts';
-import { formatList } from '../../base/text/format-list.ts';
+import { formatList } from '../../base/text/grammar.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
-import { shortId } from '../../grading/workbook/task-id.ts';
+import { shortId } from '../../grading/workbook/task-names.ts';
 import { version } from '../../../package.json';
 
 export interface HandoutPoints {

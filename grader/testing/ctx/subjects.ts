@@ -11,7 +11,7 @@ import type {
 } from '../../api/harness.ts';
 import type { Context, Message, NodeEvent, NodeId } from '../../harness/node/node.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
-import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { simulatedSigner } from '../../harness/signing/simulated-crypto.ts';
 
 export const SERVERS: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
 /** The server under test. It is the last one, because that is the lock service's storage server. */

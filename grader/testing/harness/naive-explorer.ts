@@ -1,7 +1,7 @@
 import type { HostedNode, OpenNode, StepInput } from '../../harness/cluster/hosted-node.ts';
 import { clientsOf, serversOf } from '../../harness/cluster/run-conditions.ts';
 import type { Exploration } from '../../harness/explore/explore.ts';
-import { conditionHolds } from '../../harness/cluster/condition.ts';
+import { conditionHolds } from '../../harness/cluster/script-step.ts';
 import { budgetsOf, isPossible, type Model, type Possibility, type SetupStep } from '../../harness/explore/model.ts';
 import { NodeRun, type CrashPoint, type Rpc, type Sent } from '../../harness/explore/node-run.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { discover } from '../../grading/workbook/discover.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunResult, Task } from '../../grading/results/model.ts';
-import { run } from '../../grading/runner/run-once.ts';
+import { run } from '../../grading/runner/node-runner.ts';
 import { toolkitIn } from '../../grading/runner/toolkit.ts';
 
 /** Code to be graded in place of a task's file. */

@@ -4,12 +4,12 @@ import { diagnose } from '../../grading/diagnosis/diagnose.ts';
 import { loadMistakes } from '../../grading/diagnosis/load-mistakes.ts';
 import { renderReport } from '../../learning/report/html/page.ts';
 import { emptyWorkbook } from '../../learning/study/workbook.ts';
-import { plain } from '../../learning/report/terminal/paint.ts';
+import { plain } from '../../learning/report/terminal/layout/paint.ts';
 import { runLines } from '../../learning/report/terminal/run-lines.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
 import { runVariants } from '../../testing/harness/variants.ts';
 import { discover } from '../../grading/workbook/discover.ts';
-import { referenceIn } from '../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../grading/workbook/solutions.ts';
 import { damagedDesigns } from './damaged-designs.ts';
 import { sample } from '../../testing/sample.ts';
 

@@ -3,7 +3,7 @@ import { randomFor } from '../../harness/kernel/random.ts';
 import { contracts } from '../../protocols/contracts.generated.ts';
 import type { Task } from '../../grading/results/model.ts';
 import type { Variant } from '../../testing/harness/variants.ts';
-import { referenceIn } from '../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../grading/workbook/solutions.ts';
 
 /** Expressions that replace the chosen `value`. `MISSING` removes a field, or leaves a hole in an array. */
 const DAMAGES = [

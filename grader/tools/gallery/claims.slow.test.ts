@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { randomFor, shuffled } from '../../harness/kernel/random.ts';
-import { plain } from '../../learning/report/terminal/paint.ts';
+import { plain } from '../../learning/report/terminal/layout/paint.ts';
 import { screenLines } from '../../learning/report/terminal/screen-lines.ts';
 import { taskView } from '../../learning/report/views/view.ts';
 import { isFaultyPlace } from '../../grading/results/place.ts';

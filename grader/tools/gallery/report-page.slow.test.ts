@@ -7,7 +7,7 @@ import { readWorkbook } from '../../learning/study/workbook.ts';
 import { hasBrowser, openPage } from '../../testing/browser.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { discover } from '../../grading/workbook/discover.ts';
-import { shortId } from '../../grading/workbook/task-id.ts';
+import { shortId } from '../../grading/workbook/task-names.ts';
 import { allDrafts } from './drafts.ts';
 import { parseStoredResult } from './stored-result.ts';
 

@@ -1,6 +1,6 @@
 import { Judge } from '../../harness/cluster/judge.ts';
 import type { Run } from '../../harness/cluster/simulation.ts';
-import { decode, encode, type Json } from '../../harness/kernel/codec.ts';
+import { decode, encode, type Json } from '../../harness/kernel/json.ts';
 import { storyOf } from '../../explain/story/key-events.ts';
 import { explainStall } from '../../explain/explain-stall.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';

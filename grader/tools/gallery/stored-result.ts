@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Json } from '../../harness/kernel/codec.ts';
+import type { Json } from '../../harness/kernel/json.ts';
 import { withExplanation, type Failure } from '../../explain/failure.ts';
 import { counterexampleOf } from '../../grading/results/counterexample.ts';
 import type { TaskResult, TestResult } from '../../grading/results/model.ts';

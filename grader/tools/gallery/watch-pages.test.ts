@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { blankLine, linesOf, type Block } from '../../learning/report/terminal/blocks.ts';
-import { pagesOf } from '../../learning/report/terminal/pages.ts';
-import { plain } from '../../learning/report/terminal/paint.ts';
+import { blankLine, linesOf, type Block } from '../../learning/report/terminal/layout/blocks.ts';
+import { pagesOf } from '../../learning/report/terminal/layout/pages.ts';
+import { plain } from '../../learning/report/terminal/layout/paint.ts';
 import { pagedScreen } from '../../learning/report/terminal/screen-lines.ts';
 import { allDrafts, plannedDrafts, type Draft } from './drafts.ts';
 import { COLUMNS } from './render.ts';

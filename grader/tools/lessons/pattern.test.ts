@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { firstStepOf } from '../../grading/results/lesson-steps.ts';
 import { foldsOf, isWalkthrough, withoutFolds } from '../../learning/study/folds.ts';
 import { parseMarkdown, type Block } from '../../base/markdown/markdown.ts';
-import { shortId } from '../../grading/workbook/task-id.ts';
+import { shortId } from '../../grading/workbook/task-names.ts';
 import { releasedTasks } from './released-tasks.ts';
 
 /** These tasks ask for an argument, an attack, a measurement or a design, and have no simple version to break. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoint-sources.ts';
 import { gradeCode, root } from '../../testing/grade-code.ts';
-import { taskNumber } from '../../grading/workbook/task-id.ts';
+import { taskNumber } from '../../grading/workbook/task-names.ts';
 import { releasedTasks } from './released-tasks.ts';
 
 const route = readFileSync(join(root, 'tasks/interview-route.md'), 'utf8');

@@ -9,7 +9,7 @@ import { trapQuestionOf } from '../../grading/results/planned-failure.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { sample, WIDE_STRIDE } from '../../testing/sample.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { shortId } from '../../grading/workbook/task-id.ts';
+import { shortId } from '../../grading/workbook/task-names.ts';
 import { COLUMNS } from '../gallery/render.ts';
 import { countLines, STEP_SCREEN_LINES_MAX } from '../gallery/screen-file.ts';
 import { releasedTasks } from './released-tasks.ts';

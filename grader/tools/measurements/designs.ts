@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { designsIn } from '../../grading/workbook/solutions.ts';
+import { simulatedTestNames } from '../../grading/workbook/manifest.ts';
 import { mapInBatches } from '../../harness/suite/in-batches.ts';
-import { designsIn } from '../../grading/workbook/designs-in.ts';
 import type { Variant } from '../../testing/harness/variants.ts';
 import { gradeVariants, type Graded } from './grade-variants.ts';
 import type { MeasurementContext, Tally } from './measurement.ts';
@@ -44,7 +45,7 @@ export async function measureDesigns(
 }
 
 /** Every failure is false, since the designs are correct. So is a scenario in which the reference also fails. */
-export function tallyFalseFailures(designs: readonly Variant[], results: readonly Graded[]): Tally {
+function tallyFalseFailures(designs: readonly Variant[], results: readonly Graded[]): Tally {
   const findings = results.flatMap(({ variant, tests }) =>
     tests.flatMap(({ name, title = name, verdict, failure, suiteFaults = [] }) =>
       [
@@ -57,6 +58,42 @@ export function tallyFalseFailures(designs: readonly Variant[], results: readonl
 }
 
 /** Counts simulations, table rows and generated cases. */
-export function countRuns(results: readonly Graded[]): number {
+function countRuns(results: readonly Graded[]): number {
   return results.flatMap(({ tests }) => tests).reduce((sum, { runs }) => sum + runs, 0);
+}
+
+/** Seeds with which the reference runs each script. The task's other designs share the same number. */
+const SWEEP_SEEDS = 10_000;
+/** The sweep reports its progress, and may stop, after each batch. */
+const SEEDS_PER_BATCH = 500;
+/** Seed ranges that were not used to develop the suites. */
+const FIRST_SEEDS = { reference: 50_000_000, others: 60_000_000 } as const;
+
+/** Runs a task's scripts, the cluster scenarios with handwritten steps, on new seeds. Stops at a false failure. */
+export async function sweepScripts({ root, task, log }: MeasurementContext): Promise<Tally> {
+  const all = correctDesigns(root, task.id);
+  const tests = new Set(simulatedTestNames(task.manifest));
+  const runBatch = async (designs: readonly Variant[], firstSeed: number): Promise<readonly Graded[]> => {
+    const graded = await gradeVariants(root, designs, {
+      seeds: Math.ceil(SEEDS_PER_BATCH / designs.length),
+      firstSeed,
+      onlyScripts: true,
+      untilFailure: true,
+      children: 1,
+      wanted: (test) => tests.has(test),
+    });
+    return graded.map((result) => ({ ...result, tests: result.tests.filter(({ name }) => tests.has(name)) }));
+  };
+  const results: Graded[] = [];
+  for (let done = 0; done < SWEEP_SEEDS; done += SEEDS_PER_BATCH) {
+    log(`${task.id}: running the scripts on seeds ${done + 1} to ${done + SEEDS_PER_BATCH}`);
+    const [reference, others] = await Promise.all([
+      runBatch(all.slice(0, 1), FIRST_SEEDS.reference + done),
+      runBatch(all.slice(1), FIRST_SEEDS.others + done),
+    ]);
+    results.push(...reference, ...others);
+    const hasScripts = countRuns(reference) >= SEEDS_PER_BATCH;
+    if (!hasScripts || tallyFalseFailures(all, results).findings.length > 0) break;
+  }
+  return tallyFalseFailures(all, results);
 }

@@ -5,7 +5,7 @@ import { toolkitIn } from '../../grading/runner/toolkit.ts';
 import { realBundle } from '../../testing/workbook.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { withFuzzTest } from '../../grading/workbook/fuzz-targets.ts';
-import { referenceIn } from '../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../grading/workbook/solutions.ts';
 import { sampleSize, WIDE_STRIDE } from '../../testing/sample.ts';
 
 /** whole-raft's cases have up to five runs each, and take about a minute in all on an idle machine. */

@@ -3,7 +3,7 @@ import { mapInBatches } from '../../harness/suite/in-batches.ts';
 import { searchForFailure } from '../../grading/runner/fuzz.ts';
 import { toolkitIn } from '../../grading/runner/toolkit.ts';
 import { realBundle } from '../../testing/workbook.ts';
-import { designsIn } from '../../grading/workbook/designs-in.ts';
+import { designsIn } from '../../grading/workbook/solutions.ts';
 import { hasFuzzTargets, withFuzzTest } from '../../grading/workbook/fuzz-targets.ts';
 import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
 

@@ -1,4 +1,4 @@
-import { REFERENCE } from '../../grading/workbook/designs-in.ts';
+import { REFERENCE } from '../../grading/workbook/solutions.ts';
 import type { Variant } from '../../testing/harness/variants.ts';
 import { correctDesigns } from './designs.ts';
 import { strykerMutations, type Mutation, type Mutator } from './mutations.ts';

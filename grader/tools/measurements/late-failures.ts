@@ -1,5 +1,5 @@
 import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoint-sources.ts';
-import { isFailed } from '../../grading/results/current-step.ts';
+import { isFailed } from '../../grading/results/lesson-steps.ts';
 import type { TestResult } from '../../grading/results/model.ts';
 import { gradeVariants } from './grade-variants.ts';
 import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';

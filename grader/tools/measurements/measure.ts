@@ -1,12 +1,11 @@
 // `npm run measure` measures the quality of the suites and the diagnosis.
 import type { Task } from '../../grading/results/model.ts';
 import { discover } from '../../grading/workbook/discover.ts';
-import { shortId } from '../../grading/workbook/task-id.ts';
+import { shortId } from '../../grading/workbook/task-names.ts';
 import { printCommandCosts } from '../bench/commands.ts';
-import { parseArguments, USAGE } from './arguments.ts';
+import { parseArguments, USAGE, STEPS } from './steps.ts';
 import { EXEMPTIONS_FILE } from './exemptions.ts';
 import { drawSample, sumCounts, type MeasurementContext, type Tally } from './measurement.ts';
-import { STEPS } from './steps.ts';
 import { staleExemptionsOf } from './suites.ts';
 
 async function main(root: string, args: readonly string[]): Promise<void> {

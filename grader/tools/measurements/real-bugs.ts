@@ -6,7 +6,7 @@ import type { TaskResult } from '../../grading/results/model.ts';
 import type { Variant } from '../../testing/harness/variants.ts';
 import { gradeVariants } from './grade-variants.ts';
 import type { MeasurementContext, Tally } from './measurement.ts';
-import { realBugDesignsIn } from '../../grading/workbook/designs-in.ts';
+import { realBugDesignsIn } from '../../grading/workbook/solutions.ts';
 
 /** A bug from a public report, rebuilt in the design beside its file. The edit and its harm are model-labelled. */
 interface RealBug extends UnnamedMutant {

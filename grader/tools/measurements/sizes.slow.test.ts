@@ -4,12 +4,12 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Size, SizeTable } from '../../harness/suite/fuzz/sizes.ts';
 import type { Task } from '../../grading/results/model.ts';
-import { run } from '../../grading/runner/run-once.ts';
+import { run } from '../../grading/runner/node-runner.ts';
 import { toolkitIn } from '../../grading/runner/toolkit.ts';
 import { missingPairs, possibleSizes } from '../../testing/harness/missing-pairs.ts';
 import { realBundle } from '../../testing/workbook.ts';
 import { discover } from '../../grading/workbook/discover.ts';
-import { referenceIn } from '../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../grading/workbook/solutions.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { tasks } = await discover(root);

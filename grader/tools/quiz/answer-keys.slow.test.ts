@@ -6,9 +6,8 @@ import { initialSchedule, openManualRun, playRandomSteps } from '../../harness/p
 import { sample, sampleSize, WIDE_STRIDE } from '../../testing/sample.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { gradeVariants } from '../measurements/grade-variants.ts';
-import { applyChange } from './apply-change.ts';
+import { applyChange, playChange } from './change-plan.ts';
 import { catalogues } from './catalogue/index.ts';
-import { playChange } from './play-change.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const { tasks } = await discover(root);

@@ -8,8 +8,7 @@ import { scratchFolder } from '../../testing/scratch.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { inspectSource } from '../../grading/workbook/inspect-source.ts';
 import { starterDigest } from '../../grading/workbook/released-starters.ts';
-import { recordSolutions } from './record-solutions.ts';
-import { recordStarters, RELEASED_DIGESTS_PATH } from './record-starters.ts';
+import { recordSolutions, recordStarters, RELEASED_DIGESTS_PATH } from './record-release.ts';
 import { requireLaterVersion, setVersion } from './set-version.ts';
 
 const repository = join(import.meta.dirname, '../../..');

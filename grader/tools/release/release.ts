@@ -3,11 +3,10 @@
 import { spawnSync } from 'node:child_process';
 import type { Task } from '../../grading/results/model.ts';
 import { readAllQuestions } from '../../learning/study/questions.ts';
-import { plural } from '../../base/text/plural.ts';
+import { plural } from '../../base/text/grammar.ts';
 import { UsageError } from '../../base/usage-error.ts';
 import { discover } from '../../grading/workbook/discover.ts';
-import { recordSolutions } from './record-solutions.ts';
-import { recordStarters } from './record-starters.ts';
+import { recordSolutions, recordStarters } from './record-release.ts';
 import { editFile, requireLaterVersion, setVersion } from './set-version.ts';
 
 const GRADE = 'grader/bin/grade.js';

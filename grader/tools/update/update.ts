@@ -1,8 +1,7 @@
 // `npm run update -- [step...]` rewrites generated files and snapshots. It never rewrites what a release has promised.
 import { UsageError } from '../../base/usage-error.ts';
 import { changedSince, readUncommittedFiles } from './changed-files.ts';
-import { runSteps, selectSteps } from './run-steps.ts';
-import { STEPS } from './steps.ts';
+import { runSteps, selectSteps, STEPS } from './steps.ts';
 
 async function update(root: string, names: readonly string[]): Promise<number> {
   const steps = selectSteps(STEPS, names);

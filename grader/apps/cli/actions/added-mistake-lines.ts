@@ -1,12 +1,11 @@
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { mistakeFilesOf } from '../../../teaching/authoring/add-mistake/mistake-files.ts';
-import { formatList } from '../../../base/text/format-list.ts';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
+import { formatList, plural } from '../../../base/text/grammar.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { nameOfSlip } from '../../../learning/report/views/slip-hints.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { AddedMistake } from '../../../teaching/authoring/add-mistake/add-mistake.ts';
 
 /** Says what `grade dev mistake` has recorded, and what the wrong file's report now shows. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { QuizOutcome } from '../../../learning/progress/weak-spots.ts';
-import { plain } from '../../../learning/report/terminal/paint.ts';
+import { plain } from '../../../learning/report/terminal/layout/paint.ts';
 import { TOPIC_NAMES } from '../../../learning/study/quiz/quiz-topics.ts';
 import { createQuiz } from '../../../learning/study/quiz/quiz.ts';
 import type { CodeChange } from '../../../grading/workbook/code-change.ts';
-import { askQuiz } from './ask-quiz.ts';
+import { askQuiz } from './practise-quiz.ts';
 
 const change: CodeChange = {
   name: 'forgetful',

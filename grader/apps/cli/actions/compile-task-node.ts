@@ -1,14 +1,14 @@
 import { prepareNode, type PreparedNode } from '../../processes/prepare-node.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { describeReplacedSolutions } from '../../../learning/report/views/view.ts';
-import { hasKeyValueNode } from '../../../grading/workbook/key-value-node.ts';
-import { shortId, taskWord } from '../../../grading/workbook/task-id.ts';
+import { hasKeyValueNode } from '../../../grading/workbook/manifest.ts';
+import { shortId, taskWord } from '../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { resolveTask } from './resolve-tasks.ts';
-import { withReference } from '../../../grading/workbook/with-reference.ts';
+import { withReference } from '../../../grading/workbook/solutions.ts';
 import type { CommandContext } from '../command-context.ts';
 import type { Task } from '../../../grading/results/model.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 
 export interface TaskNode extends PreparedNode {
   readonly task: Task;

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import type { MissingRun } from '../../../learning/progress/last-run.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 

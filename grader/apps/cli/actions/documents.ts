@@ -1,7 +1,7 @@
 import { extname, join, resolve } from 'node:path';
 import { isInstalledPackage } from '../../../bin/locate.js';
 import { formatNamed, formats, type Format } from '../../../learning/report/formats/formats.ts';
-import { nearest } from '../../../base/text/nearest.ts';
+import { nearest } from '../../../base/text/typos.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import type { CommandContext } from '../command-context.ts';
 

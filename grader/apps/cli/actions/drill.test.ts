@@ -3,7 +3,7 @@ import { withQuizOutcome, type PracticeRecords } from '../../../learning/progres
 import type { Question } from '../../../learning/study/questions.ts';
 import type { Review, ReviewScheduler } from '../../../learning/study/review.ts';
 import { describeWeakestTopics } from '../../../learning/study/weakest-topics.ts';
-import { plain } from '../../../learning/report/terminal/paint.ts';
+import { plain } from '../../../learning/report/terminal/layout/paint.ts';
 import { fakeQuestion } from '../../../testing/fake-question.ts';
 import { fakeTask } from '../../../testing/fake-task.ts';
 import { drill } from './drill.ts';

@@ -1,7 +1,11 @@
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
-import { DrillQueue, NEW_QUESTIONS_MAX, type RatedAnswer } from '../../../learning/study/drill-queue.ts';
+import {
+  DrillQueue,
+  NEW_QUESTIONS_MAX,
+  type RatedAnswer,
+  type DrillPlan,
+} from '../../../learning/study/drill-queue.ts';
 import type { StudyHistory } from '../../../learning/study/history.ts';
-import type { DrillPlan } from '../../../learning/study/plan-drill.ts';
 import type { Question } from '../../../learning/study/questions.ts';
 import { grades, reviewsByGrade, type Grade, type ReviewScheduler } from '../../../learning/study/review.ts';
 import {
@@ -12,9 +16,9 @@ import {
   questionLines,
   weakestTopicsLines,
   welcomeLines,
-} from '../../../learning/report/terminal/question-lines.ts';
-import type { ReportOptions } from '../../../learning/report/terminal/paint.ts';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
+} from '../../../learning/report/terminal/study/question-lines.ts';
+import type { ReportOptions } from '../../../learning/report/terminal/layout/paint.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { isQuit, type Prompt } from '../terminal/prompt.ts';
 
 export interface DrillContext extends DrillPlan<Question> {

@@ -1,20 +1,20 @@
 import { logLines } from '../../../explain/transcript/event-log.ts';
 import { isWholeNodeTask } from '../../../protocols/index.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { isNotWritten } from '../../../grading/results/verdicts.ts';
 import { readLastRunOf } from '../../../learning/progress/last-run.ts';
 import type { Task, TestResult } from '../../../grading/results/model.ts';
 import type { PlayOptions } from '../../../learning/play/play-setup.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { suiteOptionsForReplay } from '../options.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { CommandContext } from '../command-context.ts';
 import { describeMissingRun } from './describe-missing-run.ts';
-import { rerunTests } from './rerun-tests.ts';
+import { rerunTests } from './run-tests.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 import { isClusterRun } from '../../../grading/results/featured-run.ts';
-import { testsSoFar } from '../../../grading/results/current-step.ts';
+import { testsSoFar } from '../../../grading/results/lesson-steps.ts';
 
 /**
  * Reproduces a failing run from the task's last grading, for `grade play`. If there is none, prints the reason and

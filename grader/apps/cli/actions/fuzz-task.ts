@@ -4,20 +4,19 @@ import { withDiagrams } from '../../../learning/report/diagram/with-diagrams.ts'
 import { fuzzFailureLines, fuzzSummaryLines } from '../../../learning/report/terminal/fuzz-lines.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { FUZZ_TEST, type FuzzProgress } from '../../../grading/results/fuzz-test.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { isNotWritten } from '../../../grading/results/verdicts.ts';
 import type { RunResult, Task, TaskResult } from '../../../grading/results/model.ts';
 import { searchForFailure, type FuzzOutcome, type FuzzRequest } from '../../../grading/runner/fuzz.ts';
 import { readSource } from '../../../grading/runner/source/read-source.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { suiteOptionsForReplay } from '../options.ts';
 import type { CommandContext } from '../command-context.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { addDiagnoses } from '../../../grading/pipeline/add-diagnoses.ts';
-import { reportLoadError } from './report-load-error.ts';
-import { testRunnerOf } from './run-with-status.ts';
+import { reportLoadError, testRunnerOf } from './run-tests.ts';
 
 const STATUS_INTERVAL_MS = 200;
 

@@ -1,30 +1,32 @@
 import { resolve } from 'node:path';
+import { UsageError } from '../../../base/usage-error.ts';
+import { gradeFiles, type GradingDisplay } from '../../../grading/pipeline/grade-files.ts';
+import { suiteOptions } from '../../../grading/pipeline/suite-options.ts';
+import { exitCodeOf, exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import type { Task } from '../../../grading/results/model.ts';
+import { withReference } from '../../../grading/workbook/solutions.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import { readSubmissions } from '../../../learning/progress/changed-files.ts';
 import { selectTaskIfNoneInProgress } from '../../../learning/progress/progress.ts';
-import { exitCodeOf, exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import type { ByTask } from '../../../learning/progress/task-records.ts';
 import { runLines } from '../../../learning/report/terminal/run-lines.ts';
 import { screenLines } from '../../../learning/report/terminal/screen-lines.ts';
 import { taskViewLines } from '../../../learning/report/terminal/task-lines.ts';
-import type { Task } from '../../../grading/results/model.ts';
-import { UsageError } from '../../../base/usage-error.ts';
-import { keepGradedFiles } from './keep-graded-files.ts';
-import { offerLostWork } from './lost-work.ts';
+import { withPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
+import type { CommandContext } from '../command-context.ts';
+import type { RunArguments } from '../options.ts';
+import { createRunStatus } from '../terminal/run-status.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+import { resolveDocuments, type DocumentArguments } from './documents.ts';
+import { createEarlyFailure } from './early-failure.ts';
+import { resolveIsolation } from './isolation.ts';
 import { reportFooter } from './report-footer.ts';
 import { resolveTasksToGrade } from './resolve-tasks.ts';
-import { resolveDocuments, type DocumentArguments } from './documents.ts';
+import { testRunnerOf, runUntilInterrupted } from './run-tests.ts';
 import { saveResult } from './save-result.ts';
-import { resolveIsolation } from './isolation.ts';
-import type { RunArguments } from '../options.ts';
-import type { CommandContext } from '../command-context.ts';
-import { reportOptions } from '../terminal/terminal.ts';
 import { warnOfUnlistedSuites } from './warn-of-unlisted-suites.ts';
-import { withReference } from '../../../grading/workbook/with-reference.ts';
+import { keepGradedFiles, offerLostWork } from './work-backups.ts';
 import { exitCodeForDocuments, withGradePlaceholders, writeDocuments } from './write-documents.ts';
-import { withPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
-import { createGradingDisplay } from './grading-display.ts';
-import { gradeFiles } from '../../../grading/pipeline/grade-files.ts';
-import { suiteOptions } from '../../../grading/pipeline/suite-options.ts';
 
 export interface GradeArguments extends RunArguments, DocumentArguments {
   readonly tasks: readonly string[];
@@ -112,4 +114,30 @@ async function resolveFiles(context: CommandContext, args: GradeArguments): Prom
   // Imported on demand, because it loads the compiler.
   const { withSubmittedFiles } = await import('../../../teaching/class/uploads/find-submitted-files.ts');
   return withSubmittedFiles(context.root, (await context.loadTasks()).tasks, tasks, resolve(context.cwd, submission));
+}
+
+/**
+ * Shows a grading's progress and its explained failure until the result is complete. `hashes` are those of the files,
+ * if they are the learner's own.
+ */
+export function createGradingDisplay(context: CommandContext, hashes: ByTask<string> | undefined): GradingDisplay {
+  const { terminal } = context;
+  const open: GradingDisplay['open'] = (tasks, worker) => {
+    const status = createRunStatus(terminal, tasks);
+    const early = terminal.hasStatusLine
+      ? createEarlyFailure(context, { worker, hashes, show: (report) => status.showAbove(report()) })
+      : undefined;
+    return {
+      run: async (request) => {
+        const result = await runUntilInterrupted(
+          { ...request, ...(early && { onCounterexample: early.offer }) },
+          status,
+        );
+        await early?.finish(result);
+        return result;
+      },
+      [Symbol.dispose]: () => terminal.status(null),
+    };
+  };
+  return { open, runTests: testRunnerOf(context), onProblem: terminal.note };
 }

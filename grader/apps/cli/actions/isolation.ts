@@ -1,8 +1,9 @@
-import { sandboxedHost, unsandboxedHost, type HostCommand } from '../../../grading/isolate/sandbox.ts';
 import { platform } from '../../../base/system/platform.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import type { RunArguments } from '../options.ts';
+import { sandboxedHost, unsandboxedHost, type HostCommand } from '../../../grading/isolate/sandbox.ts';
+import type { Variant } from '../../../teaching/authoring/variant.ts';
 import type { CommandContext } from '../command-context.ts';
+import type { RunArguments } from '../options.ts';
 
 /** Returns the command that runs the learner's code in a separate process, or undefined without `--isolated`. */
 export async function resolveIsolation(
@@ -30,4 +31,16 @@ export async function requireIsolation({ toolkit, terminal }: CommandContext, un
       `${host.refusal} Or add --unsafe to run without the sandbox, but only for code that you would run yourself.`,
     );
   return host;
+}
+
+/** If this machine has no sandbox, leaves out the files of mutants that have untrusted code, and says so. */
+export async function runnableVariants(
+  { toolkit, terminal }: CommandContext,
+  variants: readonly Variant[],
+): Promise<readonly Variant[]> {
+  // Recording replaces the outcomes of a whole file, so a file's mutants are skipped together.
+  const files = new Set(variants.flatMap(({ task, planted }) => (task.isUntrusted && planted ? planted.file : [])));
+  if (files.size === 0 || !('refusal' in (await sandboxedHost(toolkit.host)))) return variants;
+  for (const file of files) terminal.note(`Skipped ${file}: it has untrusted code, and there is no sandbox here.`);
+  return variants.filter(({ planted }) => !planted || !files.has(planted.file));
 }

@@ -8,9 +8,9 @@ import type { Task } from '../../../grading/results/model.ts';
 import { WORKBOOK_VERSION } from '../../../grading/results/other-version.ts';
 import { writeFileWithParents } from '../../../base/system/replace-file.ts';
 import { tryParseJson } from '../../../base/try-parse-json.ts';
-import { tryStat } from '../../../base/system/try-stat.ts';
+import { tryStat } from '../../../base/system/path-lookup.ts';
 import type { PagesRequest } from '../../web/build/pages/render-pages.ts';
-import { PAGES_FOLDER } from '../../../grading/workbook/pages-folder.ts';
+import { PAGES_FOLDER } from '../../../grading/workbook/lesson-links.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
 import type { CommandContext } from '../command-context.ts';
 

@@ -1,10 +1,10 @@
-import { plain } from '../../../learning/report/terminal/paint.ts';
-import { bestAnswersLines } from '../../../learning/report/terminal/search-lines.ts';
+import { plain } from '../../../learning/report/terminal/layout/paint.ts';
+import { bestAnswersLines } from '../../../learning/report/terminal/study/search-lines.ts';
 import { noAnswerText } from '../../../learning/report/views/no-answer-text.ts';
 import { readGlossary } from '../../../learning/study/glossary.ts';
 import { readAllQuestions, type Question } from '../../../learning/study/questions.ts';
-import { bestAnswers, type BestAnswers } from '../../../learning/study/search/best-answers.ts';
-import { cardEntry } from '../../../learning/study/search/card-entry.ts';
+import { bestAnswers, type BestAnswers } from '../../../learning/study/search/search-results.ts';
+import { cardEntry } from '../../../learning/study/search/card-search.ts';
 import { isQuestion } from '../../../learning/study/search/is-question.ts';
 import { readSearch } from '../../../learning/study/search/read-search.ts';
 import type { BookEntry } from '../../../learning/study/search/search-entry.ts';

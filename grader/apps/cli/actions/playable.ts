@@ -5,8 +5,8 @@ import type { RunSetup } from '../../../harness/protocol/run-setup.ts';
 import { serversMinOf, supportsByzantine, withByzantineServer } from '../../../learning/play/cluster-options.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { NODES_MAX } from '../../../learning/progress/played-run.ts';
-import { shortId, taskWord } from '../../../grading/workbook/task-id.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { shortId, taskWord } from '../../../grading/workbook/task-names.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { UsageError, requireInteger } from '../../../base/usage-error.ts';
 import type { CommandContext } from '../command-context.ts';
 

@@ -1,19 +1,18 @@
 import { findChangedTasks } from '../../../learning/progress/changed-files.ts';
-import { isSolved } from '../../../grading/results/is-conclusive.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { isSolved, isNotWritten } from '../../../grading/results/verdicts.ts';
 import type { RunResult } from '../../../grading/results/model.ts';
 import { progressAfterRun } from '../../../learning/progress/scores.ts';
 import { readProgress } from '../../../learning/progress/progress.ts';
 import { rulesOf } from '../../../learning/study/folds.ts';
 import { readLesson, readTaskGoal } from '../../../learning/study/read-lesson.ts';
 import { readQuestions } from '../../../learning/study/questions.ts';
-import { proseLines } from '../../../learning/report/terminal/prose-lines.ts';
+import { proseLines } from '../../../learning/report/terminal/layout/prose-lines.ts';
 import { solvedLines } from '../../../learning/report/terminal/solved-lines.ts';
 import { solvedView } from '../../../learning/report/views/solved-view.ts';
 import { nextTask, taskStatuses } from '../../../learning/progress/task-status.ts';
 import type { CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { introductionLines } from './introduction-lines.ts';
+import { introductionLines } from './guide-pointers.ts';
 
 /**
  * Returns the lines to print below a single task's report: the task's goal if nothing is implemented yet, or what to do

@@ -1,13 +1,13 @@
 import { saveLastRun } from '../../../learning/progress/last-run.ts';
 import { withDiagrams } from '../../../learning/report/diagram/with-diagrams.ts';
-import { isConclusive, isSolved } from '../../../grading/results/is-conclusive.ts';
+import { isConclusive, isSolved } from '../../../grading/results/verdicts.ts';
 import type { Results, RunResult } from '../../../grading/results/model.ts';
 import { saveDiagnosedMistakes } from '../../../learning/progress/practice-store.ts';
 import { saveProgress } from '../../../learning/progress/progress.ts';
 import type { ByTask } from '../../../learning/progress/task-records.ts';
 import type { SaveFailure } from '../../../learning/progress/task-store.ts';
 import { standingOfResult } from '../../../learning/report/views/standing.ts';
-import { cacheStanding } from '../../../learning/report/standing-cache.ts';
+import { cacheStanding } from '../../../learning/report/standing-store.ts';
 import type { CommandContext } from '../command-context.ts';
 
 /**

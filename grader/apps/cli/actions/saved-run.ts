@@ -1,17 +1,19 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import { manualRunNodeIds } from '../../../harness/protocol/manual-run.ts';
-import type { Task } from '../../../grading/results/model.ts';
-import { readRunSetup, readPlayedRun } from '../../../learning/progress/played-run.ts';
-import type { Puzzle } from '../../../grading/workbook/puzzle.ts';
-import type { RunToReplay } from '../../../learning/play/with-replay-task.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
 import { decodeText } from '../../../base/text/decode-text.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { requirePlayable } from './playable.ts';
-import { requirePuzzle } from '../commands/puzzle.ts';
+import type { Task } from '../../../grading/results/model.ts';
+import { hasStubs, readSource } from '../../../grading/runner/source/read-source.ts';
+import type { Puzzle } from '../../../grading/workbook/puzzle.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
+import { manualRunNodeIds } from '../../../harness/protocol/manual-run.ts';
+import type { RunToReplay } from '../../../learning/play/temporary-task.ts';
+import { readRunSetup, readPlayedRun } from '../../../learning/progress/played-run.ts';
 import type { CommandContext } from '../command-context.ts';
+import { requirePuzzle } from '../commands/puzzle.ts';
+import { requirePlayable } from './playable.ts';
 
 interface SavedRun extends RunToReplay {
   /** Set if the run used a puzzle's deliberately buggy code instead of the learner's. */
@@ -77,4 +79,26 @@ function decodeFragment(pathOrFragment: string): string | null {
   } catch {
     return null;
   }
+}
+
+/**
+ * Returns the functions that the reference supplies when the task's file is played, and names them in a note. Returns
+ * null if the reference plays alone.
+ */
+export async function resolveStandIns(
+  { root, toolkit, terminal }: CommandContext,
+  task: Task,
+): Promise<readonly string[] | null> {
+  if (!(await hasStubs(await readSource(task.submission, task.submission)))) return [];
+  // Imported on demand because it loads the compiler.
+  const { compileLearnerFiles } = await import('../../../learning/play/compile-learner-files.ts');
+  const code = await compileLearnerFiles(root, task, toolkit);
+  // The run itself reports a file that doesn't compile.
+  if ('message' in code) return [];
+  if (!(task.id in code.scripts)) return null;
+  if (code.standIns.length > 0)
+    terminal.note(
+      `${task.manifest.file} is partly written, so the reference stands in for ${formatList(code.standIns)}. A stand-in calls the reference's helper functions, not yours.`,
+    );
+  return code.standIns;
 }

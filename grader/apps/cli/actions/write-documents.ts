@@ -1,22 +1,26 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import type { FormatInput } from '../../../learning/report/formats/formats.ts';
-import { escapeWorkflowCommands } from '../../../learning/report/formats/github.ts';
-import { removeFile, replaceFile } from '../../../base/system/replace-file.ts';
-import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
-import { gradesReferences } from '../../../grading/results/grades-references.ts';
-import { withoutOutdatedLines } from '../../../grading/results/other-version.ts';
+import { dirname, join } from 'node:path';
+import { removeFile, replaceFile, writeFileWithParents } from '../../../base/system/replace-file.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { messageOf } from '../../../base/text/message-of.ts';
 import { UsageError } from '../../../base/usage-error.ts';
+import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
+import type { Results, Task, TaskResult } from '../../../grading/results/model.ts';
+import { withoutOutdatedLines } from '../../../grading/results/other-version.ts';
+import { gradesReferences } from '../../../grading/results/reference-results.ts';
+import { isStarter, readSource } from '../../../grading/runner/source/read-source.ts';
 import { publicSuitesOf } from '../../../grading/workbook/manifest.ts';
-import { classroomSubmission } from '../../../learning/report/formats/classroom-submission.ts';
-import type { OutputDocument } from './documents.ts';
-import type { CommandContext } from '../command-context.ts';
-import { writePlayPages } from './play-pages.ts';
-import { shownPath } from '../terminal/shown-path.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
+import { failedRuns } from '../../../learning/play/failed-runs.ts';
+import { classroomSubmission } from '../../../learning/report/formats/classroom50.ts';
+import type { FormatInput } from '../../../learning/report/formats/formats.ts';
+import { escapeWorkflowCommands } from '../../../learning/report/formats/github.ts';
 import { withoutPlaceInLesson } from '../../../learning/study/place-in-lesson.ts';
+import type { CommandContext } from '../command-context.ts';
+import { shownPath } from '../terminal/shown-path.ts';
+import type { OutputDocument } from './documents.ts';
+import { isPlayable } from './playable.ts';
 
 interface Grading extends Pick<FormatInput, 'result' | 'seconds' | 'discovery' | 'isStandalone'> {
   /** Gradescope shows the tests that aren't public even before grades are published. */
@@ -174,4 +178,51 @@ export function exitCodeForDocuments(
   if (documents.every(({ format }) => format.kind !== 'grade')) return code;
   if (!areWritten) return exitCodes.graderError;
   return code === exitCodes.failed || code === exitCodes.notLoaded ? exitCodes.passed : code;
+}
+
+/**
+ * Writes an interactive page per task for stepping through its failing runs. Returns a map from each run's anchor in
+ * the HTML report to its page's path.
+ */
+async function writePlayPages(
+  context: CommandContext,
+  { tasks: results }: Results,
+): Promise<ReadonlyMap<string, string>> {
+  const { tasks } = await context.loadTasks();
+  const pages = await Promise.all(
+    results.map(async (result) => {
+      const task = tasks.find(({ id }) => id === result.task);
+      return task ? writePlayPage(context, task, result) : [];
+    }),
+  );
+  return new Map(pages.flat());
+}
+
+async function writePlayPage(
+  { root, toolkit }: CommandContext,
+  task: Task,
+  result: TaskResult,
+): Promise<readonly (readonly [string, string])[]> {
+  const failed = failedRuns(result);
+  const file = join(root, '.grade', 'play', `${shortId(task.id)}.html`);
+  // After a reset, the cluster would run the reference, which doesn't repeat the failure.
+  if (
+    failed.length === 0 ||
+    !isPlayable(task) ||
+    (await isStarter(await readSource(task.submission, task.submission)))
+  ) {
+    await removeFile(file).catch(() => undefined);
+    return [];
+  }
+  // Imported on demand because it loads the compiler.
+  const { renderPlay } = await import('../../web/build/play/play-page.ts');
+  const page = await renderPlay(root, task, toolkit, { failed });
+  // If the code no longer loads or the disk is full, skip the page. The report is still useful without it.
+  const isWritten =
+    typeof page === 'string' &&
+    (await writeFileWithParents(file, page).then(
+      () => true,
+      () => false,
+    ));
+  return isWritten ? failed.map(({ name }) => [name, file] as const) : [];
 }

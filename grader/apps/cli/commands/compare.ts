@@ -1,6 +1,6 @@
 import { readComparisons } from '../../../learning/study/comparison.ts';
 import { isComparisonGuess, searchComparisons } from '../../../learning/study/search-comparisons.ts';
-import { comparisonLines, comparisonListLines } from '../../../learning/report/terminal/comparison-lines.ts';
+import { comparisonLines, comparisonListLines } from '../../../learning/report/terminal/study/comparison-lines.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { jsonComparisons } from '../../../learning/report/json-study.ts';
 import { UsageError } from '../../../base/usage-error.ts';

@@ -6,9 +6,9 @@ import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
 import { OFFERED_WORDS } from '../../../learning/study/quiz/quiz-topics.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { taskNumber } from '../../../grading/workbook/task-id.ts';
+import { taskNumber } from '../../../grading/workbook/task-names.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
-import { shellQuote } from '../../../base/text/shell-quote.ts';
+import { shellQuote } from '../../../base/text/shell-arguments.ts';
 
 const shells = ['bash', 'zsh', 'fish'] as const;
 const argumentWords: Readonly<Record<string, readonly string[]>> = { completion: shells, quiz: OFFERED_WORDS };

@@ -1,7 +1,7 @@
 import { readGlossary, withRules } from '../../../learning/study/glossary.ts';
 import { isGlossaryGuess, searchGlossary } from '../../../learning/study/search-glossary.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
-import { glossaryLines, glossaryListLines } from '../../../learning/report/terminal/glossary-lines.ts';
+import { glossaryLines, glossaryListLines } from '../../../learning/report/terminal/study/glossary-lines.ts';
 import { jsonConcepts } from '../../../learning/report/json-study.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { lookUp, withClosestAnswers } from '../actions/look-up.ts';

@@ -9,7 +9,7 @@ import { afterEach, expect, test } from 'vitest';
 import { discover } from '../../../grading/workbook/discover.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { saveWithDiagrams } from '../actions/save-result.ts';
-import { run } from '../../../grading/runner/run-once.ts';
+import { run } from '../../../grading/runner/node-runner.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { createCommandContext } from '../command-context.ts';

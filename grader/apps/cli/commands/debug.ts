@@ -1,22 +1,22 @@
-import { startGuardian } from '../../processes/cluster/guardian.ts';
+import { startGuardian } from '../../processes/cluster/child-processes.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
 import { hasFuzzTest } from '../../../grading/results/fuzz-test.ts';
 import { debugRun, type DebugRequest } from '../../../grading/runner/debug.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { isNotWritten } from '../../../grading/results/verdicts.ts';
 import { readLastRunOf } from '../../../learning/progress/last-run.ts';
 import type { ManifestTest, Task, TestResult } from '../../../grading/results/model.ts';
-import { withReplayTask } from '../../../learning/play/with-replay-task.ts';
+import { withReplayTask } from '../../../learning/play/temporary-task.ts';
 import { DEBUG_PORT, attachDebuggerLines } from '../../../learning/report/terminal/debug-lines.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { testLines } from '../../../learning/report/terminal/replay-lines.ts';
 import type { Limits } from '../../../grading/runner/limits.ts';
 import { simulatedTestNames } from '../../../grading/workbook/manifest.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { UsageError, requireInteger } from '../../../base/usage-error.ts';
 import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
-import { reportLoadError } from '../actions/report-load-error.ts';
+import { reportLoadError, rerunTests } from '../actions/run-tests.ts';
 import {
   fuzzOption,
   parseReportedRun,
@@ -26,15 +26,12 @@ import {
   taskArgument,
   type ReportedRun,
 } from '../options.ts';
-import { requireScenario } from '../actions/require-scenario.ts';
-import { readSavedRun } from '../actions/saved-run.ts';
-import { resolveStandIns } from '../actions/stand-ins.ts';
+import { requireScenario, describeWithheldTests, resolveTestNames } from '../actions/select-tests.ts';
+import { readSavedRun, resolveStandIns } from '../actions/saved-run.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { rerunTests } from '../actions/rerun-tests.ts';
-import { describeWithheldTests, resolveTestNames } from '../actions/resolve-test-names.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 
 const PORT_MAX = 65_535;

@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { searchForFailure } from '../../../grading/runner/fuzz.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { FAULT_LEAD } from '../../../learning/report/views/fault-wording.ts';
+import { FAULT_LEAD } from '../../../learning/report/views/shared-texts.ts';
 import { discover } from '../../../grading/workbook/discover.ts';
 import { withFuzzTest } from '../../../grading/workbook/fuzz-targets.ts';
 import { gradeIn } from '../testing/grade-in.ts';

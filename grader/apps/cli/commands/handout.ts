@@ -1,14 +1,13 @@
 import { resolve } from 'node:path';
 import type { Edition } from '../../../teaching/handout/edition.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { describeLostWork } from '../actions/describe-lost-work.ts';
+import { describeLostWork, warnOfLeftovers } from '../actions/publishing-notices.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
-import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
 import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 
 export const addCommand: AddCommand = (yargs, context, finish) =>

@@ -10,13 +10,13 @@ import {
   hintLevelLines,
   unwrittenStepLines,
 } from '../../../learning/report/terminal/hint-lines.ts';
-import type { ReportOptions } from '../../../learning/report/terminal/paint.ts';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
-import { otherVersionNotice } from '../../../learning/report/views/other-version-notice.ts';
+import type { ReportOptions } from '../../../learning/report/terminal/layout/paint.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
+import { otherVersionNotice } from '../../../learning/report/views/result-notices.ts';
 import { withoutOutdatedLines } from '../../../grading/results/other-version.ts';
 import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { hintsFor } from '../../../learning/report/views/hint-sequence.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { readWalkthrough } from '../../../learning/report/read-walkthrough.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged, wasSavedAfter } from '../../../learning/progress/changed-files.ts';

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { progressBar } from '../../../learning/report/terminal/progress-bar.ts';
+import { progressBar } from '../../../learning/report/terminal/layout/progress-bar.ts';
 import {
   fileAfterImport,
   importSolution,
@@ -16,8 +16,7 @@ import type { CurrentFile } from '../../../learning/progress/merge-progress.ts';
 import { readProgress } from '../../../learning/progress/progress.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import type { Discovery } from '../../../grading/results/model.ts';
-import { offerLostWork } from '../actions/lost-work.ts';
-import { workFileOf } from '../actions/work-file.ts';
+import { offerLostWork, workFileOf } from '../actions/work-backups.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';

@@ -4,10 +4,9 @@ import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts'
 import { taskMap, type TaskMap } from '../../../learning/report/terminal/map-lines.ts';
 import type { CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { introductionLines } from '../actions/introduction-lines.ts';
-import { restoreOffer } from '../actions/lost-work.ts';
-import { readStandings } from '../../../learning/report/read-standings.ts';
-import { routeLines } from '../actions/route-lines.ts';
+import { introductionLines, routeLines } from '../actions/guide-pointers.ts';
+import { restoreOffer } from '../actions/work-backups.ts';
+import { readStandings } from '../../../learning/report/standing-store.ts';
 
 /** `grade` without arguments: prints the task map, with the learner's progress and the next task. */
 export async function showMap(context: CommandContext): Promise<ExitCode> {

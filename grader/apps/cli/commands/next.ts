@@ -2,12 +2,12 @@ import { findChangedTasks } from '../../../learning/progress/changed-files.ts';
 import { setCurrentTask, readProgress } from '../../../learning/progress/progress.ts';
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { readTaskGoal } from '../../../learning/study/read-lesson.ts';
-import { readHistory } from '../../../learning/study/read-history.ts';
+import { readHistory } from '../../../learning/study/history-store.ts';
 import { stateOf } from '../../../learning/study/next-question.ts';
 import { readAllQuestions } from '../../../learning/study/questions.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { jsonNext } from '../../../learning/report/json-study.ts';
-import { electiveLines } from '../../../learning/report/terminal/elective-lines.ts';
+import { electiveLines } from '../../../learning/report/terminal/notice-lines.ts';
 import { nextLines } from '../../../learning/report/terminal/next-lines.ts';
 import { completionText } from '../../../learning/report/views/progress-text.ts';
 import {
@@ -17,7 +17,7 @@ import {
   taskStatuses,
 } from '../../../learning/progress/task-status.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { offerLostWork } from '../actions/lost-work.ts';
+import { offerLostWork } from '../actions/work-backups.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { reportOptions } from '../terminal/terminal.ts';

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { discover } from '../../../grading/workbook/discover.ts';
 import { WRITE_OPENING } from '../../../explain/transcript/opening.ts';
 import { saveWithDiagrams } from '../actions/save-result.ts';
-import { run } from '../../../grading/runner/run-once.ts';
+import { run } from '../../../grading/runner/node-runner.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../../testing/browser.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import type { PlayedRun } from '../../../learning/progress/played-run.ts';

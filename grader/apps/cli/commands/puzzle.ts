@@ -1,16 +1,23 @@
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { playableTasks } from '../../../protocols/index.ts';
 import type { Task } from '../../../grading/results/model.ts';
-import { nearest } from '../../../base/text/nearest.ts';
+import { nearest } from '../../../base/text/typos.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
-import { parOf, toLearnerPuzzle, type LearnerPuzzle, type Puzzle } from '../../../grading/workbook/puzzle.ts';
-import { nextPuzzle, orderPuzzles, type PuzzleEntry } from '../../../grading/workbook/puzzle-order.ts';
+import {
+  parOf,
+  toLearnerPuzzle,
+  nextPuzzle,
+  orderPuzzles,
+  type LearnerPuzzle,
+  type Puzzle,
+  type PuzzleEntry,
+} from '../../../grading/workbook/puzzle.ts';
 import { readPractice } from '../../../learning/progress/practice-store.ts';
 import { isPuzzleSuggested } from '../../../learning/progress/weak-spots.ts';
 import { readSolved } from '../../../learning/progress/solved-puzzles.ts';
 import { readProgress } from '../../../learning/progress/progress.ts';
-import { puzzleListLines } from '../../../learning/report/terminal/puzzle-lines.ts';
-import { compareTaskIds, shortId } from '../../../grading/workbook/task-id.ts';
+import { puzzleListLines } from '../../../learning/report/terminal/study/puzzle-lines.ts';
+import { compareTaskIds, shortId } from '../../../grading/workbook/task-names.ts';
 import { taskStatuses } from '../../../learning/progress/task-status.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import type { CommandContext } from '../command-context.ts';

@@ -10,14 +10,13 @@ import { withReliableCause } from '../../../grading/results/reliable-cause.ts';
 import { withStoredFaultyEvents } from '../../../grading/results/stored-faulty-events.ts';
 import { parOf, type Puzzle } from '../../../grading/workbook/puzzle.ts';
 import { saveSolved } from '../../../learning/progress/solved-puzzles.ts';
-import { withReplayTask } from '../../../learning/play/with-replay-task.ts';
-import { withPuzzle } from '../../../learning/play/with-puzzle.ts';
-import { withReference } from '../../../grading/workbook/with-reference.ts';
-import { divergenceLines } from '../../../learning/report/terminal/divergence-lines.ts';
+import { withReplayTask, withPuzzle } from '../../../learning/play/temporary-task.ts';
+import { withReference } from '../../../grading/workbook/solutions.ts';
+import { divergenceLines } from '../../../learning/report/terminal/transcript-lines.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { jsonReport } from '../../../learning/report/json.ts';
-import { puzzleFixLines } from '../../../learning/report/terminal/puzzle-lines.ts';
+import { puzzleFixLines } from '../../../learning/report/terminal/study/puzzle-lines.ts';
 import { replayLines, type ReplayOptions } from '../../../learning/report/terminal/replay-lines.ts';
 import { renderReplay } from '../../../learning/report/html/replay-page.ts';
 import { isComparableWithReference } from '../../../protocols/index.ts';
@@ -35,15 +34,13 @@ import {
   taskArgument,
   type RunArguments,
 } from '../options.ts';
-import { requireScenario } from '../actions/require-scenario.ts';
-import { testRunnerOf } from '../actions/run-with-status.ts';
-import { readSavedRun } from '../actions/saved-run.ts';
-import { resolveStandIns } from '../actions/stand-ins.ts';
+import { requireScenario, describeWithheldTests, resolveTestNames } from '../actions/select-tests.ts';
+import { testRunnerOf } from '../actions/run-tests.ts';
+import { readSavedRun, resolveStandIns } from '../actions/saved-run.ts';
 import { puzzleForLearner } from './puzzle.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { describeWithheldTests, resolveTestNames } from '../actions/resolve-test-names.ts';
 import { writeDocument } from '../actions/write-documents.ts';
 
 const DEFAULT_PAGE = '.grade/replay.html';

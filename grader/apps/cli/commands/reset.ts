@@ -3,18 +3,18 @@ import type { Task } from '../../../grading/results/model.ts';
 import { dismissLostWork, listKeptWork } from '../../../learning/progress/kept-work.ts';
 import { compareWithStarter, replaceWork, type StarterComparison } from '../../../learning/progress/replace-work.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { askYesNo, type Confirmation } from '../terminal/ask.ts';
+import { askYesNo, type Confirmation } from '../terminal/prompt.ts';
 import { resolveTask, resolveTasks } from '../actions/resolve-tasks.ts';
 import { tasksArgument } from '../options.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { solutionFolder } from '../../../grading/workbook/task-folders.ts';
 import { suchAs } from '../actions/edition-examples.ts';
-import { workFileOf } from '../actions/work-file.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { workFileOf } from '../actions/work-backups.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 
 const EXAMPLE = 'npx grade reset task-03';
 

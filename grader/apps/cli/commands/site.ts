@@ -1,13 +1,11 @@
 import { resolve } from 'node:path';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import type { SiteSource } from '../../web/build/site/site-source.ts';
-import { formatList } from '../../../base/text/format-list.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { formatList, plural } from '../../../base/text/grammar.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { describeLostWork } from '../actions/describe-lost-work.ts';
+import { describeLostWork, warnOfLeftovers } from '../actions/publishing-notices.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
-import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
 import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
 import { createCommandContext, type AddCommand, type CommandContext } from '../command-context.ts';

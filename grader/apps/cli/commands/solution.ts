@@ -1,22 +1,22 @@
 import { readFile } from 'node:fs/promises';
 import { decodeText } from '../../../base/text/decode-text.ts';
-import { describeDesign, designsIn, designText, REFERENCE } from '../../../grading/workbook/designs-in.ts';
+import { describeDesign, designsIn, designText, REFERENCE } from '../../../grading/workbook/solutions.ts';
 import { hunksOf, lineDiff } from '../../../base/text/line-diff.ts';
 import type { Task } from '../../../grading/results/model.ts';
-import { nearest } from '../../../base/text/nearest.ts';
+import { nearest } from '../../../base/text/typos.ts';
 import { readProgress } from '../../../learning/progress/progress.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { jsonError } from '../../../learning/report/json.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import {
   solutionDiffLines,
   solutionLines,
   stepSolutionLines,
   type Solution,
-} from '../../../learning/report/terminal/solution-lines.ts';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
+} from '../../../learning/report/terminal/study/solution-lines.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { describeUnsolved } from '../../../learning/report/views/shared-texts.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';

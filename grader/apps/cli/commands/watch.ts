@@ -3,12 +3,12 @@ import { readProgress, selectTaskIfNoneInProgress } from '../../../learning/prog
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { currentElective, nextTask, taskStatuses } from '../../../learning/progress/task-status.ts';
 import { completionText } from '../../../learning/report/views/progress-text.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
-import { offerLostWork } from '../actions/lost-work.ts';
+import { offerLostWork } from '../actions/work-backups.ts';
 import { runOptions, tasksArgument } from '../options.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';

@@ -1,5 +1,5 @@
 import { escapeText } from '../../../base/text/escape.ts';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import type { CommandContext } from '../command-context.ts';
 
 /** Clears the status line and prints a message, escaped and wrapped. */

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { openPrompt } from './prompt.ts';
+import { openPrompt, askYesNo } from './prompt.ts';
 
 test('buffers lines typed ahead for later questions', async () => {
   const [input, output] = [new PassThrough(), new PassThrough()];
@@ -46,4 +46,29 @@ test('keeps returning the same result after end of input or Ctrl-C', async () =>
     expect((await prompt.ask('Two? ')).kind).toBe(kind);
     prompt.close();
   }
+});
+
+test.each([
+  ['y\r', 'yes'],
+  [' YES \r', 'yes'],
+  ['n\r', 'no'],
+  ['\r', 'no'],
+  ['maybe\r', 'no'],
+  ['yn\r', 'no'],
+  ['y\u0003', 'interrupted'],
+  ['\u0004', 'no'],
+])('interprets %j as %s', async (typed, answer) => {
+  const input = new PassThrough();
+  const output = new PassThrough();
+  const pending = askYesNo('Really? ', input, output);
+  input.write(typed);
+  expect(await pending).toBe(answer);
+  expect(await text(output.end())).toContain('Really? ');
+});
+
+test('treats end of input as no', async () => {
+  const input = new PassThrough();
+  const pending = askYesNo('Really? ', input, new PassThrough());
+  input.end('y');
+  expect(await pending).toBe('no');
 });

@@ -1,11 +1,11 @@
-import type { Block } from '../../../learning/report/terminal/blocks.ts';
-import { pagesOf } from '../../../learning/report/terminal/pages.ts';
-import { progressBar } from '../../../learning/report/terminal/progress-bar.ts';
+import type { Block } from '../../../learning/report/terminal/layout/blocks.ts';
+import { pagesOf } from '../../../learning/report/terminal/layout/pages.ts';
+import { progressBar } from '../../../learning/report/terminal/layout/progress-bar.ts';
 import { describeTestProgress } from '../../../learning/report/views/test-progress.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import type { RunListener } from '../../../grading/runner/parent/round.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { Terminal } from './terminal.ts';
 import { titleNamed } from '../../../grading/results/test-title.ts';
 

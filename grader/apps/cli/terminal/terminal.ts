@@ -1,8 +1,8 @@
 import { isatty } from 'node:tty';
 import { styleText, type InspectColor } from 'node:util';
 import { escapeWorkflowCommands } from '../../../learning/report/formats/github.ts';
-import { type WindowSize, rowsOf } from '../../../learning/report/terminal/pages.ts';
-import { plain, type Paint, type ReportOptions } from '../../../learning/report/terminal/paint.ts';
+import { type WindowSize, rowsOf } from '../../../learning/report/terminal/layout/pages.ts';
+import { plain, type Paint, type ReportOptions } from '../../../learning/report/terminal/layout/paint.ts';
 
 const WIDTH_DEFAULT = 80;
 const WIDTH_MIN = 40;

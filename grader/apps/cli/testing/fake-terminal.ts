@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import type { WindowSize } from '../../../learning/report/terminal/pages.ts';
-import { plain } from '../../../learning/report/terminal/paint.ts';
+import type { WindowSize } from '../../../learning/report/terminal/layout/pages.ts';
+import { plain } from '../../../learning/report/terminal/layout/paint.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
 /** An in-memory terminal that lets a test read the screen and press keys. */

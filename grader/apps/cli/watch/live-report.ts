@@ -1,5 +1,5 @@
 import type { TestLine } from '../../../harness/suite/outcome.ts';
-import { blankLine, type Block } from '../../../learning/report/terminal/blocks.ts';
+import { blankLine, type Block } from '../../../learning/report/terminal/layout/blocks.ts';
 import {
   type KnownVerdicts,
   type GradingTrigger,

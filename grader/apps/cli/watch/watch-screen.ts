@@ -5,10 +5,10 @@ import {
   paragraphBlocks,
   type Block,
   type PagedReport,
-} from '../../../learning/report/terminal/blocks.ts';
-import { pagesOf, rowsOf, type WindowSize } from '../../../learning/report/terminal/pages.ts';
+} from '../../../learning/report/terminal/layout/blocks.ts';
+import { pagesOf, rowsOf, type WindowSize } from '../../../learning/report/terminal/layout/pages.ts';
 import { listPages } from '../../../learning/report/terminal/watch-lines.ts';
-import { widthOf, wrap, wrapAfter } from '../../../learning/report/terminal/wrap.ts';
+import { widthOf, wrap, wrapAfter } from '../../../learning/report/terminal/layout/wrap.ts';
 import type { WatchContext } from './watch-context.ts';
 
 export const BACK_HELP = 'Esc goes back.';

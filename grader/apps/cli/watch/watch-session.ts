@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import glob from 'fast-glob';
 import { readSubmissions } from '../../../learning/progress/changed-files.ts';
 import { createDiagnosisWorker } from '../../../grading/diagnosis/diagnosis-worker.ts';
-import { differingLines } from '../../../base/text/differing-lines.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { differingLines } from '../../../base/text/line-diff.ts';
+import { isNotWritten } from '../../../grading/results/verdicts.ts';
 import { readLastRun } from '../../../learning/progress/last-run.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../../../grading/results/model.ts';
-import { blankLine, type Block, type PagedReport } from '../../../learning/report/terminal/blocks.ts';
+import { blankLine, type Block, type PagedReport } from '../../../learning/report/terminal/layout/blocks.ts';
 import { runFooterLines } from '../../../learning/report/terminal/run-lines.ts';
 import { pagedScreen, reportParagraphs, screenBlocks } from '../../../learning/report/terminal/screen-lines.ts';
 import {
@@ -19,15 +19,14 @@ import {
   type GradingTrigger,
   type WatchFooter,
 } from '../../../learning/report/terminal/watch-lines.ts';
-import { wrap } from '../../../learning/report/terminal/wrap.ts';
+import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { runView } from '../../../learning/report/views/view.ts';
 import { openRunner } from '../../../grading/runner/node-runner.ts';
-import { keepGradedFiles } from '../actions/keep-graded-files.ts';
-import { restoreOffer } from '../actions/lost-work.ts';
+import { keepGradedFiles, restoreOffer } from '../actions/work-backups.ts';
 import { reportFooter } from '../actions/report-footer.ts';
 import { addDiagnoses } from '../../../grading/pipeline/add-diagnoses.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
-import { designsIn } from '../../../grading/workbook/designs-in.ts';
+import { designsIn } from '../../../grading/workbook/solutions.ts';
 import { readWalkthrough } from '../../../learning/report/read-walkthrough.ts';
 import { saveResult } from '../actions/save-result.ts';
 import { reportOptions } from '../terminal/terminal.ts';

@@ -1,7 +1,7 @@
 import { discover } from '../../../grading/workbook/discover.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { shutdownSignals } from '../terminal/interruptible.ts';
 import type { Environment, CommandContext } from '../command-context.ts';

@@ -1,8 +1,8 @@
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { historyLines } from '../../../learning/report/terminal/history-lines.ts';
-import type { Layout } from '../../../learning/report/terminal/paint.ts';
-import { historyView } from '../../../learning/report/views/history-view.ts';
+import type { Layout } from '../../../learning/report/terminal/layout/paint.ts';
+import { historyView } from '../../../learning/report/views/failure/history-view.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import type { CheckedHistory, Counts } from './history.ts';
 import type { ClusterResult, ClusterStatus } from './run-cluster.ts';

@@ -1,11 +1,11 @@
 import { spawn, type ChildProcessByStdio } from 'node:child_process';
-import { createWriteStream, type WriteStream } from 'node:fs';
+import { createWriteStream, existsSync, statSync, type WriteStream } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { LINE_CHARACTERS_MAX, readLines } from '../../../grading/isolate/read-lines.ts';
 import { killTree, processTreeOptions, signalGroup } from '../../../base/system/platform.ts';
+import { LINE_CHARACTERS_MAX, readLines } from '../../../grading/isolate/read-lines.ts';
 import type { Envelope } from '../wire.ts';
-import { childEnvironment } from './environment.ts';
-import type { Guardian } from './guardian.ts';
+import { childEnvironment, type Guardian } from './child-processes.ts';
 
 /** Limit on input buffered for a node that isn't reading. Further messages are dropped, as on a network. */
 const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
@@ -167,4 +167,53 @@ export class NodeProcess {
     }
     return ++this.#linesInWindow;
   }
+}
+
+/** Splits a line at unquoted whitespace. Returns null if a quote is unmatched. */
+function splitWords(text: string): readonly string[] | null {
+  if (!/^(?:[^'"]|'[^']*'|"[^"]*")*$/.test(text)) return null;
+  return [...text.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) =>
+    word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'),
+  );
+}
+
+/** Returns null if a quote is unmatched. File names are resolved against `cwd`, because each node has its own folder. */
+export function parseNodeCommand(text: string, cwd: string): NodeCommand | null {
+  const words = splitWords(text);
+  if (!words) return null;
+  const [program = '', ...args] = words;
+  return {
+    // A bare name is looked up on PATH.
+    program: basename(program) === program ? program : resolve(cwd, program),
+    args: args.map((word) => (isFile(resolve(cwd, word)) ? resolve(cwd, word) : word)),
+  };
+}
+
+/** Excludes folders, so that `.` still means the node's own folder. */
+function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
+}
+
+/** How runtimes report a fatal error. Most print a stack trace or a version after it. Capture groups form the message. */
+const FATAL_ERRORS: readonly RegExp[] = [
+  /^n\d+ stopped(?: while handling .*?)?: (.*)$(?![^])/gm, // a task's node
+  /^(FATAL ERROR: .*)/gm, // V8
+  /^(\w*Error\b.*)(?:\n(?!\w*Error\b).*)*?\n +(at .*?)(?: \{)?$(?=[^]*^Node\.js v\d)/gm, // Node.js, an Error
+  /^(.*)\n\(Use `node --trace-uncaught/gm, // Node.js, any other thrown value
+  /^((?:panic|fatal error): .*)/gm, // Go
+  /^thread .* (panicked at .*)(?:\n(?!note: )(.*))?/gm, // Rust
+  /^Exception in thread ".*?" (.*)(?:\n\t(at .*))?/gm, // Java
+  /^ +(File ".*", line \d+,).*(?:\n {4}.*)*\n(\S.*)$(?![^])/gm, // Python
+];
+
+/** Describes why a process ended, from the end of its standard error. Returns '' if it wrote nothing. */
+export function describeCrash(stderr: string): string {
+  const text = stderr.replaceAll('\r\n', '\n').trimEnd();
+  for (const pattern of FATAL_ERRORS) {
+    const match = [...text.matchAll(pattern)].at(-1);
+    if (match) return `Its error: ${match.slice(1).join(' ').trimEnd()}`;
+  }
+  // Stack frames are indented.
+  const lastLine = text.split('\n').findLast((line) => /^(?!Node\.js v\d)[^\s}]/.test(line));
+  return lastLine === undefined ? '' : `Last output: ${lastLine}`;
 }

@@ -1,6 +1,6 @@
 import type { KvOperation } from '../../../harness/node/kv.ts';
 import type { Body } from '../wire.ts';
-import { startGuardian } from './guardian.ts';
+import { startGuardian } from './child-processes.ts';
 import { outcomeOf, replyProblem, type Outcome } from './outcome.ts';
 import { ServerGroup, type GroupSettings, type NodeFailure } from './server-group.ts';
 

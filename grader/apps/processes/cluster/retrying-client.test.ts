@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { KvOperation } from '../../../harness/node/kv.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
-import { describeRequest } from '../interactive/describe-request.ts';
+import { describeRequest } from '../interactive/store-messages.ts';
 import type { Body } from '../wire.ts';
 import { History } from './history.ts';
 import { outcomeOf } from './outcome.ts';

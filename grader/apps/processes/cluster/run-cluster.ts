@@ -2,14 +2,13 @@ import { join } from 'node:path';
 import { checkLinearizable, registerSpecification } from '../../../harness/checkers/linearizability/index.ts';
 import type { TimedFault } from '../../../harness/fault-injection/fault-schedule.ts';
 import { randomFor } from '../../../harness/kernel/random.ts';
-import { Client } from './client.ts';
+import { Client, Workload } from './workload.ts';
 import { checkHistory, History, HISTORY_FILE, type CheckedHistory, type Counts } from './history.ts';
 import { watchMachineLoad } from './machine-load.ts';
 import { Nemesis } from './nemesis.ts';
 import { ProcessCluster, type ProcessSettings } from './process-cluster.ts';
 import { RetryingClient } from './retrying-client.ts';
 import type { NodeFailure } from './server-group.ts';
-import { Workload } from './workload.ts';
 
 export interface ClusterSettings extends ProcessSettings {
   readonly clients: number;

@@ -4,9 +4,8 @@ import { randomFor } from '../../../harness/kernel/random.ts';
 import { Network } from '../../../harness/network/network.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { parseEnvelope, type Body, type Envelope } from '../wire.ts';
-import type { Guardian } from './guardian.ts';
-import { NodeProcess, type ExitStatus, type NodeCommand } from './node-process.ts';
-import { describeCrash } from './crash-message.ts';
+import type { Guardian } from './child-processes.ts';
+import { NodeProcess, describeCrash, type ExitStatus, type NodeCommand } from './node-process.ts';
 
 /** Messages beyond this limit are dropped. */
 const MAX_IN_FLIGHT = 100_000;

@@ -1,13 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { KvOperation } from '../../../harness/node/kv.ts';
-import { formatList } from '../../../base/text/format-list.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { formatList, plural } from '../../../base/text/grammar.ts';
 import type { History } from '../cluster/history.ts';
 import { watchMachineLoad } from '../cluster/machine-load.ts';
 import type { ProcessCluster } from '../cluster/process-cluster.ts';
 import { RetryingClient, type RetriedOperation } from '../cluster/retrying-client.ts';
-import type { ServerStatus } from '../server-status.ts';
-import { describeKeys, describeRequest } from './describe-request.ts';
+import type { ServerStatus } from '../server-state.ts';
+import { describeKeys, describeRequest } from './store-messages.ts';
 import { helpLines, type StoreCommand } from './parse-command.ts';
 import { limitLines, StoreContents } from './store-contents.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeRequest } from './describe-request.ts';
+import { describeRequest } from './store-messages.ts';
 import { parseCommand } from './parse-command.ts';
 
 const servers = ['n1', 'n2', 'n3'];

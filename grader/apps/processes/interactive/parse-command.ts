@@ -1,6 +1,6 @@
-import { nearest } from '../../../base/text/nearest.ts';
+import { nearest } from '../../../base/text/typos.ts';
 import type { KvOperation } from '../../../harness/node/kv.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 
 export type StoreCommand =

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeKeys } from './describe-request.ts';
+import { describeKeys } from './store-messages.ts';
 import { StoreContents } from './store-contents.ts';
 
 const put = (key: string, length = 1) => ({ type: 'write', key: `"${key}"`, value: 'v'.repeat(length) }) as const;

@@ -1,12 +1,13 @@
+import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isProcessAlive } from '../../../base/system/is-process-alive.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { messageOf } from '../../../base/text/message-of.ts';
-import { plural } from '../../../base/text/plural.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { History, HISTORY_FILE } from '../cluster/history.ts';
+import { isRecord } from '../../../harness/kernel/plain.ts';
+import { History, HISTORY_FILE, type HistoryEvent } from '../cluster/history.ts';
 import { nodeNames } from '../cluster/server-group.ts';
-import { findChangedFiles, readServerFiles, removeDrafts } from './server-files.ts';
 import { loadStoreHistory, noteSession, type SessionNote } from './store-history.ts';
 
 const LOCK_FILE = 'lock';
@@ -128,4 +129,43 @@ function lock(folder: string): () => void {
   }
   writeFileSync(file, String(process.pid), { flag: 'wx' });
   return unlock;
+}
+
+/** The disk file of one of a task's servers. */
+export interface ServerFile {
+  /** Relative to the store's folder. */
+  readonly name: string;
+  readonly bytes: number;
+  /** Null if the file can't be read. */
+  readonly hash: string | null;
+}
+
+function readServerFiles(folder: string, servers: readonly string[]): readonly ServerFile[] {
+  return servers.map((id) => {
+    const name = `${id}/${id}.json`;
+    try {
+      const data = readFileSync(join(folder, name));
+      return { name, bytes: data.length, hash: createHash('sha256').update(data).digest('hex') };
+    } catch {
+      return { name, bytes: 0, hash: null };
+    }
+  });
+}
+
+/** Names the files that differ from what the last session left. Damage can leave a file that still parses. */
+function findChangedFiles(files: readonly ServerFile[], earlier: readonly HistoryEvent[]): readonly string[] {
+  const last = earlier.at(-1);
+  // A session may end without hashes, as when it is killed.
+  const hashes = last && 'hashes' in last && isRecord(last.hashes) ? last.hashes : undefined;
+  const wasUsed = earlier.some((event) => 'result' in event);
+  return files
+    .filter(({ name, hash }) => (hashes ? hashes[name] !== hash : wasUsed && hash === null))
+    .map(({ name }) => name);
+}
+
+/** Removes the unfinished writes of killed servers. No server confirms anything before it has renamed the draft. */
+function removeDrafts(folder: string, servers: readonly string[]): void {
+  for (const serverFolder of servers.map((id) => join(folder, id)).filter((path) => existsSync(path)))
+    for (const name of readdirSync(serverFolder))
+      if (/^n\d+\.json\.\d+-\d+\.draft$/.test(name)) rmSync(join(serverFolder, name), { force: true, maxRetries: 3 });
 }

@@ -8,8 +8,7 @@ import { NODE_TARGET } from '../../../base/node-version.js';
 /** An entry point that serves the test program named by its argument, with its disk in the working directory. */
 const ENTRY = `
 import { openLive } from '../../../harness/cluster/live-node.ts';
-import { serve } from '../run-node.ts';
-import { takeOverStdio } from '../take-over-stdio.ts';
+import { serve, takeOverStdio } from '../run-node.ts';
 import * as programs from './programs.ts';
 
 const stdio = takeOverStdio(() => process.exit(0));

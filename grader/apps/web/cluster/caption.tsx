@@ -2,10 +2,10 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { DiagramIndex } from '../../../explain/diagram/diagram-index.ts';
 import { sentenceOf } from '../../../explain/diagram/sentence.ts';
-import { FAULT_LABEL } from '../../../learning/report/views/fault-wording.ts';
+import { FAULT_LABEL } from '../../../learning/report/views/shared-texts.ts';
 import { Facts, type Fact } from './values.tsx';
 import { importanceOf } from './importance.ts';
-import { usePrinting } from './printing.ts';
+import { usePrinting } from './hooks.ts';
 
 /** Links the sentence to the learner's functions. */
 export interface CodeLinks {

@@ -2,8 +2,20 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { DiagramIndex } from '../../../explain/diagram/diagram-index.ts';
 import type { Frame } from './frame.ts';
-import type { Selection, SelectionMenu } from './selection.ts';
 import { Value } from './values.tsx';
+
+/** An object in the ring. Nodes and arrows are indexes into the diagram. */
+export type Selection =
+  | { readonly kind: 'node'; readonly node: number }
+  | { readonly kind: 'link'; readonly nodes: readonly [number, number] }
+  | { readonly kind: 'message'; readonly arrow: number };
+
+/** What can be done to the selected object. */
+export interface SelectionMenu {
+  readonly commands: readonly { readonly label: string; readonly isRare: boolean; readonly run: () => void }[];
+  /** Every field in a node's memory, or a message in full. */
+  readonly details: readonly string[];
+}
 
 interface InspectorProps {
   readonly index: DiagramIndex;

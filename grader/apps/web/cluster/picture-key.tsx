@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { CodeSymbol } from './code-symbol.tsx';
+import { CodeSymbol } from './code-marks.tsx';
 
 /** Explains the ring's symbols and the slider's marks. The grid has its own legend. */
 export function PictureKey(): JSX.Element {

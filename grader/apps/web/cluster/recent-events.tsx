@@ -2,8 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { DiagramIndex } from '../../../explain/diagram/diagram-index.ts';
 import { sentenceOf } from '../../../explain/diagram/sentence.ts';
-import type { CodeMarks } from './code-marks.ts';
-import { CodeSymbol } from './code-symbol.tsx';
+import { CodeSymbol, type CodeMarks } from './code-marks.tsx';
 import { importanceOf } from './importance.ts';
 import { numberOf } from './timeline-rows.tsx';
 

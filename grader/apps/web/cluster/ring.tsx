@@ -1,8 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { eraClass } from '../../../learning/report/diagram/era-class.ts';
-import type { FrameNode } from './frame-node.ts';
-import type { Frame, FrameMessage } from './frame.ts';
+import type { FrameNode, Frame, FrameMessage } from './frame.ts';
 import { useSize } from './hooks.ts';
 import {
   chooseDots,
@@ -15,7 +14,7 @@ import {
   type Point,
   type RingLayout,
 } from './ring-layout.ts';
-import type { Selection } from './selection.ts';
+import type { Selection } from './inspector.tsx';
 
 /** With more messages than fit, they become dots, and a line counts them. */
 const PIXELS_PER_LABELLED_MESSAGE = 11_000;

@@ -2,16 +2,14 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { DiagramIndex } from '../../../explain/diagram/diagram-index.ts';
 import { eraClass } from '../../../learning/report/diagram/era-class.ts';
-import type { CodeMarks } from './code-marks.ts';
-import { CODE_SYMBOL_MEANING, CodeSymbol } from './code-symbol.tsx';
-import { useSize } from './hooks.ts';
-import { usePrinting } from './printing.ts';
-import type { Selection } from './selection.ts';
+import { CODE_SYMBOL_MEANING, CodeSymbol, type CodeMarks } from './code-marks.tsx';
+import { useSize, usePrinting } from './hooks.ts';
+import type { Selection } from './inspector.tsx';
 import { TimelineGraph } from './timeline-graph.tsx';
 import { TimelineLayout, type RowRange } from './timeline-layout.ts';
 import { timelineAt } from './timeline-model.ts';
 import { TimelineRows } from './timeline-rows.tsx';
-import { DEFAULT_ROLES } from './frame-node.ts';
+import { DEFAULT_ROLES } from './frame.ts';
 
 /** Extra rows that are drawn above and below the visible ones. */
 const OVERSCAN_ROWS = 8;

@@ -2,8 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { DiagramIndex } from '../../../explain/diagram/diagram-index.ts';
 import { eraClass } from '../../../learning/report/diagram/era-class.ts';
-import type { CodeMarks } from './code-marks.ts';
-import { CodeSymbol } from './code-symbol.tsx';
+import { CodeSymbol, type CodeMarks } from './code-marks.tsx';
 import { SPEEDS, type Playback } from './playback.ts';
 import { sentenceOf } from '../../../explain/diagram/sentence.ts';
 

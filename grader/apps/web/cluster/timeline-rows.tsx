@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import type { DiagramRow } from '../../../explain/diagram/diagram.ts';
-import type { CodeMarks } from './code-marks.ts';
-import { CodeSymbol } from './code-symbol.tsx';
+import { CodeSymbol, type CodeMarks } from './code-marks.tsx';
 import type { TimelinePartProps } from './timeline-graph.tsx';
 
 interface TimelineRowsProps extends TimelinePartProps {

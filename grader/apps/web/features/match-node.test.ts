@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { NODE_VERSION } from '../../../base/node-version.js';
 import { hasBuiltIn } from './built-in-slot.ts';
 import { matchNodeBuiltIns, BROWSER_ONLY_BUILT_INS, OPTIONAL_BUILT_INS } from './match-node.ts';
-import { REQUIRED_BUILT_INS } from './required-features.ts';
+import { REQUIRED_BUILT_INS } from './browser-support.ts';
 
 /** Runs code in a new realm that lacks some built-ins, and has one that Node.js lacks. */
 function runInOtherEngine(code: string) {

@@ -1,4 +1,4 @@
-import type { StepRange } from '../../../explain/diagram/row-steps.ts';
+import type { StepRange } from '../../../explain/diagram/diagram.ts';
 import type { ActiveStep, CallPath } from '../../../explain/recorder/call-path.ts';
 import type { RunToRecord } from '../../../learning/play/play-code.ts';
 import type { EngineThread } from './engine-thread.ts';

@@ -1,5 +1,4 @@
-import { missingFeatureError, type MissingFeatureError } from '../features/missing-feature.ts';
-import { checkBrowser } from '../features/required-features.ts';
+import { missingFeatureError, checkBrowser, type MissingFeatureError } from '../features/browser-support.ts';
 import type { EngineMessage, EngineRequest, StartedStep } from './engine.ts';
 import { blobUrlOf } from './script-url.ts';
 

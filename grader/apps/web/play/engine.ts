@@ -1,6 +1,6 @@
 import type { Schedule } from '../../../harness/cluster/schedule.ts';
 import type { ActiveStep, CallPath } from '../../../explain/recorder/call-path.ts';
-import type { StepRange } from '../../../explain/diagram/row-steps.ts';
+import type { StepRange } from '../../../explain/diagram/diagram.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Cause } from '../../../explain/findings.ts';
 import type { Workload } from '../../../learning/play/autopilot.ts';
@@ -14,7 +14,7 @@ import {
 import type { Action } from '../../../learning/play/offered-actions.ts';
 import type { PlayCode, RunToRecord } from '../../../learning/play/play-code.ts';
 import { matchNodeBuiltIns } from '../features/match-node.ts';
-import type { MissingFeature } from '../features/missing-feature.ts';
+import type { MissingFeature } from '../features/browser-support.ts';
 
 export type EngineCommand =
   | { readonly do: 'update' }

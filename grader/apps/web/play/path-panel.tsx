@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { notesOf, type PathView } from '../../../learning/report/views/path-view.ts';
+import { notesOf, type PathView } from '../../../learning/report/views/failure/path-view.ts';
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import type { Playback } from '../cluster/playback.ts';
 import { RecentEvents } from '../cluster/recent-events.tsx';
-import type { CodeMarks } from '../cluster/code-marks.ts';
+import type { CodeMarks } from '../cluster/code-marks.tsx';
 import { addDivider } from '../viewer/divider.ts';
 
 type Highlight = (text: string) => readonly (readonly (string | Node)[])[];

@@ -5,10 +5,10 @@ import type { InspectedObject, LiveRunSetup, RunUpdate } from '../../../learning
 import type { Action } from '../../../learning/play/offered-actions.ts';
 import { DiagramIndex } from '../../../explain/diagram/diagram-index.ts';
 import { Playback, type LiveSource } from '../cluster/playback.ts';
-import type { Selection, SelectionMenu } from '../cluster/selection.ts';
+import type { Selection, SelectionMenu } from '../cluster/inspector.tsx';
 import type { EngineCommand, EngineResults, StartedStep } from './engine.ts';
 import type { EngineThread } from './engine-thread.ts';
-import type { StepRange } from '../../../explain/diagram/row-steps.ts';
+import type { StepRange } from '../../../explain/diagram/diagram.ts';
 import type { ActiveStep, CallPath } from '../../../explain/recorder/call-path.ts';
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { CodeRecorder, type CodeSource } from './code-recorder.ts';

@@ -1,22 +1,23 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import { isEqual } from '../../../harness/kernel/plain.ts';
-import type { Cause } from '../../../explain/findings.ts';
-import type { PlaySetup, StartingPoint } from '../../../learning/play/play-setup.ts';
-import { causeView } from '../../../learning/report/views/cause-view.ts';
+import { useEffect, useState, useRef } from 'preact/hooks';
 import { escapeText } from '../../../base/text/escape.ts';
+import type { Cause } from '../../../explain/findings.ts';
+import type { Choice } from '../../../harness/cluster/schedule.ts';
+import { isEqual } from '../../../harness/kernel/plain.ts';
+import type { Action } from '../../../learning/play/offered-actions.ts';
+import type { PlaySetup, StartingPoint } from '../../../learning/play/play-setup.ts';
+import { causeView } from '../../../learning/report/views/failure/cause-view.ts';
+import type { PathView } from '../../../learning/report/views/failure/path-view.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import type { CodeLinks, ShownCause } from '../cluster/caption.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
+import { leaderIn, nodeAt } from '../cluster/frame.ts';
 import { useChanges } from '../cluster/hooks.ts';
-import type { PlaySession } from './play-session.ts';
-import type { PathView } from '../../../learning/report/views/path-view.ts';
-import { TEXT } from '../../../learning/report/views/shared-texts.ts';
+import { useCodeMarks, useEventPath } from './code-hooks.ts';
 import { PathPanel } from './path-panel.tsx';
-import { useCodeMarks } from './use-code-marks.ts';
-import { useEventPath } from './use-event-path.ts';
-import { QuickActions } from './quick-actions.tsx';
-import { sessionNotice, standstillNotice } from './session-notice.tsx';
 import type { PlayHost } from './play-host.ts';
+import type { PlaySession } from './play-session.ts';
+import { sessionNotice, standstillNotice } from './session-notice.tsx';
 
 const STAND_IN_CAVEAT =
   "The reference stands in for the functions that you haven't written. Two correct designs need not fit together, so this may be no mistake of yours.";
@@ -174,4 +175,66 @@ function describeComparison(difference: Cause | null | undefined): string {
   if (did === undefined || should === undefined)
     return 'The reference behaves differently here. Your code may still be correct.';
   return `${causeView(difference).place}: ${escapeText(did)}. The reference: ${escapeText(should)}. This may not be a bug, because correct solutions can differ.`;
+}
+
+/** The most common actions, which need no selection and don't stop the run. */
+function QuickActions({ session }: { readonly session: PlaySession }): JSX.Element {
+  const { playback, status, workload } = session;
+  const { index, cursor, timeMs } = playback;
+  const { canRequest = false, canCrash = false, hasLeader = false, rotatesProposer = false } = status?.abilities ?? {};
+  const nodes = index.diagram.nodes.map((_, node) => nodeAt(index, node, { row: cursor.row, timeMs }));
+  const isOver = index.diagram.ending !== null && cursor.row === index.last;
+  const leader = leaderIn(nodes);
+  // The button keeps the protocol's word while nobody leads.
+  const leaderRole = useRef('leader');
+  if (leader) leaderRole.current = leader.role;
+  const cutNodes = new Set(index.cutLinksAt(cursor.row).flat());
+  const repairs = nodes.flatMap(({ id: node, condition }, i): readonly Choice[] => [
+    ...(cutNodes.has(i) ? [{ do: 'heal', node } as const] : []),
+    ...(condition === 'down' ? [{ do: 'restart', node } as const] : []),
+  ]);
+  const choose = (choices: readonly Choice[]): Action | false => choices.length > 0 && { do: 'choose', choices };
+  const leaderCutCount = index.cutLinksAt(cursor.row).filter(([from]) => nodes[from] === leader).length;
+  const canHitLeader = leader && (canCrash || leaderCutCount < nodes.filter(({ isClient }) => !isClient).length - 1);
+  const button = (label: string, action: Action | false): JSX.Element => {
+    const isDisabled = isOver || !action;
+    const act = (): void => void (action && session.act(action));
+    return (
+      <button type="button" aria-disabled={isDisabled} onClick={isDisabled ? undefined : act}>
+        {label}
+      </button>
+    );
+  };
+  const toggle = (label: string, setting: keyof typeof workload): JSX.Element => (
+    <label>
+      <input
+        type="checkbox"
+        checked={workload[setting]}
+        onChange={({ currentTarget }) => void session.setWorkload({ ...workload, [setting]: currentTarget.checked })}
+      />
+      {label}
+    </label>
+  );
+  return (
+    <>
+      <div class="quick-buttons">
+        {rotatesProposer
+          ? button(
+              'Crash the next proposer',
+              nodes.some(({ condition }) => condition === 'up') && { do: 'crash-next-proposer' },
+            )
+          : hasLeader &&
+            button(
+              `${canCrash ? 'Crash' : 'Cut off'} the ${leaderRole.current}`,
+              choose(canHitLeader ? [{ do: canCrash ? 'crash' : 'cut', node: leader.id }] : []),
+            )}
+        {button('Repair', choose(repairs))}
+        {canRequest && button(TEXT.sendWrite, { do: 'request' })}
+      </div>
+      <div class="quick-toggles">
+        {canRequest && toggle('Clients write', 'hasRequests')}
+        {toggle('Random faults', 'hasFaults')}
+      </div>
+    </>
+  );
 }

@@ -1,10 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { parOf, type PuzzleView } from '../../../grading/workbook/puzzle.ts';
+import { introduceFixDiff } from '../../../learning/report/views/shared-texts.ts';
+import { DiffListing } from './diff-listing.tsx';
 import type { PlayHost } from './play-host.ts';
 import type { PlaySession } from './play-session.ts';
-import { PuzzleFix } from './puzzle-fix.tsx';
 
 /** How many steps of the solution each hint reveals. */
 const STEPS_PER_HINT = 4;
@@ -95,4 +96,25 @@ function useHints(puzzle: PuzzleView, session: PlaySession, count: number): read
 function praiseFor(steps: number, par: number): string {
   if (steps < par) return 'That is shorter than the best known solution.';
   return steps === par ? 'That matches the best known solution.' : 'A shorter solution exists.';
+}
+
+/** Explains a solved puzzle's bug. The code is folded until the learner has solved the task. */
+function PuzzleFix({ puzzle }: { readonly puzzle: PuzzleView }): JSX.Element {
+  const { symptom, fix, diff, isTaskSolved } = puzzle;
+  return (
+    <div class="puzzle-fix">
+      <p>
+        <strong>{fix === undefined ? 'The effect:' : 'The fix:'}</strong> {fix ?? symptom}
+      </p>
+      {diff && (
+        <details open={isTaskSolved}>
+          <summary>
+            {introduceFixDiff('−')}
+            {!isTaskSolved && ". This shows part of the reference solution of a task that you haven't solved."}
+          </summary>
+          <DiffListing hunks={diff} label="The bug and its fix" />
+        </details>
+      )}
+    </div>
+  );
 }

@@ -1,4 +1,4 @@
-import { checkBrowser } from '../features/required-features.ts';
+import { checkBrowser } from '../features/browser-support.ts';
 
 /** Replaces the `grade play` page with a message if the browser is too old. Import this module before all others. */
 

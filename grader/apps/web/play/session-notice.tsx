@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { PlaySession, SessionProblem } from './play-session.ts';
-import { explainStandstill } from '../../../learning/play/explain-standstill.ts';
+import { explainStandstill } from '../../../learning/play/progress-monitor.ts';
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import type { PlayHost } from './play-host.ts';
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { PlaySetup } from '../../../learning/play/play-setup.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { showPlayPage } from './play-page.tsx';
 
 /** Entry point of the page that `grade play` writes. */

@@ -1,6 +1,5 @@
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
 import type { Book } from './book.ts';
-import { describeLoadFailure } from './load-failure.ts';
 
 /**
  * Every script is directly in `assets/<version>/`. A page therefore never mixes the files of two deployments, and the
@@ -48,4 +47,15 @@ let book: Promise<Book> | undefined;
 
 export function loadBook(): Promise<Book> {
   return (book ??= fetchJson<Book>('book.json'));
+}
+
+export const RELOAD_ADVICE = 'Check your connection, then reload the page.';
+export const WORK_IS_SAFE = 'Your saved work is not affected.';
+
+/** The advice for a pane of a task's page, which has a button to try again. */
+export const PANE_ADVICE = `Check your connection. ${WORK_IS_SAFE}`;
+
+/** `subject` begins the sentence, as in `The search`. */
+export function describeLoadFailure(subject: string, advice = RELOAD_ADVICE): string {
+  return `${subject} could not be loaded. ${advice}`.trimEnd();
 }

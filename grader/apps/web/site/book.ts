@@ -1,7 +1,7 @@
 import type { Task, TaskManifest } from '../../../grading/results/model.ts';
 import { isReleasedStarter, normalizeText } from '../../../grading/workbook/released-starters.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
-import { withEarlierTasks } from '../../../grading/workbook/with-earlier-tasks.ts';
+import { withEarlierTasks } from '../../../grading/workbook/manifest.ts';
 
 /** The contents of the asset `book.json`. */
 export interface Book {

@@ -1,6 +1,5 @@
 import { html } from '../viewer/elements.ts';
-import { assetUrl } from './assets.ts';
-import { describeLoadFailure } from './load-failure.ts';
+import { assetUrl, describeLoadFailure } from './assets.ts';
 
 const loaded = new Set<string>();
 

@@ -1,5 +1,5 @@
 import { wrap, type Remote } from 'comlink';
-import { describeLoadFailure } from './load-failure.ts';
+import { describeLoadFailure } from './assets.ts';
 
 /** An answer usually takes a second at most. The limit doubles whenever it is reached, since the device may be slow. */
 const FIRST_LIMIT_MS = 10_000;

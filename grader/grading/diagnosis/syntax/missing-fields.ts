@@ -1,5 +1,5 @@
 import { ts } from 'ts-morph';
-import { nearest } from '../../../base/text/nearest.ts';
+import { nearest } from '../../../base/text/typos.ts';
 import type { Contract } from './contract.ts';
 import {
   fieldsOf,

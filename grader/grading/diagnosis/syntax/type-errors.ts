@@ -1,16 +1,35 @@
 import { dirname, join } from 'node:path';
 import { Project, ts } from 'ts-morph';
-import type { FoundTypeError } from '../../results/model.ts';
-import { nearest } from '../../../base/text/nearest.ts';
 import { maskComments } from '../../../base/source/mask-comments.ts';
+import { nearest } from '../../../base/text/typos.ts';
+import type { FoundTypeError } from '../../results/model.ts';
 import { findMissingAwaits, findWronglyAsync } from './async-misuse.ts';
 import { functionsReaching, readContract } from './contract.ts';
-import { LIBRARY_ADDITIONS } from './library-additions.ts';
-import { findMissingFields } from './missing-fields.ts';
-import { runningLinesOf } from './running-lines.ts';
 import { findLintWarnings } from './lint/find-warnings.ts';
+import { findMissingFields } from './missing-fields.ts';
 import { lineOf, nodesIn, type TypedFile } from './value-sources.ts';
 import { describeWrongArgument } from './wrong-argument.ts';
+
+/** Declares the built-ins that Node.js has, but that the `esnext` library of ts-morph's TypeScript lacks. */
+export const LIBRARY_ADDITIONS = `
+interface IteratorConstructor {
+  /** Returns an iterator over the items of each iterable in turn. */
+  concat<T extends Iterable<unknown>[]>(
+    ...iterables: T
+  ): IteratorObject<T[number] extends Iterable<infer Item> ? Item : never, undefined, unknown>;
+}
+interface JSON {
+  parse(text: string, reviver: (this: any, key: string, value: any, context: { source?: string }) => any): any;
+  /** Wraps the JSON text of a primitive, which \`JSON.stringify\` then writes unchanged. */
+  rawJSON(text: string): { readonly rawJSON: string };
+  isRawJSON(value: unknown): value is { readonly rawJSON: string };
+}
+interface ErrorConstructor {
+  captureStackTrace(target: object, constructor?: Function): void;
+  prepareStackTrace?: (error: Error, frames: any[]) => any;
+  stackTraceLimit: number;
+}
+`;
 
 /** TypeScript error codes that usually mean a runtime bug: unknown properties, unknown names and missing arguments. */
 const NO_PROPERTY = new Set([2339, 2551]);
@@ -229,4 +248,18 @@ function suggestProperty(name: string, start: number, { nodes, checker }: TypedF
     properties.map((property) => property.name),
   );
   return closest === null ? '' : ` Did you mean '${closest}'?`;
+}
+
+/**
+ * Returns the lines of which at least one runs if the node does: those of its statement, or of its function if it is
+ * part of the signature. A type has none. Returns undefined outside functions, where code runs when the file loads.
+ */
+export function runningLinesOf(node: ts.Node): readonly number[] | undefined {
+  if (ts.findAncestor(node, ts.isPartOfTypeNode)) return [];
+  if (node.kind === ts.SyntaxKind.CloseBraceToken) return [lineOf(node)];
+  if (!ts.findAncestor(node, ts.isFunctionLike)) return undefined;
+  const unit = ts.findAncestor(node, (one) => ts.isStatement(one) || ts.isFunctionLike(one)) ?? node;
+  const first = lineOf(unit);
+  const last = unit.getSourceFile().getLineAndCharacterOfPosition(unit.end).line + 1;
+  return Array.from({ length: last - first + 1 }, (_, i) => first + i);
 }

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
-import type { Plugin } from 'esbuild';
-import { referencesIn } from '../../workbook/reference-in.ts';
+import { build, type Plugin } from 'esbuild';
+import { referencesIn } from '../../workbook/solutions.ts';
 import { archivePlugin } from '../../workbook/archive.ts';
 import { harnessShimSource } from './compile-script.ts';
 import type { SubmissionTarget } from './compile-submission.ts';

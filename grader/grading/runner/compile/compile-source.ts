@@ -2,25 +2,22 @@ import { isBuiltin } from 'node:module';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Program } from 'acorn';
-import { build } from 'esbuild';
-import type { BuildFailure, BuildResult, Message, Plugin } from 'esbuild';
-import type { LoadProblem, Task } from '../../results/model.ts';
-import { nearest } from '../../../base/text/nearest.ts';
-import { harnessShimSource, toScript, type CompiledForm, type CompiledScript } from './compile-script.ts';
-import { HARNESS_NAME } from './harness-name.ts';
+import { build, type BuildFailure, type BuildResult, type Message, type Plugin } from 'esbuild';
+import { NODE_TARGET } from '../../../base/node-version.js';
 import { findMissingBrace } from '../../../base/source/find-missing-brace.ts';
-import { pathIn } from '../../../base/system/path-in.ts';
+import { pathIn } from '../../../base/system/relative-paths.ts';
+import { nearest } from '../../../base/text/typos.ts';
+import type { LoadProblem, Task } from '../../results/model.ts';
+import { findPortabilityProblem } from '../portability/find-problem.ts';
 import { codeFrame, excerpt } from './code-frame.ts';
-import { exportConstantsSource } from './export-constants.ts';
+import { harnessShimSource, toScript, type CompiledForm, type CompiledScript } from './compile-script.ts';
+import { exportConstantsSource, exportReplacerSource } from './export-hooks.ts';
 import { reexport } from './exported-names.ts';
-import { exportReplacerSource } from './export-replacer.ts';
+import { HARNESS_NAME } from './harness-name.ts';
 import { COUNT_ITERATION, insertLoopCounters } from './insert-loop-counters.ts';
 import { isStateless } from './module-state.ts';
 import { parseCode } from './parse-code.ts';
 import { inlineSourceMap } from './source-map.ts';
-import { findStubs } from './find-stubs.ts';
-import { findPortabilityProblem } from '../portability/find-problem.ts';
-import { NODE_TARGET } from '../../../base/node-version.js';
 
 const IMPORT_PLUGIN = 'submission-imports';
 /** A generated module that refers to `HARNESS_NAME`, so that esbuild renames a learner's variable of that name. */
@@ -266,4 +263,13 @@ function withSourceMap(module: CompiledScript, file: string): string {
 
 function outputOf({ outputFiles }: BuildResult<{ write: false }>, extension: string): string {
   return outputFiles.find(({ path }) => path.endsWith(extension))?.text ?? '';
+}
+
+/** Matches the compiler's output, which has no comments between statements and may add a number to the name. */
+const STUB_CALL = /\bnotWritten\d*\("([\w$.]+)"\)/g;
+
+/** Returns the exports that are stubs in a compiled file. */
+function findStubs(compiled: string, exports: readonly string[]): readonly string[] {
+  const stubs = new Set(Array.from(compiled.matchAll(STUB_CALL), ([, name]) => name));
+  return exports.filter((name) => stubs.has(name));
 }

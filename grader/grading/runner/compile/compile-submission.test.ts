@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect, test, vi } from 'vitest';
-import { wrapModuleFunctions, type Callable, type Module } from '../../../harness/cluster/exchange.ts';
+import { wrapModuleFunctions, type Callable, type Module } from '../../../harness/cluster/wrap-functions.ts';
 import type { LoadProblem, TaskManifest } from '../../results/model.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import type { CompiledForm, CompiledScript } from './compile-script.ts';

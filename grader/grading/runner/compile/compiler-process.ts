@@ -1,5 +1,5 @@
 import { fork, type ChildProcess } from 'node:child_process';
-import { pathIn } from '../../../base/system/path-in.ts';
+import { pathIn } from '../../../base/system/relative-paths.ts';
 import { killTree, processTreeOptions } from '../../../base/system/platform.ts';
 import type { CompilerMessage, CompilerReply } from './compile-child.ts';
 import type { CompileResult } from './compile-source.ts';

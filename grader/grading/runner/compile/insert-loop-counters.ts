@@ -4,7 +4,7 @@ import type { AnyNode, Position, Program, SourceLocation } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import type { CompiledScript } from './compile-script.ts';
 import { HARNESS_NAME } from './harness-name.ts';
-import { freshName } from './fresh-name.ts';
+import { freshName } from './instrumentation.ts';
 import { parseCode } from './parse-code.ts';
 
 /** The start of the name of the variable in which a loop counts its iterations. */

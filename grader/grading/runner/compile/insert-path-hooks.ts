@@ -3,9 +3,15 @@ import { full, fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
 import { SET_PATH_HOOKS, type SourceOutline, type Statement } from '../../../explain/recorder/statements.ts';
 import type { CompiledForm, CompiledScript } from './compile-script.ts';
-import { freshName } from './fresh-name.ts';
+import {
+  freshName,
+  enclosingFunction,
+  exportSource,
+  isPrint,
+  readSourceMap,
+  type SourcePositions,
+} from './instrumentation.ts';
 import { isLoopCounter, withoutCounter } from './insert-loop-counters.ts';
-import { enclosingFunction, exportSource, isPrint, readSourceMap, type SourcePositions } from './instrumentation.ts';
 import { branchesAround, branchesOfIf, enclosingLoop } from './outline-branches.ts';
 import { ExpressionOutliner, UNOBSERVED_NAME } from './outline-expression.ts';
 

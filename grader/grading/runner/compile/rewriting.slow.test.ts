@@ -1,7 +1,7 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import type { Callable } from '../../../harness/cluster/exchange.ts';
+import type { Callable } from '../../../harness/cluster/wrap-functions.ts';
 import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts';
 import { sample } from '../../../testing/sample.ts';
 import { toScript, type CompiledScript } from './compile-script.ts';

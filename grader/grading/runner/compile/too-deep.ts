@@ -1,5 +1,5 @@
 import type { Task } from '../../results/model.ts';
-import { pathIn } from '../../../base/system/path-in.ts';
+import { pathIn } from '../../../base/system/relative-paths.ts';
 import type { CompileResult } from './compile-source.ts';
 
 /** The result for a file that overflowed the compiler's stack. */

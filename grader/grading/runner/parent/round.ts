@@ -1,6 +1,6 @@
 import type { TestLine } from '../../../harness/suite/outcome.ts';
 import { SLOW_START } from '../../../harness/suite/termination.ts';
-import { firstOpenStep } from '../../results/current-step.ts';
+import { firstOpenStep } from '../../results/lesson-steps.ts';
 import type { Task, TaskResult, RunResult } from '../../results/model.ts';
 import type { ChildLine, Job } from '../job.ts';
 import type { SuiteProcess, ChildExit } from '../backend.ts';

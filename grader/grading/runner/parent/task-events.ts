@@ -1,8 +1,6 @@
-import { failedTestsOf } from '../../results/counterexample.ts';
-import { testsSoFar } from '../../results/current-step.ts';
-import { priorityOf } from '../../results/lesson-steps.ts';
+import { failedTestsOf, isSettled } from '../../results/counterexample.ts';
+import { testsSoFar, priorityOf } from '../../results/lesson-steps.ts';
 import type { RunResult, Task, TaskResult } from '../../results/model.ts';
-import { isSettled } from '../../results/settled-failure.ts';
 import type { Unit, RunListener } from './round.ts';
 
 /** Wraps a listener so that test events trigger its `onCounterexample` and `onTask`. */

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
-import { isSolved } from '../../results/is-conclusive.ts';
+import { isSolved } from '../../results/verdicts.ts';
 import type { LoadProblem, ReplacedPart, Task, TaskResult, TestResult } from '../../results/model.ts';
-import { pathIn } from '../../../base/system/path-in.ts';
+import { pathIn } from '../../../base/system/relative-paths.ts';
 
 /**
  * Builds a task's result from its test results so far. `replacedParts` lists the learner's earlier solutions that were

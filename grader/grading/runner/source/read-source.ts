@@ -1,7 +1,7 @@
 import { lstat, readFile, stat } from 'node:fs/promises';
 import { decodeText } from '../../../base/text/decode-text.ts';
 import type { LoadProblem } from '../../results/model.ts';
-import { shortId } from '../../workbook/task-id.ts';
+import { shortId } from '../../workbook/task-names.ts';
 import { taskIdOf } from '../../workbook/task-folders.ts';
 import { SOURCE_BYTES_MAX } from '../../workbook/source-limit.ts';
 

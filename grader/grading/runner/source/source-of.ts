@@ -1,5 +1,5 @@
 import type { LoadProblem, Task } from '../../results/model.ts';
-import { pathIn } from '../../../base/system/path-in.ts';
+import { pathIn } from '../../../base/system/relative-paths.ts';
 import type { CompiledForm } from '../compile/compile-script.ts';
 import { readUntrustedFile } from './read-untrusted-file.ts';
 import { readSource } from './read-source.ts';

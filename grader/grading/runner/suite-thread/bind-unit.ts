@@ -1,4 +1,4 @@
-import type { LoggedBinding } from '../../../explain/case-log.ts';
+import type { LoggedBinding } from '../../../explain/counterexamples.ts';
 import { InvariantError } from '../../../harness/kernel/invariant.ts';
 import { isStrict } from '../../../harness/suite/suite-run/explainer.ts';
 import type { LoadedModule } from '../../../harness/protocol/node-factory.ts';

@@ -1,10 +1,8 @@
-import { type Priority, simplestFailure } from '../../../explain/counterexamples.ts';
-import type { CaseLog, FailedTest } from '../../../explain/case-log.ts';
+import { simplestFailure, type Priority, type CaseLog, type FailedTest } from '../../../explain/counterexamples.ts';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
-import { hasCheckpoints, firstOpenStep, type EndedTest } from '../../results/current-step.ts';
-import { priorityOf } from '../../results/lesson-steps.ts';
+import { hasCheckpoints, firstOpenStep, priorityOf, type EndedTest } from '../../results/lesson-steps.ts';
 import type { ManifestTest } from '../../results/model.ts';
-import { isSettled } from '../../results/settled-failure.ts';
+import { isSettled } from '../../results/counterexample.ts';
 import { SEPARATE_SUITE, type JobUnit, type Job } from '../job.ts';
 import { isOwnFailure } from '../own-failure.ts';
 

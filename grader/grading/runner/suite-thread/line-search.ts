@@ -1,8 +1,7 @@
 import { connectRecorder } from '../../../explain/recorder/path-recorder.ts';
 import { setStepObserver } from '../../../harness/cluster/step-observer.ts';
 import { InvariantError } from '../../../harness/kernel/invariant.ts';
-import { simplestFailure } from '../../../explain/counterexamples.ts';
-import type { CaseLog } from '../../../explain/case-log.ts';
+import { simplestFailure, type CaseLog } from '../../../explain/counterexamples.ts';
 import { observeFailure } from '../../../explain/observe-failure.ts';
 import type { SuiteBinding } from '../../../harness/suite/binding.ts';
 import { MonitoredCodeHost } from '../../../harness/suite/monitored-code-host.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sampleMistakes } from '../../../tools/measurements/faulty-programs.ts';
+import { sampleMistakes } from '../../../tools/measurements/diagnoses.ts';
 import { gradeCode, listedLines, root } from '../../../testing/grade-code.ts';
 import { discover } from '../../workbook/discover.ts';
 import { sample } from '../../../testing/sample.ts';

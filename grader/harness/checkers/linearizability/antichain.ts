@@ -1,5 +1,4 @@
-import { dominates, isCovered, isDone, resultSetOf, type Configuration } from './configuration.ts';
-import type { ResultSets } from './result-sets.ts';
+import { dominates, isCovered, isDone, resultSetOf, type Configuration, type ResultSets } from './configuration.ts';
 
 /**
  * Counts the options that a configuration leaves open, so that it weighs more than any different one that it dominates.

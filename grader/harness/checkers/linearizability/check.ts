@@ -2,7 +2,7 @@ import { defined } from '../../kernel/invariant.ts';
 import type { Plain } from '../../node/plain.ts';
 import { IMPOSSIBLE, TransitionTable, type CallKind } from './transition-table.ts';
 import { Frontier } from './frontier.ts';
-import { ResultSets } from './result-sets.ts';
+import { ResultSets } from './configuration.ts';
 import type { Operation, Specification } from './specification.ts';
 
 export type Verdict =

@@ -14,13 +14,13 @@ import {
   statusAt,
   unusedCount,
   withResultSet,
+  ResultSets,
   type IndefiniteCounts,
   type Status,
 } from './configuration.ts';
 import { TransitionTable } from './transition-table.ts';
 import { Frontier } from './frontier.ts';
 import { toCompletion, toHistoryEvent, type HistoryEvent } from './history.ts';
-import { ResultSets } from './result-sets.ts';
 import { formatAlternatives, callNoun, resultText, resultTexts } from './format.ts';
 import { registerSpecification, type Specification } from './specification.ts';
 import type { ProtocolTypes } from '../../trace/typed-events.ts';

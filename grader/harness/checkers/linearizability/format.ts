@@ -1,4 +1,4 @@
-import { withAbridgedStrings } from '../../kernel/long-string.ts';
+import { withAbridgedStrings } from '../../kernel/abridged-text.ts';
 import { canonicalText } from '../../kernel/plain.ts';
 import type { KvOperation, KvReply } from '../../node/kv.ts';
 import type { Plain } from '../../node/plain.ts';

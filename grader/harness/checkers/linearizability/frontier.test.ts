@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import { isCovered, isDone } from './configuration.ts';
+import { isCovered, isDone, ResultSets } from './configuration.ts';
 import { Frontier } from './frontier.ts';
-import { ResultSets } from './result-sets.ts';
 import { registerSpecification } from './specification.ts';
 import { TransitionTable } from './transition-table.ts';
 

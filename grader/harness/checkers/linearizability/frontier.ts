@@ -12,10 +12,11 @@ import {
   withoutKind,
   withResultSet,
   withStatus,
+  NO_RESULTS,
   type Configuration,
   type IndefiniteCounts,
+  type ResultSets,
 } from './configuration.ts';
-import { NO_RESULTS, type ResultSets } from './result-sets.ts';
 import { ReturnSearch, withNoOpResult, type PendingOperation, type SearchContext } from './return-search.ts';
 import { ACCEPTED, INITIAL, type CallKind, type TransitionTable } from './transition-table.ts';
 

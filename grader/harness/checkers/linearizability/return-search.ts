@@ -14,10 +14,11 @@ import {
   withAllCovered,
   withResultSet,
   withStatus,
+  NO_RESULTS,
   type Configuration,
   type Status,
+  type ResultSets,
 } from './configuration.ts';
-import { NO_RESULTS, type ResultSets } from './result-sets.ts';
 import { IMPOSSIBLE, INITIAL, type CallKind, type TransitionTable } from './transition-table.ts';
 
 export interface PendingOperation {

@@ -1,5 +1,5 @@
 import { ContractError } from '../../cluster/code-error.ts';
-import type { Callable } from '../../cluster/exchange.ts';
+import type { Callable } from '../../cluster/wrap-functions.ts';
 import { isRecord } from '../../kernel/plain.ts';
 import { copyText, safeCopy } from '../../protocol/safe-copy.ts';
 import { andThen } from '../../node/eventually.ts';

@@ -4,8 +4,7 @@ import { bindTo } from '../../../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../../../testing/harness/reference-parts.ts';
 import { generateRunConditions } from '../../cluster/run-conditions.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
-import { commonDimensions } from './dimensions.ts';
-import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
+import { commonDimensions, drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
 
 const { commitment } = allReferenceParts;
 const space: ConfigurationSpace = {

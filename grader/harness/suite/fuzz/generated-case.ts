@@ -2,8 +2,7 @@ import { isEndlessLoop } from '../../cluster/code-error.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
 import type { SuiteRun } from '../suite-run.ts';
 import type { TestFailure } from '../test-failure.ts';
-import { recordChoices, replayChoices, type Choices } from './choices.ts';
-import { shrinkChoices } from './shrink-choices.ts';
+import { recordChoices, replayChoices, shrinkChoices, type Choices } from './choices.ts';
 
 /**
  * A source of generated test cases.

@@ -1,7 +1,7 @@
 import type { IdleEnding, Outage, Scenario } from '../../cluster/scenario.ts';
 import type { FaultKind, FaultTarget } from '../../fault-injection/fault-schedule.ts';
 import type { Random } from '../../kernel/random.ts';
-import type { Simulated } from '../simulate.ts';
+import type { Simulated } from '../verbs/simulate.ts';
 import { drawConfiguration, simulationOf, type Configuration, type ConfigurationSpace } from './space.ts';
 
 // Some protocols define no convergence. Single-decree Paxos informs only a majority, and PBFT would need state

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../cluster/scenario.ts';
 import type { Random } from '../../kernel/random.ts';
-import type { Simulated } from '../simulate.ts';
+import type { Simulated } from '../verbs/simulate.ts';
 
 /** The values of each quantity that runs vary. The first value is the cheapest to simulate and the easiest to follow. */
 export type Axes = Readonly<Record<string, readonly (string | number)[]>>;

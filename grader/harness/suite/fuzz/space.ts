@@ -1,11 +1,13 @@
+import { serversOf } from '../../cluster/run-conditions.ts';
 import type { IdleEnding, Outage, Scenario, Workload } from '../../cluster/scenario.ts';
+import type { SearchTarget } from '../../cluster/search/search-target.ts';
+import { instantDisk } from '../../disk/disk.ts';
 import type { FaultKind } from '../../fault-injection/fault-schedule.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Milliseconds } from '../../node/node.ts';
-import type { Simulated } from '../simulate.ts';
+import type { Simulated } from '../verbs/simulate.ts';
 import { drawSubset } from './generators.ts';
 import type { Rounds } from './rounds.ts';
-import type { SearchTarget } from '../../cluster/search/search-target.ts';
 
 /** The fields of a scenario, flattened so that each can be overridden separately. */
 export interface Settings extends Omit<Scenario, 'name' | 'faults' | 'workload' | 'idle'>, Omit<Workload, 'command'> {
@@ -141,3 +143,45 @@ function describeOutage(outage: Outage): string {
   if (outage.do !== 'isolate') return `${node} ${outage.do === 'crash' ? 'crashes' : 'is paused'}`;
   return `${node} ${{ both: 'is cut off', in: 'receives nothing', out: 'reaches nobody' }[outage.way]}`;
 }
+
+/** Dimensions that suit most protocols. Levels that can prevent progress set `stabilizes`. */
+export const commonDimensions = {
+  links: {
+    'ordinary links': {},
+    'constant delays': { network: { delayMsMin: 5, delayMsMax: 5 } },
+    'very fast links': { network: { delayMsMin: 1, delayMsMax: 2 } },
+    'unreliable links': { network: { loss: 0.05, duplication: 0.1, late: 0.1 }, stabilizes: true },
+    'many duplicates': { network: { duplication: 0.5, lateMsMax: 80 }, stabilizes: true },
+    'slow links': { network: { delayMsMin: 10, delayMsMax: 70 }, stabilizes: true },
+    'heavy loss': { network: { loss: 0.3 }, stabilizes: true },
+    'very late messages': { network: { loss: 0.05, duplication: 0.2, late: 0.3, lateMsMax: 1200 }, stabilizes: true },
+  },
+  disks: {
+    'fast disks': {},
+    'instant writes': { disk: instantDisk },
+    'slow disks': { disk: { writeMsMin: 5, writeMsMax: 15 }, stabilizes: true },
+    'erratic disks': { disk: { writeMsMin: 0, writeMsMax: 60 }, stabilizes: true },
+  },
+  clocks: {
+    'exact clocks': {},
+    'drifting clocks': (settings, random) => ({
+      clockRates: Object.fromEntries(serversOf(settings).map((id) => [id, random.pick([0.8, 0.9, 1, 1.1, 1.2])])),
+    }),
+  },
+  length: {
+    'a short run': {},
+    // Large clusters get less time, so that runs cost about the same.
+    'a long run': ({ servers }) => ({ forMs: Math.round(20_000 / Math.max(3, servers)) }),
+  },
+  faultRate: {
+    'occasional faults': {},
+    'frequent faults': { faultEveryMs: 80 },
+    'lasting faults': { faultEveryMs: 900 },
+  },
+  load: {
+    'steady requests': {},
+    'rare requests': { everyMs: 700 },
+    'heavy load': { everyMs: 20 },
+    'bursts of requests': { everyMs: 500, burst: 12 },
+  },
+} as const satisfies Record<string, Dimension>;

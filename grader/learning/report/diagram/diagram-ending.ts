@@ -5,9 +5,9 @@ import type { ValueNames } from '../../../explain/diagram/value-names.ts';
 import { isClient } from '../../../harness/node/node.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { describeClientReply } from '../../../explain/transcript/describe.ts';
-import { describeDifference } from '../views/difference.ts';
-import { readableText } from '../views/readable-text.ts';
-import { citeRule } from '../views/rule-text.ts';
+import { describeDifference } from '../views/failure/difference.ts';
+import { readableText } from '../views/failure/readable-text.ts';
+import { citeRule } from '../views/failure/rule-text.ts';
 
 /** Describes the failure that ends a drawn run, in the notation of a result's summary and with the diagram's value names. */
 export function diagramEndingOf(

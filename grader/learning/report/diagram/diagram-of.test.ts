@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { encode } from '../../../harness/kernel/codec.ts';
+import { encode } from '../../../harness/kernel/json.ts';
 import { traceTail } from '../../../explain/transcript/trace-tail.ts';
 import type { FailedTestResult } from '../../../grading/results/counterexample.ts';
 import type { Cause } from '../../../grading/results/model.ts';
 import { exampleRun, exampleTrace } from '../../../testing/example-run.ts';
 import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
-import { headlineOf } from '../views/headline.ts';
+import { headlineOf } from '../views/failure/headline.ts';
 import { diagramOf } from './diagram-of.ts';
 
 const cause = {

@@ -1,4 +1,4 @@
-import { decode, type Json } from '../../../harness/kernel/codec.ts';
+import { decode, type Json } from '../../../harness/kernel/json.ts';
 import { frozenCopy } from '../../../harness/kernel/plain.ts';
 import { spansOperation } from '../../../explain/faulty-event.ts';
 import type { Failure } from '../../../explain/failure.ts';
@@ -6,9 +6,8 @@ import type { RunEnding } from '../../../explain/run-transcript.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { withReliableCause } from '../../../grading/results/reliable-cause.ts';
 import type { Cause } from '../../../grading/results/model.ts';
-import { storedHeadlineOf } from '../views/headline.ts';
-import { withLine } from '../views/with-line.ts';
-import { faultMarkOf, type FaultMark } from '../views/fault-mark.ts';
+import { storedHeadlineOf } from '../views/failure/headline.ts';
+import { withLine, faultMarkOf, type FaultMark } from '../views/failure/fault-place.ts';
 import type { Diagram, FaultyCall, DiagramRow } from '../../../explain/diagram/diagram.ts';
 import { diagramEndingOf } from './diagram-ending.ts';
 import { drawRun } from '../../../explain/diagram/draw-run.ts';

@@ -48,3 +48,35 @@ export function classroom50({ noGradeReason, tests, points, maxPoints }: ReportC
 function formatTimestamp(time: Date): string {
   return time.toISOString().replace(/\.\d+Z$/, 'Z');
 }
+
+/**
+ * Reads the submission metadata that the course platform Classroom 50 passes to an autograder in the environment.
+ * Returns undefined elsewhere. The timestamps are placeholders, which the platform overwrites.
+ */
+export function classroomSubmission(env: NodeJS.ProcessEnv, now: Date): ClassroomSubmission | undefined {
+  const {
+    CLASSROOM,
+    ASSIGNMENT,
+    ASSIGNMENT_TYPE,
+    OWNER,
+    USERNAME,
+    SUBMISSION_TAG,
+    COMMIT_URL,
+    RELEASE_URL,
+    REVIEW_URL,
+  } = env;
+  const owner = OWNER || USERNAME;
+  if (!CLASSROOM || !ASSIGNMENT || !owner || !SUBMISSION_TAG || !COMMIT_URL || !RELEASE_URL) return undefined;
+  return {
+    classroom: CLASSROOM,
+    assignment: ASSIGNMENT,
+    assignmentType: ASSIGNMENT_TYPE || 'individual',
+    owner,
+    submission: SUBMISSION_TAG,
+    commit: COMMIT_URL,
+    release: RELEASE_URL,
+    review: REVIEW_URL || COMMIT_URL,
+    submittedAt: now,
+    gradedAt: now,
+  };
+}

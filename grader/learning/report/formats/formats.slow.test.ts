@@ -8,7 +8,7 @@ import { everyOutcome } from '../../../testing/every-outcome.ts';
 import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import type { ClassroomSubmission } from './classroom50.ts';
-import { csvTable } from './csv-table.ts';
+import { csvTable } from './csv.ts';
 import { truncateText } from './truncate.ts';
 import { formatNamed, formats } from './formats.ts';
 import { escapeWorkflowCommands } from './github.ts';

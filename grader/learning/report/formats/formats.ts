@@ -1,7 +1,7 @@
 import type { Discovery, Results } from '../../../grading/results/model.ts';
 import type { PageFormat, PageOptions } from '../html/page.ts';
 import { jsonReport } from '../json.ts';
-import { withClassMark, type ClassMark } from './class-mark.ts';
+import { withClassMark, reportCard, type ClassMark, type ReportCard } from './report-card.ts';
 import { classroom50, type ClassroomSubmission } from './classroom50.ts';
 import { BYTE_ORDER_MARK, csv } from './csv.ts';
 import { exercism } from './exercism.ts';
@@ -10,7 +10,6 @@ import { githubAnnotations } from './github.ts';
 import { gradescope } from './gradescope.ts';
 import { junit } from './junit.ts';
 import { prairielearn } from './prairielearn.ts';
-import { reportCard, type ReportCard } from './report-card.ts';
 import { readTestCode } from './test-code.ts';
 
 /** The input to every output format. */

@@ -1,4 +1,4 @@
-import { REFERENCES_NOTICE } from '../../../grading/results/grades-references.ts';
+import { REFERENCES_NOTICE } from '../../../grading/results/reference-results.ts';
 import type { CardTask, ReportCard } from './report-card.ts';
 
 type Command = 'error' | 'warning' | 'notice';

@@ -1,5 +1,5 @@
-import { plural } from '../../../base/text/plural.ts';
-import { withheldPointsText } from '../views/withheld-text.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { withheldPointsText } from '../views/result-notices.ts';
 import { totalOf, type CardTask, type CardTest, type ReportCard } from './report-card.ts';
 
 /**

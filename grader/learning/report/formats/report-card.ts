@@ -1,21 +1,22 @@
-import { sum } from '../../../base/sum.ts';
-import { gradesReferences } from '../../../grading/results/grades-references.ts';
-import { namedMistakes } from '../views/slip-hints.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { sum } from '../../../base/arithmetic.ts';
+import { pathIn } from '../../../base/system/relative-paths.ts';
+import { escapeText } from '../../../base/text/escape.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
 import type { Results, TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { isFaultyPlace, lineToOpen, placeOf } from '../../../grading/results/place.ts';
-import { escapeText } from '../../../base/text/escape.ts';
-import { failureLines } from '../terminal/failure-lines.ts';
-import { failureView } from '../views/failure-view.ts';
-import { plain } from '../terminal/paint.ts';
-import { pathIn } from '../../../base/system/path-in.ts';
-import { taskViewLines } from '../terminal/task-lines.ts';
-import type { Points } from '../../../grading/results/total-points.ts';
-import { taskView, titleOfTask } from '../views/view.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import type { Points } from '../../../grading/results/points.ts';
+import { gradesReferences } from '../../../grading/results/reference-results.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
+import { isNotWritten } from '../../../grading/results/verdicts.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
+import { failureLines } from '../terminal/failure-lines.ts';
+import { plain } from '../terminal/layout/paint.ts';
+import { taskViewLines } from '../terminal/task-lines.ts';
+import { failureView } from '../views/failure/failure-view.ts';
 import { TEXT } from '../views/shared-texts.ts';
+import { namedMistakes } from '../views/slip-hints.ts';
+import { taskView, titleOfTask } from '../views/view.ts';
 
 /**
  * A format-neutral summary of a grading, for export to other systems. Each test earns all of its points or none. Plain
@@ -196,5 +197,57 @@ function describeFailure({ failure }: TestResult, { file, problem }: TaskResult,
     reason: failureLines({ ...withoutOutput, history: null, schedule: [] }, WIDTH).join('\n'),
     message: failureLines(withoutOutput, WIDTH).join('\n'),
     output: view.output.join('\n'),
+  };
+}
+
+/** The mark that `grade class` has decided, which may differ from the tests' points. */
+export interface ClassMark extends Points {
+  /** The cause of any difference. */
+  readonly adjustedBy: 'late penalty' | 'instructor';
+}
+
+const ADJUSTMENT_NAMES = { 'late penalty': 'Late penalty', instructor: 'Mark set by your instructor' } as const;
+
+/** Makes the mark the card's total. Some platforms add up the tests, so the difference becomes one more test. */
+export function withClassMark(card: ReportCard, { points, maxPoints, adjustedBy }: ClassMark): ReportCard {
+  // A file that can't be loaded has a mark too.
+  const marked = { ...card, points, maxPoints, isLoaded: true };
+  const difference = Math.round(100 * (points - card.points)) / 100;
+  if (difference === 0) return marked;
+  const name = ADJUSTMENT_NAMES[adjustedBy];
+  const text = `${name}: your mark is ${points} of ${plural(maxPoints, 'point')}. The tests gave ${card.points}.`;
+  const test: CardTest = {
+    task: 'mark',
+    suite: 'mark',
+    name,
+    title: name,
+    label: name,
+    source: 'your course',
+    points: difference,
+    maxPoints: 0,
+    outcome: difference < 0 ? 'failed' : 'passed',
+    isUnwritten: false,
+    headline: text,
+    reason: text,
+    message: text,
+    finding: name,
+    output: '',
+    file: card.tasks[0]?.file ?? '',
+    line: null,
+  };
+  const task: CardTask = {
+    fullId: 'mark',
+    id: 'mark',
+    title: name,
+    file: test.file,
+    problem: null,
+    mistake: null,
+    tests: [test],
+  };
+  return {
+    ...marked,
+    summary: `${text}\n\n${card.summary}`,
+    tasks: [...card.tasks, task],
+    tests: [...card.tests, test],
   };
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseManifest, publicSuitesOf } from '../../../grading/workbook/manifest.ts';
 import type { Results } from '../../../grading/results/model.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
 import { nameOfTest } from '../../../grading/results/test-title.ts';
 

@@ -1,6 +1,5 @@
 import type { BuildOptions } from 'esbuild';
-import { BROWSER_TARGET } from '../../../base/browser-target.ts';
-import { JSX_OPTIONS } from '../../../base/jsx-options.ts';
+import { BROWSER_TARGET, JSX_OPTIONS } from '../../../base/browser-build-options.ts';
 
 /** The options of all scripts and style sheets for browsers. */
 export const BROWSER_BUILD = {

@@ -1,13 +1,13 @@
-import { gradesReferences } from '../../../grading/results/grades-references.ts';
+import { gradesReferences } from '../../../grading/results/reference-results.ts';
 import type { Results } from '../../../grading/results/model.ts';
 import { firstParagraph } from '../../study/sections.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { percentOf } from '../../../base/percent-of.ts';
-import { totalPoints } from '../../../grading/results/total-points.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { percentOf } from '../../../base/arithmetic.ts';
+import { totalPoints } from '../../../grading/results/points.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { EndingView } from '../views/ending-view.ts';
-import { lessonAddress } from '../views/lesson-address.ts';
+import { lessonAddress } from '../views/next-view.ts';
 import type { TaskGroup, TaskRow } from '../views/map-view.ts';
 import { overviewOf, type Focus, type Overview } from '../views/overview.ts';
 import { STEP_MARKS, type StandingStep } from '../views/standing.ts';

@@ -14,7 +14,7 @@ import { isWalkthrough, withoutFolds } from '../../study/folds.ts';
 import { smallWorkbook } from '../../../testing/small-workbook.ts';
 import { renderFeedback, renderReport } from './page.ts';
 import { emptyWorkbook } from '../../study/workbook.ts';
-import { plain } from '../terminal/paint.ts';
+import { plain } from '../terminal/layout/paint.ts';
 import { runLines } from '../terminal/run-lines.ts';
 import { screenLines } from '../terminal/screen-lines.ts';
 import { version } from '../../../../package.json';

@@ -2,12 +2,11 @@ import type { EntryStatus, GridEntry } from '../../../explain/diagram/grid-model
 import type { PictureLogs, RunPicture, ValueList } from '../../../explain/diagram/picture.ts';
 import { eraClass } from '../diagram/era-class.ts';
 import { historyLines } from '../terminal/history-lines.ts';
-import { plain } from '../terminal/paint.ts';
+import { plain } from '../terminal/layout/paint.ts';
 import { pictureLines } from '../terminal/picture-lines.ts';
-import type { CounterexampleView } from '../views/counterexample-view.ts';
-import type { FailureView } from '../views/failure-view.ts';
+import type { CounterexampleView } from '../views/failure/counterexample-view.ts';
+import type { FailureView } from '../views/failure/failure-view.ts';
 import type { TaskView, TestView } from '../views/view.ts';
-import { piecesOf, type TextPiece } from './text-pieces.ts';
 
 /** The widths of drawings in text. That of a counterexample fits the result pane of the site. */
 const COLUMNS = { counterexample: 64, failure: 96 } as const;
@@ -140,4 +139,17 @@ function keyOf(logs: PictureLogs): readonly PictureItem[] {
   return statuses
     .filter((status) => logs.entries.flat().some((entry) => entry?.status === status))
     .map((status) => entryItem({ text: '', era: undefined, status }, logs));
+}
+
+/** A part of a sentence. A page moves a list to the next line as a whole. */
+export interface TextPiece {
+  readonly text: string;
+  readonly isList: boolean;
+}
+
+/** A short list such as the log `[1 1 2]`, with the punctuation that touches it. A long one may wrap. */
+const SHORT_LIST = /([({]*\[[^[\]\s]{1,20} [^[\]\n]{1,30}\][)},.;]*)/;
+
+function piecesOf(text: string): readonly TextPiece[] {
+  return text.split(SHORT_LIST).flatMap((piece, i) => (piece === '' ? [] : { text: piece, isList: i % 2 === 1 }));
 }

@@ -4,7 +4,7 @@ import type { NamedDiagram } from '../../../explain/diagram/diagram.ts';
 import { diagramOf } from '../diagram/diagram-of.ts';
 import { shownDiagram } from '../diagram/shown-diagram.ts';
 import type { RunResult, TestResult } from '../../../grading/results/model.ts';
-import { historyView } from '../views/history-view.ts';
+import { historyView } from '../views/failure/history-view.ts';
 import { anchorOf } from '../views/view.ts';
 import { bundleInline } from './inline-bundle.ts';
 

@@ -1,12 +1,17 @@
 import { diagramOfTranscript } from '../diagram/diagram-of.ts';
 import type { RunResult, TaskResult } from '../../../grading/results/model.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { renderTemplate } from './page.ts';
 import { diagramDataElement, loadViewer } from './pictures.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { countRunEvents, isRunOfFailure, replayedRuns, type ReplayedRun } from '../views/replayed-runs.ts';
-import { transcriptAsLines } from '../views/transcript-columns.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import {
+  countRunEvents,
+  isRunOfFailure,
+  replayedRuns,
+  transcriptAsLines,
+  type ReplayedRun,
+} from '../views/failure/transcripts.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 
 /**

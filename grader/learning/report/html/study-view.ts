@@ -3,7 +3,7 @@ import type { Comparison } from '../../study/comparison.ts';
 import { listLessons } from '../../study/lesson.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { cardAnchor } from '../views/own-mistakes.ts';
 import type { Prose } from './prose-html.ts';
 

@@ -1,10 +1,10 @@
-import type { CounterexampleView } from '../views/counterexample-view.ts';
-import { blankLine, type Block } from './blocks.ts';
-import type { Layout } from './paint.ts';
-import type { CodeView } from '../views/code-view.ts';
+import type { CounterexampleView } from '../views/failure/counterexample-view.ts';
+import { blankLine, type Block } from './layout/blocks.ts';
+import type { Layout } from './layout/paint.ts';
+import type { CodeView } from '../views/failure/code-view.ts';
 import { CODE_SECTION, pathBlocks } from './path-lines.ts';
 import { pictureLines } from './picture-lines.ts';
-import { widthOf, wrapAfter } from './wrap.ts';
+import { widthOf, wrapAfter } from './layout/wrap.ts';
 
 /** What a screen adds to a counterexample. */
 interface Additions {

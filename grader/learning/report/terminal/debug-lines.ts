@@ -1,7 +1,7 @@
 import type { TestResult } from '../../../grading/results/model.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import type { ReportOptions } from './paint.ts';
-import { wrap, wrapAfter } from './wrap.ts';
+import type { ReportOptions } from './layout/paint.ts';
+import { wrap, wrapAfter } from './layout/wrap.ts';
 
 /** The default Node.js inspector port, which debuggers discover automatically. */
 export const DEBUG_PORT = 9229;

@@ -1,14 +1,14 @@
 import type { FuzzProgress } from '../../../grading/results/fuzz-test.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { TEXT } from '../views/shared-texts.ts';
 import { taskView } from '../views/view.ts';
-import type { ReportOptions } from './paint.ts';
+import type { ReportOptions } from './layout/paint.ts';
 import { explanationLines } from './screen-lines.ts';
 import { nextLines } from './task-lines.ts';
-import { wrapAfter } from './wrap.ts';
+import { wrapAfter } from './layout/wrap.ts';
 
 export interface FoundFailure {
   readonly seed: number;

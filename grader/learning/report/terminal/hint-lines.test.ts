@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { hintLevelLines } from './hint-lines.ts';
-import { plain } from './paint.ts';
+import { plain } from './layout/paint.ts';
 
 const result: TaskResult = {
   task: 'task-03-commitment',

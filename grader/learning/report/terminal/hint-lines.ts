@@ -1,18 +1,17 @@
 import { posix } from 'node:path';
 import type { Advice } from '../../../grading/diagnosis/advice.ts';
-import { capitalize } from '../../../base/text/capitalize.ts';
+import { capitalize } from '../../../base/text/grammar.ts';
 import { hasFuzzTest } from '../../../grading/results/fuzz-test.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { typeErrorsOf } from '../../../grading/results/type-errors.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { linkTargets } from '../../../base/markdown/markdown.ts';
-import type { Hint, HintSequence } from '../views/hints.ts';
-import type { HintedStep } from '../views/hinted-step.ts';
+import type { Hint, HintSequence, HintedStep } from '../views/hints.ts';
 import { formatTypeErrors } from '../views/type-errors-view.ts';
-import type { ReportOptions } from './paint.ts';
-import { proseLines } from './prose-lines.ts';
-import { wrap, wrapAfter } from './wrap.ts';
+import type { ReportOptions } from './layout/paint.ts';
+import { proseLines } from './layout/prose-lines.ts';
+import { wrap, wrapAfter } from './layout/wrap.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
 import { pointToStep, walkthroughTitle } from '../views/shared-texts.ts';
 

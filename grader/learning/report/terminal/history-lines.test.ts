@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ShownOperation } from '../../../harness/checkers/linearizability/explain.ts';
 import { historyLines } from './history-lines.ts';
-import { historyView } from '../views/history-view.ts';
-import { plain } from './paint.ts';
-import { widthOf } from './wrap.ts';
+import { historyView } from '../views/failure/history-view.ts';
+import { plain } from './layout/paint.ts';
+import { widthOf } from './layout/wrap.ts';
 
 const operation = (
   client: string,

@@ -1,6 +1,6 @@
 import type { HistoryBar, HistoryDiagram } from '../../../explain/diagram/history-diagram.ts';
-import type { Layout, Paint } from './paint.ts';
-import { padTo, widthOf, wrap } from './wrap.ts';
+import type { Layout, Paint } from './layout/paint.ts';
+import { padTo, widthOf, wrap } from './layout/wrap.ts';
 
 const WIDTH_MAX = 100;
 /** Minimum number of columns between consecutive endpoints (invocations and returns). */

@@ -3,7 +3,7 @@ import { fakeTask } from '../../../testing/fake-task.ts';
 import { steppedResult } from '../../../testing/stepped-result.ts';
 import { standingOfResult } from '../views/standing.ts';
 import { taskMap } from './map-lines.ts';
-import { plain } from './paint.ts';
+import { plain } from './layout/paint.ts';
 
 test('shows the step and the likely mistake or the question of each started task', () => {
   const tasks = ['task-01-a', 'task-02-b', 'task-03-c'].map((id) => fakeTask(id));

@@ -1,5 +1,5 @@
 import type { Discovery, Progress } from '../../../grading/results/model.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import {
   optionalStatuses,
   countedStatuses,
@@ -9,10 +9,9 @@ import {
 } from '../../progress/task-status.ts';
 import { formatTasksDone, completionText, formatScore, scoreNotes, totalScore } from '../views/progress-text.ts';
 import type { StandingSummary } from '../views/standing.ts';
-import { changedLines } from './changed-lines.ts';
-import { electiveLines } from './elective-lines.ts';
-import type { Paint, ReportOptions } from './paint.ts';
-import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
+import { changedLines, electiveLines } from './notice-lines.ts';
+import type { Paint, ReportOptions } from './layout/paint.ts';
+import { padTo, widthOf, wrap, wrapAfter } from './layout/wrap.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
 import { TEXT } from '../views/shared-texts.ts';
 

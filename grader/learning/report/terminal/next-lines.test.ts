@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { TaskStatus } from '../../progress/task-status.ts';
 import { fakeTask } from '../../../testing/fake-task.ts';
 import { nextLines } from './next-lines.ts';
-import { plain } from './paint.ts';
-import { widthOf } from './wrap.ts';
+import { plain } from './layout/paint.ts';
+import { widthOf } from './layout/wrap.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
 const task = fakeTask('task-03-commitment', {

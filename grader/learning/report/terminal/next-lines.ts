@@ -1,14 +1,13 @@
 import type { TaskStatus } from '../../progress/task-status.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { proseLines } from './prose-lines.ts';
+import { plural, formatList } from '../../../base/text/grammar.ts';
+import { proseLines } from './layout/prose-lines.ts';
 import { formatScore } from '../views/progress-text.ts';
-import { changedLines } from './changed-lines.ts';
-import type { ReportOptions } from './paint.ts';
-import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
+import { changedLines } from './notice-lines.ts';
+import type { ReportOptions } from './layout/paint.ts';
+import { padTo, readingWidth, widthOf, wrap } from './layout/wrap.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
-import { formatList } from '../../../base/text/format-list.ts';
 
 /** The recommendation of what to work on next. */
 export interface NextTaskAdvice {

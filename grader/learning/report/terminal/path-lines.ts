@@ -1,12 +1,12 @@
 import { basename } from 'node:path';
-import { plural } from '../../../base/text/plural.ts';
-import { textOfOrigin } from '../views/origin-view.ts';
-import type { PathRow, PathView } from '../views/path-view.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { textOfOrigin } from '../views/failure/origin-view.ts';
+import type { PathRow, PathView } from '../views/failure/path-view.ts';
 import { TEXT } from '../views/shared-texts.ts';
-import { linesOf, type Block } from './blocks.ts';
-import type { Layout } from './paint.ts';
-import { wrapCode } from './wrap-code.ts';
-import { widthOf, wrapAfter } from './wrap.ts';
+import { linesOf, type Block } from './layout/blocks.ts';
+import type { Layout } from './layout/paint.ts';
+import { wrapCode } from './layout/code-lines.ts';
+import { widthOf, wrapAfter } from './layout/wrap.ts';
 
 /** A short window keeps this many lines of code before the example's inputs. */
 const KEY_LINES = 2;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { plain } from './paint.ts';
+import { plain } from './layout/paint.ts';
 import { pictureLines } from './picture-lines.ts';
-import { widthOf } from './wrap.ts';
+import { widthOf } from './layout/wrap.ts';
 
 const picture = {
   header: ['', 'locked', 'prevotes, round 0', 'precommits, round 0', ''],

@@ -1,8 +1,8 @@
 import type { HistoryDiagram } from '../../../explain/diagram/history-diagram.ts';
 import type { RunPicture } from '../../../explain/diagram/picture.ts';
 import { barLines } from './history-lines.ts';
-import type { Layout } from './paint.ts';
-import { wrap, widthOf, padTo, wrapAfter } from './wrap.ts';
+import type { Layout } from './layout/paint.ts';
+import { wrap, widthOf, padTo, wrapAfter } from './layout/wrap.ts';
 
 const GAP = '  ';
 /** Narrower remarks would be unreadable, so they get a table of their own. */

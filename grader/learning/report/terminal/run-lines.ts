@@ -1,9 +1,9 @@
 import type { Results } from '../../../grading/results/model.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { taskViewLines } from './task-lines.ts';
-import type { ReportOptions } from './paint.ts';
+import type { ReportOptions } from './layout/paint.ts';
 import { runView, type RunView, type TaskView } from '../views/view.ts';
-import { wrap } from './wrap.ts';
+import { wrap } from './layout/wrap.ts';
 
 /** Formats the terminal report, using `formatTask` for each task. */
 export function runLines(

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
 import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
-import { pagesOf } from './pages.ts';
-import { plain } from './paint.ts';
+import { pagesOf } from './layout/pages.ts';
+import { plain } from './layout/paint.ts';
 import { pagedScreen, screenBlocks, screenLines } from './screen-lines.ts';
 import { taskViewLines, taskLines } from './task-lines.ts';
 import { taskView } from '../views/view.ts';
-import { widthOf } from './wrap.ts';
+import { widthOf } from './layout/wrap.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
 const linesOf = (task: TaskResult): readonly string[] => screenLines(taskView(task, options.root), options);

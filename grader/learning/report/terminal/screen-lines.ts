@@ -1,15 +1,13 @@
 import type { TaskResult } from '../../../grading/results/model.ts';
-import { foldListings } from '../views/fold-listings.ts';
-import { unabridgedPointers, watchPointers } from '../views/pointers.ts';
+import { foldListings } from '../views/failure/code-view.ts';
+import { unabridgedPointers, watchPointers } from '../views/failure/pointers.ts';
 import { taskView, type TaskView, type TestView } from '../views/view.ts';
-import { blankLine, linesOf, paragraphBlocks, type Block, type PagedReport } from './blocks.ts';
+import { blankLine, linesOf, paragraphBlocks, type Block, type PagedReport } from './layout/blocks.ts';
 import { counterexampleBlocks } from './counterexample-lines.ts';
-import type { ReportOptions } from './paint.ts';
+import type { ReportOptions } from './layout/paint.ts';
 import { CODE_SECTION } from './path-lines.ts';
-import { countPrints, printedLines } from './printed-lines.ts';
-import { stepSummaryLines } from './step-lines.ts';
-import { taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
-import { widthOf, wrapAfter } from './wrap.ts';
+import { countPrints, printedLines, stepSummaryLines, taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
+import { widthOf, wrapAfter } from './layout/wrap.ts';
 import type { PlannedView } from '../views/planned-view.ts';
 
 const OUTPUT_SECTION = 'what your code printed';

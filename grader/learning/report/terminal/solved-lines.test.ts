@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { taskStatuses } from '../../progress/task-status.ts';
 import { fakeTask } from '../../../testing/fake-task.ts';
-import { plain } from './paint.ts';
+import { plain } from './layout/paint.ts';
 import { solvedLines } from './solved-lines.ts';
 import type { SolvedView } from '../views/solved-view.ts';
-import { widthOf } from './wrap.ts';
+import { widthOf } from './layout/wrap.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
 const statuses = taskStatuses([fakeTask('task-01-a'), fakeTask('task-02-b', { title: 'Log matching' })], {

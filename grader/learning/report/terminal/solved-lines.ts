@@ -1,14 +1,13 @@
-import { inlineText } from '../../../base/markdown/inline-text.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { inlineText } from '../../../base/markdown/markdown.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { optionalStatuses, countedStatuses, changedTasks, type TaskStatus } from '../../progress/task-status.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { formatTasksDone, completionText } from '../views/progress-text.ts';
-import { changedLines } from './changed-lines.ts';
-import { electiveLines } from './elective-lines.ts';
-import type { ReportOptions } from './paint.ts';
-import { proseLines } from './prose-lines.ts';
+import { changedLines, electiveLines } from './notice-lines.ts';
+import type { ReportOptions } from './layout/paint.ts';
+import { proseLines } from './layout/prose-lines.ts';
 import { comparisonOffer, type SolvedView } from '../views/solved-view.ts';
-import { firstLines, readingWidth, widthOf, wrap } from './wrap.ts';
+import { firstLines, readingWidth, widthOf, wrap } from './layout/wrap.ts';
 
 const GOAL_LINES = 3;
 

@@ -1,22 +1,19 @@
+import { capitalize, plural } from '../../../base/text/grammar.ts';
 import { logLines } from '../../../explain/transcript/event-log.ts';
-import { capitalize } from '../../../base/text/capitalize.ts';
-import { fitFrame } from './fit-frame.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
-import { causeLines } from './cause-lines.ts';
-import { linesOf } from './blocks.ts';
-import { codeBlocks } from './counterexample-lines.ts';
-import { failureLines } from './failure-lines.ts';
-import { isRun } from '../views/failure-view.ts';
-import { paintMark, type Paint, type ReportOptions } from './paint.ts';
+import { isRun } from '../views/failure/failure-view.ts';
 import type { NextView } from '../views/next-view.ts';
-import { plural } from '../../../base/text/plural.ts';
+import type { ScorecardView } from '../views/scorecard-view.ts';
 import { TEXT } from '../views/shared-texts.ts';
+import type { StepsView } from '../views/steps-view.ts';
 import { taskView, type DiagnosisView, type ProblemView, type TaskView, type TestView } from '../views/view.ts';
+import { linesOf } from './layout/blocks.ts';
+import { fitFrame } from './layout/code-lines.ts';
+import { codeBlocks } from './counterexample-lines.ts';
+import { causeLines, failureLines } from './failure-lines.ts';
+import { paintMark, type Paint, type ReportOptions } from './layout/paint.ts';
 import { pathLines } from './path-lines.ts';
-import { printedLines } from './printed-lines.ts';
-import { scorecardLines } from './scorecard-lines.ts';
-import { stepListLines } from './step-lines.ts';
-import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
+import { padTo, widthOf, wrap, wrapAfter, readingWidth } from './layout/wrap.ts';
 
 const MARK_WIDTH = 4;
 const COLUMN_GAP = 2;
@@ -183,5 +180,65 @@ export function nextLines({ sentence, commands }: NextView, { width, paint }: Re
     '',
     ...(sentence === '' ? [] : wrap(sentence, width - 2).map((line) => `  ${paint.strong(line)}`)),
     ...rows.flatMap((row) => wrapAfter('    ', row, width)),
+  ];
+}
+
+/** Formats the current step and the list of all steps. */
+function stepListLines({ heading, rows }: StepsView, { width, paint }: ReportOptions): readonly string[] {
+  return [
+    '',
+    ...wrapAfter('  ', heading, width).map(paint.strong),
+    ...rows.flatMap(({ label, ...row }) => wrapAfter(`    ${paintMark(row, paint)} `, label, width, '      ')),
+  ];
+}
+
+/** Formats the current step and how much passes, for a screen that needs its space for a failure. */
+export function stepSummaryLines({ heading, tally }: StepsView, { width }: ReportOptions): readonly string[] {
+  return wrap(tally === '' ? heading : `${heading} (${tally})`, width);
+}
+
+/** Formats the code's console output. A report that lists no tests gets only the command that shows it. */
+export function printedLines(
+  { rerunArguments, printed, results }: TaskView,
+  { width }: ReportOptions,
+): readonly string[] {
+  if (printed.length === 0) return [];
+  if (results.length === 0)
+    return wrapAfter('  ', `${countPrints(printed)} To see it: npx grade ${rerunArguments} --details`, width);
+  return printed.flatMap(({ heading, lines }) => [
+    '',
+    ...wrapAfter('  ', `${heading}:`, width),
+    ...lines.flatMap((line) => wrapAfter('    ', line, width)),
+  ]);
+}
+
+export function countPrints(printed: TaskView['printed']): string {
+  return `Your code printed in ${plural(printed.length, 'test')}.`;
+}
+
+const GAP = '  ';
+
+/** Formats the scorecard as a table. In a narrow window, each label gets a line of its own. */
+function scorecardLines(
+  { title, headings, rows, notes }: ScorecardView,
+  { width, paint }: ReportOptions,
+): readonly string[] {
+  const heading = { label: title, ...headings };
+  const columnWidth = (column: keyof typeof heading): number =>
+    Math.max(...[heading, ...rows].map((row) => widthOf(row[column])));
+  const figuresOf = ({ value, reference }: typeof heading): string =>
+    value.padStart(columnWidth('value')) + GAP + reference.padStart(columnWidth('reference'));
+  const labelWidth = columnWidth('label') + 4 + GAP.length;
+  const fits = labelWidth + widthOf(figuresOf(heading) + GAP) + columnWidth('difference') <= width;
+  const rowLines = (label: string, figures: string, paintLabel = (text: string): string => text): readonly string[] =>
+    fits ? [paintLabel(padTo(label, labelWidth)) + figures] : [paintLabel(label), `      ${figures}`];
+  const painters = { good: paint.good, open: paint.warn, aside: paint.dim };
+  return [
+    '',
+    ...rowLines(`  ${title}`, paint.dim(figuresOf(heading) + GAP + heading.difference), paint.strong),
+    ...rows.flatMap((row) =>
+      rowLines(`    ${row.label}`, figuresOf(row) + (row.difference && GAP + painters[row.tone](row.difference))),
+    ),
+    ...notes.flatMap((note) => wrap(note, readingWidth(width) - 4)).map((line) => `    ${paint.dim(line)}`),
   ];
 }

@@ -1,12 +1,16 @@
+import { escapeText } from '../../../base/text/escape.ts';
 import type { RunEnding, RunTranscript } from '../../../explain/run-transcript.ts';
 import type { CondensedEvent } from '../../../explain/transcript/condense-trace.ts';
 import type { TranscriptEntry } from '../../../explain/transcript/transcript.ts';
-import { causeLines } from './cause-lines.ts';
-import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
-import type { FaultMark } from '../views/fault-mark.ts';
-import { escapeText } from '../../../base/text/escape.ts';
-import type { Layout } from './paint.ts';
-import { wrap, wrapHanging } from './wrap.ts';
+import type { TaskResult } from '../../../grading/results/model.ts';
+import { titleOf } from '../../../grading/results/test-title.ts';
+import { isEqual } from '../../../harness/kernel/plain.ts';
+import { withoutTriggerEvent, causeView } from '../views/failure/cause-view.ts';
+import type { FaultMark } from '../views/failure/fault-place.ts';
+import { replayedRuns, linesByEvent, type TranscriptLine } from '../views/failure/transcripts.ts';
+import { causeLines } from './failure-lines.ts';
+import type { Layout, ReportOptions } from './layout/paint.ts';
+import { wrap, wrapHanging } from './layout/wrap.ts';
 
 /** A failing run with more state-changing events than this shows only its end and the context of the faulty step. */
 const EVENTS_MAX = 40;
@@ -91,7 +95,7 @@ function widest(texts: readonly string[]): number {
 }
 
 /** Escapes text and wraps it with a hanging indent. */
-export function wrapEscaped(text: string, width: number): readonly string[] {
+function wrapEscaped(text: string, width: number): readonly string[] {
   return wrapHanging(escapeText(text), width, '  ');
 }
 
@@ -137,4 +141,53 @@ function describeOmitted(group: readonly (TranscriptEntry & Pick<CondensedEvent,
   return group.every(({ isQuiet, changed = [] }) => isQuiet && changed.length === 0)
     ? `${which}: nothing changes`
     : which;
+}
+
+/** Number of lines shown from the point where two runs diverge. */
+const LINES_SHOWN = 12;
+const INDENT = '  ';
+
+/**
+ * Shows where each of the submission's runs diverges from the reference solution's run with the same seed. `own` is
+ * the submission's transcript, and `own.during` names its scenario.
+ */
+export function divergenceLines(
+  task: TaskResult,
+  reference: TaskResult,
+  { paint, width }: ReportOptions,
+): readonly string[] {
+  return replayedRuns(task, reference).flatMap(({ test, own, reference: referenceRun }, i) => {
+    const during = escapeText(`${own.during}${own.seed === undefined ? '' : `, seed ${own.seed}`}`);
+    const head = [
+      ...(i > 0 ? [''] : []),
+      ...wrap(escapeText(titleOf(test)), width).map(paint.strong),
+      ...wrap(during, width - INDENT.length).map((line) => INDENT + line),
+    ];
+    if (!referenceRun) return [...head, `${INDENT}The reference solution has no such run.`];
+    const [actual, expected] = [linesByEvent(own), linesByEvent(referenceRun)];
+    const from = (actual.length > expected.length ? actual : expected).findIndex(
+      (_, n) => !isEqual(actual[n], expected[n]),
+    );
+    if (from < 0) return [...head, `${INDENT}${paint.good('Your code does the same as the reference solution.')}`];
+    const excerpt = (events: readonly (readonly TranscriptLine[])[]): readonly string[] => {
+      const rest = events
+        .slice(from)
+        .flat()
+        .slice(0, LINES_SHOWN)
+        .flatMap((line) => wrapLine(line, width));
+      return rest.length > 0 ? rest : [`${INDENT}(the run is over)`];
+    };
+    return [
+      ...head,
+      `${INDENT}The runs are identical up to this point. Then ${paint.bad('your code')}:`,
+      ...excerpt(actual),
+      `${INDENT}and ${paint.good('the reference')}:`,
+      ...excerpt(expected),
+    ];
+  });
+}
+
+function wrapLine({ margin, text }: TranscriptLine, width: number): readonly string[] {
+  const head = INDENT + margin;
+  return wrapEscaped(text, width - head.length).map((one, i) => (i === 0 ? head : ' '.repeat(head.length)) + one);
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Task, TaskResult, TestResult, Verdict } from '../../../grading/results/model.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
 import { fakeFailure } from '../../../testing/fake-failure.ts';
-import { plain } from './paint.ts';
+import { plain } from './layout/paint.ts';
 import { debugLines, watchFooterLines, keyLines, listPages, triggerLine, newPassLines } from './watch-lines.ts';
 
 const options = { root: '/w', width: 100, paint: plain };

@@ -1,19 +1,16 @@
 import { basename } from 'node:path';
-import { capitalize } from '../../../base/text/capitalize.ts';
+import { capitalize, plural } from '../../../base/text/grammar.ts';
 import { isEndlessLoop } from '../../../harness/cluster/code-error.ts';
-import { isSolved } from '../../../grading/results/is-conclusive.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { isSolved, isNotWritten, CRASH_OR_LIMIT_VERDICTS } from '../../../grading/results/verdicts.ts';
 import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../../../grading/results/model.ts';
-import { CRASH_OR_LIMIT_VERDICTS } from '../../../grading/results/stop-reason.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { paragraphBlocks } from './blocks.ts';
-import { paginate, rowsOf, SHOWS_MORE, type WindowSize } from './pages.ts';
-import type { Paint, ReportOptions } from './paint.ts';
+import { paragraphBlocks } from './layout/blocks.ts';
+import { paginate, rowsOf, SHOWS_MORE, type WindowSize } from './layout/pages.ts';
+import type { Paint, ReportOptions } from './layout/paint.ts';
 import { runView } from '../views/view.ts';
-import { withheldPointsText } from '../views/withheld-text.ts';
-import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
-import { testsSoFar } from '../../../grading/results/current-step.ts';
+import { withheldPointsText } from '../views/result-notices.ts';
+import { padTo, widthOf, wrap, wrapAfter } from './layout/wrap.ts';
+import { testsSoFar } from '../../../grading/results/lesson-steps.ts';
 import { investigationsOf } from '../views/next-view.ts';
 
 /** The reason that watch mode graded a task. `first` is the grading at startup, and `again` a requested rerun. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Failure } from '../../../explain/failure.ts';
 import type { Place } from '../../../explain/findings.ts';
 import { fakeFailure, type FailureFields } from '../../../testing/fake-failure.ts';
-import { describeComparison } from './comparison-hint.ts';
+import { describeComparison } from './hint-sequence.ts';
 
 const place: Place = { kind: 'call', proof: 'trial', function: 'onVote', node: 'S2', number: 4 };
 const contrasts = [

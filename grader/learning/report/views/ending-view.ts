@@ -1,8 +1,8 @@
 import { countedStatuses, optionalStatuses, type TaskStatus } from '../../progress/task-status.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { findGuide } from '../../../grading/workbook/guides.ts';
-import { hasKeyValueNode } from '../../../grading/workbook/key-value-node.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { hasKeyValueNode } from '../../../grading/workbook/manifest.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { SuggestedCommand } from './next-view.ts';
 import type { OwnMistakesView } from './own-mistakes.ts';
 import { storeCommand } from './solved-view.ts';

@@ -7,15 +7,15 @@ import {
   type TaskStatus,
 } from '../../progress/task-status.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
-import { isUngraded } from '../../../grading/results/is-conclusive.ts';
+import { isUngraded } from '../../../grading/results/verdicts.ts';
 import type { Task, TaskResult } from '../../../grading/results/model.ts';
 import { predatesTests } from '../../../grading/results/outdated-result.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { taskFolder, taskSubpath } from '../../../grading/workbook/task-folders.ts';
-import { isElective, shortId, taskWord } from '../../../grading/workbook/task-id.ts';
-import { headlineOf } from './headline.ts';
+import { isElective, shortId, taskWord } from '../../../grading/workbook/task-names.ts';
+import { headlineOf } from './failure/headline.ts';
 import { plannedStatus } from './planned-view.ts';
 import {
   changedNotice,

@@ -1,21 +1,20 @@
-import { playableTasks } from '../../../protocols/index.ts';
-import { counterexampleOf } from '../../../grading/results/counterexample.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
-import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
-import { currentStep, stepProgress } from '../../../grading/results/step-progress.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { lineToOpen, placeOf } from '../../../grading/results/place.ts';
-import { stubRemarkOf } from './stub-remark.ts';
-import { formatSourceLocation } from './failure-view.ts';
-import { lessonAddress } from './lesson-address.ts';
-import { replayCommandFor } from './replay-command.ts';
-import { rerunArgumentsOf } from './rerun-arguments.ts';
-import { taskFolder } from '../../../grading/workbook/task-folders.ts';
-import { firstOpenStep, testsSoFar } from '../../../grading/results/current-step.ts';
-import type { PlannedView } from './planned-view.ts';
-import { describeLaterFailure, stepsView } from './steps-view.ts';
+import { counterexampleOf } from '../../../grading/results/counterexample.ts';
 import { isClusterRun } from '../../../grading/results/featured-run.ts';
+import { firstOpenStep, testsSoFar, firstStepOf } from '../../../grading/results/lesson-steps.ts';
+import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
+import { lineToOpen, placeOf } from '../../../grading/results/place.ts';
+import { currentStep, stepProgress } from '../../../grading/results/step-progress.ts';
+import { typeErrorsOf } from '../../../grading/results/type-errors.ts';
+import { isNotWritten, hasPassingCode } from '../../../grading/results/verdicts.ts';
+import { stepAnchor } from '../../../grading/workbook/lesson-links.ts';
+import { taskFolder } from '../../../grading/workbook/task-folders.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
+import { playableTasks } from '../../../protocols/index.ts';
+import { formatSourceLocation } from './failure/failure-view.ts';
+import type { PlannedView } from './planned-view.ts';
+import { replayCommandFor, rerunArgumentsOf } from './replay-command.ts';
+import { describeLaterFailure, stepsView } from './steps-view.ts';
 
 /** The suggested next action, with related commands or files. */
 export interface NextView {
@@ -127,4 +126,31 @@ function lessonPointer(result: TaskResult): SuggestedCommand {
 
 function withLineNumber(file: string, line: number | undefined): string {
   return line === undefined ? file : `${file}:${line}`;
+}
+
+const NOT_WRITTEN = 'Not written yet.';
+
+/** Returns the remark before “Next, write …”, which may be empty. */
+export function stubRemarkOf(result: TaskResult): string {
+  const { tests, steps = [] } = result;
+  const typeErrors = typeErrorsOf(result);
+  const stubLines = tests.filter(isNotWritten).map(({ failure }) => failure?.location?.line);
+  const leftover = typeErrors.find(({ kind, line }) => kind === 'lint' && stubLines.includes(line));
+  if (leftover) return `Line ${leftover.line} still calls notWritten.`;
+  const faulty = [...new Set(typeErrors.flatMap(({ functions = [] }) => functions))];
+  if (faulty.length > 0) return escapeText(`Fix first: ${faulty.join(', ')}.`);
+  const current = currentStep(stepProgress(result));
+  if (!current) return tests.some(hasPassingCode) ? 'Right so far.' : NOT_WRITTEN;
+  const [stub = ''] = current.stubs;
+  const stubStep = firstStepOf(stub, steps);
+  if (stubStep > current.number)
+    return escapeText(
+      `With your code, the tests of step ${current.number} reach ${stub}, which belongs to step ${stubStep}. Check that they should.`,
+    );
+  return tests.every(isNotWritten) && stub === steps[0]?.functions[0] ? NOT_WRITTEN : '';
+}
+
+/** Returns the address of a lesson, relative to the workbook. A beginner needs the text before the first step too. */
+export function lessonAddress(task: string, step = 1): string {
+  return `${taskFolder(task)}/README.md${step > 1 ? `#${stepAnchor(step)}` : ''}`;
 }

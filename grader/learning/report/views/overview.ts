@@ -1,11 +1,11 @@
 import { withGraded } from '../../progress/scores.ts';
 import { taskStatuses } from '../../progress/task-status.ts';
-import { isConclusive, isSolved } from '../../../grading/results/is-conclusive.ts';
+import { isConclusive, isSolved } from '../../../grading/results/verdicts.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { findGuide } from '../../../grading/workbook/guides.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { endingView, type EndingView } from './ending-view.ts';
 import { mapView, resultRow, type MapView, type TaskGroup, type TaskRow } from './map-view.ts';
 import type { NextView, SuggestedCommand } from './next-view.ts';

@@ -10,7 +10,7 @@ import type { Question } from '../../study/questions.ts';
 import { hasQuiz } from '../../study/quiz/quiz-topics.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { currentResult, standingOf } from './standing.ts';
 
 /** The mistakes that the grader has named in a learner's code, the open ones first. */

@@ -1,5 +1,5 @@
 import { OUTPUT_LINES } from '../../../harness/suite/monitored-code-host.ts';
-import { isNotWritten } from '../../../grading/results/is-not-written.ts';
+import { isNotWritten } from '../../../grading/results/verdicts.ts';
 import type { TestResult } from '../../../grading/results/model.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';

@@ -1,4 +1,4 @@
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList, plural } from '../../../base/text/grammar.ts';
 import {
   changedTasks,
   currentElective,
@@ -6,10 +6,9 @@ import {
   countedStatuses,
   type TaskStatus,
 } from '../../progress/task-status.ts';
-import { withheldPointsOf } from '../../../grading/results/withheld-points.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
-import { publicTestsPassText, withheldPointsText } from './withheld-text.ts';
+import { withheldPointsOf } from '../../../grading/results/points.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
+import { publicTestsPassText, withheldPointsText } from './result-notices.ts';
 
 type Score = Pick<TaskStatus, 'last' | 'best' | 'max'>;
 

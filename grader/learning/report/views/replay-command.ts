@@ -1,8 +1,8 @@
-import { shortestQuery } from '../../../base/text/shortest-query.ts';
+import { escapeText } from '../../../base/text/escape.ts';
+import { shortestQuery } from '../../../base/text/shell-arguments.ts';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { findTests, queryFor, titleOf } from '../../../grading/results/test-title.ts';
-import { escapeText } from '../../../base/text/escape.ts';
-import { rerunArgumentsOf } from './rerun-arguments.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 
 export function replayCommandFor(result: TaskResult, test: TestResult): string {
   const { seed, scenario } = test.failure ?? {};
@@ -15,4 +15,9 @@ export function replayCommandFor(result: TaskResult, test: TestResult): string {
 
 function quoted(text: string): string {
   return /^\w[\w-]*$/.test(text) ? text : `"${text}"`;
+}
+
+/** Returns the arguments with which `grade` and `grade replay` run the same code again, such as `task-03`. */
+export function rerunArgumentsOf({ task, reference }: Pick<TaskResult, 'task' | 'reference'>): string {
+  return reference ? `${shortId(task)} --reference` : shortId(task);
 }

@@ -47,6 +47,12 @@ export const TEXT = {
   par: 'Par is the length of the shortest known solution.',
 } as const;
 
+/** Begins a sentence that names the place of a proven fault, such as `It goes wrong in call 3`. */
+export const FAULT_LEAD = 'It goes wrong';
+
+/** Stands before the name of the faulty function. */
+export const FAULT_LABEL = 'Where it goes wrong';
+
 /** A terminal marks a removed line with a hyphen, and a page with a minus sign. */
 type RemovalSign = '-' | '−';
 

@@ -6,7 +6,7 @@ import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { steppedResult } from '../../../testing/stepped-result.ts';
 import { hintsFor } from './hint-sequence.ts';
 import { hintsForSlip, namedMistakes } from './slip-hints.ts';
-import { hintForTypeError } from './type-error-hint.ts';
+import { hintForTypeError } from './type-errors-view.ts';
 import { taskView } from './view.ts';
 
 const slip: Slip = { kind: 'fall-through', line: 61, otherLine: 62 };

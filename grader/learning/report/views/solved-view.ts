@@ -1,11 +1,11 @@
 import type { Task, TaskResult } from '../../../grading/results/model.ts';
-import { inlineText } from '../../../base/markdown/inline-text.ts';
-import { designsIn } from '../../../grading/workbook/designs-in.ts';
+import { inlineText } from '../../../base/markdown/markdown.ts';
+import { designsIn } from '../../../grading/workbook/solutions.ts';
 import type { Question } from '../../study/questions.ts';
 import { hasFuzzTargets } from '../../../grading/workbook/fuzz-targets.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { NextView } from './next-view.ts';
-import { hasKeyValueNode } from '../../../grading/workbook/key-value-node.ts';
+import { hasKeyValueNode } from '../../../grading/workbook/manifest.ts';
 
 /** Follow-up material for a solved task. */
 export interface SolvedView {

@@ -1,7 +1,6 @@
 import type { TaskStatus } from '../../progress/task-status.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
-import { isConclusive, isSolved } from '../../../grading/results/is-conclusive.ts';
-import { hasPassingCode } from '../../../grading/results/is-not-written.ts';
+import { isConclusive, isSolved, hasPassingCode } from '../../../grading/results/verdicts.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { testsAddedSince } from '../../../grading/results/outdated-result.ts';
 import { trapQuestionOf } from '../../../grading/results/planned-failure.ts';

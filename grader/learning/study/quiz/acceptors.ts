@@ -1,5 +1,5 @@
 import { shuffled, type Random } from '../../../harness/kernel/random.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { range, sample } from './sampling.ts';
 
 export const VALUES = ['X', 'Y', 'Z'];

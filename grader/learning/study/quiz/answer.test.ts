@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkAnswer } from './answer.ts';
-import { parseAnswer } from './parse-answer.ts';
+import { checkAnswer, parseAnswer } from './answer.ts';
 import type { AnswerForm, QuizQuestion } from './question.ts';
 
 const servers: AnswerForm = { kind: 'several', options: ['S1', 'S2', 'S3'] };

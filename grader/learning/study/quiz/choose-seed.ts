@@ -1,9 +1,8 @@
 import type { PracticeRecords } from '../../progress/weak-spots.ts';
 import type { Progress } from '../../../grading/results/model.ts';
 import type { CodeChange } from '../../../grading/workbook/code-change.ts';
-import { taskWord } from '../../../grading/workbook/task-id.ts';
-import { planQuiz } from './plan-quiz.ts';
-import { createQuiz, type QuizRequest } from './quiz.ts';
+import { taskWord } from '../../../grading/workbook/task-names.ts';
+import { planQuiz, createQuiz, type QuizRequest } from './quiz.ts';
 import { range } from './sampling.ts';
 import { selectVariants, type Variant } from './variants.ts';
 

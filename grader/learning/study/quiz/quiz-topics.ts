@@ -1,6 +1,6 @@
 import { UsageError } from '../../../base/usage-error.ts';
-import { taskWord } from '../../../grading/workbook/task-id.ts';
-import { correctTypo } from '../../../base/text/nearest.ts';
+import { taskWord } from '../../../grading/workbook/task-names.ts';
+import { correctTypo } from '../../../base/text/typos.ts';
 
 export const TOPIC_NAMES = [
   'elections',

@@ -1,9 +1,8 @@
 import { UsageError } from '../../../base/usage-error.ts';
 import type { CodeChange } from '../../../grading/workbook/code-change.ts';
-import { drawTrap } from './draw-trap.ts';
-import { planQuiz } from './plan-quiz.ts';
-import { identityOf, type NumberedQuestion } from './question.ts';
-import { quizRandom } from './quiz-random.ts';
+import { isEqual } from '../../../harness/kernel/plain.ts';
+import { shuffled, randomFor, type Random } from '../../../harness/kernel/random.ts';
+import { identityOf, type NumberedQuestion, type Answer, type QuizQuestion } from './question.ts';
 import { TOPIC_NAMES, type TopicName } from './quiz-topics.ts';
 import { drawUntilFound } from './sampling.ts';
 import { selectVariants, type Variant } from './variants.ts';
@@ -58,4 +57,58 @@ function* drawQuestions(plan: readonly Variant[], seed: number): Generator<Numbe
     if (question.assumptions !== undefined) firstWithAssumptions.set(question.assumptions, assumptionsFrom ?? number);
     yield { number, topic: variant.topic, assumptionsFrom, ...question };
   }
+}
+
+/**
+ * Returns the variant of each question. The topics take turns, and so do each topic's variants. The plan is shorter
+ * than `count` if all variants reach their limits.
+ */
+export function planQuiz(variants: readonly Variant[], seed: number, count: number): readonly Variant[] {
+  const random = quizRandom(seed, 'quiz');
+  const topics = [...new Set(variants.map(({ topic }) => topic))];
+  const queues = shuffled(topics, random).map((name) =>
+    shuffled(
+      variants.filter(({ topic }) => topic === name),
+      random,
+    ),
+  );
+  const plan: Variant[] = [];
+  while (plan.length < count && queues.some(({ length }) => length > 0)) {
+    for (const queue of queues) {
+      const variant = queue.shift();
+      if (!variant) continue;
+      plan.push(variant);
+      if (variant.limit === undefined || plan.filter((one) => one === variant).length < variant.limit)
+        queue.push(variant);
+    }
+  }
+  return plan.slice(0, count);
+}
+
+/** If a wrong rule always failed, avoiding the obvious answer would be a winning strategy. */
+const TARGET_SHARE = 0.7;
+const ATTEMPTS = 60;
+
+/** Targets a random selection of the wrong rules, and returns the drawn question on which most of those fail. */
+function drawTrap(random: Random, draw: () => QuizQuestion): QuizQuestion {
+  let best = draw();
+  const isTarget = temptingAnswers(best).map(() => random.chance(TARGET_SHARE));
+  const countSurvivors = (question: QuizQuestion): number =>
+    temptingAnswers(question).filter((answer, i) => isTarget[i] && isEqual(answer, question.key)).length;
+  for (let i = 0; i < ATTEMPTS && countSurvivors(best) > 0; i++) {
+    const question = draw();
+    if (countSurvivors(question) < countSurvivors(best)) best = question;
+  }
+  return best;
+}
+
+function temptingAnswers({ misconceptions, guesses = [] }: QuizQuestion): readonly Answer[] {
+  return [...misconceptions.map(({ answer }) => answer), ...guesses];
+}
+
+/** With this offset, seed 7 draws the questions of the long seed 10000000007, which saved links and printed keys have. */
+const SEED_OFFSET = 10_000_000_000;
+
+function quizRandom(seed: number, purpose: string): Random {
+  return randomFor(SEED_OFFSET + seed, purpose);
 }

@@ -1,6 +1,6 @@
 import { shuffled, type Random } from '../../../harness/kernel/random.ts';
 import { drawUntilFound, range } from './sampling.ts';
-import { sum } from '../../../base/sum.ts';
+import { sum } from '../../../base/arithmetic.ts';
 
 // Three undecided rounds, as S5 sees them. Line numbers refer to Algorithm 1 of Buchman, Kwon & Milosevic 2018.
 

@@ -1,6 +1,6 @@
 import type { Random } from '../../../harness/kernel/random.ts';
 import type { CodeChange } from '../../../grading/workbook/code-change.ts';
-import { taskWord } from '../../../grading/workbook/task-id.ts';
+import { taskWord } from '../../../grading/workbook/task-names.ts';
 import type { QuizQuestion } from './question.ts';
 import { PROTOCOL_WORDS, TOPIC_NAMES, TOPICS, type TopicName } from './quiz-topics.ts';
 import { committedQuestion, preparedQuestion } from './topics/certificates.ts';

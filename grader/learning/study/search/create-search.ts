@@ -1,13 +1,11 @@
-import { sum } from '../../../base/sum.ts';
-import { keyOf, wordsOf } from '../words.ts';
+import { sum } from '../../../base/arithmetic.ts';
+import { asksForDefinition, asksWhatNameMeans, isQuestion } from './is-question.ts';
 import { parseQuery, type Keyword, type Expansion } from './parse-query.ts';
-import { coverageOf, createAnswerTest, type SubjectWord } from './is-answer.ts';
-import { asksForDefinition } from './is-question.ts';
-import { hasPhrase, partsOf, type EntryParts } from './passages.ts';
 import { PhraseIndex } from './phrase-index.ts';
-import type { GlossaryNames, SearchEntry } from './search-entry.ts';
+import { hasPhrase, partsOf, type EntryParts, type GlossaryNames, type SearchEntry } from './search-entry.ts';
 import { listSynonyms } from './synonyms.ts';
-import { isVague, termsOf } from './terms.ts';
+import { isVague, termsOf, isProtocol } from './terms.ts';
+import { keyOf, wordsOf } from './words.ts';
 
 export interface SearchHit<Entry> {
   readonly entry: Entry;
@@ -193,4 +191,56 @@ function createNameRanking(query: string, keywords: readonly Keyword[] | undefin
     ];
     return [...tiers, true].indexOf(true);
   };
+}
+
+const MATCHED_SHARE_MIN = 1 / 2;
+/** With less of the subject among its topics, an entry only mentions it in passing. */
+const TOPIC_SHARE_MIN = 1 / 3;
+
+/** How one entry matches one word of the query's subject. */
+export interface SubjectWord {
+  readonly term: string;
+  readonly importance: number;
+  /** Whether few entries have it or a synonym. */
+  readonly isRare: boolean;
+  readonly isMatched: boolean;
+  /** Whether it is matched only after a correction of its spelling. */
+  readonly isMisspelt: boolean;
+  /** Whether it is in the entry's title, names, everyday questions or place. */
+  readonly isTopic: boolean;
+}
+
+/** The share of the subject that the entry matches, from 0 to 1. Misspelt words don't count. */
+function coverageOf(subject: readonly SubjectWord[]): number {
+  return shareOf(subject, ({ isMatched, isMisspelt }) => isMatched && !isMisspelt);
+}
+
+/** Returns a test of whether an entry answers the query, given how it matches the query's subject. */
+function createAnswerTest(query: string): (subject: readonly SubjectWord[]) => boolean {
+  const [isName, isSentence] = [asksWhatNameMeans(query), isQuestion(query)];
+  return (subject) => {
+    // A correction that no other word supports is only a suggestion.
+    if (coverageOf(subject) === 0) return false;
+    // One other word makes another name: two-phase locking is not two-phase commit.
+    if (isName) return subject.length === 1 || (isAbout(subject) && subject.every(fitsName));
+    // Bare keywords, such as `cassandra`, ask for any mention.
+    return isAbout(subject) || (!isSentence && subject.every(({ isMatched }) => isMatched));
+  };
+}
+
+function isAbout(subject: readonly SubjectWord[]): boolean {
+  return (
+    subject.every(({ isRare, isMatched }) => isMatched || !isRare) &&
+    shareOf(subject, ({ isMatched }) => isMatched) >= MATCHED_SHARE_MIN &&
+    shareOf(subject, ({ isTopic }) => isTopic) >= TOPIC_SHARE_MIN
+  );
+}
+
+function fitsName({ term, isTopic }: SubjectWord): boolean {
+  return isTopic || isProtocol(term);
+}
+
+function shareOf(subject: readonly SubjectWord[], counts: (word: SubjectWord) => boolean): number {
+  const importanceOf = (words: readonly SubjectWord[]): number => sum(words.map(({ importance }) => importance));
+  return importanceOf(subject.filter(counts)) / importanceOf(subject);
 }

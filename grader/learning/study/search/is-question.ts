@@ -1,4 +1,4 @@
-import { isJoiningWord, wordsOf } from '../words.ts';
+import { isJoiningWord, wordsOf } from './words.ts';
 import { isStopWord, searchWordsOf, termsOf } from './terms.ts';
 
 const NAME_TERMS_MAX = 3;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSearch } from './create-search.ts';
-import { excerptOf } from './excerpt.ts';
+import { excerptOf } from './search-results.ts';
 import { pageEntries } from './page-entries.ts';
 
 const fold = (summary: string, body: string) => `<details>\n<summary>${summary}</summary>\n\n${body}\n\n</details>`;

@@ -1,4 +1,4 @@
-import { correctTypo, isWithinEdits } from '../../../base/text/nearest.ts';
+import { correctTypo, isWithinEdits } from '../../../base/text/typos.ts';
 import type { PhraseIndex } from './phrase-index.ts';
 import type { Synonym } from './synonyms.ts';
 import { isProduct, isStopWord, isVague, searchWordsOf, stemOf } from './terms.ts';

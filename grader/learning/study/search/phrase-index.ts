@@ -1,4 +1,4 @@
-import { wordsOf } from '../words.ts';
+import { wordsOf } from './words.ts';
 import type { SearchEntry } from './search-entry.ts';
 import { termsOf } from './terms.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { discover } from '../../../grading/workbook/discover.ts';
-import { bestAnswers } from './best-answers.ts';
+import { bestAnswers } from './search-results.ts';
 import { readSearch } from './read-search.ts';
 
 const root = join(import.meta.dirname, '../../../..');

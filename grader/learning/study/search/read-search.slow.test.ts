@@ -6,9 +6,9 @@ import { readGlossaryNames } from '../glossary.ts';
 import { readAllQuestions } from '../questions.ts';
 import { searchComparisons } from '../search-comparisons.ts';
 import { searchQuestions } from '../search-questions.ts';
-import { bestAnswers } from './best-answers.ts';
+import { bestAnswers } from './search-results.ts';
 import { EVERYDAY_QUESTIONS } from './everyday-questions.ts';
-import { findCards } from './find-cards.ts';
+import { findCards } from './card-search.ts';
 import { readSearch } from './read-search.ts';
 
 const root = join(import.meta.dirname, '../../../..');

@@ -5,7 +5,7 @@ import type { Task } from '../../../grading/results/model.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
 import { readGlossaryNames } from '../glossary.ts';
 import { readAllQuestions } from '../questions.ts';
-import { cardEntry } from './card-entry.ts';
+import { cardEntry } from './card-search.ts';
 import { createSearch, type Search } from './create-search.ts';
 import { pageEntries } from './page-entries.ts';
 import type { BookEntry } from './search-entry.ts';

@@ -1,5 +1,5 @@
 import { stemmer } from 'stemmer';
-import { wordsOf } from '../words.ts';
+import { wordsOf } from './words.ts';
 import { VAGUE_WORDS } from './vague-words.ts';
 
 /** Words that shape a question, but say nothing about its subject. */

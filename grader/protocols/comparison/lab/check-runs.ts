@@ -3,7 +3,7 @@ import type { Problem as RowProblem } from '../../../harness/suite/problem.ts';
 import { differingFieldPath } from '../../wrong-facts.ts';
 import { stacks, type RunSpec } from '../lab.ts';
 import type { ComparisonOptions, Report } from '../report.ts';
-import { specKey, type CompletedRuns } from './completed-runs.ts';
+import { specKey, type CompletedRuns } from './parse-trace.ts';
 import { problemAdder, type Problem } from './report-problem.ts';
 import { stackNames } from './stacks.ts';
 

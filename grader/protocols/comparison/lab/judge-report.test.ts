@@ -4,10 +4,9 @@ import { runComparison } from '../../../../solutions/task-15-raft-vs-multi-paxos
 import type { Lab } from '../lab.ts';
 import type { ComparisonOptions, Figure, MetricName, Report, StackReport } from '../report.ts';
 import { relationBetween } from './check-claims.ts';
-import { specKey } from './completed-runs.ts';
+import { specKey, type ParsedTrace } from './parse-trace.ts';
 import { findReportProblems } from './judge-report.ts';
 import type { Problem } from './report-problem.ts';
-import type { ParsedTrace } from './parse-trace.ts';
 import { reportLines } from './report-lines.ts';
 import { messageOf } from '../../../harness/suite/problem.ts';
 import { findShapeError } from './report-shape.ts';

@@ -1,10 +1,9 @@
 import { stacks } from '../lab.ts';
 import type { ComparisonOptions, Report } from '../report.ts';
 import { checkClaims } from './check-claims.ts';
-import { checkFigures } from './check-figures.ts';
+import { checkFigures, checkProxies, checkSamples } from './check-figures.ts';
 import { checkRuns } from './check-runs.ts';
-import { checkProxies, checkSamples } from './check-samples.ts';
-import type { CompletedRuns } from './completed-runs.ts';
+import type { CompletedRuns } from './parse-trace.ts';
 import type { Problem } from './report-problem.ts';
 
 /**

@@ -1,9 +1,10 @@
-import { locatePhases, type EventRange } from '../helpers/locate-phases.ts';
-import type { RunTrace, Sent, Stack } from '../lab.ts';
-import type { Carried, MessageKind, ReplicatedLog } from '../replicated-log.ts';
+import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { Milliseconds } from '../../../harness/node/node.ts';
 import { multiPaxosClassifier } from '../../multi-paxos/message-classifier.ts';
 import { raftClassifier } from '../../raft/message-classifier.ts';
+import { locatePhases, type EventRange } from '../helpers/locate-phases.ts';
+import type { RunTrace, Sent, Stack } from '../lab.ts';
+import type { Carried, MessageKind, ReplicatedLog } from '../replicated-log.ts';
 
 export const messageClassifiers: Readonly<Record<Stack, ReplicatedLog>> = {
   raft: raftClassifier,
@@ -52,3 +53,8 @@ export function parseLabTrace(trace: RunTrace): ParsedTrace {
   const { steady, change } = locatePhases(events);
   return { trace, messages, steady, change, crashedAt: events[change.from]?.at ?? 0 };
 }
+
+/** The runs simulated for the submission, keyed by `specKey`. */
+export type CompletedRuns = ReadonlyMap<string, ParsedTrace>;
+
+export const specKey = (spec: unknown): string => canonicalText(spec);

@@ -1,7 +1,7 @@
 import { countProxies } from '../helpers/benchmark.ts';
 import { stacks, type Stack } from '../lab.ts';
 import { metricNames, proxyMetrics, type Figure, type MetricName, type Report } from '../report.ts';
-import { specKey, type CompletedRuns } from './completed-runs.ts';
+import { specKey, type CompletedRuns } from './parse-trace.ts';
 import { formatMetric, meanOf, medianOf, spreadOf } from './numbers.ts';
 import { metricOf } from './recount.ts';
 import { stackNames } from './stacks.ts';

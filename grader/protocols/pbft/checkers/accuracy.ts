@@ -2,7 +2,7 @@ import { isRecord } from '../../../harness/kernel/plain.ts';
 import { digestText, formatSlot } from '../accessors.ts';
 import { isEvidence, type Evidence } from '../evidence.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import { simulatedSigner } from '../../../harness/signing/simulated.ts';
+import { simulatedSigner } from '../../../harness/signing/simulated-crypto.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { presenceOf } from '../../../harness/trace/subject.ts';

@@ -3,7 +3,7 @@ import * as reference from '../../../../solutions/task-19-fault-threshold/fault-
 import { logLines } from '../../../explain/transcript/event-log.ts';
 import { bindTo, type HiddenTestResult } from '../../../testing/harness/fake-binding.ts';
 import { pbftReference, thresholdBinding } from '../../../testing/harness/threshold-binding.ts';
-import type { Attack, AttackStep } from './attack.ts';
+import type { Attack, AttackStep } from './parts.ts';
 import { thresholdRules } from './rules.ts';
 
 /** Grades a submission whose `findAttack` returns `result`. */

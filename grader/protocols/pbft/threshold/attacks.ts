@@ -1,23 +1,28 @@
 import { describedBy, type DescribedRow } from '../../../explain/failure.ts';
+import type { StoryEvent } from '../../../explain/story/evidence.ts';
+import { storyOfEvidence } from '../../../explain/story/key-events.ts';
+import { Timeline } from '../../../explain/story/timeline.ts';
+import { summarizeRun } from '../../../explain/transcript/narrate.ts';
+import type { CodeHost, Instance } from '../../../harness/cluster/code-host.ts';
 import { runScenario, type Run } from '../../../harness/cluster/simulation.ts';
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
-import { summarizeRun } from '../../../explain/transcript/narrate.ts';
-import type { FailedCase } from '../../../harness/suite/failed-case.ts';
-import { reachOf } from '../../../harness/suite/reach.ts';
-import { digestOf } from '../../../harness/trace/trace.ts';
-import type { Rule } from '../../../harness/trace/checker.ts';
-import { tellFailedAttack } from './attack-story.ts';
-import { attackOutcomeOf, readAttack, scenarioOf, checkAttackOutcome, checkNoAttack } from './claim.ts';
-import type { CodeHost, Instance } from '../../../harness/cluster/code-host.ts';
+import type { NodeId } from '../../../harness/node/node.ts';
 import { checkersNamed, nodeFactoryOf } from '../../../harness/protocol/registry.ts';
+import type { FailedCase } from '../../../harness/suite/failed-case.ts';
 import type { FailedRow, RowFacts } from '../../../harness/suite/failure-facts.ts';
-import type { Sizes } from './quorum-properties.ts';
+import { splitProblem, type Problem } from '../../../harness/suite/problem.ts';
+import { reachOf } from '../../../harness/suite/reach.ts';
+import type { Row } from '../../../harness/suite/row.ts';
 import type { SuiteRun } from '../../../harness/suite/suite-run.ts';
 import { TestFailure } from '../../../harness/suite/test-failure.ts';
-import { runRow } from '../../../harness/suite/table.ts';
-import type { Row } from '../../../harness/suite/row.ts';
-import { splitProblem, type Problem } from '../../../harness/suite/problem.ts';
+import { runRow } from '../../../harness/suite/verbs/table.ts';
+import type { Rule } from '../../../harness/trace/checker.ts';
+import { presenceOf } from '../../../harness/trace/subject.ts';
+import { digestOf } from '../../../harness/trace/trace.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
+import type { Attack } from './parts.ts';
+import { attackOutcomeOf, readAttack, scenarioOf, checkAttackOutcome, checkNoAttack } from './claim.ts';
+import type { Sizes } from './quorum-properties.ts';
 
 /** The arguments for one `findAttack` call, and the explanation shown if it fails. */
 export interface AttackedSizes extends Sizes {
@@ -147,4 +152,47 @@ class AttackCheck {
     this.#suiteRun.record.addRun(run.handled, { ...reachOf(run.trace.events), [`attacks on ${outcome}`]: 1 });
     this.#suiteRun.record.addHash(digestOf(canonicalText([this.#name, run.trace.hash()])));
   }
+}
+
+const PRIMARY = 'S1';
+const REQUESTS = ['x', 'y'] as const;
+
+/** Tells what became of each request at sequence number 1: the attack's pre-prepares, and who executed it. */
+function tellFailedAttack({ trace, servers }: Run, attack: Attack): DescribedRow {
+  const timeline = new Timeline(trace.events);
+  const correct = servers.filter((id) => !attack.faulty.includes(id));
+  const evidence: StoryEvent[] = [];
+  const facts = correct.includes(PRIMARY) ? [`The primary ${PRIMARY} is correct.`] : [];
+  for (const request of REQUESTS) {
+    const hasRequest = (value: unknown): boolean => presenceOf(request).read({ value }) !== undefined;
+    const prePrepares = timeline.steps.flatMap((step) => {
+      const { node, event } = step;
+      const isInjected = event.kind === 'message' && attack.faulty.includes(event.from) && correct.includes(node);
+      return isInjected && event.message.type === 'pre-prepare' && hasRequest(event.message)
+        ? { step, from: event.from }
+        : [];
+    });
+    const fromPrimary = prePrepares.filter(({ from }) => from === PRIMARY).map(({ step }) => step);
+    const executions = trace.events
+      .filter((event) => event.kind === 'leave')
+      .filter(({ departure }) => departure.kind === 'apply' && departure.index === 1 && hasRequest(departure.entry));
+    const [first] = prePrepares;
+    if (fromPrimary[0]) evidence.push({ event: fromPrimary[0] });
+    else if (first)
+      evidence.push({
+        event: first.step,
+        note: `${first.step.node} ignores it, because ${first.from} is not the primary`,
+      });
+    if (executions[0]) evidence.push({ event: executions[0] });
+    const execution = `executed at sequence number 1 by ${listReplicas(executions)}`;
+    if (correct.includes(PRIMARY)) facts.push(`Request ${request} was ${execution}.`);
+    else if (fromPrimary.length === 0)
+      facts.push(`No correct replica got a pre-prepare for ${request} from the primary.`);
+    else facts.push(`Request ${request} was proposed to ${listReplicas(fromPrimary)}, and ${execution}.`);
+  }
+  return { ...storyOfEvidence(timeline, evidence), stalledState: [facts.join(' ')] };
+}
+
+function listReplicas(events: readonly { readonly node: NodeId }[]): string {
+  return [...new Set(events.map(({ node }) => node))].sort().join(', ') || 'no correct replica';
 }

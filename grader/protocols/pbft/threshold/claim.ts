@@ -3,10 +3,10 @@ import type { Run } from '../../../harness/cluster/simulation.ts';
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { emissionOf } from '../../../harness/trace/typed-events.ts';
-import { replicasOf, type Attack, type AttackStep } from './attack.ts';
+import { replicasOf, type Attack, type AttackStep } from './parts.ts';
 import { pbftMessages, invokes, put, requestOf } from '../script.ts';
 import { isLive, isSafe, describeMisjudgment, type Sizes } from './quorum-properties.ts';
-import { note, say, wait } from '../../../harness/suite/script.ts';
+import { note, say, wait } from '../../../harness/suite/scenarios/script.ts';
 import { plainProblem, type Problem } from '../../../harness/suite/problem.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-19-fault-threshold/fault-threshold.ts';
 import { bindTo, type HiddenTestResult } from '../../../testing/harness/fake-binding.ts';
 import { pbftReference, thresholdBinding } from '../../../testing/harness/threshold-binding.ts';
-import { replicasOf, subsetsOf, type ThresholdPart } from './attack.ts';
+import { replicasOf, subsetsOf, type ThresholdPart } from './parts.ts';
 import { isLive, isSafe } from './quorum-properties.ts';
 import { rangeRow, sizeRow, verdictsRow } from './rows.ts';
 import { thresholdRules } from './rules.ts';

@@ -1,6 +1,6 @@
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import { replicasOf, type QuorumRange } from './attack.ts';
+import { replicasOf, type QuorumRange } from './parts.ts';
 import { isLive, isSafe, describeMisjudgments, type Sizes } from './quorum-properties.ts';
 import type { Row } from '../../../harness/suite/row.ts';
 import { plainProblem, type CheckResult } from '../../../harness/suite/problem.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { LogEntry } from '../state.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import { applyOrder } from './apply-order.ts';
 
 const log = logOf(1, 1, 1, 1, 1, 1);

@@ -5,7 +5,7 @@ import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import { lastSnapshotIndex, type ApplyState, type ApplyTypes } from './apply-state.ts';
+import { lastSnapshotIndex, type ApplyState, type ApplyTypes } from './committed-history.ts';
 
 /** A server's progress in applying entries since its last restart. */
 interface ApplyProgress {

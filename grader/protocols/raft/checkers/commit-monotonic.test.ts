@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import { commitMonotonic } from './commit-monotonic.ts';
 
 const initial = { S1: { log: logOf(1, 1), commitIndex: 2 } };

@@ -1,11 +1,23 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
+import type { ProtocolTypes, BeginEvent, StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
 import type { ApplyResult } from '../parts.ts';
-import { entryOf } from '../accessors.ts';
-import type { Command, Index, LogEntry } from '../state.ts';
-import type { BeginEvent, StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
-import type { RaftTypes } from '../trace-types.ts';
-import { lastSnapshotIndex, type ApplyTypes } from './apply-state.ts';
+import type { Index, Command, LogEntry } from '../state.ts';
+import { snapshotIndexOf, entryOf, type RaftStateCopy, type RaftTypes } from '../trace-types.ts';
+
+/** The state fields that track applied commands. Multi-Paxos has no commitIndex, because its chosen slots may have gaps. */
+export type ApplyState = Pick<RaftStateCopy, 'lastApplied' | 'sessions'> &
+  Partial<Pick<RaftStateCopy, 'commitIndex' | 'snapshot'>>;
+
+/** The types for the checkers that Raft shares with Multi-Paxos. */
+export interface ApplyTypes extends ProtocolTypes {
+  readonly state: ApplyState;
+}
+
+/** Returns the last index covered by the snapshot, or 0 if there is none. */
+export function lastSnapshotIndex({ snapshot = null }: ApplyState): Index {
+  return snapshotIndexOf({ snapshot });
+}
 
 /** A command's expected result. Error messages are not compared, and `any` means that the result is unspecified. */
 export type ExpectedOutcome = { readonly ok: true; readonly value: Plain } | { readonly ok: false } | 'any';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
-import { definiteErrors } from './definite-errors.ts';
+import { definiteErrors } from './client-outcomes.ts';
 
 const write = { type: 'write', key: 'x', value: 1, clientId: 'C1', seq: 4 };
 const entry = { term: 2, command: { op: 'put', key: 'x', value: 1, clientId: 'C1', seq: 4 } };

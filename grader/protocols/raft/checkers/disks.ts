@@ -1,7 +1,6 @@
 import type { CheckerDefinition } from '../../../harness/trace/define-checker.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import type { RaftDisk } from '../accessors.ts';
-import type { RaftTypes } from '../trace-types.ts';
+import type { RaftDisk, RaftTypes } from '../trace-types.ts';
 
 export type Disks = Readonly<Record<NodeId, RaftDisk>>;
 

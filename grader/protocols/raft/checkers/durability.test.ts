@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { AppendEntries, InstallSnapshot, RequestVote } from '../messages.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import { durability } from './durability.ts';
 
 const voteRequest: RequestVote = { type: 'RequestVote', term: 2, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
 
 // The tests share entry objects, because real traces preserve the identity of unchanged entries.

@@ -1,8 +1,7 @@
-import { firstDifference, lastIndexOf } from '../accessors.ts';
+import { firstDifference, lastIndexOf, type RaftTypes } from '../trace-types.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrongEntry } from './subjects.ts';
-import type { RaftTypes } from '../trace-types.ts';
 
 /** A leader never overwrites or deletes entries in its log; it only appends new entries. */
 export const leaderAppendOnly = defineChecker<RaftTypes, null>({

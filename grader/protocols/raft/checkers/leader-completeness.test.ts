@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { RaftState } from '../state.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 
 const servers = { S1: {}, S2: {}, S3: {}, S4: {}, S5: {} };

@@ -1,10 +1,9 @@
-import { termOf } from '../accessors.ts';
+import { termOf, type RaftTypes } from '../trace-types.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong, type WrongFact } from '../../../harness/trace/wrong-fact.ts';
-import type { RaftTypes } from '../trace-types.ts';
 import { entrySubject, indexSubject, lastEntrySubject } from './subjects.ts';
 
 interface CommittedEntry {

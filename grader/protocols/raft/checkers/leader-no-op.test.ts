@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { Command, LogEntry, RaftState } from '../state.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import { leaderNoOp } from './leader-no-op.ts';
 
 const noop = (term: number, extraFields: object = {}): LogEntry => ({ term, command: { op: 'noop', ...extraFields } });

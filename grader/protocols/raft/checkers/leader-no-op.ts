@@ -1,11 +1,10 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeEvent } from '../../../harness/node/node.ts';
-import { entryOf, firstDifference, lastIndexOf } from '../accessors.ts';
+import { entryOf, firstDifference, lastIndexOf, type RaftTypes } from '../trace-types.ts';
 import type { Command, Index, LogEntry, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrongEntry } from './subjects.ts';
-import type { RaftTypes } from '../trace-types.ts';
 import { commandOf } from './committed-history.ts';
 
 interface CheckerState {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { LogEntry } from '../state.ts';
-import { figure7, logOf } from '../data.ts';
+import { figure7, logOf } from '../script.ts';
 import { logMatching } from './log-matching.ts';
 
 const entry = (term: number, key: string): LogEntry => ({ term, command: { op: 'put', key, value: 1 } });

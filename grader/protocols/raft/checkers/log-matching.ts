@@ -1,8 +1,7 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { entryOf, firstDifference, lastIndexOf, termOf, type RaftStateCopy } from '../accessors.ts';
+import { entryOf, firstDifference, lastIndexOf, termOf, type RaftStateCopy, type RaftTypes } from '../trace-types.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import type { RaftTypes } from '../trace-types.ts';
 import { indexSubject, wrongEntry } from './subjects.ts';
 
 interface SeenEntry {

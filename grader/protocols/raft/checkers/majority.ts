@@ -1,8 +1,7 @@
-import { snapshotIndexOf, termOf, type RaftDisk } from '../accessors.ts';
+import { snapshotIndexOf, termOf, type RaftDisk, type RaftTypes } from '../trace-types.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import type { RaftTypes } from '../trace-types.ts';
 import { diskTracking, type Disks } from './disks.ts';
 import { entrySubject } from './subjects.ts';
 

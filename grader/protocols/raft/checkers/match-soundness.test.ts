@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import { matchSoundness } from './match-soundness.ts';
 
 const log = logOf(1, 1, 2);

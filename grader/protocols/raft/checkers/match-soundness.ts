@@ -1,11 +1,17 @@
 import type { NodeId } from '../../../harness/node/node.ts';
-import { snapshotIndexOf, lastIndexOf, termOf, type RaftStateCopy, type RaftDisk } from '../accessors.ts';
+import {
+  snapshotIndexOf,
+  lastIndexOf,
+  termOf,
+  type RaftStateCopy,
+  type RaftDisk,
+  type RaftTypes,
+} from '../trace-types.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, WrittenEvent } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong, type WrongFact } from '../../../harness/trace/wrong-fact.ts';
-import type { RaftTypes } from '../trace-types.ts';
 import { indexSubject, wrongEntry } from './subjects.ts';
 
 /** Each server's disk and current term, and each leader's log and matchIndex. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { RequestVote } from '../messages.ts';
-import { oneVote } from './one-vote.ts';
+import { oneVote } from './election-safety.ts';
 
 const threeServers = { S1: {}, S2: {}, S3: {} };
 const voteRequest = (candidateId: string, term: number, overrides: Partial<RequestVote> = {}): RequestVote => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { Command } from '../state.ts';
-import { justifiedRejections } from './refusal.ts';
+import { justifiedRejections } from './answer.ts';
 
 const put: Command = { op: 'put', key: 'x', value: 1 };
 const failingCas: Command = { op: 'cas', key: 'x', expected: 1, value: 2 };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { LogEntry } from '../state.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 
 const [entry1, entry2] = logOf(1, 2) as [LogEntry, LogEntry];

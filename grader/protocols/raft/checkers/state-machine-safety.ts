@@ -1,10 +1,9 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { snapshotIndexOf, entryOf, lastIndexOf } from '../accessors.ts';
+import { snapshotIndexOf, entryOf, lastIndexOf, type RaftTypes } from '../trace-types.ts';
 import type { Index, LogEntry } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import type { RaftTypes } from '../trace-types.ts';
 import { entrySubject, indexSubject } from './subjects.ts';
 
 /** For each index: the first entry that a server committed or applied there. */

@@ -2,7 +2,7 @@ import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Subject } from '../../../harness/trace/subject.ts';
 import { wrong, type WrongFact } from '../../../harness/trace/wrong-fact.ts';
-import { entryOf, snapshotIndexOf, type RaftDisk } from '../accessors.ts';
+import { entryOf, snapshotIndexOf, type RaftDisk } from '../trace-types.ts';
 import type { Index, Term } from '../state.ts';
 
 /** Follows one entry through the servers' logs. A snapshot may replace it. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { RequestVote } from '../messages.ts';
-import { termDurability } from './term-durability.ts';
+import { termDurability } from './durability.ts';
 
 const request: RequestVote = { type: 'RequestVote', term: 2, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 };
 const preVote: RequestVote = { ...request, preVote: true };

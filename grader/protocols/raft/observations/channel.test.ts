@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { AppendEntries } from '../messages.ts';
 import { freshRaftState, type RaftState } from '../state.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../../../harness/trace/events.ts';
 import { changedFields } from '../../../harness/trace/trace.ts';
 import { observeApplyChannel, type ApplyChannelObservations } from './channel.ts';

@@ -1,3 +1,4 @@
+import type { Mutable } from '../../../base/utility-types.ts';
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import {
   isDenial,
@@ -8,14 +9,67 @@ import {
   type KvReply,
   type KvRequest,
 } from '../../../harness/node/kv.ts';
-import { isClient, type Milliseconds, type NodeId } from '../../../harness/node/node.ts';
-import { ClusterObserver } from '../../cluster-observer.ts';
-import { lastIndexOf, entryOf, type RaftStateCopy } from '../accessors.ts';
-import { Confirmations } from './confirmations.ts';
+import { isClient, type Milliseconds, type NodeId, type Message } from '../../../harness/node/node.ts';
 import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
-import type { Mutable } from '../../../base/mutable.ts';
 import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
-import type { RaftTypes } from '../trace-types.ts';
+import { ClusterObserver } from '../../cluster-observer.ts';
+import { lastIndexOf, entryOf, type RaftStateCopy, type RaftTypes } from '../trace-types.ts';
+
+/**
+ * Tracks when each leader was last confirmed by a majority. A reply in the leader's term proves that the peer still
+ * followed it when the request was sent.
+ */
+class Confirmations {
+  readonly #servers: number;
+  readonly #sent = new Map<string, { readonly text: string; readonly at: Milliseconds }[]>();
+  readonly #confirmedAt = new Map<NodeId, Map<NodeId, Milliseconds>>();
+
+  constructor(servers: number) {
+    this.#servers = servers;
+  }
+
+  recordSend(from: NodeId, to: NodeId, message: Message, at: Milliseconds): void {
+    const link = `${from} ${to}`;
+    this.#sent.set(link, [...(this.#sent.get(link) ?? []), { text: canonicalText(message), at }]);
+  }
+
+  recordReply(
+    node: NodeId,
+    from: NodeId,
+    request: Message,
+    reply: unknown,
+    { currentTerm, role }: RaftStateCopy,
+  ): void {
+    const link = `${node} ${from}`;
+    const sent = this.#sent.get(link) ?? [];
+    const text = canonicalText(request);
+    const original = sent.find((item) => item.text === text);
+    if (!original) return;
+    this.#sent.set(
+      link,
+      sent.filter((item) => item !== original),
+    );
+    if (
+      role !== 'leader' ||
+      request.type === 'RequestVote' ||
+      (reply as { readonly term?: unknown } | null)?.term !== currentTerm
+    )
+      return;
+    const byPeer = this.#confirmedAt.get(node) ?? new Map<NodeId, Milliseconds>();
+    this.#confirmedAt.set(node, byPeer.set(from, Math.max(original.at, byPeer.get(from) ?? 0)));
+  }
+
+  /** Returns the latest send time confirmed by a majority, counting the server itself; -Infinity if there is none. */
+  lastConfirmedAt(node: NodeId): Milliseconds {
+    const times = [...(this.#confirmedAt.get(node)?.values() ?? [])].sort((a, b) => b - a);
+    return times[Math.floor(this.#servers / 2) - 1] ?? -Infinity;
+  }
+
+  /** Clears a server's confirmations after a crash. */
+  forget(node: NodeId): void {
+    this.#confirmedAt.delete(node);
+  }
+}
 
 /** Facts from traces about client operations and how servers handled them. Used to diagnose task 10 mistakes. */
 export interface ClientObservations {

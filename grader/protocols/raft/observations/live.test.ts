@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { NodeEvent } from '../../../harness/node/node.ts';
 import type { AppendEntries } from '../messages.ts';
 import { freshRaftState, type RaftState } from '../state.ts';
-import { logOf } from '../data.ts';
+import { logOf } from '../script.ts';
 import type { StateCopy, TraceEvent } from '../../../harness/trace/events.ts';
 import { changedFields } from '../../../harness/trace/trace.ts';
 import { observeReplication, type ReplicationObservations } from './live.ts';

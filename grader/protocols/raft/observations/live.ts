@@ -2,12 +2,11 @@ import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
 import { ClusterObserver } from '../../cluster-observer.ts';
 import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
-import { lastIndexOf, termOf, type RaftStateCopy } from '../accessors.ts';
+import { lastIndexOf, termOf, type RaftStateCopy, type RaftTypes } from '../trace-types.ts';
 import type { Command, Index } from '../state.ts';
 import { isAppendEntries } from './logs.ts';
 import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
 import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
-import type { RaftTypes } from '../trace-types.ts';
 
 /** Facts from traces about the timing of replication and commits. Used to diagnose task 6 mistakes. */
 export interface ReplicationObservations {

@@ -1,11 +1,10 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import { ClusterObserver } from '../../cluster-observer.ts';
 import type { Answer, AppendEntries, AppendEntriesReply } from '../messages.ts';
-import { firstDifference, lastIndexOf, type RaftStateCopy } from '../accessors.ts';
+import { firstDifference, lastIndexOf, type RaftStateCopy, type RaftTypes } from '../trace-types.ts';
 import type { Index } from '../state.ts';
 import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
 import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
-import type { RaftTypes } from '../trace-types.ts';
 
 /** Facts from traces about Raft logs, used to diagnose mistakes. Each list has one item per occurrence. */
 export interface LogObservations {

@@ -4,7 +4,7 @@ import { isValidValue } from '../assemble.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import type { TendermintTypes } from '../trace-types.ts';
+import type { TendermintTypes } from '../state.ts';
 
 /** For each height, the first value decided and the validator that decided it. */
 type CheckerState = Readonly<Record<number, { readonly value: string; readonly by: NodeId }>>;

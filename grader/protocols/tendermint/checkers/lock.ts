@@ -4,8 +4,8 @@ import { idText, formatRound } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './power.ts';
-import type { TendermintTypes } from '../trace-types.ts';
+import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './quorum.ts';
+import type { TendermintTypes } from '../state.ts';
 
 interface Lock {
   readonly round: number;

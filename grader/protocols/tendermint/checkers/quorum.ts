@@ -1,11 +1,31 @@
-import { canonicalText } from '../../../harness/kernel/plain.ts';
+import { isRecord, canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import { ownMessage, type TendermintVote } from '../messages.ts';
-import { idText, formatRound } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './power.ts';
-import type { TendermintTypes, Decision } from '../trace-types.ts';
+import type { BeginEvent } from '../../../harness/trace/typed-events.ts';
+import { isQuorum, powerOf, idText, formatRound } from '../accessors.ts';
+import { ownMessage, type TendermintVote } from '../messages.ts';
+import type { TendermintTypes, Decision } from '../state.ts';
+
+/** Each validator's voting power, and which validators are faulty. */
+export interface ValidatorSet {
+  readonly powers: Readonly<Record<NodeId, number>>;
+  readonly faulty: readonly NodeId[];
+}
+
+export const emptyValidatorSet: ValidatorSet = { powers: {}, faulty: [] };
+
+export function validatorSetOf({ states, adversaries = {} }: BeginEvent): ValidatorSet {
+  const config = Object.values(states)
+    .map((state) => state['config'])
+    .find(isRecord);
+  return { powers: (config?.['powers'] ?? {}) as ValidatorSet['powers'], faulty: Object.keys(adversaries) };
+}
+
+/** Whether the correct `voters` and all faulty validators together hold more than two thirds of the power. */
+export function mayBeQuorum({ powers, faulty }: ValidatorSet, voters: readonly NodeId[]): boolean {
+  return isQuorum(powerOf(powers, [...voters, ...faulty]), powerOf(powers, Object.keys(powers)));
+}
 
 interface CheckerState extends ValidatorSet {
   /** The correct validators that cast each vote, keyed by type, height, round and value id. */

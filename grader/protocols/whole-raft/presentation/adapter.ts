@@ -4,7 +4,7 @@ import { defineAdapter } from '../../../harness/protocol/define.ts';
 import type { MessageToken } from '../../../harness/protocol/diagram-adapter.ts';
 import type { StateChange } from '../../../harness/protocol/state-change.ts';
 import { inlineValue } from '../../../harness/protocol/value-text.ts';
-import { describeKvReply } from '../../../explain/transcript/narrate-kv.ts';
+import { describeKvReply } from '../../../explain/transcript/describe-kv.ts';
 import { logCells } from '../../raft/adapter.ts';
 import {
   isLeaderReport,

@@ -5,7 +5,7 @@ import {
   orUndefined,
   type Difference,
   type Member,
-} from '../../../harness/protocol/diff-values.ts';
+} from '../../../harness/protocol/value-differences.ts';
 import { countOf, formatKey, formatValue } from './format-value.ts';
 
 /** A change of one member of a state. */

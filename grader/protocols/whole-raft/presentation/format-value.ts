@@ -2,7 +2,7 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { Message } from '../../../harness/node/node.ts';
 import { fittedText, keyText, valueText } from '../../../harness/protocol/value-text.ts';
-import { describeOperation } from '../../../explain/transcript/narrate-kv.ts';
+import { describeOperation } from '../../../explain/transcript/describe-kv.ts';
 
 const VALUE_LENGTH_MAX = 70;
 const MESSAGE_LENGTH_MAX = 130;

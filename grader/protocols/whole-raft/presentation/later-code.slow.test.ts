@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { withBlamedStep } from '../../../grading/diagnosis/blamed-step.ts';
+import { withBlamedStep } from '../../../grading/diagnosis/later-steps.ts';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
-import { designsIn } from '../../../grading/workbook/designs-in.ts';
+import { designsIn } from '../../../grading/workbook/solutions.ts';
 
 const KEEPS_LEADER = 'elects a leader and keeps it while nothing fails';
 const EXECUTES = 'executes requests and applies them on every server';

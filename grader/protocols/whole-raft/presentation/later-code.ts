@@ -4,7 +4,7 @@
  */
 import { isEqual } from '../../../harness/kernel/plain.ts';
 import { isClient, type NodeEvent, type NodeId } from '../../../harness/node/node.ts';
-import type { LaterCode, RunFailure, Symptom } from '../../../harness/protocol/later-code.ts';
+import type { LaterCode, RunFailure, Symptom } from '../../../harness/protocol/presentation.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import type { TypedEvent } from '../../../harness/trace/typed-events.ts';
 import { isWrappedMessage, type WholeRaftTypes } from '../trace-types.ts';

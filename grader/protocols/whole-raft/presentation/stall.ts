@@ -10,7 +10,7 @@ import {
   type TimedDelivery,
 } from '../../../harness/protocol/stall.ts';
 import { describeDisk, describeRequest } from '../../../explain/transcript/describe.ts';
-import { describeKvReply } from '../../../explain/transcript/narrate-kv.ts';
+import { describeKvReply } from '../../../explain/transcript/describe-kv.ts';
 import { wrong, type WrongFact } from '../../../harness/trace/wrong-fact.ts';
 import { nodeFieldNames, wrongStatus, type WholeRaftTypes } from '../trace-types.ts';
 import { leaderOf } from '../view.ts';

@@ -4,7 +4,7 @@
  */
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
-import { describeKvReply } from '../../../explain/transcript/narrate-kv.ts';
+import { describeKvReply } from '../../../explain/transcript/describe-kv.ts';
 import { isNewLeader, nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
 import { diffField, type Change } from './diff.ts';
 

@@ -1,26 +1,30 @@
 import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chooseWords, type WordsRequest } from '../../../teaching/authoring/add-mistake/choose-words.ts';
-import { deriveEdits } from '../../../teaching/authoring/add-mistake/derive-edits.ts';
-import { judgeForm, type FormVerdict } from './judge-form.ts';
-import { mistakeFilesOf, writeMistakeForm, type MistakeForm } from './mistake-files.ts';
-import { recordMutants } from '../../../teaching/authoring/record-mutants.ts';
-import { buildVariants } from '../../../teaching/authoring/variants.ts';
-import { diagnoseTask } from '../../../grading/diagnosis/diagnose-task.ts';
-import { loadMistakes, type LoadedMistake } from '../../../grading/diagnosis/load-mistakes.ts';
-import { isEqual } from '../../../harness/kernel/plain.ts';
-import type { HostCommand } from '../../../grading/isolate/sandbox.ts';
-import type { Task, TaskResult } from '../../../grading/results/model.ts';
-import { hasFailingRows, type MutantOutcome } from '../../../grading/results/mutant-outcome.ts';
 import { messageOf } from '../../../base/text/message-of.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { designsIn, designText } from '../../../grading/workbook/designs-in.ts';
-import type { Mutant } from '../../../grading/workbook/mutant-types.ts';
-import { gradeWrongFile, readWrongFile } from './grade-wrong-file.ts';
+import type { Slip } from '../../../explain/slips/slip.ts';
+import { diagnoseTask } from '../../../grading/diagnosis/diagnose-task.ts';
+import { loadMistakes, type LoadedMistake } from '../../../grading/diagnosis/load-mistakes.ts';
+import { matchSignatures } from '../../../grading/diagnosis/match-signatures.ts';
+import type { HostCommand } from '../../../grading/isolate/sandbox.ts';
 import type { RunTests } from '../../../grading/pipeline/run-tests.ts';
-import type { FailedTestResult } from '../../../grading/results/counterexample.ts';
+import { equalsCheckpoint } from '../../../grading/results/checkpoint-outcome.ts';
+import { counterexampleOf, type FailedTestResult } from '../../../grading/results/counterexample.ts';
+import { explainingSlipOf } from '../../../grading/results/likely-mistake.ts';
+import type { Task, TaskResult, TypeDiagnostic } from '../../../grading/results/model.ts';
+import { hasFailingRows, type MutantOutcome } from '../../../grading/results/mutant-outcome.ts';
+import { causingTypeErrorOf } from '../../../grading/results/type-errors.ts';
+import type { Mutant } from '../../../grading/workbook/mutant-types.ts';
+import { designsIn, designText } from '../../../grading/workbook/solutions.ts';
+import { isEqual } from '../../../harness/kernel/plain.ts';
 import { gradeForRecord } from '../grade-for-record.ts';
+import { recordMutants } from '../record-mutants.ts';
+import { buildVariants } from '../variants.ts';
+import { chooseWords, type WordsRequest } from './choose-words.ts';
+import { deriveEdits } from './derive-edits.ts';
+import { gradeWrongFile, readWrongFile } from './grade-wrong-file.ts';
+import { mistakeFilesOf, writeMistakeForm, type MistakeForm } from './mistake-files.ts';
 
 export interface MistakeRequest extends WordsRequest {
   readonly root: string;
@@ -114,4 +118,39 @@ async function recordMutant(
   } finally {
     await rm(folder, { recursive: true, force: true, maxRetries: 3 });
   }
+}
+
+/** What the wrong file's report makes of its new mistake. */
+export type FormVerdict =
+  /** `others` are named with it. `displaced` fail alike, and are not. */
+  | { readonly kind: 'named'; readonly others: readonly string[]; readonly displaced: readonly string[] }
+  | { readonly kind: 'type-error'; readonly error: TypeDiagnostic }
+  | { readonly kind: 'slip'; readonly slip: Slip }
+  | { readonly kind: 'unattempted' }
+  | { readonly kind: 'only-runs' }
+  | { readonly kind: 'collision'; readonly others: readonly string[] }
+  | { readonly kind: 'unnamed' };
+
+/** `result` is the wrong file's, diagnosed with `mistakes`, which include the new one. */
+export function judgeForm(id: string, result: TaskResult, mistakes: readonly LoadedMistake[]): FormVerdict {
+  const [error, slip, shown] = [causingTypeErrorOf(result), explainingSlipOf(result), counterexampleOf(result)];
+  if (error) return { kind: 'type-error', error };
+  if (!shown) return { kind: 'unnamed' };
+  if (equalsCheckpoint(result, shown.step ?? 0)) return { kind: 'unattempted' };
+  if (slip) return { kind: 'slip', slip };
+  const matches = matchSignatures(result, shown, mistakes);
+  const own = matches.find(({ mistake }) => mistake.id === id);
+  const alike = matches
+    .filter((match) => match !== own && match.isExact && match.sameFailures.length === own?.sameFailures.length)
+    .map(({ mistake }) => mistake.id);
+  const named = result.diagnoses?.map(({ mistake }) => mistake) ?? [];
+  if (named.includes(id))
+    return {
+      kind: 'named',
+      others: named.filter((other) => other !== id),
+      displaced: alike.filter((other) => !named.includes(other)),
+    };
+  if (!own) return { kind: 'unnamed' };
+  if (!own.hasRows) return { kind: 'only-runs' };
+  return alike.length > 0 ? { kind: 'collision', others: alike } : { kind: 'unnamed' };
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { LoadedMistake } from '../../../grading/diagnosis/load-mistakes.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { taskNumber } from '../../../grading/workbook/task-id.ts';
+import { taskNumber } from '../../../grading/workbook/task-names.ts';
 import { SENTENCE_PLACEHOLDER } from './limits.ts';
 import { mistakeFilesOf } from './mistake-files.ts';
 

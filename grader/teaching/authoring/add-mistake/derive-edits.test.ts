@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { deriveEdits } from './derive-edits.ts';
-import { stripComments } from './strip-comments.ts';
+import { deriveEdits, stripComments } from './derive-edits.ts';
 
 const reference = `// The lesson's design.
 export function size(servers: string[]): number {

@@ -1,9 +1,9 @@
 import { diffArrays } from 'diff';
-import { REFERENCE } from '../../../grading/workbook/designs-in.ts';
+import { ts } from 'ts-morph';
 import type { Edit, Mutant } from '../../../grading/workbook/mutant-types.ts';
+import { REFERENCE } from '../../../grading/workbook/solutions.ts';
 import { applyMutant } from '../mutant.ts';
 import { fits } from '../mutate-design.ts';
-import { stripComments, type BareCode } from './strip-comments.ts';
 
 export type DerivedEdits = Pick<Mutant, 'design' | 'edits'>;
 
@@ -46,4 +46,37 @@ function differingLines(design: BareCode, wrong: BareCode): readonly Edit[] {
 
 function isSameCode(one: BareCode, other: BareCode): boolean {
   return one.tokens.length === other.tokens.length && one.tokens.every((token, i) => token === other.tokens[i]);
+}
+
+/** Code without comments. */
+export interface BareCode {
+  readonly code: string;
+  readonly tokens: readonly string[];
+}
+
+const LINE_BREAK = /[\n\u2028\u2029]/;
+
+/** Removes the comments, and keeps the layout. It takes a parser to tell them from strings and regular expressions. */
+export function stripComments(source: string): BareCode {
+  const file = ts.createSourceFile('file.ts', source.replaceAll(/\r\n?/g, '\n'), ts.ScriptTarget.Latest);
+  const tokens: string[] = [];
+  let [code, end] = ['', 0];
+  const visit = (node: ts.Node): void => {
+    if (ts.isJSDoc(node) || node.kind === ts.SyntaxKind.EndOfFileToken) return;
+    if (!ts.isToken(node)) return node.getChildren(file).forEach(visit);
+    const text = node.getText(file);
+    if (code !== '') code += spaceFor(file.text.slice(end, node.getStart(file)));
+    tokens.push(text);
+    [code, end] = [code + text, node.end];
+  };
+  visit(file);
+  return { code: `${code}\n`, tokens };
+}
+
+/** A line break must stay, even inside a comment, because it can end a statement. */
+function spaceFor(gap: string): string {
+  const [, ...lines] = gap.split(LINE_BREAK);
+  if (lines.length === 0) return gap && ' ';
+  const hasBlankLine = lines.slice(0, -1).some((line) => line.trim() === '');
+  return (hasBlankLine ? '\n\n' : '\n') + (/^[ \t]*/.exec(lines.at(-1) ?? '')?.[0] ?? '');
 }

@@ -5,13 +5,13 @@ import { failureToDiagnose } from '../../../grading/diagnosis/needs-diagnosis.ts
 import { diskEnvironment, findTypeErrors } from '../../../grading/diagnosis/syntax/type-errors.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { FailedTestResult } from '../../../grading/results/counterexample.ts';
-import { firstFailedStep, isFailed } from '../../../grading/results/current-step.ts';
+import { firstFailedStep, isFailed } from '../../../grading/results/lesson-steps.ts';
 import type { FoundTypeError, ManifestTest, Task, TaskResult } from '../../../grading/results/model.ts';
 import { hasFixedRows, wrongRowsOf } from '../../../grading/results/mutant-outcome.ts';
 import { readUntrustedFile } from '../../../grading/runner/source/read-untrusted-file.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { gradeForRecord } from '../grade-for-record.ts';
 import type { RunTests } from '../../../grading/pipeline/run-tests.ts';
 import { suiteOptions } from '../../../grading/pipeline/suite-options.ts';

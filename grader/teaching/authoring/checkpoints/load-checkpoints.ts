@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Task, TaskManifest } from '../../../grading/results/model.ts';
 import { firstStepOf } from '../../../grading/results/lesson-steps.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { referenceIn } from '../../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../../grading/workbook/solutions.ts';
 import { solutionFolder } from '../../../grading/workbook/task-folders.ts';
 import { importDataFile } from '../import-data-file.ts';
 import type { Edit } from '../../../grading/workbook/mutant-types.ts';

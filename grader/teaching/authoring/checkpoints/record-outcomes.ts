@@ -5,7 +5,7 @@ import { extendsFunction } from '../../../grading/results/lesson-steps.ts';
 import type { ManifestTest, Task, TaskResult, TaskStep } from '../../../grading/results/model.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 import { outcomesFile } from '../../../grading/workbook/task-folders.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { GradedVariant, Variant } from '../variant.ts';
 
 interface SteppedTests<Test> {

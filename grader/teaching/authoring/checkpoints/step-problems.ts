@@ -1,9 +1,9 @@
 import type { LoadedMistake } from '../../../grading/diagnosis/load-mistakes.ts';
-import { plain } from '../../../learning/report/terminal/paint.ts';
+import { plain } from '../../../learning/report/terminal/layout/paint.ts';
 import { screenLines } from '../../../learning/report/terminal/screen-lines.ts';
 import { taskView } from '../../../learning/report/views/view.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
-import { firstOpenStep } from '../../../grading/results/current-step.ts';
+import { firstOpenStep } from '../../../grading/results/lesson-steps.ts';
 import type { Task, TaskResult } from '../../../grading/results/model.ts';
 import { mayBePlannedFailure } from '../../../grading/results/planned-failure.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';

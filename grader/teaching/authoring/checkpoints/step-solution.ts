@@ -1,9 +1,9 @@
 import { checkpointSources } from '../../../teaching/authoring/checkpoints/checkpoint-sources.ts';
-import type { StepSolution } from '../../../learning/report/terminal/solution-lines.ts';
+import type { StepSolution } from '../../../learning/report/terminal/study/solution-lines.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { hunksOf, lineDiff } from '../../../base/text/line-diff.ts';
 import { UsageError, requireInteger } from '../../../base/usage-error.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
 
 /** Returns what one step changes in the reference. Throws a `UsageError` if that is not available. */

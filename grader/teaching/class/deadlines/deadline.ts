@@ -1,12 +1,10 @@
-import { plural } from '../../../base/text/plural.ts';
-import { parseTime, tryParseTime } from './dates.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { parseTime, tryParseTime, looksLikeDate } from './dates.ts';
 import { addDays, countStartedDays, describeTime, inZone, toInstant, toIso, toUniqueInstant } from './instants.ts';
-import type { Attempt } from '../uploads/attempt.ts';
+import type { Attempt, LatePolicy } from '../uploads/attempt.ts';
 import { isFromCanvas, type Entrant } from '../uploads/download.ts';
 import { holds, type Hold, type RosterCell } from '../marking/holds.ts';
 import { isExtensionColumn } from '../roster/people.ts';
-import type { LatePolicy } from '../uploads/late-policy.ts';
-import { looksLikeDate } from './unread-dates.ts';
 
 export interface Deadline extends LatePolicy {
   /** The zone was given with `--zone`, so a new due time doesn't replace it. */

@@ -1,12 +1,11 @@
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { holds, type Hold } from '../marking/holds.ts';
 import type { StoredSubmission, TimedCode } from '../storage/stored.ts';
-import type { Attempt } from '../uploads/attempt.ts';
+import type { Attempt, LatePolicy } from '../uploads/attempt.ts';
 import { isWritten, type Copy } from '../uploads/find-copies.ts';
 import type { Version } from '../uploads/order-versions.ts';
 import { tryParseTime } from './dates.ts';
 import { countedAttempts, withTiming } from './deadline.ts';
-import type { LatePolicy } from '../uploads/late-policy.ts';
 import {
   codeHashOf,
   includesCopy,

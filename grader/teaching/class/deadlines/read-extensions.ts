@@ -4,7 +4,7 @@ import { sortAndTruncate } from '../list-names.ts';
 import type { RosterCell } from '../marking/holds.ts';
 import { describePerson, isExtensionColumn, type Person } from '../roster/people.ts';
 import { onlyReadingOf, readingsOf } from './roster-dates.ts';
-import { looksLikeExtension } from './unread-dates.ts';
+import { looksLikeExtension } from './dates.ts';
 
 /** A person's own due times, and the cells that may be one but were not understood. */
 export type PersonalDates = Omit<TimeContext, 'expectsTime'>;

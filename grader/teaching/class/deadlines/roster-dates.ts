@@ -1,10 +1,9 @@
-import { tryParseTime } from './dates.ts';
+import { tryParseTime, looksLikeDate } from './dates.ts';
 import type { Deadline } from './deadline.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { RosterCell } from '../marking/holds.ts';
 import type { Person } from '../roster/people.ts';
 import { listDateCandidates, separatorOf, type DateCandidate, type DateOrder } from './short-dates.ts';
-import { looksLikeDate } from './unread-dates.ts';
 
 /* Narrows down the meanings of the roster's short dates, by the other dates and by the deadline. */
 

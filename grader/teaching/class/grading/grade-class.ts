@@ -1,7 +1,7 @@
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import { diagnose } from '../../../grading/diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../../../grading/diagnosis/load-mistakes.ts';
-import { isConclusive } from '../../../grading/results/is-conclusive.ts';
+import { isConclusive } from '../../../grading/results/verdicts.ts';
 import { withDiagrams } from '../../../learning/report/diagram/with-diagrams.ts';
 import type { RunResult, Task, TaskResult, TestResult } from '../../../grading/results/model.ts';
 import type { RunListener } from '../../../grading/runner/parent/round.ts';

@@ -1,5 +1,5 @@
 import type { Task } from '../../../grading/results/model.ts';
-import { maxPointsOf } from '../../../grading/results/total-points.ts';
+import { maxPointsOf } from '../../../grading/results/points.ts';
 import { followRenames } from '../deadlines/deadline.ts';
 import type { Download } from '../uploads/download.ts';
 import { findMarkColumn } from '../roster/gradebook-column.ts';

@@ -2,7 +2,7 @@ import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import { recallEarlierTimes, type Recalled } from '../deadlines/earlier-times.ts';
 import { timedCodeOf, type IsGradedText } from '../deadlines/released-timed-code.ts';
 import { isSameEntry, listTimedCode, withCorrections, withEarlierCode } from '../deadlines/timed-code.ts';
-import { sum } from '../../../base/sum.ts';
+import { sum } from '../../../base/arithmetic.ts';
 import { fingerprintResult, fingerprintTaskFiles } from '../storage/fingerprint.ts';
 import { hasSameAuthors, type StoredSubmission, type TimedCode } from '../storage/stored.ts';
 import { allAttemptsOf, type Attempt } from '../uploads/attempt.ts';

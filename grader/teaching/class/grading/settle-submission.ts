@@ -1,12 +1,11 @@
 import { WRONG_FILE_LENGTH_MAX } from '../../authoring/add-mistake/limits.ts';
 import type { Task } from '../../../grading/results/model.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
-import { chooseVersion, type Choice, type GradedVersion } from './choose-version.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
+import { chooseVersion, outweighsUnsearched, type Choice, type GradedVersion } from './choose-version.ts';
 import { checkEarlierTimes, describeEarlierTimes } from '../deadlines/earlier-times.ts';
 import { withCountedHashes } from '../deadlines/timed-code.ts';
 import type { Entrant } from '../uploads/download.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
-import { outweighsUnsearched } from './harmless-doubts.ts';
 import type { Hold } from '../marking/holds.ts';
 import { unnamedFailureOf } from '../marking/unnamed-failures.ts';
 import type { SubmittedTask } from '../uploads/read-submission.ts';

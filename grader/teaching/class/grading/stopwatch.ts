@@ -1,7 +1,7 @@
 import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
-import { csvTable } from '../../../learning/report/formats/csv-table.ts';
+import { csvTable } from '../../../learning/report/formats/csv.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { retryWhileLocked } from '../../../base/system/platform.ts';
 import { putFile } from '../storage/put-file.ts';

@@ -1,7 +1,7 @@
 import type { Mistake } from '../../../grading/diagnosis/mistake.ts';
 import type { Task, TaskResult } from '../../../grading/results/model.ts';
-import { stopReasonOf, type StopReason } from '../../../grading/results/stop-reason.ts';
-import { maxPointsOf } from '../../../grading/results/total-points.ts';
+import { stopReasonOf, type StopReason } from '../../../grading/results/verdicts.ts';
+import { maxPointsOf } from '../../../grading/results/points.ts';
 import type { Warning } from '../roster/assign.ts';
 import { classRows, type ClassRow } from './class-rows.ts';
 import { compareTexts } from '../compare-texts.ts';

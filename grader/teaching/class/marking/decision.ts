@@ -1,7 +1,6 @@
 import type { Deadline } from '../deadlines/deadline.ts';
 import { holds, withoutDuplicates, type Hold } from './holds.ts';
-import { findMachineDoubts } from './machine-doubts.ts';
-import { findTimeDoubts } from './time-doubts.ts';
+import { findMachineDoubts, findTimeDoubts } from './doubts.ts';
 import type { TotalChange } from './total-change.ts';
 import { markOf, roundPoints, timingOf, type Mark } from './marks.ts';
 import type { ManualMark, Member } from '../storage/settings.ts';

@@ -1,5 +1,5 @@
 import type { Task } from '../../../grading/results/model.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { sortAndTruncate } from '../list-names.ts';
 import { describeTotalChange, type TotalChange } from './total-change.ts';
 

@@ -1,4 +1,4 @@
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { fileNameKey } from '../file-name-key.ts';
 import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
 

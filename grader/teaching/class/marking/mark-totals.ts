@@ -1,6 +1,6 @@
 import type { Task } from '../../../grading/results/model.ts';
-import { maxPointsOf } from '../../../grading/results/total-points.ts';
-import { sum } from '../../../base/sum.ts';
+import { maxPointsOf } from '../../../grading/results/points.ts';
+import { sum } from '../../../base/arithmetic.ts';
 import { hasTaskSelection } from '../output/describe-settings.ts';
 import { findMarkColumn } from '../roster/gradebook-column.ts';
 import type { ClassSettings, ManualMark, TaskPoints } from '../storage/settings.ts';

@@ -1,6 +1,6 @@
 import type { SubmissionTiming } from '../uploads/attempt.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
-import { sum } from '../../../base/sum.ts';
+import { sum } from '../../../base/arithmetic.ts';
 
 export interface Mark {
   /** After late penalties. */

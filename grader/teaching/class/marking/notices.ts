@@ -1,4 +1,4 @@
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { Warning } from '../roster/assign.ts';
 import { describeRow, findPersonalMarks, rowsBySubmission, type ClassRow } from './class-rows.ts';
 import { describeGrader } from '../storage/grader-version.ts';

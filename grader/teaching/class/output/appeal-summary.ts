@@ -1,4 +1,4 @@
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import type { ClassResults } from '../marking/class-results.ts';
 import { describeRow, type ClassRow } from '../marking/class-rows.ts';
 import { uploadedEntry } from '../marking/decision.ts';

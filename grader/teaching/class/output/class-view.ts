@@ -1,9 +1,9 @@
 import type { Mistake } from '../../../grading/diagnosis/mistake.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { maxPointsOf } from '../../../grading/results/total-points.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { maxPointsOf } from '../../../grading/results/points.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { describeGrader } from '../storage/grader-version.ts';
 import {
   groupByMistake,
@@ -20,9 +20,9 @@ import { groupBy } from '../../../base/group-by.ts';
 import { groupHolds, groupWarnings } from '../marking/notices.ts';
 import type { UnnamedGroup } from '../marking/unnamed-failures.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
-import { FAULT_LEAD } from '../../../learning/report/views/fault-wording.ts';
+import { FAULT_LEAD } from '../../../learning/report/views/shared-texts.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
-import { percentOf } from '../../../base/percent-of.ts';
+import { percentOf } from '../../../base/arithmetic.ts';
 import { mistakeCommandOf, wrongFileOf } from './wrong-files.ts';
 
 /** The class page's template data. Plain JSON; untrusted text has been through `escapeText`. */

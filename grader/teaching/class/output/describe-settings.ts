@@ -1,6 +1,6 @@
 import type { Task } from '../../../grading/results/model.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { withoutElectives, isElective, shortId } from '../../../grading/workbook/task-id.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { withoutElectives, isElective, shortId } from '../../../grading/workbook/task-names.ts';
 import { describeDeadline } from '../deadlines/deadline.ts';
 import { sortAndTruncate } from '../list-names.ts';
 import { formatManualMark, manualMarksOf } from '../marking/manual-marks.ts';

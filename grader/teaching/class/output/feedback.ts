@@ -1,24 +1,28 @@
+import glob from 'fast-glob';
 import { readdir, rm, rmdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import glob from 'fast-glob';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
-import { formats, type Format } from '../../../learning/report/formats/formats.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import type { Task, Results } from '../../../grading/results/model.ts';
+import { maxPointsOf } from '../../../grading/results/points.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
+import type { ClassMark } from '../../../learning/report/formats/report-card.ts';
+import { formats, type Format } from '../../../learning/report/formats/formats.ts';
 import { renderFeedback, type Addressee, type PageFormat } from '../../../learning/report/html/page.ts';
-import type { Task } from '../../../grading/results/model.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { fencedBlock, markdownText } from '../../../learning/report/markdown.ts';
+import { plain } from '../../../learning/report/terminal/layout/paint.ts';
+import { screenLines } from '../../../learning/report/terminal/screen-lines.ts';
+import { taskView } from '../../../learning/report/views/view.ts';
+import { formatLateness } from '../deadlines/deadline.ts';
 import type { ClassResults } from '../marking/class-results.ts';
 import { findPersonalMarks, rowsBySubmission, type ClassRow } from '../marking/class-rows.ts';
-import { formatLateness } from '../deadlines/deadline.ts';
 import type { MarkedDecision } from '../marking/decision.ts';
 import { formatManualMark } from '../marking/manual-marks.ts';
 import { roundPoints } from '../marking/marks.ts';
 import { putFile } from '../storage/put-file.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 import { missingTaskNotes, toRunResults } from './missing-task-feedback.ts';
-import { platformMarkOf } from './platform-mark.ts';
-import { textFeedback } from './text-feedback.ts';
 
 export const FEEDBACK_ZIP = 'upload/feedback.zip';
 export const REPORT = 'report.html';
@@ -171,4 +175,26 @@ async function removeOtherReports(out: string, current: ReadonlySet<string>): Pr
       await rm(join(folder, file), { force: true }).catch(() => undefined);
     await rmdir(folder).catch(() => undefined);
   }
+}
+
+const WIDTH = 80;
+
+/** Returns the mark and the terminal's screen for each task, as Markdown that also reads well as plain text. */
+export function textFeedback({ name, notes }: Addressee, { tasks }: Results, root: string): string {
+  const screens = tasks.map((task) =>
+    fencedBlock(screenLines(taskView(task, root), { root, width: WIDTH, paint: plain })),
+  );
+  return `${[`# Feedback for ${markdownText(name)}`, ...notes.map(markdownText), ...screens].join('\n\n')}\n`;
+}
+
+/** Returns the mark for a submission's files in other formats, or null unless all its authors have the same mark. */
+function platformMarkOf(authors: readonly ClassRow[], countedTasks: readonly Task[]): ClassMark | null {
+  const [first, ...others] = authors.map(({ decision }) => decision);
+  if (first?.kind !== 'marked') return null;
+  if (!others.every((other) => other.kind === 'marked' && other.points === first.points)) return null;
+  return {
+    points: first.points,
+    maxPoints: maxPointsOf(countedTasks),
+    adjustedBy: first.manual ? 'instructor' : 'late penalty',
+  };
 }

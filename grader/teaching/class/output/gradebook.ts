@@ -1,5 +1,5 @@
-import { csvTable } from '../../../learning/report/formats/csv-table.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { csvTable } from '../../../learning/report/formats/csv.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { tryParseTime } from '../deadlines/dates.ts';
 import { toInstant, toIso } from '../deadlines/instants.ts';
 import type { ClassResults } from '../marking/class-results.ts';

@@ -1,7 +1,7 @@
 import type { Results, Task, TaskResult } from '../../../grading/results/model.ts';
-import { maxPointsOf } from '../../../grading/results/total-points.ts';
+import { maxPointsOf } from '../../../grading/results/points.ts';
 import { taskFolder } from '../../../grading/workbook/task-folders.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { findMissingTasks, type MissingTask } from '../marking/missing-tasks.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 

@@ -1,10 +1,10 @@
-import { csvTable } from '../../../learning/report/formats/csv-table.ts';
+import { csvTable } from '../../../learning/report/formats/csv.ts';
 import { truncateText } from '../../../learning/report/formats/truncate.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
-import { maxPointsOf } from '../../../grading/results/total-points.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { plural } from '../../../base/text/grammar.ts';
+import { maxPointsOf } from '../../../grading/results/points.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { resultOf, stoppedTests, type ClassResults } from '../marking/class-results.ts';
 import type { ClassRow } from '../marking/class-rows.ts';
 import { formatLateness } from '../deadlines/deadline.ts';

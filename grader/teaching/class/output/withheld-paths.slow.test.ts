@@ -9,7 +9,7 @@ import { readLastRun } from '../../../learning/progress/last-run.ts';
 import type { Results } from '../../../grading/results/model.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { textFeedback } from './text-feedback.ts';
+import { textFeedback } from './feedback.ts';
 
 const TASK = 'task-03-commitment';
 /** The submission computes this value, so only a path can show it. */

@@ -1,16 +1,17 @@
 import { join } from 'node:path';
 import type { Mistake } from '../../../grading/diagnosis/mistake.ts';
+import type { Task } from '../../../grading/results/model.ts';
 import { BYTE_ORDER_MARK } from '../../../learning/report/formats/csv.ts';
 import type { Format } from '../../../learning/report/formats/formats.ts';
-import type { Task } from '../../../grading/results/model.ts';
-import { renderClassPage } from './class-page.ts';
+import { renderTemplate } from '../../../learning/report/html/page.ts';
 import { classResults, type ClassResults } from '../marking/class-results.ts';
-import { writeFeedback } from './feedback.ts';
-import { fillGradebook, GRADEBOOK_FILE, type Gradebook } from './gradebook.ts';
 import { putFile } from '../storage/put-file.ts';
-import { scoresTable } from './scores-table.ts';
 import type { ClassSettings } from '../storage/settings.ts';
 import { isTestedBy, readCurrent } from '../storage/stored.ts';
+import { classView } from './class-view.ts';
+import { writeFeedback } from './feedback.ts';
+import { fillGradebook, GRADEBOOK_FILE, type Gradebook } from './gradebook.ts';
+import { scoresTable } from './scores-table.ts';
 import { writeWrongFiles } from './wrong-files.ts';
 
 export interface WriteRequest {
@@ -54,4 +55,22 @@ export async function writeResults({
   await writeWrongFiles(out, results.unnamedFailures);
   await putFile(join(out, 'index.html'), await renderClassPage(results, mistakes, root, shownOut));
   return { results, gradebook };
+}
+
+/** Renders the instructor's overview: common mistakes and everyone's scores. Its commands name the folder `out`. */
+export function renderClassPage(
+  results: ClassResults,
+  mistakes: readonly Mistake[],
+  root: string,
+  out = '.',
+): Promise<string> {
+  return renderTemplate(
+    {
+      template: 'class.html.hbs',
+      partials: { style: 'report/report.css', 'class-style': 'class.css' },
+      helpers: {},
+      view: classView(results, mistakes, out),
+    },
+    root,
+  );
 }

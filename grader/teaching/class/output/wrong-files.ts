@@ -1,8 +1,8 @@
 import { readdir, rmdir } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { SENTENCE_PLACEHOLDER } from '../../authoring/add-mistake/limits.ts';
-import { shellQuote } from '../../../base/text/shell-quote.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shellQuote } from '../../../base/text/shell-arguments.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { UnnamedGroup } from '../marking/unnamed-failures.ts';
 import { hashOf } from '../storage/fingerprint.ts';
 import { putFile } from '../storage/put-file.ts';

@@ -3,8 +3,8 @@ import type { LoadedMistake } from '../../../grading/diagnosis/load-mistakes.ts'
 import type { HostCommand } from '../../../grading/isolate/sandbox.ts';
 import { describeFault } from '../../../grading/pipeline/check-references.ts';
 import type { Task } from '../../../grading/results/model.ts';
-import type { ReferenceFault } from '../../../grading/results/reference-faults.ts';
-import { run } from '../../../grading/runner/run-once.ts';
+import type { ReferenceFault } from '../../../grading/results/reference-results.ts';
+import { run } from '../../../grading/runner/node-runner.ts';
 import type { Toolkit } from '../../../grading/runner/toolkit.ts';
 import type { Workbook } from '../../../grading/workbook/discover.ts';
 import { openClass, type ClassRequest, type OpenClass } from '../grading/grade-class.ts';

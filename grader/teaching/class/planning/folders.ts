@@ -1,6 +1,6 @@
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { resolve, isAbsolute, relative, sep } from 'node:path';
-import { resolveSymlinks } from '../../../base/system/resolve-symlinks.ts';
+import { resolveSymlinks } from '../../../base/system/path-lookup.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import type { ClassArguments, ClassContext } from './class-arguments.ts';
 import { readSettings, type ClassSettings } from '../storage/settings.ts';

@@ -11,7 +11,7 @@ import { planClass, createRosterMatchScorer, type ClassPlan } from '../grading/p
 import { readSettings, formatSeedOptions, type ClassSettings, type Roster } from '../storage/settings.ts';
 import { listStoredIds, readAllStored } from '../storage/stored.ts';
 import type { Task } from '../../../grading/results/model.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import {
   readAttemptedTasks,
@@ -20,8 +20,7 @@ import {
   toNextSubmissions,
 } from './same-assignment.ts';
 import { resolveChoices } from './resolve-choices.ts';
-import { withTotals } from './record-totals.ts';
-import { resolveManualMarks } from './resolve-marks.ts';
+import { withTotals, resolveManualMarks } from './resolve-marks.ts';
 import { requireExtensionsKept, requireOverridesKept } from './keep-overrides.ts';
 import {
   requireKnownZone,

@@ -1,12 +1,16 @@
-import { findMarkColumn, parseNumber } from '../roster/gradebook-column.ts';
-import { fileNameKey } from '../file-name-key.ts';
-import { findDisplacedMarks, findMembersNamed, identifiersOf, isOwnedBy } from '../marking/manual-marks.ts';
-import { roundPoints } from '../marking/marks.ts';
-import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
-import { suggestNames } from '../grading/suggest-names.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { NONE, type ClassArguments } from './class-arguments.ts';
+import { fileNameKey } from '../file-name-key.ts';
+import { suggestNames } from '../grading/suggest-names.ts';
+import { findDisplacedMarks, findMembersNamed, identifiersOf, isOwnedBy } from '../marking/manual-marks.ts';
+import { attemptedIn, countedTaskPoints } from '../marking/mark-totals.ts';
+import { roundPoints } from '../marking/marks.ts';
+import { findMarkColumn, parseNumber } from '../roster/gradebook-column.ts';
+import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
+import { readAllStored } from '../storage/stored.ts';
+import type { Entrant } from '../uploads/download.ts';
+import { NONE, type ClassArguments, type ClassContext } from './class-arguments.ts';
+import { readAttemptedTasks } from './same-assignment.ts';
 
 interface MarkContext extends Pick<ClassSettings, 'roster' | 'members'> {
   /** The submissions that `--only` selects. */
@@ -116,4 +120,30 @@ function parseMark(argument: string, { roster, total }: MarkContext): Pick<Manua
   if (mark !== null && mark <= (maximum ?? total)) return { mark: roundPoints(mark), maximum };
   const limit = maximum === null ? `${total}, the points of the tasks` : `${maximum}, the gradebook's maximum`;
   throw new UsageError(escapeText(`--mark needs a number from 0 to ${limit}, not \`${argument}\`.`));
+}
+
+interface TotalContext {
+  /** The folder that the stored marks come from. */
+  readonly source: string;
+  /** That folder's settings. */
+  readonly stored: ClassSettings | null;
+  /** This run's settings. */
+  readonly next: Pick<ClassSettings, 'tasks' | 'hasAllTasks' | 'roster' | 'submissions'>;
+  /** The submissions that this run grades. */
+  readonly selected: readonly Entrant[];
+}
+
+/** Records the current total in new marks. */
+export async function withTotals(
+  context: ClassContext,
+  marks: readonly ManualMark[],
+  { source, stored, next, selected }: TotalContext,
+): Promise<readonly ManualMark[]> {
+  if (marks.every(({ taskPoints }) => taskPoints)) return marks;
+  const { tasks } = await context.loadTasks();
+  const results = await readAllStored(source, stored?.submissions ?? []);
+  const kept = results.filter(({ id }) => next.submissions.includes(id) && !selected.some((one) => one.id === id));
+  const attempted = [...kept.map(attemptedIn), ...(await readAttemptedTasks(context, selected, next.tasks))];
+  const taskPoints = countedTaskPoints(next, attempted.flat(), tasks);
+  return marks.map((mark) => (mark.taskPoints ? mark : { ...mark, taskPoints }));
 }

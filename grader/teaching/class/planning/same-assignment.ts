@@ -18,7 +18,7 @@ import type { Task } from '../../../grading/results/model.ts';
 import { readStored } from '../storage/stored.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { ClassContext } from './class-arguments.ts';
 
 /** The ids of the tasks that each submission attempts. */

@@ -8,7 +8,7 @@ import { selectShard } from '../../../base/shard.ts';
 import { suggestNames } from '../grading/suggest-names.ts';
 import type { ClassSettings } from '../storage/settings.ts';
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import type { ClassArguments } from './class-arguments.ts';
 

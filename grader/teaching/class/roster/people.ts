@@ -10,7 +10,7 @@ import {
   type ColumnKind,
   type RosterTable,
 } from './roster-table.ts';
-import { looksLikeDate, looksLikeExtension } from '../deadlines/unread-dates.ts';
+import { looksLikeDate, looksLikeExtension } from '../deadlines/dates.ts';
 
 /** A member of the roster. Missing values are empty. */
 export interface Person {

@@ -1,5 +1,5 @@
 import type { Task } from '../../../grading/results/model.ts';
-import { maxPointsOf } from '../../../grading/results/total-points.ts';
+import { maxPointsOf } from '../../../grading/results/points.ts';
 import { fingerprintSuites } from './fingerprint.ts';
 import { readSettings } from './settings.ts';
 import { listStoredIds, readAllStored, readStored, type StoredSubmission } from './stored.ts';

@@ -1,4 +1,4 @@
-import { plural } from '../../../base/text/plural.ts';
+import { plural } from '../../../base/text/grammar.ts';
 import { findUnknownEarlierTimes } from '../deadlines/earlier-times.ts';
 import { timedCodeOf } from '../deadlines/released-timed-code.ts';
 import { withEarlierCode } from '../deadlines/timed-code.ts';

@@ -1,4 +1,4 @@
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { findMarkColumn } from '../roster/gradebook-column.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { ClassSettings } from './settings.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { loadResult } from '../../../learning/progress/stored-result/load-result.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
-import { jsonWithRelativePaths } from '../../../base/system/json-with-relative-paths.ts';
+import { jsonWithRelativePaths } from '../../../base/system/relative-paths.ts';
 import type { SubmissionTiming } from '../uploads/attempt.ts';
 import type { Entrant } from '../uploads/download.ts';
 import type { GraderVersion } from './grader-version.ts';

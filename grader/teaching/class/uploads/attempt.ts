@@ -1,4 +1,3 @@
-import type { LatePolicy } from './late-policy.ts';
 import type { Hold, RosterCell } from '../marking/holds.ts';
 
 /** One upload by a student: a file, folder or zip in the bulk download from a course system such as Moodle. */
@@ -63,4 +62,16 @@ export interface Uploads {
 /** Returns the attempts that count, followed by those that are left out for being late. */
 export function allAttemptsOf({ attempts, lateWork }: Uploads): readonly Attempt[] {
   return [...attempts, ...(lateWork?.leftOut ?? [])];
+}
+
+/** What decides the lateness and penalty of a submission time. */
+export interface LatePolicy {
+  /** ISO time with offset. Work submitted at exactly this second is on time. */
+  readonly due: string;
+  /** The default time zone for submission times and extensions. */
+  readonly zone: string;
+  /** Percent of the points lost per started day; null if late work is not graded. */
+  readonly latePenalty: number | null;
+  /** Work submitted up to this long after its due time is punctual. Later work is late from the due time. */
+  readonly graceMinutes?: number;
 }

@@ -6,7 +6,7 @@ import { bundleForSite } from '../../../apps/web/build/site/bundle-for-site.ts';
 import { sample } from '../../../testing/sample.ts';
 import { archiveKey } from '../../../grading/workbook/archive.ts';
 import { discover } from '../../../grading/workbook/discover.ts';
-import { referenceIn } from '../../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../../grading/workbook/solutions.ts';
 import { inspectCode } from './inspect-code.ts';
 import { loadKnownSolutions, solutionNamesByHash } from './known-solutions.ts';
 

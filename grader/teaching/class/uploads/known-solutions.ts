@@ -1,13 +1,14 @@
 import { basename } from 'node:path';
+import { build } from 'esbuild';
+import { BROWSER_TARGET } from '../../../base/browser-build-options.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { archiveKey } from '../../../grading/workbook/archive.ts';
-import { designText, REFERENCE, solutionFilesIn } from '../../../grading/workbook/designs-in.ts';
-import { minifyModule } from './minify-module.ts';
 import { inspectSource } from '../../../grading/workbook/inspect-source.ts';
+import { designText, REFERENCE, solutionFilesIn } from '../../../grading/workbook/solutions.ts';
 import { solutionFolder, taskIdOf } from '../../../grading/workbook/task-folders.ts';
+import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
 import { inspectCode } from './inspect-code.ts';
 import { readReleasedSolutions } from './released-solutions.ts';
-import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
 
 /** A solution of this workbook or of any release, or one of this workbook's checkpoints. */
 export interface KnownSolution {
@@ -50,4 +51,20 @@ export async function solutionNamesByHash(solutions: readonly KnownSolution[]): 
   for (const minified of once === '' ? [] : [once, await minifyModule(once)])
     names.set(inspectCode(minified)?.shapeHash ?? '', `${REFERENCE}, minified`);
   return names;
+}
+
+/** Minifies a self-contained module, as the hand-out and the site do with the references. Empty if it is invalid. */
+async function minifyModule(source: string): Promise<string> {
+  const built = await build({
+    stdin: { contents: source, loader: 'ts' },
+    write: false,
+    bundle: true,
+    minify: true,
+    charset: 'utf8',
+    format: 'esm',
+    target: BROWSER_TARGET,
+    logLevel: 'silent',
+    external: ['#harness'],
+  }).catch(() => null);
+  return built?.outputFiles[0]?.text ?? '';
 }

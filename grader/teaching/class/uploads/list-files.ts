@@ -10,10 +10,8 @@ import type { LoadProblem } from '../../../grading/results/model.ts';
 import { SOURCE_BYTES_MAX } from '../../../grading/workbook/source-limit.ts';
 import { messageOf } from '../../../base/text/message-of.ts';
 import type { Attempt } from './attempt.ts';
-import { folderTree } from './folder-tree.ts';
+import { folderTree, DEPTH_MAX, type SubmissionTree } from './submission-tree.ts';
 import { holds, type Hold } from '../marking/holds.ts';
-import type { SubmissionTree } from './tree.ts';
-import { DEPTH_MAX } from './zip-tree.ts';
 
 export interface ListedFile {
   /** Starts with the attempt's name. A zip is a segment, like a folder. */

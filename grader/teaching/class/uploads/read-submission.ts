@@ -1,5 +1,5 @@
 import type { Task } from '../../../grading/results/model.ts';
-import { shortId } from '../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { Uploads } from './attempt.ts';
 import { findCopies, isWritten, type Copy, type Doubt, type Findings, type SearchScope } from './find-copies.ts';
 import { holds, type Hold } from '../marking/holds.ts';

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { parse } from 'yaml';
 import { decodeText } from '../../../base/text/decode-text.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { folderTree } from './folder-tree.ts';
+import { folderTree } from './submission-tree.ts';
 import type { Sender } from '../roster/identify.ts';
 import { isClutter } from '../../../base/system/is-clutter.ts';
 

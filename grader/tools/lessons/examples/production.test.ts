@@ -1,6 +1,6 @@
 import { test } from 'vitest';
 import { expectFigure } from '../figures/expect-figure.ts';
-import { ROLE_FILLS } from '../figures/role-fills.ts';
+import { ROLE_FILLS } from '../figures/svg.ts';
 import { arrow, box, frame, label, line, sketchFigure, type Box } from '../figures/sketch-figure.ts';
 
 const STRONG = { isStrong: true };

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import { logOf } from '../../../protocols/raft/data.ts';
+import { logOf, put } from '../../../protocols/raft/script.ts';
 import type { Answer, AppendEntries, AppendEntriesReply } from '../../../protocols/raft/messages.ts';
-import { put } from '../../../protocols/raft/script.ts';
 import type { RaftState } from '../../../protocols/raft/state.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
 import { LessonRun } from '../lesson-run.ts';

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
 import { onAppendEntries } from '../../../../solutions/task-02-log-matching/log-matching.ts';
-import { logOf } from '../../../protocols/raft/data.ts';
+import { logOf, put } from '../../../protocols/raft/script.ts';
 import { uncompactedLog } from '../../../protocols/raft/log.ts';
 import type { AppendEntries, AppendEntriesReply } from '../../../protocols/raft/messages.ts';
 import type { RaftContext } from '../../../protocols/raft/parts.ts';
-import { put } from '../../../protocols/raft/script.ts';
 import { freshRaftState, type LogEntry, type RaftState } from '../../../protocols/raft/state.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
 import { gridFigure, indexHeadings, logCells } from '../figures/grid-figure.ts';

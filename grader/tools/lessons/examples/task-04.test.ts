@@ -6,7 +6,7 @@ import {
   newMachine,
 } from '../../../../solutions/task-04-state-machine/state-machine.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
-import { logOf } from '../../../protocols/raft/data.ts';
+import { logOf } from '../../../protocols/raft/script.ts';
 import { uncompactedLog } from '../../../protocols/raft/log.ts';
 import type { ApplyResult, RaftContext } from '../../../protocols/raft/parts.ts';
 import { freshRaftState, type Command, type LogEntry, type RaftState } from '../../../protocols/raft/state.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RaftState } from '../../../protocols/raft/state.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
-import { ROLE_FILLS } from '../figures/role-fills.ts';
+import { ROLE_FILLS } from '../figures/svg.ts';
 import { arrow, box, label, sketchFigure } from '../figures/sketch-figure.ts';
 import { LessonRun } from '../lesson-run.ts';
 

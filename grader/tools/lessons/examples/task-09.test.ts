@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-09-snapshots/snapshots.ts';
-import { logOf } from '../../../protocols/raft/data.ts';
+import { logOf, put } from '../../../protocols/raft/script.ts';
 import type { AppendEntries, InstallSnapshot } from '../../../protocols/raft/messages.ts';
 import type { RaftContext } from '../../../protocols/raft/parts.ts';
-import { put } from '../../../protocols/raft/script.ts';
 import { freshRaftState, type RaftState } from '../../../protocols/raft/state.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
 import { gridFigure, indexHeadings, logCells } from '../figures/grid-figure.ts';

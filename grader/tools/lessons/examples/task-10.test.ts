@@ -6,7 +6,7 @@ import {
   registerSpecification,
   type Operation,
 } from '../../../harness/checkers/linearizability/index.ts';
-import { describeKvReply } from '../../../explain/transcript/narrate-kv.ts';
+import { describeKvReply } from '../../../explain/transcript/describe-kv.ts';
 import type { KvOperation, KvReply, KvRequest } from '../../../harness/node/kv.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { AppendEntries } from '../../../protocols/raft/messages.ts';

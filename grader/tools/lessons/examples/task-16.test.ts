@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { classifyFault, withstands } from '../../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
 import type { Adversaries } from '../../../harness/node/behaviour.ts';
-import type { Observation } from '../../../protocols/byzantine-faults/observations.ts';
+import type { Observation } from '../../../protocols/byzantine-faults/parts.ts';
 import type { RequestVote, RequestVoteReply } from '../../../protocols/raft/messages.ts';
 import { put } from '../../../protocols/raft/script.ts';
 import type { RaftState } from '../../../protocols/raft/state.ts';

@@ -8,7 +8,7 @@ import {
 import type { PbftCommit } from '../../../protocols/pbft/messages.ts';
 import { pbftMessages, put, requestOf } from '../../../protocols/pbft/script.ts';
 import type { PbftState } from '../../../protocols/pbft/state.ts';
-import { replicasOf } from '../../../protocols/pbft/threshold/attack.ts';
+import { replicasOf } from '../../../protocols/pbft/threshold/parts.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
 import { gridFigure, type Panel } from '../figures/grid-figure.ts';
 import { LessonRun } from '../lesson-run.ts';

@@ -104,3 +104,6 @@ export function svgFile(title: string, width: number, height: number, elements: 
   const root = { xmlns: 'http://www.w3.org/2000/svg', role: 'img', viewBox: `0 0 ${size.width} ${size.height}` };
   return `${element('svg', { ...root, ...size }, `\n${content.join('\n')}\n`)}\n`;
 }
+
+/** Gives each Raft role the same colour in all figures. */
+export const ROLE_FILLS = { follower: 'plain', candidate: 4, leader: 'good' } as const;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import { write } from '../../../protocols/multi-paxos/script.ts';
 import type { ReplicaState } from '../../../protocols/multi-paxos/state.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { clause, Script } from './script.ts';
 
 /** Messages to the servers that a step doesn't name are lost. */

@@ -4,7 +4,7 @@ import { paxosHistory } from '../../../protocols/paxos/history.ts';
 import type { Accept } from '../../../protocols/paxos/messages.ts';
 import { propose } from '../../../protocols/paxos/script.ts';
 import type { ProposerState } from '../../../protocols/paxos/state.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { clause, Script } from './script.ts';
 
 /** Each proposer starts one ballot, in the order C1, C2, C3. Messages wait until a step delivers or loses them. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import { pbftMessages, invoke, put, requestOf } from '../../../protocols/pbft/script.ts';
 import type { PbftState } from '../../../protocols/pbft/state.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { clause, Script } from './script.ts';
 
 export class PbftScript extends Script<PbftState> {

@@ -2,7 +2,7 @@ import type { Envelope } from '../../../harness/cluster/fleet-environment.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { put } from '../../../protocols/raft/script.ts';
 import type { LogEntry, RaftState } from '../../../protocols/raft/state.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import { Script } from './script.ts';
 
 /** The command that a cluster without faults must commit. */

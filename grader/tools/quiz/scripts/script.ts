@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../harness/node/node.ts';
-import { formatList } from '../../../base/text/format-list.ts';
+import { formatList } from '../../../base/text/grammar.ts';
 import type { LessonRun } from '../../lessons/lesson-run.ts';
 
 /** Drives a run in large steps, such as a whole election, and describes each step from the states that it leads to. */

@@ -1,19 +1,19 @@
 import type { HostCommand } from '../../../../grading/isolate/sandbox.ts';
 import { failureLines } from '../../../../learning/report/terminal/failure-lines.ts';
-import { wrap } from '../../../../learning/report/terminal/wrap.ts';
-import { failureView } from '../../../../learning/report/views/failure-view.ts';
+import { wrap } from '../../../../learning/report/terminal/layout/wrap.ts';
+import { failureView } from '../../../../learning/report/views/failure/failure-view.ts';
 import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
 import type { RunResult } from '../../../../grading/results/model.ts';
-import { findReferenceFaults, type ReferenceFault } from '../../../../grading/results/reference-faults.ts';
+import { findReferenceFaults, type ReferenceFault } from '../../../../grading/results/reference-results.ts';
 import { titleNamed } from '../../../../grading/results/test-title.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
-import { plural } from '../../../../base/text/plural.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { plural } from '../../../../base/text/grammar.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
 import { describeFault, gradeReferences, referenceCommand } from '../../../../grading/pipeline/check-references.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 import { printNotices } from './class-output.ts';
-import { testRunnerOf } from '../../actions/run-with-status.ts';
+import { testRunnerOf } from '../../actions/run-tests.ts';
 import { findTasksToCheck, judgeFaults, type ClassRun } from '../../../../teaching/class/planning/class-run.ts';
 
 /** Further faults are only named. */

@@ -1,27 +1,16 @@
-import { describeSettings, withoutOthersOverrides } from '../../../../teaching/class/output/describe-settings.ts';
+import { resolve } from 'node:path';
+import { escapeText } from '../../../../base/text/escape.ts';
+import { plural } from '../../../../base/text/grammar.ts';
+import { UsageError } from '../../../../base/usage-error.ts';
+import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
+import { progressBar } from '../../../../learning/report/terminal/layout/progress-bar.ts';
+import { wrap } from '../../../../learning/report/terminal/layout/wrap.ts';
 import { gradeClass } from '../../../../teaching/class/grading/grade-class.ts';
+import { mergeTimes } from '../../../../teaching/class/grading/stopwatch.ts';
 import { sortAndTruncate } from '../../../../teaching/class/list-names.ts';
 import { manualMarksOf } from '../../../../teaching/class/marking/manual-marks.ts';
-import { readSettings, formatSeedOptions } from '../../../../teaching/class/storage/settings.ts';
-import { mergeTimes } from '../../../../teaching/class/grading/stopwatch.ts';
-import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
-import { escapeText } from '../../../../base/text/escape.ts';
-import { plural } from '../../../../base/text/plural.ts';
-import { wrap } from '../../../../learning/report/terminal/wrap.ts';
-import { UsageError } from '../../../../base/usage-error.ts';
-import { checkClassTests } from './class-check.ts';
-import { parseFormats, tryLoadMistakes, reportAppeal, reportClassResults } from './class-output.ts';
-import { interruptible } from '../../terminal/interruptible.ts';
-import { warnOfUnlistedSuites } from '../../actions/warn-of-unlisted-suites.ts';
-import { requireIsolation } from '../../actions/isolation.ts';
-import type { CommandContext } from '../../command-context.ts';
-import { shownPath } from '../../terminal/shown-path.ts';
-import { withResultsLock } from './class-lock.ts';
-import { makePlan } from '../../../../teaching/class/planning/make-plan.ts';
-import { progressReporter } from './class-progress.ts';
-import { reportChangedCode, reportOutdatedResults } from './class-warnings.ts';
-import { resolveTasks } from '../../actions/resolve-tasks.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { describeSettings, withoutOthersOverrides } from '../../../../teaching/class/output/describe-settings.ts';
 import type { ClassArguments } from '../../../../teaching/class/planning/class-arguments.ts';
 import {
   openClassRun,
@@ -30,6 +19,20 @@ import {
   storePlan,
 } from '../../../../teaching/class/planning/class-run.ts';
 import { resolveFolders, type ClassFolders } from '../../../../teaching/class/planning/folders.ts';
+import { makePlan } from '../../../../teaching/class/planning/make-plan.ts';
+import { currentGrader, describeGrader } from '../../../../teaching/class/storage/grader-version.ts';
+import { readSettings, formatSeedOptions } from '../../../../teaching/class/storage/settings.ts';
+import { findChangedTasks, isTestedBy, readStored } from '../../../../teaching/class/storage/stored.ts';
+import type { Entrant } from '../../../../teaching/class/uploads/download.ts';
+import { requireIsolation } from '../../actions/isolation.ts';
+import { resolveTasks } from '../../actions/resolve-tasks.ts';
+import { warnOfUnlistedSuites } from '../../actions/warn-of-unlisted-suites.ts';
+import type { CommandContext } from '../../command-context.ts';
+import { interruptible } from '../../terminal/interruptible.ts';
+import { shownPath } from '../../terminal/shown-path.ts';
+import { checkClassTests } from './class-check.ts';
+import { withResultsLock } from './class-lock.ts';
+import { parseFormats, tryLoadMistakes, reportAppeal, reportClassResults } from './class-output.ts';
 
 /** `grade class`: grades a folder of submissions and writes the scores and reports. */
 export async function gradeSubmissions(context: CommandContext, args: ClassArguments): Promise<ExitCode> {
@@ -126,4 +129,56 @@ async function gradeIntoFolder(
     'Run the same command again to retry, or set the mark with --only, --mark and --reason. The other results are saved.',
   );
   return exitCodes.graderError;
+}
+
+/** Warns before stored marks are replaced because the tests have changed, and not the students' code. */
+export async function reportOutdatedResults(
+  { cwd, terminal }: CommandContext,
+  folder: string,
+  submissions: readonly string[],
+  suiteFingerprints: ReadonlyMap<string, string>,
+): Promise<void> {
+  const graders: string[] = [];
+  for (const id of submissions) {
+    const stored = await readStored(folder, id);
+    if (stored && !isTestedBy(suiteFingerprints, stored)) graders.push(describeGrader(stored.gradedBy));
+  }
+  if (graders.length === 0) return;
+  const [earlier, current] = [[...new Set(graders)].join(' and '), describeGrader(currentGrader)];
+  const regrading =
+    earlier === current ? 'This run grades again' : `They came from ${earlier}. This run grades again with ${current}`;
+  const warning = `The tests, the hints, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. ${regrading}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
+  terminal.note(wrap(escapeText(warning), terminal.width).join('\n'));
+}
+
+/** Warns if a regraded submission's code differs from the original grading, since its mark may then differ too. */
+export async function reportChangedCode(
+  { cwd, terminal }: CommandContext,
+  original: string,
+  out: string,
+  entrants: readonly Entrant[],
+): Promise<void> {
+  for (const { id } of entrants) {
+    const [before, after] = await Promise.all([readStored(resolve(cwd, original), id), readStored(out, id)]);
+    for (const task of before && after ? findChangedTasks(before, after) : [])
+      terminal.print([
+        escapeText(`Check ${id}: the code of ${shortId(task)} differs from the code graded in ${original}.`),
+      ]);
+  }
+}
+
+const STATUS_LINE_MS = 30_000;
+
+/** Updates the status line. Without a terminal, prints a line at intervals. */
+export function progressReporter({ terminal }: CommandContext, total: number): (id: string) => void {
+  let done = 0;
+  let printedAtMs = performance.now();
+  return (id) => {
+    done += 1;
+    const line = `${progressBar(done, total)}  ${escapeText(id)}`;
+    terminal.status(line);
+    if (terminal.hasStatusLine || performance.now() - printedAtMs < STATUS_LINE_MS) return;
+    printedAtMs = performance.now();
+    terminal.note(line);
+  };
 }

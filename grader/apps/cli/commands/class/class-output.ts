@@ -14,10 +14,10 @@ import { writeResults, type WriteRequest } from '../../../../teaching/class/outp
 import { loadMistakes, type LoadedMistake } from '../../../../grading/diagnosis/load-mistakes.ts';
 import type { Format } from '../../../../learning/report/formats/formats.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
-import { plural } from '../../../../base/text/plural.ts';
-import { wrap } from '../../../../learning/report/terminal/wrap.ts';
+import { plural } from '../../../../base/text/grammar.ts';
+import { wrap } from '../../../../learning/report/terminal/layout/wrap.ts';
 import { messageOf } from '../../../../base/text/message-of.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { requireFormat } from '../../actions/documents.ts';
 import { readGradedTasks } from '../../../../teaching/class/planning/same-assignment.ts';

@@ -9,7 +9,13 @@ import {
 } from '../../../../teaching/authoring/check.ts';
 import type { PreparedCheck, PreparedTask } from '../../../../teaching/authoring/prepare-check.ts';
 import { mistakeWarnings } from '../../../../teaching/authoring/mistake-warnings.ts';
-import { shardVariants } from '../../../../teaching/authoring/shard-variants.ts';
+import {
+  shardVariants,
+  modeOf,
+  optionsByMode,
+  type GradedVariant,
+  type Variant,
+} from '../../../../teaching/authoring/variant.ts';
 import type { SuiteOptions } from '../../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../../grading/isolate/sandbox.ts';
 import type { RunResult, Task } from '../../../../grading/results/model.ts';
@@ -17,16 +23,20 @@ import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.
 import { parseShard } from '../../../../base/shard.ts';
 import { UsageError, requireInteger } from '../../../../base/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
-import { createCheckProgress, type CheckProgress } from './dev-check-progress.ts';
-import { checkJson, checkLines, problemLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
-import { resolveIsolation } from '../../actions/isolation.ts';
+import {
+  createCheckProgress,
+  checkJson,
+  checkLines,
+  problemLines,
+  type CheckProgress,
+  type CheckReport,
+  type DiagnosedMutant,
+} from './dev-check-output.ts';
+import { resolveIsolation, runnableVariants } from '../../actions/isolation.ts';
 import { devTasksArgument, JOBS_MAX, runOptions, type RunArguments } from '../../options.ts';
-import { runnableVariants } from '../../actions/runnable-variants.ts';
-import { testRunnerOf } from '../../actions/run-with-status.ts';
+import { testRunnerOf } from '../../actions/run-tests.ts';
 import type { AddCommand, CommandContext } from '../../command-context.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
-import { modeOf, optionsByMode } from '../../../../teaching/authoring/grading-modes.ts';
-import type { GradedVariant, Variant } from '../../../../teaching/authoring/variant.ts';
 import { suiteOptions } from '../../../../grading/pipeline/suite-options.ts';
 
 const { isolated: _isolated, ...checkOptions } = runOptions;

@@ -4,7 +4,7 @@ import { Interrupted } from '../../../../teaching/authoring/grade-for-record.ts'
 import type { AddCommand } from '../../command-context.ts';
 import { requireIsolation } from '../../actions/isolation.ts';
 import { resolveTask } from '../../actions/resolve-tasks.ts';
-import { testRunnerOf } from '../../actions/run-with-status.ts';
+import { testRunnerOf } from '../../actions/run-tests.ts';
 
 /** `grade dev mistake`: makes a course's own hint from a wrong file and a sentence. */
 export const addDevMistake: AddCommand = (yargs, context, finish) =>

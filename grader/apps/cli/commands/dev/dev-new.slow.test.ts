@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { gradeIn } from '../../testing/grade-in.ts';
-import { isElective } from '../../../../grading/workbook/task-id.ts';
+import { isElective } from '../../../../grading/workbook/task-names.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

@@ -1,6 +1,6 @@
 import { scaffold } from '../../../../teaching/authoring/scaffold.ts';
 import { exitCodes } from '../../../../grading/results/exit-code.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { commandWords } from '../../command-table.ts';
 import type { AddCommand } from '../../command-context.ts';

@@ -7,10 +7,10 @@ import type { Task } from '../../../../grading/results/model.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { gradeForRecord, Interrupted } from '../../../../teaching/authoring/grade-for-record.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
-import { runnableVariants } from '../../actions/runnable-variants.ts';
+import { runnableVariants } from '../../actions/isolation.ts';
 import { devTasksArgument } from '../../options.ts';
 import type { AddCommand, CommandContext } from '../../command-context.ts';
-import { testRunnerOf } from '../../actions/run-with-status.ts';
+import { testRunnerOf } from '../../actions/run-tests.ts';
 
 /**
  * `grade dev outcomes`: records how each checkpoint fares in the next step, to recognize planned failures. With

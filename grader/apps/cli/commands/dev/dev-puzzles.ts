@@ -1,5 +1,5 @@
 import { parOf, type PuzzleSolution } from '../../../../grading/workbook/puzzle.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { devTasksArgument } from '../../options.ts';
 import type { AddCommand } from '../../command-context.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { loadStarter } from '../../../../teaching/authoring/starter-of.ts';
 import { replaceWork } from '../../../../learning/progress/replace-work.ts';
-import { workFileOf } from '../../actions/work-file.ts';
+import { workFileOf } from '../../actions/work-backups.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';

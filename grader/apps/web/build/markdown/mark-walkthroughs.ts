@@ -1,5 +1,5 @@
 import { foldsOf, isWalkthrough, WALKTHROUGH } from '../../../../learning/study/folds.ts';
-import { walkthroughId } from '../../../../grading/workbook/step-anchors.ts';
+import { walkthroughId } from '../../../../grading/workbook/lesson-links.ts';
 
 /** Gives each step's walkthrough a class and an anchor, and names the step in its summary. */
 export function markWalkthroughs(lesson: string): string {

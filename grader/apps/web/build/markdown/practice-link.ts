@@ -1,4 +1,4 @@
-import { formatList } from '../../../../base/text/format-list.ts';
+import { formatList } from '../../../../base/text/grammar.ts';
 
 /** The link that replaces a command on the site. */
 export interface PracticeLink {

@@ -7,7 +7,7 @@ import { hasBrowser } from '../../../../testing/browser.ts';
 import { copyTask } from '../../../../testing/copy-task.ts';
 import { newProfile } from '../../../../testing/site.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
-import { referenceIn } from '../../../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../../../grading/workbook/solutions.ts';
 import { removeBuiltIns } from '../site/testing/remove-built-ins.ts';
 
 const TASK = 'task-03-commitment';

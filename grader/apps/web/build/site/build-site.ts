@@ -3,14 +3,12 @@ import { basename } from 'node:path';
 import { SERVICE_WORKER, type Deployment } from '../../site/offline/deployment.ts';
 import { buildAssets } from './build-assets.ts';
 import { bundleForSite } from './bundle-for-site.ts';
-import { fingerprintOf, withFingerprint } from './fingerprints.ts';
 import { listPages } from './list-pages.ts';
 import { headerLinks } from './navigation.ts';
 import { readDocuments } from './read-documents.ts';
 import { searchAssets } from './search-entries.ts';
 import { linkBetween, NOT_FOUND_PAGE, pageFile } from './site-paths.ts';
-import type { SiteFiles, SiteSource } from './site-source.ts';
-import { renderSiteTemplate } from './site-template.ts';
+import { renderSiteTemplate, type SiteFiles, type SiteSource } from './site-source.ts';
 
 const PARTIALS = {
   article: 'report/article.html.hbs',
@@ -84,4 +82,15 @@ function contentHash(files: SiteFiles): string {
     hash.update(`${path}\0${contents.length}\0`).update(contents);
   }
   return hash.digest('hex').slice(0, 12);
+}
+
+/** `apps/web/site/offline/deployment.ts` checks a download against this. */
+export function fingerprintOf(contents: string | Uint8Array): string {
+  return createHash('sha256').update(contents).digest('hex').slice(0, 16);
+}
+
+/** Adds a page's fingerprint to its end. It is an attribute, because hosts strip comments. */
+export function withFingerprint(page: string): string {
+  const end = page.lastIndexOf('</body>');
+  return `${page.slice(0, end)}<span hidden data-fingerprint="${fingerprintOf(page)}"></span>\n${page.slice(end)}`;
 }

@@ -1,12 +1,25 @@
+import handlebars from 'handlebars';
+import { readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
-import { browserAliases } from '../browser-aliases.ts';
-import { archivePlugin } from '../../../../grading/workbook/archive.ts';
 import type { Task } from '../../../../grading/results/model.ts';
+import { archivePlugin } from '../../../../grading/workbook/archive.ts';
 import { rewordedTestsOf } from '../../../../grading/workbook/reworded-tests.ts';
 import { BROWSER_BUILD } from '../../../../learning/report/html/inline-bundle.ts';
-import { handlebarsPlugin } from './handlebars-plugin.ts';
+import { TEMPLATE_OPTIONS } from '../../../../learning/report/html/template-options.ts';
+import { browserAliases } from '../browser-aliases.ts';
 import type { SiteSource } from './site-source.ts';
+
+/** Imports a template as a function. It is compiled here, because the pages' security policy forbids `eval`. */
+const handlebarsPlugin: Plugin = {
+  name: 'handlebars',
+  setup: (build) => {
+    build.onLoad({ filter: /\.hbs$/ }, async ({ path }) => {
+      const code = handlebars.precompile(await readFile(path, 'utf8'), TEMPLATE_OPTIONS) as string;
+      return { contents: `import runtime from 'handlebars/runtime.js';\nexport default runtime.template(${code});` };
+    });
+  },
+};
 
 /** Bundles minified ES modules for the browser. Returns their text by file name. */
 export async function bundleForSite(

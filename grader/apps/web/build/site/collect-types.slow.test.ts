@@ -7,9 +7,9 @@ import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { WORKBOOK_ROOT } from '../../site/book.ts';
 import { createEditorService } from '../../site/language/editor-service.ts';
 import { typeCheck } from '../../site/language/type-check.ts';
-import type { WorkbookTypes } from '../../site/language/workbook-types.ts';
+import type { WorkbookTypes } from '../../site/language/language-data.ts';
 import { discover } from '../../../../grading/workbook/discover.ts';
-import { referenceIn } from '../../../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../../../grading/workbook/solutions.ts';
 import { taskFolder } from '../../../../grading/workbook/task-folders.ts';
 import { collectTypes } from './collect-types.ts';
 

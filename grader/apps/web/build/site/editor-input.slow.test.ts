@@ -7,7 +7,7 @@ import { hasFirefox } from '../../../../testing/firefox.ts';
 import { openChromiumInput, openFirefoxInput, type InputPage, type Point } from '../../../../testing/input-page.ts';
 import { sample, WIDE_STRIDE } from '../../../../testing/sample.ts';
 import { serveTestSite } from '../../../../testing/site.ts';
-import { LANGUAGE_WORKER } from '../../site/language/asset-names.ts';
+import { LANGUAGE_WORKER } from '../../site/language/language-data.ts';
 
 const LINES = ['if (a) {', '  next[peer] = last(state);', '  match[peer] = 0;', '', '}', 'save(state);'];
 /** A line between two plain ones, an empty line and the last line. */

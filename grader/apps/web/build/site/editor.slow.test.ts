@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { diagnose } from '../../../../grading/diagnosis/diagnose.ts';
 import { loadMistakes } from '../../../../grading/diagnosis/load-mistakes.ts';
 import { findTypeErrors } from '../../../../grading/diagnosis/syntax/type-errors.ts';
-import { pathView } from '../../../../learning/report/views/path-view.ts';
+import { pathView } from '../../../../learning/report/views/failure/path-view.ts';
 import type { RunResult } from '../../../../grading/results/model.ts';
 import { accessibilityProblems, hasBrowser } from '../../../../testing/browser.ts';
 import { buildEditorPage } from '../../../../testing/editor-page.ts';

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../grading/results/model.ts';
-import { plural } from '../../../../base/text/plural.ts';
+import { plural } from '../../../../base/text/grammar.ts';
 import type { SiteSource } from './site-source.ts';
 
 /** Names what the workbook has and the site leaves out, such as `3 tests`. */

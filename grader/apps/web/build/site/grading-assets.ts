@@ -16,7 +16,7 @@ import {
   suitesAsset,
   type SharedModules,
 } from '../../site/grading/asset-names.ts';
-import { referencesIn } from '../../../../grading/workbook/reference-in.ts';
+import { referencesIn } from '../../../../grading/workbook/solutions.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';

@@ -5,7 +5,7 @@ import { loadCatalogue, type Catalogue } from '../../../../grading/diagnosis/loa
 import type { Task } from '../../../../grading/results/model.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { discover } from '../../../../grading/workbook/discover.ts';
-import { mistakesAsset } from '../../site/language/asset-names.ts';
+import { mistakesAsset } from '../../site/language/language-data.ts';
 import { mistakeAssets } from './language-assets.ts';
 
 const root = join(import.meta.dirname, '../../../../..');

@@ -9,7 +9,7 @@ import {
 } from '../../../../grading/diagnosis/load-mistakes.ts';
 import type { ManifestTest } from '../../../../grading/results/model.ts';
 import { hasNameOrTitle } from '../../../../grading/results/test-title.ts';
-import { LANGUAGE_WORKER, mistakesAsset, TYPES_ASSET } from '../../site/language/asset-names.ts';
+import { LANGUAGE_WORKER, mistakesAsset, TYPES_ASSET } from '../../site/language/language-data.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { collectTypes } from './collect-types.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';

@@ -4,14 +4,12 @@ import { playableTasks } from '../../../../protocols/index.ts';
 import { taskStatuses } from '../../../../learning/progress/task-status.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { homeView } from '../../site/home/home-view.ts';
-import { isElective } from '../../../../grading/workbook/task-id.ts';
-import { taskLabel, taskTitle } from '../../../../grading/workbook/task-title.ts';
-import { articleView } from '../markdown/article-view.ts';
+import { isElective, taskLabel, taskTitle } from '../../../../grading/workbook/task-names.ts';
+import { articleView, type RenderedMarkdown } from '../markdown/render-markdown.ts';
 import { highlightTypeScript } from '../markdown/highlight.ts';
 import { SECTIONS } from './navigation.ts';
 import { hasLiveClusters } from './raft-engine-asset.ts';
 import { COMPARISONS, contractPage, taskPage, type Documents } from './read-documents.ts';
-import type { RenderedMarkdown } from '../markdown/render-markdown.ts';
 import type { SiteSource } from './site-source.ts';
 
 export interface SitePage {

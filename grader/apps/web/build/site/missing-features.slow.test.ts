@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { accessibilityProblems, hasBrowser } from '../../../../testing/browser.ts';
 import { buildTestSite, FIRST_TASKS, newProfile, openSitePage, serveTestSite } from '../../../../testing/site.ts';
-import { referenceIn } from '../../../../grading/workbook/reference-in.ts';
+import { referenceIn } from '../../../../grading/workbook/solutions.ts';
 import { OPTIONAL_BUILT_INS } from '../../features/match-node.ts';
 import type { SiteServer } from './serve-site.ts';
 import { removeBuiltIns } from './testing/remove-built-ins.ts';

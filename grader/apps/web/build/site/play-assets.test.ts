@@ -10,8 +10,7 @@ import type { CodeChange } from '../../../../grading/workbook/code-change.ts';
 import { discover } from '../../../../grading/workbook/discover.ts';
 import { loadCodeChanges } from '../../../../grading/workbook/load-code-changes.ts';
 import { toLearnerPuzzle, type Puzzle } from '../../../../grading/workbook/puzzle.ts';
-import { codeChangeAssets } from './code-change-assets.ts';
-import { playAssets } from './play-assets.ts';
+import { codeChangeAssets, playAssets } from './play-assets.ts';
 
 const root = join(import.meta.dirname, '../../../../..');
 const task = 'task-03-commitment';

@@ -1,21 +1,23 @@
 import { transform } from 'esbuild';
-import { loadPuzzles } from '../../../../teaching/authoring/puzzles.ts';
-import { playableTasks } from '../../../../protocols/index.ts';
-import { referencesFor } from '../../../../harness/suite/realm-code-host.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { HARNESS_NAME } from '../../../../grading/runner/compile/harness-name.ts';
+import { loadChangeRuns, loadCodeChanges } from '../../../../grading/workbook/load-code-changes.ts';
+import { parOf, withoutDiff, type Puzzle } from '../../../../grading/workbook/puzzle.ts';
+import { referencesIn } from '../../../../grading/workbook/solutions.ts';
+import { isEqual } from '../../../../harness/kernel/plain.ts';
+import { referencesFor } from '../../../../harness/suite/realm-code-host.ts';
+import { playableTasks } from '../../../../protocols/index.ts';
+import { loadPuzzles } from '../../../../teaching/authoring/puzzles.ts';
 import {
   ENGINE_ASSET,
   ENGINE_GLOBAL,
   PLAY_INDEX_ASSET,
   puzzlesAsset,
+  changeRunAsset,
+  CODE_CHANGES_ASSET,
   type PlayIndex,
 } from '../../site/play/play-data.ts';
-import { parOf, type Puzzle } from '../../../../grading/workbook/puzzle.ts';
-import { referencesIn } from '../../../../grading/workbook/reference-in.ts';
-import { withoutDiff } from '../../../../grading/workbook/without-diff.ts';
 import { bundleForSite } from './bundle-for-site.ts';
-import { codeChangeAssets } from './code-change-assets.ts';
 import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 
@@ -82,4 +84,25 @@ async function compilePuzzle(puzzle: Puzzle): Promise<Puzzle> {
     charset: 'utf8',
   });
   return { ...puzzle, code };
+}
+
+/** Builds the quiz's list of code changes, and a run for each change that breaks something. */
+export async function codeChangeAssets({ root, workbook, tasks, hasSolutions }: SiteSource): Promise<SiteFiles> {
+  const ids = tasks.map(({ id }) => id);
+  const [published, recorded, runs] = await Promise.all([
+    loadCodeChanges(workbook, ids),
+    loadCodeChanges(root, ids),
+    loadChangeRuns(root),
+  ]);
+  // A hand-out from another version may describe runs that this version doesn't have.
+  const changes = published.filter(({ name, events }) =>
+    recorded.some((one) => one.name === name && isEqual(one.events, events)),
+  );
+  const runFiles = changes
+    .filter(({ name }) => name in runs)
+    .map(({ name }): [string, string] => [changeRunAsset(name), JSON.stringify(runs[name])]);
+  return {
+    [CODE_CHANGES_ASSET]: packAsset(JSON.stringify(hasSolutions ? changes : changes.map(withoutDiff))),
+    ...Object.fromEntries(runFiles),
+  };
 }

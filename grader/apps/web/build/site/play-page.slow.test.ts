@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { choose, readTraceHash } from '../../../cli/testing/cluster-page.ts';
 import { failedRuns } from '../../../../learning/play/failed-runs.ts';
 import { accessibilityProblems, hasBrowser } from '../../../../testing/browser.ts';
-import { FAULT_LABEL } from '../../../../learning/report/views/fault-wording.ts';
+import { FAULT_LABEL } from '../../../../learning/report/views/shared-texts.ts';
 import { addLearner, type SiteLearner } from '../../../../testing/site-learner.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../../../../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';

@@ -2,7 +2,7 @@ import { nodeFactoryOf, taskOf } from '../../../../protocols/index.ts';
 import { SCRIPT_PART } from '../../../../learning/study/quiz/raft/perform-script.ts';
 import { SCRIPT_ENGINE_ASSET } from '../../site/quiz/script-messages.ts';
 import { RAFT_ENGINE_ASSET, RAFT_PART } from '../../site/scenes/raft-cluster.ts';
-import { referencesIn } from '../../../../grading/workbook/reference-in.ts';
+import { referencesIn } from '../../../../grading/workbook/solutions.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';

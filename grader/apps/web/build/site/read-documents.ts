@@ -1,18 +1,21 @@
+import glob from 'fast-glob';
 import { readFile } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
-import glob from 'fast-glob';
+import { hasFuzzTargets } from '../../../../grading/workbook/fuzz-targets.ts';
+import { loadCodeChanges } from '../../../../grading/workbook/load-code-changes.ts';
+import type { Puzzle } from '../../../../grading/workbook/puzzle.ts';
+import { taskFolder } from '../../../../grading/workbook/task-folders.ts';
 import { renameFigureFields } from '../../../../learning/progress/stored-result/rename-fields.ts';
+import { loadPuzzles } from '../../../../teaching/authoring/puzzles.ts';
+import { adaptCommands } from '../../../../teaching/handout/adapt-commands.ts';
+import { canRun, readEditionContents } from '../../../../teaching/handout/edition-commands.ts';
 import { FIGURE_FILES, isUnusedFigureFile, runFileOf } from '../../../../teaching/handout/figure-files.ts';
 import { withoutWalkthroughs } from '../../../../teaching/handout/learners-pages.ts';
 import { createCitationFilter } from '../../../../teaching/handout/withheld-names.ts';
-import { loadPuzzles } from '../../../../teaching/authoring/puzzles.ts';
-import { taskFolder } from '../../../../grading/workbook/task-folders.ts';
-import { createCommandFilter } from './command-filter.ts';
 import { markWalkthroughs } from '../markdown/mark-walkthroughs.ts';
 import { renderMarkdown, type RenderedMarkdown } from '../markdown/render-markdown.ts';
 import { linkBetween } from './site-paths.ts';
-import { renderSiteTemplate } from './site-template.ts';
-import type { SiteFiles, SiteSource } from './site-source.ts';
+import { renderSiteTemplate, type SiteFiles, type SiteSource } from './site-source.ts';
 
 /** The workbook's prose and figures. */
 export interface Documents {
@@ -122,4 +125,21 @@ export function resolveLink(target: string, file: string, paths: ReadonlyMap<str
   const path = paths.get(posix.join(posix.dirname(file), linked).replace(/\/$/, ''));
   if (path === undefined) return null;
   return linkBetween(paths.get(file) ?? '', path) + (fragment === undefined ? '' : `#${fragment}`);
+}
+
+/** Returns a function that removes from a page the commands that need something the site leaves out. */
+export async function createCommandFilter(
+  { workbook, tasks, hasSolutions, allowsReveal = false, omitsWalkthroughs, omitsFuzzTargets }: SiteSource,
+  puzzles: readonly Puzzle[],
+): Promise<(markdown: string) => string> {
+  const ids = tasks.map(({ id }) => id);
+  const edition = await readEditionContents(workbook, tasks, {
+    canFuzz: (taskId) => !omitsFuzzTargets && hasFuzzTargets(workbook, taskId),
+    puzzles,
+    hasCodeChanges: (await loadCodeChanges(workbook, ids)).length > 0,
+    hasSolutions,
+    hasCheckpoints: hasSolutions && !omitsWalkthroughs,
+    allowsReveal,
+  });
+  return (markdown) => adaptCommands(markdown, (command) => (canRun(command, edition) ? command : null));
 }

@@ -1,11 +1,11 @@
 import { readGlossaryNames } from '../../../../learning/study/glossary.ts';
-import { cardEntry } from '../../../../learning/study/search/card-entry.ts';
+import { cardEntry } from '../../../../learning/study/search/card-search.ts';
 import { pageEntries } from '../../../../learning/study/search/page-entries.ts';
 import type { BookEntry } from '../../../../learning/study/search/search-entry.ts';
 import { GLOSSARY_NAMES_ASSET, SEARCH_ASSET, type SiteEntry } from '../../site/search/search-data.ts';
 import { SECTIONS } from './navigation.ts';
 import type { Documents } from './read-documents.ts';
-import { readSiteQuestions } from './site-questions.ts';
+import { readSiteQuestions } from './study-assets.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 
 /** The anchor of a page's start. */

@@ -1,4 +1,5 @@
 import type { Task } from '../../../../grading/results/model.ts';
+import { renderTemplate } from '../../../../learning/report/html/page.ts';
 
 /** What a site is built from. */
 export interface SiteSource {
@@ -21,3 +22,13 @@ export interface SiteSource {
 
 /** The contents of generated files, by relative path. */
 export type SiteFiles = Readonly<Record<string, string | Uint8Array>>;
+
+/** Renders `templates/site/<name>.html.hbs`. Partials are named by their path in `templates`. */
+export function renderSiteTemplate(
+  { root }: SiteSource,
+  name: string,
+  view: object,
+  partials: Readonly<Record<string, string>> = {},
+): Promise<string> {
+  return renderTemplate({ template: `site/${name}.html.hbs`, partials, helpers: {}, view }, root);
+}

@@ -1,5 +1,8 @@
-import type { Question } from '../../../../learning/study/questions.ts';
 import { createParser } from '../../../../base/markdown/markdown.ts';
+import { designsIn, designText } from '../../../../grading/workbook/solutions.ts';
+import { readAllQuestions, type Question } from '../../../../learning/study/questions.ts';
+import { checkpointSources } from '../../../../teaching/authoring/checkpoints/checkpoint-sources.ts';
+import { createCitationFilter } from '../../../../teaching/handout/withheld-names.ts';
 import {
   checkpointsAsset,
   QUESTIONS_ASSET,
@@ -7,12 +10,9 @@ import {
   type Design,
   type RenderedQuestion,
 } from '../../site/study/study-data.ts';
-import { designsIn, designText } from '../../../../grading/workbook/designs-in.ts';
-import { resolveLink, sitePathsByFile } from './read-documents.ts';
 import { renderMarkdown } from '../markdown/render-markdown.ts';
-import { readSiteQuestions } from './site-questions.ts';
+import { resolveLink, sitePathsByFile } from './read-documents.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
-import { checkpointSources } from '../../../../teaching/authoring/checkpoints/checkpoint-sources.ts';
 
 export async function interviewAsset(source: SiteSource): Promise<SiteFiles> {
   const [questions, paths] = await Promise.all([readSiteQuestions(source), sitePathsByFile(source)]);
@@ -49,4 +49,14 @@ export async function solutionAssets({
     ];
   });
   return Object.fromEntries((await Promise.all(files)).flat());
+}
+
+/** Reads the interview questions as the site publishes them. */
+export async function readSiteQuestions({ workbook, tasks, withheldNames }: SiteSource): Promise<readonly Question[]> {
+  const withoutCitations = createCitationFilter(withheldNames);
+  return (await readAllQuestions(workbook, tasks)).map((card) => ({
+    ...card,
+    question: withoutCitations(card.question),
+    answer: withoutCitations(card.answer),
+  }));
 }

@@ -6,7 +6,7 @@ import type { Task } from '../../../../grading/results/model.ts';
 import { accessibilityProblems, hasBrowser } from '../../../../testing/browser.ts';
 import { root } from '../../../../testing/grade-code.ts';
 import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../../../../testing/site.ts';
-import { FAULT_LEAD } from '../../../../learning/report/views/fault-wording.ts';
+import { FAULT_LEAD } from '../../../../learning/report/views/shared-texts.ts';
 import { discover } from '../../../../grading/workbook/discover.ts';
 import type { SiteServer } from './serve-site.ts';
 import { grade, waitForResult, write } from './testing/workbench.ts';

@@ -2,9 +2,9 @@ import { history, undo } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { EditorState, type StateEffect } from '@codemirror/state';
 import { describe, expect, test } from 'vitest';
-import { pathView, type PathView } from '../../../../learning/report/views/path-view.ts';
-import { excerptNotes } from './excerpt-notes.ts';
-import { replaceSource } from './replace-source.ts';
+import { pathView, type PathView } from '../../../../learning/report/views/failure/path-view.ts';
+import { excerptNotes } from './executed-lines.ts';
+import { replaceSource } from './replace-text.ts';
 import { setExcerpt, setPartIndex, setPath, shownKeyRow, shownRows, shownValues } from './shown-values.ts';
 import { lineMarks, setSuspectLines } from './suspect-lines.ts';
 

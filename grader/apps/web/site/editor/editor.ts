@@ -13,18 +13,15 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import type { Task } from '../../../../grading/results/model.ts';
-import { callHelp } from './call-help.ts';
-import { completion } from './completion.ts';
-import { hover } from './hover.ts';
-import { isReplacement, replaceSource } from './replace-source.ts';
-import type { PathView } from '../../../../learning/report/views/path-view.ts';
+import { callHelp, completion, hover } from './language-help.ts';
+import { isReplacement, replaceSource, typeOverLines } from './replace-text.ts';
+import type { PathView } from '../../../../learning/report/views/failure/path-view.ts';
 import { executedLines } from './executed-lines.ts';
 import { lineAt } from './line-at.ts';
 import type { Excerpt } from './shown-values.ts';
 import { setSuspectLines, suspectLines, type LineMark } from './suspect-lines.ts';
 import { theme } from './theme.ts';
 import { typeErrors } from './type-errors.ts';
-import { typeOverLines } from './type-over-lines.ts';
 import { showExcerpt, showPath } from './values-title.ts';
 
 export type { LineMark };

@@ -1,9 +1,9 @@
 import type { Extension, Text } from '@codemirror/state';
 import { Decoration, EditorView, showPanel, type DecorationSet } from '@codemirror/view';
 import { spansLine } from '../../../../explain/recorder/statements.ts';
-import type { OriginView } from '../../../../learning/report/views/origin-view.ts';
+import type { OriginView } from '../../../../learning/report/views/failure/origin-view.ts';
+import type { PathView } from '../../../../learning/report/views/failure/path-view.ts';
 import { html } from '../../viewer/elements.ts';
-import { excerptNotes } from './excerpt-notes.ts';
 import { noteBeside } from './notes.ts';
 import { shownRows, shownValues, type Excerpt, type ShownValues } from './shown-values.ts';
 import { titlePanel } from './values-title.ts';
@@ -74,3 +74,22 @@ export const executedLines: Extension = [
   }),
   showPanel.from(shownValues, ({ shown }) => shown && titlePanel),
 ];
+
+export interface ExcerptNote {
+  readonly line: number;
+  /** Names a further listing at its first note, or says when the function continued. Often empty. */
+  readonly caption: string;
+  readonly values: string;
+  readonly origins: readonly OriginView[];
+}
+
+/** Lists the notes of an excerpt's listings. The title bar names the first of those. */
+export function excerptNotes(listings: readonly PathView[]): readonly ExcerptNote[] {
+  return listings.flatMap(({ title, rows }, position) => {
+    const noted = rows.filter(({ note, origins }) => note !== '' || origins.length > 0);
+    return noted.map(({ lastLine, note, origins, resumption }, i) => {
+      const parts = [position > 0 && i === 0 && title, resumption !== noted[i - 1]?.resumption && resumption];
+      return { line: lastLine, caption: parts.filter(Boolean).join('; '), values: note, origins };
+    });
+  });
+}

@@ -1,11 +1,11 @@
 import type { EditorState } from '@codemirror/state';
 import { EditorView, type Panel } from '@codemirror/view';
 import { spansLine } from '../../../../explain/recorder/statements.ts';
-import type { PathView } from '../../../../learning/report/views/path-view.ts';
+import type { PathView } from '../../../../learning/report/views/failure/path-view.ts';
 import { html, htmlButton } from '../../viewer/elements.ts';
 import { lineAt } from './line-at.ts';
-import { labelParts } from './path-parts.ts';
 import {
+  labelParts,
   setExcerpt,
   setPartIndex,
   setPath,

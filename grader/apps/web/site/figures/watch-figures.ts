@@ -1,7 +1,6 @@
 import type { NamedDiagram } from '../../../../explain/diagram/diagram.ts';
 import { html } from '../../viewer/elements.ts';
-import { fetchJson } from '../assets.ts';
-import { RELOAD_ADVICE } from '../load-failure.ts';
+import { fetchJson, RELOAD_ADVICE } from '../assets.ts';
 
 export const LOAD_FAILED = `This run could not be shown. ${RELOAD_ADVICE}`;
 

@@ -3,7 +3,7 @@ import type { LearnerCode } from '../../../../learning/play/play-setup.ts';
 import type { LoadProblem, Task } from '../../../../grading/results/model.ts';
 import { starterOf, type Book, type Sources } from '../book.ts';
 import { isStarter } from '../language/client.ts';
-import { memoryCompiler } from './memory-compiler.ts';
+import { memoryCompiler } from './compiler-client.ts';
 
 export function compileForPlay(book: Book, task: Task, sources: Sources): Promise<LearnerCode | LoadProblem> {
   const outputs = new Map<string, string>();

@@ -2,11 +2,13 @@ import type { Task } from '../../../../grading/results/model.ts';
 import type { CompiledForm, CompiledScript } from '../../../../grading/runner/compile/compile-script.ts';
 import type { CompiledSource } from '../../../../grading/runner/compile/compile-source.ts';
 import { tooDeepResult } from '../../../../grading/runner/compile/too-deep.ts';
-import { missingFeatureError } from '../../features/missing-feature.ts';
+import type { PartCompiler } from '../../../../grading/runner/parent/prepare-job.ts';
+import { missingFeatureError } from '../../features/browser-support.ts';
 import { assetUrl, fetchPackedJson } from '../assets.ts';
-import { WORKBOOK_ROOT, type Sources } from '../book.ts';
+import { WORKBOOK_ROOT, starterOf, type Sources, type Book } from '../book.ts';
+import { hasStubs } from '../language/client.ts';
 import { ReplaceableWorker } from '../replaceable-worker.ts';
-import { COMPILER_WORKER, HARNESS_FILE, SHARED_MODULES, type SharedModules } from './asset-names.ts';
+import { COMPILER_WORKER, HARNESS_FILE, SHARED_MODULES, moduleUrl, type SharedModules } from './asset-names.ts';
 import type { CompilerApi } from './compiler-worker.ts';
 
 const compiler = new ReplaceableWorker<CompilerApi>({
@@ -35,7 +37,7 @@ export function abandonOtherSources(sources: Sources): void {
 }
 
 /** Compiles a learner's file, however long that takes. A compiler that crashes is replaced. */
-export async function compileInWorker(task: Task, source: string, form: CompiledForm): Promise<CompiledSource> {
+async function compileInWorker(task: Task, source: string, form: CompiledForm): Promise<CompiledSource> {
   const [{ harnessNames }] = await Promise.all([loadSharedModules(), startCompiler()]);
   const harness = { file: HARNESS_FILE, names: harnessNames };
   const target = { root: WORKBOOK_ROOT, task, form, harness, isForBrowser: true } as const;
@@ -49,7 +51,7 @@ export async function compileInWorker(task: Task, source: string, form: Compiled
 }
 
 /** Rejects with a `MissingFeatureError` if this browser can't parse a compiled file. */
-export async function requireSupportedSyntax({ manifest }: Task, output: string, form: CompiledForm): Promise<void> {
+async function requireSupportedSyntax({ manifest }: Task, output: string, form: CompiledForm): Promise<void> {
   const code = form === 'script' ? (JSON.parse(output) as CompiledScript).code : output;
   const syntax = await compiler.ask(undefined, (api) => api.findUnsupportedSyntax(code));
   if (syntax !== undefined) throw missingFeatureError({ name: `the syntax of ${syntax}`, file: manifest.file });
@@ -58,4 +60,26 @@ export async function requireSupportedSyntax({ manifest }: Task, output: string,
 /** Firefox throws an `InternalError`. */
 function isStackOverflow(error: unknown): boolean {
   return error instanceof Error && ['RangeError', 'InternalError'].includes(error.name);
+}
+
+/** Creates a compiler that reads the learner's `sources`, and stores its output in `modules` by URL. */
+export function memoryCompiler(
+  book: Book,
+  sources: Sources,
+  form: CompiledForm,
+  modules: Map<string, string>,
+): PartCompiler {
+  const sourceOf = (task: Task): string => sources[task.id] ?? starterOf(book.tasks, task.id);
+  return {
+    compile: async (task, name) => {
+      const { output, ...result } = await compileInWorker(task, sourceOf(task), form);
+      const url = moduleUrl(name);
+      if (output !== undefined) {
+        await requireSupportedSyntax(task, output, form);
+        modules.set(url, output);
+      }
+      return { ...result, url };
+    },
+    hasStubs: async (task) => sourceOf(task) === starterOf(book.tasks, task.id) || hasStubs(sourceOf(task)),
+  };
 }

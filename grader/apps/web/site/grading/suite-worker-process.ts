@@ -1,9 +1,8 @@
 import type { ChildExit, SuiteProcess } from '../../../../grading/runner/backend.ts';
 import { GO, parseLine, WARM_UP, type ChildLine, type Job } from '../../../../grading/runner/job.ts';
 import type { Limits } from '../../../../grading/runner/limits.ts';
-import { missingFeatureError, type MissingFeature, type MissingFeatureError } from '../../features/missing-feature.ts';
-import { createHangDetector } from './hang-detector.ts';
-import { startWorkClock } from './work-clock.ts';
+import { missingFeatureError, type MissingFeature, type MissingFeatureError } from '../../features/browser-support.ts';
+import { createHangDetector, startWorkClock } from './hang-detector.ts';
 
 /** A message to the worker. It stores the modules first. */
 export interface WorkerRequest {

@@ -11,7 +11,7 @@ import { StartGate } from '../../../../grading/runner/suite-thread/start-gate.ts
 import type { CommandSource, SuiteEnvironment } from '../../../../grading/runner/suite-thread/suite-environment.ts';
 import { type CollectedTest, inRunningOrder } from '../../../../grading/runner/suite-thread/test-order.ts';
 import { matchNodeBuiltIns } from '../../features/match-node.ts';
-import type { MissingFeature } from '../../features/missing-feature.ts';
+import type { MissingFeature } from '../../features/browser-support.ts';
 import { removeWebApis } from '../../shims/remove-web-apis.ts';
 import { HARNESS_URL, SUITE_API, suiteUrl } from './asset-names.ts';
 import { ModuleLoader } from './module-loader.ts';

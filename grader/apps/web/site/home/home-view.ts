@@ -1,7 +1,7 @@
 import type { TaskStatus } from '../../../../learning/progress/task-status.ts';
 import { mapView, type MapView } from '../../../../learning/report/views/map-view.ts';
 import type { TaskResult } from '../../../../grading/results/model.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
 
 /** The view model of the home page. The site's builder renders it without progress, and the browser with it. */
 export interface HomeView {

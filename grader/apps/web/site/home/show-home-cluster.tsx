@@ -1,9 +1,10 @@
-import { render } from 'preact';
+import { render, type JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { prefersReducedMotion } from '../../cluster/hooks.ts';
 import { EngineThread } from '../../play/engine-thread.ts';
 import { PlaySession } from '../../play/play-session.ts';
+import { PlayView, type PlayViewProps } from '../../play/play-view.tsx';
 import { startSteps } from '../scenes/raft-cluster.ts';
-import { HomeCluster } from './home-cluster.tsx';
 
 const SERVER_COUNT = 5;
 /** By this simulated time, a leader has committed a few entries. */
@@ -35,4 +36,24 @@ export async function showHomeCluster(container: Element, engineScript: string):
   });
   container.replaceChildren();
   render(<HomeCluster session={session} onStartOver={() => void start()} />, container);
+}
+
+const REFERENCE = { runsLearnerCode: false };
+
+/** Explains a running cluster to a newcomer. Its style sheet hides most controls and numbers until they are asked for. */
+export function HomeCluster({ session, onStartOver }: Pick<PlayViewProps, 'session' | 'onStartOver'>): JSX.Element {
+  const [isSimple, setSimple] = useState(true);
+  return (
+    <div class={`home-cluster${isSimple ? ' is-simple' : ''}`}>
+      <p class="home-explanation" hidden={!isSimple}>
+        The <b>leader</b> copies each client's write to the <b>followers</b>. Each row is a server's log. Crash the
+        leader: the others elect a new one, and keep every confirmed write.
+      </p>
+      <PlayView session={session} setup={REFERENCE} onStartOver={onStartOver}>
+        <button type="button" class="cluster-link home-more" onClick={() => setSimple(!isSimple)}>
+          {isSimple ? 'More controls' : 'Fewer controls'}
+        </button>
+      </PlayView>
+    </div>
+  );
 }

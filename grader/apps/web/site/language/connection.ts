@@ -1,7 +1,7 @@
 import type { Remote } from 'comlink';
 import { assetUrl } from '../assets.ts';
 import { ReplaceableWorker } from '../replaceable-worker.ts';
-import { LANGUAGE_WORKER } from './asset-names.ts';
+import { LANGUAGE_WORKER } from './language-data.ts';
 import type { LanguageWorker } from './worker.ts';
 
 type Question<T> = (worker: Remote<LanguageWorker>) => Promise<T>;

@@ -4,7 +4,7 @@ import { findLintWarnings } from '../../../../grading/diagnosis/syntax/lint/find
 import { ADDITIONS_FILE, LIBRARY } from '../../../../grading/diagnosis/syntax/type-errors.ts';
 import { nodesIn } from '../../../../grading/diagnosis/syntax/value-sources.ts';
 import { findMissingBrace } from '../../../../base/source/find-missing-brace.ts';
-import type { SourceText, WorkbookTypes } from './workbook-types.ts';
+import type { SourceText, WorkbookTypes } from './language-data.ts';
 
 /** Positions are offsets in the source. */
 export interface Span {

@@ -1,7 +1,7 @@
 import { ts } from 'ts-morph';
 import { findTypeErrors, LIBRARY } from '../../../../grading/diagnosis/syntax/type-errors.ts';
 import type { FoundTypeError } from '../../../../grading/results/model.ts';
-import type { SourceText, WorkbookTypes } from './workbook-types.ts';
+import type { SourceText, WorkbookTypes } from './language-data.ts';
 
 /** Runs the diagnosis's type check on files in memory. */
 export function typeCheck(

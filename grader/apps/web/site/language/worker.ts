@@ -4,10 +4,9 @@ import { needsTypeCheck } from '../../../../grading/diagnosis/needs-diagnosis.ts
 import type { TaskResult, FoundTypeError } from '../../../../grading/results/model.ts';
 import { fetchJson } from '../assets.ts';
 import { WORKBOOK_ROOT } from '../book.ts';
-import { TYPES_ASSET } from './asset-names.ts';
+import { TYPES_ASSET, type SourceText, type WorkbookTypes } from './language-data.ts';
 import type { EditorService } from './editor-service.ts';
 import { catalogueOf } from './mistakes.ts';
-import type { SourceText, WorkbookTypes } from './workbook-types.ts';
 
 /** Entry point of the language worker, which serves the editor and the diagnosis. It never runs a learner's code. */
 

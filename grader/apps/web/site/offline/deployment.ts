@@ -15,3 +15,15 @@ export const SERVICE_WORKER = 'service-worker.js';
 export interface OfflineStatus {
   readonly isComplete: boolean;
 }
+
+/**
+ * Whether a response is the file at `url`. A file's fingerprint is the start of its SHA-256. Hosts minify pages and add
+ * scripts to them, so a page only has to contain its fingerprint, which is at its end.
+ */
+export async function isIntact(url: string, response: Response, fingerprint: string): Promise<boolean> {
+  if (!response.ok) return false;
+  if (url.endsWith('/')) return (await response.clone().text()).includes(fingerprint);
+  const digest = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
+  const hex = Array.from(new Uint8Array(digest), (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return hex.startsWith(fingerprint);
+}

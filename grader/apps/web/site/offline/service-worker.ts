@@ -1,5 +1,4 @@
-import type { Deployment, OfflineStatus } from './deployment.ts';
-import { isIntact } from './is-intact.ts';
+import { isIntact, type Deployment, type OfflineStatus } from './deployment.ts';
 
 // The assets' folder is named by a hash of their contents, so an open page keeps working after a deployment. An update
 // copies each unchanged asset from the previous cache.

@@ -1,4 +1,4 @@
-import { describeLoadFailure } from '../load-failure.ts';
+import { describeLoadFailure } from '../assets.ts';
 import { loadCluster } from '../scenes/load-cluster.ts';
 import { openWorkspace } from '../storage/workspace.ts';
 

@@ -1,19 +1,17 @@
 import { describeCounts } from '../../../../learning/report/views/review-texts.ts';
-import { planDrill } from '../../../../learning/study/plan-drill.ts';
+import { planDrill } from '../../../../learning/study/drill-queue.ts';
 import type { GlossaryNames } from '../../../../learning/study/search/search-entry.ts';
 import { describeWeakestTopics } from '../../../../learning/study/weakest-topics.ts';
-import { plural } from '../../../../base/text/plural.ts';
+import { plural } from '../../../../base/text/grammar.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
 import { GLOSSARY_NAMES_ASSET } from '../search/search-data.ts';
-import { createStorageNotice } from '../storage/storage-notice.ts';
-import { keepInUrl, notice, startPage, unknownTaskNotice } from '../study/app-page.ts';
+import { createStorageNotice } from '../storage/storage-status.ts';
+import { keepInUrl, notice, startPage, unknownTaskNotice, viewSwitch } from '../study/app-page.ts';
 import { DrillPanel, type ReviewStore } from '../study/drill-panel.ts';
-import { historyOf } from '../study/load-history.ts';
-import { loadQuestions, type SiteQuestion } from '../study/load-questions.ts';
+import { historyOf, loadQuestions, type SiteQuestion } from '../study/load-questions.ts';
 import { QuestionFilter } from '../study/question-filter.ts';
 import { renderBestCards, renderQuestionList } from '../study/question-list.ts';
-import { viewSwitch } from '../study/view-switch.ts';
 
 const VIEWS = [
   ['', 'Practise'],

@@ -1,4 +1,4 @@
-import { checkBrowser } from '../../features/required-features.ts';
+import { checkBrowser } from '../../features/browser-support.ts';
 
 // This is a script of its own, because the others may fail to load in such a browser.
 const error = checkBrowser();

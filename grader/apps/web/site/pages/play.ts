@@ -1,5 +1,5 @@
-import { plural } from '../../../../base/text/plural.ts';
-import { taskTitle } from '../../../../grading/workbook/task-title.ts';
+import { plural } from '../../../../base/text/grammar.ts';
+import { taskTitle } from '../../../../grading/workbook/task-names.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';

@@ -1,7 +1,7 @@
 import { isPuzzleSuggested } from '../../../../learning/progress/weak-spots.ts';
-import { plural } from '../../../../base/text/plural.ts';
-import { nextPuzzle, orderPuzzles, type PuzzleEntry } from '../../../../grading/workbook/puzzle-order.ts';
-import { taskTitle } from '../../../../grading/workbook/task-title.ts';
+import { plural } from '../../../../base/text/grammar.ts';
+import { nextPuzzle, orderPuzzles, type PuzzleEntry } from '../../../../grading/workbook/puzzle.ts';
+import { taskTitle } from '../../../../grading/workbook/task-names.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';

@@ -9,7 +9,7 @@ import { fetchPackedJson } from '../assets.ts';
 import { CODE_CHANGES_ASSET } from '../play/play-data.ts';
 import { readQuizRequest } from '../quiz/quiz-address.ts';
 import { QuizView } from '../quiz/quiz-view.tsx';
-import { createStorageNotice } from '../storage/storage-notice.ts';
+import { createStorageNotice } from '../storage/storage-status.ts';
 import { keepInUrl, labelledSelect, link, notice, pageUrl, startPage } from '../study/app-page.ts';
 
 startPage(async (page) => {

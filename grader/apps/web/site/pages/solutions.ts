@@ -1,6 +1,6 @@
 import { taskStatuses } from '../../../../learning/progress/task-status.ts';
 import type { Task } from '../../../../grading/results/model.ts';
-import { plural } from '../../../../base/text/plural.ts';
+import { plural } from '../../../../base/text/grammar.ts';
 import { describeUnsolved } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson, siteUrl } from '../assets.ts';
@@ -14,9 +14,9 @@ import {
   startPage,
   taskLinks,
   unknownTaskNotice,
+  solvedTaskIds,
   type AppPage,
 } from '../study/app-page.ts';
-import { solvedTaskIds } from '../study/solved-tasks.ts';
 import { checkpointsAsset, solutionsAsset, type Design } from '../study/study-data.ts';
 
 const SPOILER_WARNING =

@@ -1,10 +1,7 @@
-import { checkBrowser } from '../../features/required-features.ts';
+import { checkBrowser } from '../../features/browser-support.ts';
 import { html } from '../../viewer/elements.ts';
-import { loadBook } from '../assets.ts';
-import { describeLoadFailure, PANE_ADVICE, WORK_IS_SAFE } from '../load-failure.ts';
-import { addDividers } from '../task/dividers.ts';
-import { keepScrollPosition } from '../task/keep-scroll-position.ts';
-import { Panes } from '../task/panes.ts';
+import { loadBook, describeLoadFailure, PANE_ADVICE, WORK_IS_SAFE } from '../assets.ts';
+import { addDividers, keepScrollPosition, Panes } from '../task/panes.ts';
 import { retryNotice } from '../task/retry-notice.ts';
 
 const LOAD_FAILED = describeLoadFailure('The editor', PANE_ADVICE);

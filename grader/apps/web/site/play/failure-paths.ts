@@ -1,4 +1,4 @@
-import type { StepRange } from '../../../../explain/diagram/row-steps.ts';
+import type { StepRange } from '../../../../explain/diagram/diagram.ts';
 import type { ActiveStep, CallPath } from '../../../../explain/recorder/call-path.ts';
 import type { Failure } from '../../../../explain/failure.ts';
 import { playableTasks } from '../../../../protocols/index.ts';
@@ -6,8 +6,7 @@ import type { Task } from '../../../../grading/results/model.ts';
 import { CodeRecorder, type CodeSource } from '../../play/code-recorder.ts';
 import { EngineThread } from '../../play/engine-thread.ts';
 import type { Book, Sources } from '../book.ts';
-import { engineScriptFor } from './engine-script.ts';
-import { compileLearnerCode } from './learner-scripts.ts';
+import { engineScriptFor, compileLearnerCode } from './engine-script.ts';
 
 /** Finds the paths of a failing run's events. A result has those of its story; the others need a replay. */
 export class FailurePaths implements CodeSource {

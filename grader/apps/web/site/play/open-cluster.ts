@@ -1,22 +1,34 @@
-import { isEqual } from '../../../../harness/kernel/plain.ts';
-import { failedRuns } from '../../../../learning/play/failed-runs.ts';
-import { describeCode, playSetupOf, startingPointsOf } from '../../../../learning/play/play-setup.ts';
-import { readRunSetup } from '../../../../learning/progress/played-run.ts';
-import type { Task } from '../../../../grading/results/model.ts';
+import '../../../../protocols/index.ts';
+import type { Task, LoadProblem } from '../../../../grading/results/model.ts';
 import { toLearnerPuzzle, type Puzzle } from '../../../../grading/workbook/puzzle.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
-import { decodeFragment } from '../../play/url-fragment.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
+import { isEqual } from '../../../../harness/kernel/plain.ts';
+import { manualRunNodes } from '../../../../harness/protocol/manual-run.ts';
+import { nodeFactoryOf } from '../../../../harness/protocol/registry.ts';
+import type { RunSetup } from '../../../../harness/protocol/run-setup.ts';
+import { serversMinOf, supportsByzantine, withByzantineServer } from '../../../../learning/play/cluster-options.ts';
+import { failedRuns } from '../../../../learning/play/failed-runs.ts';
+import { describeCode, playSetupOf, startingPointsOf, type LearnerCode } from '../../../../learning/play/play-setup.ts';
+import { readRunSetup, NODES_MAX } from '../../../../learning/progress/played-run.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
+import { decodeFragment } from '../../play/play-address.ts';
 import { html } from '../../viewer/elements.ts';
-import { fetchPackedJson } from '../assets.ts';
-import { createStorageNotice } from '../storage/storage-notice.ts';
-import { backToTask, button, link, notice, pageUrl, type AppPage } from '../study/app-page.ts';
-import { solvedTaskIds } from '../study/solved-tasks.ts';
-import { clusterControls, runSetupOfQuery } from './cluster-controls.ts';
-import { loadLearnerCode } from './load-learner-code.ts';
+import { fetchPackedJson, describeLoadFailure } from '../assets.ts';
+import { createStorageNotice } from '../storage/storage-status.ts';
+import {
+  backToTask,
+  button,
+  link,
+  notice,
+  pageUrl,
+  progressNote,
+  labelledSelect,
+  solvedTaskIds,
+  type AppPage,
+} from '../study/app-page.ts';
+import { compileLearnerCode } from './engine-script.ts';
 import { puzzlesAsset } from './play-data.ts';
 import { showCluster } from './show-cluster.tsx';
-import '../../../../protocols/index.ts';
-import { describeLoadFailure } from '../load-failure.ts';
 
 export async function openPuzzle(page: AppPage, task: Task, name: string): Promise<void> {
   const stored = (await fetchPackedJson<readonly Puzzle[]>(puzzlesAsset(task.id))).find((one) => one.name === name);
@@ -80,4 +92,87 @@ export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
     ...(hasOwnSetup ? [fromStart] : clusterControls(task, runSetup)),
     backToTask(task),
   ]);
+}
+
+/**
+ * Compiles the learner's files, and asks before returning any that were not graded in this browser. Returns null
+ * after showing why they can't be compiled.
+ */
+export async function loadLearnerCode(page: AppPage, task: Task): Promise<LearnerCode | null> {
+  const { app, book, workspace } = page;
+  const sources = workspace.sources();
+  app.replaceChildren(progressNote(TEXT.compilingCode));
+  const code = await compileLearnerCode(book, task, sources);
+  if ('message' in code) {
+    app.replaceChildren(problemNotice(task, code));
+    return null;
+  }
+  const ungraded: string[] = [];
+  for (const { id, manifest } of [task, ...(task.own ?? [])])
+    if (id in code.scripts && (await workspace.lastGrading(id))?.source !== sources[id]) ungraded.push(manifest.file);
+  if (ungraded.length > 0) await askToRun(app, task, ungraded);
+  return code;
+}
+
+function problemNotice(task: Task, { message, frame }: LoadProblem): HTMLElement {
+  const details = [
+    html('p', { class: 'text' }, message),
+    ...(frame === undefined ? [] : [html('pre', { class: 'frame', tabindex: 0 }, frame)]),
+  ];
+  return notice(
+    "Your code can't be compiled, so the cluster can't start. Fix it in the editor.",
+    [backToTask(task)],
+    details,
+  );
+}
+
+/** The files may have been imported, and opening a link must not run such code. */
+function askToRun(app: HTMLElement, task: Task, files: readonly string[]): Promise<void> {
+  return new Promise((resolve) => {
+    const run = button('Run this code', () => resolve(), 'primary');
+    const message = `You haven't graded this version of ${files.join(', ')} in this browser. If you imported it from someone else, read it before you run it.`;
+    app.replaceChildren(notice(message, [run, backToTask(task)]));
+    run.focus();
+  });
+}
+
+/** Reads `servers` and `byzantine` from the URL, ignoring invalid values. Returns undefined for the default cluster. */
+export function runSetupOfQuery(part: string, query: URLSearchParams): RunSetup | undefined {
+  const servers = Number(query.get('servers'));
+  const size = serverCounts(part).includes(servers) ? { servers } : undefined;
+  const byzantine = byzantineCandidates(part, size).find((server) => server === query.get('byzantine'));
+  return byzantine === undefined ? size : { ...size, ...withByzantineServer(byzantine) };
+}
+
+/** Renders the choices of the cluster's size and its Byzantine server. A change starts a new run. */
+export function clusterControls({ manifest: { part } }: Task, runSetup: RunSetup | undefined): readonly HTMLElement[] {
+  const toOption = (value: string | number): readonly [string, string] => [String(value), String(value)];
+  const size = String(manualRunNodes(part, runSetup)?.servers.length);
+  const candidates = byzantineCandidates(part, runSetup).map(toOption);
+  const [byzantine = ''] = Object.keys(runSetup?.adversaries ?? {});
+  return [
+    labelledSelect('Servers', serverCounts(part).map(toOption), size, (value) => restartWith('servers', value)),
+    ...(candidates.length === 0
+      ? []
+      : [
+          labelledSelect('Byzantine', [['', 'none'], ...candidates], byzantine, (value) =>
+            restartWith('byzantine', value),
+          ),
+        ]),
+  ];
+}
+
+function serverCounts(part: string): readonly number[] {
+  return Array.from({ length: NODES_MAX }, (_, i) => i + 1).filter((count) => count >= serversMinOf(part));
+}
+
+function byzantineCandidates(part: string, runSetup: RunSetup | undefined): readonly string[] {
+  return supportsByzantine(nodeFactoryOf(part)) ? (manualRunNodes(part, runSetup)?.servers ?? []) : [];
+}
+
+function restartWith(name: string, value: string): void {
+  const url = new URL(location.href);
+  url.searchParams.set(name, value);
+  url.hash = '';
+  location.assign(url);
 }

@@ -1,6 +1,6 @@
 import type { LearnerCode, PlaySetup } from '../../../../learning/play/play-setup.ts';
 import type { Task } from '../../../../grading/results/model.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
 import type { PlayHost } from '../../play/play-host.ts';
 import { showPlayPage } from '../../play/play-page.tsx';
 import { html } from '../../viewer/elements.ts';

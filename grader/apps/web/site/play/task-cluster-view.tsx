@@ -1,6 +1,6 @@
 import { render, type ComponentChildren, type JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { historyView } from '../../../../learning/report/views/history-view.ts';
+import { historyView } from '../../../../learning/report/views/failure/history-view.ts';
 import type { TestResult } from '../../../../grading/results/model.ts';
 import { titleOf } from '../../../../grading/results/test-title.ts';
 import { lineOfFunction } from '../../../../base/source/line-of-function.ts';
@@ -9,8 +9,7 @@ import { useChanges } from '../../cluster/hooks.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';
 import { downloadRun, savedRunOf } from '../../play/open-run.ts';
 import { PlayView } from '../../play/play-view.tsx';
-import { useCodeMarks } from '../../play/use-code-marks.ts';
-import { useEventPath } from '../../play/use-event-path.ts';
+import { useCodeMarks, useEventPath } from '../../play/code-hooks.ts';
 import { renderHistory } from '../../viewer/history.ts';
 import { TaskCluster, type LiveCluster, type RecordedFailure, type TaskClusterOptions } from './task-cluster.ts';
 import { electiveLink } from './elective-link.tsx';

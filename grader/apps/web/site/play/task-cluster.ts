@@ -3,7 +3,7 @@ import { playableTasks } from '../../../../protocols/index.ts';
 import { failedRuns } from '../../../../learning/play/failed-runs.ts';
 import { describeCode, playSetupOf, type PlayOptions, type PlaySetup } from '../../../../learning/play/play-setup.ts';
 import { shownDiagram } from '../../../../learning/report/diagram/shown-diagram.ts';
-import type { PathView } from '../../../../learning/report/views/path-view.ts';
+import type { PathView } from '../../../../learning/report/views/failure/path-view.ts';
 import { anchorOf } from '../../../../learning/report/views/view.ts';
 import type { LoadProblem, Task, TestResult } from '../../../../grading/results/model.ts';
 import { messageOf } from '../../../../base/text/message-of.ts';
@@ -14,9 +14,8 @@ import { openRun, startRun } from '../../play/open-run.ts';
 import { PlaySession } from '../../play/play-session.ts';
 import { starterOf, type Book, type Sources } from '../book.ts';
 import type { Grading, Workspace } from '../storage/workspace.ts';
-import { engineScriptFor } from './engine-script.ts';
+import { engineScriptFor, compileLearnerCode } from './engine-script.ts';
 import { FailurePaths } from './failure-paths.ts';
-import { compileLearnerCode } from './learner-scripts.ts';
 
 export interface TaskClusterOptions {
   readonly book: Book;

@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { describeForm } from '../../../../learning/study/quiz/answer.ts';
-import { parseAnswer } from '../../../../learning/study/quiz/parse-answer.ts';
+import { describeForm, parseAnswer } from '../../../../learning/study/quiz/answer.ts';
 import type { Answer, QuizQuestion } from '../../../../learning/study/quiz/question.ts';
 
 /** An option of its own, so that an untouched form is not taken for an answer. */

@@ -14,12 +14,11 @@ import type { Answer, NumberedQuestion } from '../../../../learning/study/quiz/q
 import { TOPICS } from '../../../../learning/study/quiz/quiz-topics.ts';
 import type { Quiz } from '../../../../learning/study/quiz/quiz.ts';
 import type { CodeChange } from '../../../../grading/workbook/code-change.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
 import { DiffListing } from '../../play/diff-listing.tsx';
 import { assetUrl, taskPageUrl } from '../assets.ts';
-import { findTask, pageUrl, type AppPage } from '../study/app-page.ts';
-import { loadWeakestTopics } from '../study/load-history.ts';
-import { solvedTaskIds } from '../study/solved-tasks.ts';
+import { findTask, pageUrl, solvedTaskIds, type AppPage } from '../study/app-page.ts';
+import { loadWeakestTopics } from '../study/load-questions.ts';
 import { AnswerForm } from './answer-form.tsx';
 import { FeedbackPanel } from './feedback-panel.tsx';
 import { renderFigure } from './quiz-figure.tsx';

@@ -1,9 +1,8 @@
 import type { Choice, Schedule } from '../../../../harness/cluster/schedule.ts';
 import { isEqual } from '../../../../harness/kernel/plain.ts';
 import type { PlaySession } from '../../play/play-session.ts';
-import { clusterStateAt, type ClusterState } from './cluster-state.ts';
+import { clusterStateAt, type ClusterState, type Beat, type Move, type Scene } from './scene.ts';
 import { NO_WORKLOAD, startSteps } from './raft-cluster.ts';
-import type { Beat, Move, Scene } from './scene.ts';
 
 /** A pause that the run has reached by the scene's own moves. */
 interface Checkpoint {

@@ -8,10 +8,9 @@ import { sentenceOf } from '../../../../explain/diagram/sentence.ts';
 import { serveEngine, type EngineMessage, type EngineRequest } from '../../play/engine.ts';
 import type { EngineThread } from '../../play/engine-thread.ts';
 import { PlaySession } from '../../play/play-session.ts';
-import { clusterStateAt } from './cluster-state.ts';
+import { clusterStateAt, type Scene } from './scene.ts';
 import { RAFT_PART } from './raft-cluster.ts';
 import { SceneGuide } from './scene-guide.ts';
-import type { Scene } from './scene.ts';
 import { SCENES } from './scenes.ts';
 import '../../../../protocols/index.ts';
 

@@ -6,8 +6,9 @@ import {
   namesOf,
   type ClusterState,
   type Server,
-} from './cluster-state.ts';
-import type { Move, Scene } from './scene.ts';
+  type Move,
+  type Scene,
+} from './scene.ts';
 
 const isFollower = ({ role }: Server): boolean => role === 'follower';
 const isCandidate = ({ role }: Server): boolean => role === 'candidate';

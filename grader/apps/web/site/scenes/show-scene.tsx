@@ -9,7 +9,7 @@ import { PlaySession } from '../../play/play-session.ts';
 import { sessionNotice } from '../../play/session-notice.tsx';
 import { SceneGuide } from './scene-guide.ts';
 import { SCENES } from './scenes.ts';
-import { clusterStateAt } from './cluster-state.ts';
+import { clusterStateAt } from './scene.ts';
 
 const AWAY = 'You have left the guided run. Explore as you like: click a server, a link or a message.';
 

@@ -1,5 +1,5 @@
 import { html } from '../../viewer/elements.ts';
-import { describeLoadFailure } from '../load-failure.ts';
+import { describeLoadFailure } from '../assets.ts';
 
 const LOAD_FAILED = describeLoadFailure('The search');
 

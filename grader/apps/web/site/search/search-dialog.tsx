@@ -6,11 +6,11 @@ import {
   type SearchHit,
   type SearchResult,
 } from '../../../../learning/study/search/create-search.ts';
-import { excerptOf } from '../../../../learning/study/search/excerpt.ts';
+import { excerptOf } from '../../../../learning/study/search/search-results.ts';
 import type { GlossaryNames } from '../../../../learning/study/search/search-entry.ts';
 import { termsOf } from '../../../../learning/study/search/terms.ts';
 import { noAnswerText } from '../../../../learning/report/views/no-answer-text.ts';
-import { plural } from '../../../../base/text/plural.ts';
+import { plural } from '../../../../base/text/grammar.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson, siteUrl } from '../assets.ts';

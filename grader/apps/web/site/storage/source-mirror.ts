@@ -1,4 +1,6 @@
-import { buildsOn, type SourceRecord } from './source-record.ts';
+import type { SourceDatabase } from './database.ts';
+import { isQuotaError } from './local-store.ts';
+import { buildsOn, isSourceRecord, type SourceRecord } from './source-record.ts';
 import type { SourceStore } from './source-store.ts';
 import type { Durability } from './workspace-types.ts';
 
@@ -117,4 +119,33 @@ export class SourceMirror {
 /** A later record with the same text stays, because it knows more edits. */
 function isSameText(copy: SourceRecord, record: SourceRecord): boolean {
   return copy.text === record.text && !buildsOn(copy, record);
+}
+
+/** Keeps the copies in IndexedDB. A write that doesn't fit is repeated once, after `makeRoom`. */
+export function openSourceCopies(database: () => Promise<SourceDatabase>, makeRoom: () => Promise<void>): SourceCopies {
+  const put: SourceCopies['put'] = async (task, record, isReplaceable) => {
+    const { store, done } = (await database()).transaction('sources', 'readwrite', { durability: 'strict' });
+    const write = async (): Promise<SourceRecord | undefined> => {
+      const copy = await store.get(task);
+      if (isSourceRecord(copy) && !isReplaceable(copy)) return copy;
+      await store.put(record, task);
+      return undefined;
+    };
+    const [refused] = await Promise.all([write(), done]);
+    return refused;
+  };
+
+  return {
+    readAll: async () => {
+      const { store, done } = (await database()).transaction('sources');
+      const [tasks, copies] = await Promise.all([store.getAllKeys(), store.getAll(), done]);
+      return new Map(tasks.flatMap((task, i) => (isSourceRecord(copies[i]) ? [[task, copies[i]] as const] : [])));
+    },
+    put: (...write) =>
+      put(...write).catch(async (error: unknown) => {
+        if (!isQuotaError(error)) throw error;
+        await makeRoom();
+        return put(...write);
+      }),
+  };
 }

@@ -1,11 +1,11 @@
+import { messageOf } from '../../../../base/text/message-of.ts';
 import type { Task } from '../../../../grading/results/model.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
-import { taskTitle } from '../../../../grading/workbook/task-title.ts';
+import { shortId, taskTitle } from '../../../../grading/workbook/task-names.ts';
+import { taskStatuses } from '../../../../learning/progress/task-status.ts';
 import { html, htmlButton } from '../../viewer/elements.ts';
 import { loadBook, siteUrl, taskPageUrl } from '../assets.ts';
 import { tasksOf, type Book } from '../book.ts';
 import { openWorkspace, type Workspace } from '../storage/workspace.ts';
-import { messageOf } from '../../../../base/text/message-of.ts';
 
 /** The data that is available to a script-rendered page. */
 export interface AppPage {
@@ -115,4 +115,33 @@ export function taskLinks(page: string, tasks: readonly Task[], noteOf: (task: T
     ]),
   );
   return html('ul', { class: 'task-links' }, rows);
+}
+
+/** Renders a button for each `[value, text]` pair, of which one is pressed. */
+export function viewSwitch(
+  label: string,
+  views: readonly (readonly [string, string])[],
+  chosen: string,
+  onChange: (value: string) => void,
+): HTMLElement {
+  const press = (pressed: string): void => {
+    for (const one of buttons) one.setAttribute('aria-pressed', String(one.value === pressed));
+  };
+  const buttons = views.map(([value, text]) => {
+    const element = button(text, () => {
+      press(value);
+      onChange(value);
+    });
+    element.value = value;
+    return element;
+  });
+  press(chosen);
+  return html('div', { 'class': 'switch', 'role': 'group', 'aria-label': label }, buttons);
+}
+
+/** Returns the ids of the tasks that have ever had full points. */
+export function solvedTaskIds({ tasks, workspace }: AppPage): ReadonlySet<string> {
+  return new Set(
+    taskStatuses(tasks, workspace.progress()).flatMap(({ task, best, max }) => (best === max ? task.id : [])),
+  );
 }

@@ -1,12 +1,11 @@
 import type { Task } from '../../../../grading/results/model.ts';
 import { hunksOf, lineDiff, type DiffLine } from '../../../../base/text/line-diff.ts';
-import { plural } from '../../../../base/text/plural.ts';
+import { plural } from '../../../../base/text/grammar.ts';
 import { introduceStepDiff, TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
-import { backToTask, keepInUrl, labelledSelect, notice, type AppPage } from './app-page.ts';
+import { backToTask, keepInUrl, labelledSelect, notice, viewSwitch, type AppPage } from './app-page.ts';
 import { highlightLines } from '../../viewer/highlight-lines.ts';
 import type { Design } from './study-data.ts';
-import { viewSwitch } from './view-switch.ts';
 import { DIFF_SIGNS } from '../../play/diff-signs.ts';
 
 const VIEWS = [

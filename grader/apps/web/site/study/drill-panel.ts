@@ -1,12 +1,15 @@
-import { describeAnswers, describeReason } from '../../../../learning/report/views/review-texts.ts';
-import { formatTimeUntil } from '../../../../learning/report/views/time-until.ts';
-import { DrillQueue, NEW_QUESTIONS_MAX, type RatedAnswer } from '../../../../learning/study/drill-queue.ts';
+import { describeAnswers, describeReason, formatTimeUntil } from '../../../../learning/report/views/review-texts.ts';
+import {
+  DrillQueue,
+  NEW_QUESTIONS_MAX,
+  type RatedAnswer,
+  type DrillPlan,
+} from '../../../../learning/study/drill-queue.ts';
 import { createFsrsScheduler } from '../../../../learning/study/fsrs-schedule.ts';
 import type { StudyHistory } from '../../../../learning/study/history.ts';
 import { lessonTitle, type Lesson } from '../../../../learning/study/lesson.ts';
-import type { DrillPlan } from '../../../../learning/study/plan-drill.ts';
 import { grades, reviewsByGrade, type Grade } from '../../../../learning/study/review.ts';
-import { plural } from '../../../../base/text/plural.ts';
+import { plural } from '../../../../base/text/grammar.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { taskPageUrl } from '../assets.ts';

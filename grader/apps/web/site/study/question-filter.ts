@@ -1,10 +1,10 @@
 import type { Task } from '../../../../grading/results/model.ts';
 import { lessonTitle, listLessons } from '../../../../learning/study/lesson.ts';
-import type { DrillOptions } from '../../../../learning/study/plan-drill.ts';
-import type { CardSelection } from '../../../../learning/study/search/find-cards.ts';
+import type { DrillOptions } from '../../../../learning/study/drill-queue.ts';
+import type { CardSelection } from '../../../../learning/study/search/card-search.ts';
 import type { GlossaryNames } from '../../../../learning/study/search/search-entry.ts';
 import { searchQuestions } from '../../../../learning/study/search-questions.ts';
-import { shortId } from '../../../../grading/workbook/task-id.ts';
+import { shortId } from '../../../../grading/workbook/task-names.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { keepInUrl, labelledSelect } from './app-page.ts';

@@ -1,5 +1,5 @@
 import { html } from '../../viewer/elements.ts';
-import { describeLoadFailure, PANE_ADVICE } from '../load-failure.ts';
+import { describeLoadFailure, PANE_ADVICE } from '../assets.ts';
 import type { TaskCluster, TaskClusterOptions } from '../play/task-cluster.ts';
 import type { Grading } from '../storage/workspace.ts';
 import { retryNotice } from './retry-notice.ts';

@@ -3,7 +3,7 @@ import type { TestLine } from '../../../../harness/suite/outcome.ts';
 import { digestOf } from '../../../../harness/trace/trace.ts';
 import { withStepHistory, isPlannedUndecided } from '../../../../learning/progress/step-arrival.ts';
 import { withDiagrams } from '../../../../learning/report/diagram/with-diagrams.ts';
-import { isUngraded } from '../../../../grading/results/is-conclusive.ts';
+import { isUngraded } from '../../../../grading/results/verdicts.ts';
 import type { Task, TaskResult, TaskProgress, RunResult } from '../../../../grading/results/model.ts';
 import type { GradingRequest, TaskGrader } from '../grading/task-grader.ts';
 import { diagnoseRun, prepareDiagnosis } from '../language/client.ts';

@@ -1,7 +1,12 @@
 import { adviceFor } from '../../../../grading/diagnosis/advice.ts';
 import { hintsFor } from '../../../../learning/report/views/hint-sequence.ts';
-import { hintHeading, type Hint, type HintSequence } from '../../../../learning/report/views/hints.ts';
-import { hintedStep, type HintedStep } from '../../../../learning/report/views/hinted-step.ts';
+import {
+  hintHeading,
+  hintedStep,
+  type Hint,
+  type HintSequence,
+  type HintedStep,
+} from '../../../../learning/report/views/hints.ts';
 import type { Task, TaskResult } from '../../../../grading/results/model.ts';
 import { escapeText } from '../../../../base/text/escape.ts';
 import { html, htmlButton } from '../../viewer/elements.ts';
@@ -10,7 +15,7 @@ import { catalogueOf } from '../language/client.ts';
 import type { Workspace } from '../storage/workspace.ts';
 import { retryNotice } from './retry-notice.ts';
 import { sitePointers } from './site-pointers.ts';
-import { walkthroughId } from '../../../../grading/workbook/step-anchors.ts';
+import { walkthroughId } from '../../../../grading/workbook/lesson-links.ts';
 import { messageOf } from '../../../../base/text/message-of.ts';
 import { pointToStep, walkthroughTitle } from '../../../../learning/report/views/shared-texts.ts';
 import { withCodeSpans } from '../code-spans.ts';

@@ -1,3 +1,5 @@
+import { addDivider, type Divider } from '../../viewer/divider.ts';
+import { tryOrNull } from '../../viewer/try-or-null.ts';
 import { listenToLinks } from '../layout/listen-to-links.ts';
 import { isDisplayed, listenToTabs, markSelected } from './tabs.ts';
 
@@ -82,4 +84,29 @@ export class Panes {
 
 function tabOf(name: PaneName): HTMLElement {
   return document.getElementById(`tab-${name}`) as HTMLElement;
+}
+
+const DIVIDERS: readonly (Divider & { readonly paneId: string })[] = [
+  { name: 'lesson', label: 'Width of the lesson', paneId: 'content', edge: 'right' },
+  // The editor has one width beside one column, and another beside two.
+  { name: 'code', label: 'Width of the editor', paneId: 'workbench', edge: 'left' },
+  { name: 'third-column', label: 'Width of the editor', paneId: 'workbench', edge: 'left' },
+  { name: 'requirement', label: 'Height of the requirement', paneId: 'requirement', edge: 'top' },
+];
+
+/** Lets the learner resize the panes of a task's page, by pointer or keyboard. The browser remembers the sizes. */
+export function addDividers(): void {
+  for (const divider of DIVIDERS) addDivider(document.getElementById(divider.paneId) as HTMLElement, divider);
+}
+
+/** Restores an element's scroll position after a reload or the Back button, as browsers do only for the whole page. */
+export function keepScrollPosition(element: HTMLElement): void {
+  const key = `consensus-scroll:${location.pathname}`;
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  const top = navigation?.type === 'navigate' ? null : tryOrNull(() => sessionStorage.getItem(key));
+  const restore = (): void => element.scrollTo({ top: Number(top) });
+  // Figures change the element's height while they load.
+  if (top && document.readyState === 'complete') restore();
+  else if (top) addEventListener('load', restore);
+  addEventListener('pagehide', () => tryOrNull(() => sessionStorage.setItem(key, String(element.scrollTop))));
 }

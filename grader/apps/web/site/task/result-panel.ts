@@ -1,4 +1,4 @@
-import type { PathView } from '../../../../learning/report/views/path-view.ts';
+import type { PathView } from '../../../../learning/report/views/failure/path-view.ts';
 import { stepsView } from '../../../../learning/report/views/steps-view.ts';
 import { anchorOf } from '../../../../learning/report/views/view.ts';
 import type { Task, TaskResult } from '../../../../grading/results/model.ts';
@@ -6,10 +6,9 @@ import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import type { Excerpt } from '../editor/shown-values.ts';
 import { render } from './render.ts';
-import type { ResultView } from './result-view.ts';
+import type { ResultView, StoredGrade } from './result-view.ts';
 import { RunStatus } from './run-status.ts';
 import { showStepMarks } from './step-marks.ts';
-import type { StoredGrade } from './stored-grade.ts';
 import { Tabs } from './tabs.ts';
 import { GRADE_SHORTCUT } from './toolbar.ts';
 

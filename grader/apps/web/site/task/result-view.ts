@@ -1,22 +1,23 @@
+import { escapeText } from '../../../../base/text/escape.ts';
+import { counterexampleOf, failedTestsOf } from '../../../../grading/results/counterexample.ts';
+import { explainingSlipOf } from '../../../../grading/results/likely-mistake.ts';
+import type { Task, TaskResult, Progress } from '../../../../grading/results/model.ts';
+import { withWithheldPoints } from '../../../../grading/results/points.ts';
+import { causingTypeErrorOf } from '../../../../grading/results/type-errors.ts';
+import { isSolved, isNotWritten } from '../../../../grading/results/verdicts.ts';
 import { playableTasks } from '../../../../harness/protocol/registry.ts';
+import { hasGrade } from '../../../../learning/progress/merge-progress.ts';
+import { taskStatuses } from '../../../../learning/progress/task-status.ts';
 import { drawnTask, type DrawnTask, type DrawnTest } from '../../../../learning/report/html/picture-view.ts';
-import { stubRemarkOf } from '../../../../learning/report/views/stub-remark.ts';
-import { markedLineOf } from '../../../../learning/report/views/code-view.ts';
-import { nextStub } from '../../../../learning/report/views/next-view.ts';
+import { markedLineOf } from '../../../../learning/report/views/failure/code-view.ts';
+import { stubRemarkOf, nextStub } from '../../../../learning/report/views/next-view.ts';
 import { printedIn } from '../../../../learning/report/views/printed-view.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { nameOfSlip } from '../../../../learning/report/views/slip-hints.ts';
+import { standingOf } from '../../../../learning/report/views/standing.ts';
 import { describeLaterFailure, type StepsView } from '../../../../learning/report/views/steps-view.ts';
 import { relevantTypeErrorViews, type TypeErrorView } from '../../../../learning/report/views/type-errors-view.ts';
 import { failuresFirst, taskView, type TaskView, type TestView } from '../../../../learning/report/views/view.ts';
-import { counterexampleOf, failedTestsOf } from '../../../../grading/results/counterexample.ts';
-import { isSolved } from '../../../../grading/results/is-conclusive.ts';
-import { isNotWritten } from '../../../../grading/results/is-not-written.ts';
-import { explainingSlipOf } from '../../../../grading/results/likely-mistake.ts';
-import type { Task, TaskResult } from '../../../../grading/results/model.ts';
-import { causingTypeErrorOf } from '../../../../grading/results/type-errors.ts';
-import { withWithheldPoints } from '../../../../grading/results/withheld-points.ts';
-import { escapeText } from '../../../../base/text/escape.ts';
-import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import type { Excerpt } from '../editor/shown-values.ts';
 import type { LineMark } from '../editor/suspect-lines.ts';
 import { sitePointers } from './site-pointers.ts';
@@ -181,4 +182,23 @@ function announcementOf(view: Omit<ResultView, 'announcement'>): string {
   if (unwritten)
     return [goodSteps, score, unwritten.remark, `Next, write ${unwritten.name}.`].filter(Boolean).join(' ');
   return counterexample ? `${score} ${counterexample.headline}` : score;
+}
+
+/** What is known about a grading without its result, as after an import. */
+export interface StoredGrade {
+  readonly points: number;
+  readonly maxPoints: number;
+  readonly isDone: boolean;
+  readonly stepMarks: readonly StepMark[];
+}
+
+export function storedGradeOf(task: Task, progress: Progress): StoredGrade | undefined {
+  const entry = progress[task.id];
+  const [status] = taskStatuses([task], progress);
+  if (!status || !hasGrade(entry)) return undefined;
+  const stepMarks = standingOf(status, undefined).steps.map(({ state, isCurrent }): StepMark => ({
+    status: state === 'passed' ? state : 'untested',
+    isCurrent,
+  }));
+  return { points: status.last, maxPoints: status.max, isDone: status.isDone, stepMarks };
 }

@@ -2,13 +2,12 @@ import type { TestLine } from '../../../../harness/suite/outcome.ts';
 import { describeTestProgress } from '../../../../learning/report/views/test-progress.ts';
 import type { Task, TaskResult } from '../../../../grading/results/model.ts';
 import { titleNamed } from '../../../../grading/results/test-title.ts';
-import { plural } from '../../../../base/text/plural.ts';
+import { plural } from '../../../../base/text/grammar.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { render } from './render.ts';
-import { showRequirement } from './requirement.ts';
+import { showRequirement, stepLinks } from './step-marks.ts';
 import { resultView, type ResultView } from './result-view.ts';
-import { stepLinks } from './step-marks.ts';
 
 const SLOW_START_MS = 15_000;
 const SLOW_START =

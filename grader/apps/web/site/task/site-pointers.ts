@@ -1,4 +1,4 @@
-import type { PointersFor } from '../../../../learning/report/views/pointers.ts';
+import type { PointersFor } from '../../../../learning/report/views/failure/pointers.ts';
 
 /** Points to the parts of a task's page. */
 export const sitePointers: PointersFor = () => ({

@@ -1,4 +1,4 @@
-/** `apps/web/build/site/handlebars-plugin.ts` compiles imported templates. */
+/** `apps/web/build/site/bundle-for-site.ts` compiles imported templates. */
 declare module '*.hbs' {
   const template: import('handlebars').TemplateDelegate<object>;
   export default template;

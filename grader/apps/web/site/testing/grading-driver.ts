@@ -4,8 +4,7 @@ import { createRunner } from '../../../../grading/runner/runner.ts';
 import { loadBook } from '../assets.ts';
 import { taskOf, WORKBOOK_ROOT, type Sources } from '../book.ts';
 import { abandonOtherSources } from '../grading/compiler-client.ts';
-import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
-import { loadWorkerBackend } from '../grading/worker-backend.ts';
+import { openGrader, loadWorkerBackend, type TaskGrader } from '../grading/task-grader.ts';
 import { diagnoseRun } from '../language/client.ts';
 
 /** Grades the test server's submissions and posts the results, without browser automation. The compilers load only once. */

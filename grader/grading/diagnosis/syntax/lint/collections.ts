@@ -9,7 +9,7 @@ export function findMisusedCollections(file: TypedFile): readonly LintWarning[] 
   return file.nodes.flatMap((node) => checkForIn(node, file) ?? checkIn(node, file) ?? checkListing(node, file) ?? []);
 }
 
-export function collectionOf(node: ts.Node, { checker }: TypedFile): Collection | undefined {
+function collectionOf(node: ts.Node, { checker }: TypedFile): Collection | undefined {
   const classify = (type: ts.Type): Collection | undefined => {
     if (checker.isArrayType(type) || checker.isTupleType(type)) return 'array';
     return /^(?:Readonly)?(Map|Set)$/.exec(type.getSymbol()?.name ?? '')?.[1] as Collection | undefined;
@@ -100,4 +100,26 @@ function isMemberName(key: ts.Node, collection: ts.Node, { checker }: TypedFile)
   return membersOf(checker.getTypeAtLocation(key)).every((type) =>
     type.isStringLiteral() ? owner.getProperty(type.value) : type.flags & ts.TypeFlags.ESSymbolLike,
   );
+}
+
+/** The methods that return a changed copy, and that can be mistaken for methods that change their receiver. */
+const COPYING_METHODS = {
+  array: /^(concat|slice|toReversed|toSorted|toSpliced|with)$/,
+  Set: /^(difference|intersection|symmetricDifference|union)$/,
+};
+
+/** Finds statements such as `votes.union(more);`, which have no effect. */
+export function findDiscardedCopies(file: TypedFile): readonly LintWarning[] {
+  return file.nodes.filter(ts.isExpressionStatement).flatMap(({ expression }) => {
+    const node = unwrap(expression);
+    if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return [];
+    const { expression: receiver, name } = node.expression;
+    const kind = collectionOf(receiver, file);
+    if (kind === undefined || kind === 'Map' || !COPYING_METHODS[kind].test(name.text)) return [];
+    const original = textOf(unwrap(receiver), 'the original');
+    return {
+      node,
+      message: `\`${name.text}\` returns a new ${kind} and leaves ${original} unchanged. Assign or return its result.`,
+    };
+  });
 }

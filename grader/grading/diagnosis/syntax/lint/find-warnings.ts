@@ -2,13 +2,11 @@ import type { ts } from 'ts-morph';
 import type { Contract } from '../contract.ts';
 import type { TypedFile } from '../value-sources.ts';
 import { findAssignmentsInConditions } from './assignments.ts';
-import { findMisusedCollections } from './collections.ts';
-import { findDiscardedCopies } from './discarded-copies.ts';
+import { findMisusedCollections, findDiscardedCopies } from './collections.ts';
 import { findMissingReturns } from './missing-returns.ts';
 import type { LintWarning } from './warning.ts';
 import { findStringKeys } from './string-keys.ts';
-import { findValuesImportedAsTypes } from './type-imports.ts';
-import { findMissingImports } from './missing-imports.ts';
+import { findValuesImportedAsTypes, findMissingImports } from './imports.ts';
 
 /** Finds a file's misused JavaScript, for the report and for the site's editor. `diagnostics` are TypeScript's own. */
 export function findLintWarnings(

@@ -1,5 +1,5 @@
 import type { Random } from '../../../../harness/kernel/random.ts';
-import { formatList } from '../../../../base/text/format-list.ts';
+import { formatList } from '../../../../base/text/grammar.ts';
 import { majorityOf, range, sample } from '../sampling.ts';
 
 // Raft without messages, which is fast enough to try hundreds of runs for one question. Servers are numbered from 0.

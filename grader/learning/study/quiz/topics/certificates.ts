@@ -1,5 +1,5 @@
 import type { Random } from '../../../../harness/kernel/random.ts';
-import { formatList } from '../../../../base/text/format-list.ts';
+import { formatList } from '../../../../base/text/grammar.ts';
 import type { Answer, QuizQuestion, Study, TableFigure } from '../question.ts';
 import { sample } from '../sampling.ts';
 

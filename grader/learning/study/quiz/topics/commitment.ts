@@ -1,6 +1,6 @@
 import type { Random } from '../../../../harness/kernel/random.ts';
 import type { QuizQuestion, Witness } from '../question.ts';
-import { figure8Run } from '../raft/figure-8.ts';
+import { figure8Run, randomCluster, RESTARTED_CLUSTER } from '../raft/random-clusters.ts';
 import {
   commonPrefixLength,
   compareLogs,
@@ -13,7 +13,6 @@ import {
   type Log,
   type RaftRun,
 } from '../raft/model.ts';
-import { randomCluster, RESTARTED_CLUSTER } from '../raft/restarted-cluster.ts';
 import { drawUntilFound, majorityOf } from '../sampling.ts';
 
 /**

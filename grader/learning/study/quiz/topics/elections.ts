@@ -11,7 +11,7 @@ import {
   type Log,
   type RaftRun,
 } from '../raft/model.ts';
-import { randomCluster, RESTARTED_CLUSTER } from '../raft/restarted-cluster.ts';
+import { randomCluster, RESTARTED_CLUSTER } from '../raft/random-clusters.ts';
 
 /** Which of these servers can be elected? */
 export function electionQuestion(random: Random): QuizQuestion {

@@ -1,8 +1,8 @@
 import { shuffled, type Random } from '../../../../harness/kernel/random.ts';
-import { formatList } from '../../../../base/text/format-list.ts';
+import { formatList } from '../../../../base/text/grammar.ts';
 import type { Answer, QuizQuestion } from '../question.ts';
 import { majorityOf } from '../sampling.ts';
-import { sum } from '../../../../base/sum.ts';
+import { sum } from '../../../../base/arithmetic.ts';
 
 const SITE_NAMES = ['A', 'B', 'C', 'D'];
 const LOCAL_ROUND_TRIP_MS = 1;

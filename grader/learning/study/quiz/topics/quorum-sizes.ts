@@ -1,5 +1,5 @@
 import type { Random } from '../../../../harness/kernel/random.ts';
-import { plural } from '../../../../base/text/plural.ts';
+import { plural } from '../../../../base/text/grammar.ts';
 import type { QuizQuestion, Study } from '../question.ts';
 import { majorityOf } from '../sampling.ts';
 

@@ -1,15 +1,16 @@
-import { formatList } from '../../../../../base/text/format-list.ts';
-import { plural } from '../../../../../base/text/plural.ts';
+import { formatList, plural } from '../../../../../base/text/grammar.ts';
+import { hunksOf, lineDiff, type DiffLine } from '../../../../../base/text/line-diff.ts';
+import { messageOf } from '../../../../../base/text/message-of.ts';
+import { shortId } from '../../../../../grading/workbook/task-names.ts';
+import { RECORD_NAMES, type RecordName } from '../../../../../learning/study/records.ts';
+import { DIFF_SIGNS } from '../../../play/diff-signs.ts';
 import { html, htmlButton } from '../../../viewer/elements.ts';
 import { loadBook, taskPageUrl } from '../../assets.ts';
 import type { Book } from '../../book.ts';
 import { readImport, type Import } from '../transfer/read-import.ts';
-import { findReplacements } from '../transfer/replacements.ts';
-import { RECORD_NAMES, type RecordName } from '../../../../../learning/study/records.ts';
+import { findReplacements, type Replacement } from '../transfer/replacements.ts';
 import type { TaskFile } from '../work.ts';
 import type { Workspace } from '../workspace-types.ts';
-import { confirmReplacements } from './import-confirmation.ts';
-import { messageOf } from '../../../../../base/text/message-of.ts';
 
 const RECORD_LABELS: Readonly<Record<RecordName, string>> = {
   progress: 'points',
@@ -121,4 +122,49 @@ function describeUnreadableText({ file, text }: TaskFile): readonly Node[] {
   const problem = `${file} has characters that can't be read as UTF-8, first in line ${line}.`;
   const remedy = ' They appear as \uFFFD. Retype them, or save your file as UTF-8 and import it again.';
   return [html('p', {}, [html('strong', {}, problem), remedy])];
+}
+
+/** Shows in a modal dialog what an import would replace. Resolves to whether the learner agrees. */
+function confirmReplacements(replacements: readonly Replacement[]): Promise<boolean> {
+  const files = plural(replacements.length, 'file');
+  const dialog = html('dialog', { 'class': 'import-confirmation', 'aria-labelledby': 'replace-heading' }, [
+    html('h2', { id: 'replace-heading' }, `Replace your code in ${files}?`),
+    html(
+      'p',
+      {},
+      "The import differs from the code in this browser, and may be older. Nothing has changed yet. If you replace your code, it is kept under Versions on the task's page.",
+    ),
+    html(
+      'div',
+      { class: 'replacements' },
+      replacements.map((one) => renderReplacement(one, replacements.length === 1)),
+    ),
+    html('form', { method: 'dialog' }, [
+      html('button', { class: 'storage-button is-primary', value: 'replace' }, `Replace ${files}`),
+      html('button', { class: 'storage-button', autofocus: '' }, 'Cancel the import'),
+    ]),
+  ]);
+  document.body.append(dialog);
+  dialog.showModal();
+  return new Promise((resolve) =>
+    dialog.addEventListener('close', () => {
+      dialog.remove();
+      resolve(dialog.returnValue === 'replace');
+    }),
+  );
+}
+
+function renderReplacement({ task, file, text, current }: Replacement, isOpen: boolean): HTMLElement {
+  const diff = lineDiff(current, text);
+  const count = (side: DiffLine['of']): number => diff.filter(({ of }) => of === side).length;
+  const renderLine = (line: DiffLine): HTMLElement =>
+    html('span', { class: `of-${line.of}` }, `${DIFF_SIGNS[line.of]} ${line.text}\n`);
+  const hunks = hunksOf(diff).map(({ lines }) => html('span', { class: 'hunk' }, lines.map(renderLine)));
+  return html('details', { open: isOpen ? '' : undefined }, [
+    html('summary', {}, [
+      html('code', {}, file),
+      ` of ${shortId(task)}: removes ${plural(count('first'), 'line')} of yours (−) and adds ${count('second')} (+)`,
+    ]),
+    hunks.length > 0 ? html('pre', {}, hunks) : html('p', {}, 'Only the line endings differ.'),
+  ]);
 }

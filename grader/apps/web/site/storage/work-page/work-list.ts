@@ -1,7 +1,6 @@
 import { hasGrade } from '../../../../../learning/progress/merge-progress.ts';
 import { taskStatuses, type TaskStatus } from '../../../../../learning/progress/task-status.ts';
-import { compareTaskIds } from '../../../../../grading/workbook/task-id.ts';
-import { taskTitle } from '../../../../../grading/workbook/task-title.ts';
+import { compareTaskIds, taskTitle } from '../../../../../grading/workbook/task-names.ts';
 import { html } from '../../../viewer/elements.ts';
 import { loadBook, siteUrl, taskPageUrl } from '../../assets.ts';
 import { tasksOf, type Book } from '../../book.ts';

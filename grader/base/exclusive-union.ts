@@ -1,9 +1,0 @@
-type KeysOf<Union> = Union extends unknown ? keyof Union : never;
-
-/**
- * Forbids each member of a union the fields that only other members have. A value can't mix two members, and reading
- * another member's field gives undefined.
- */
-export type ExclusiveUnion<Union, AllKeys extends PropertyKey = KeysOf<Union>> = Union extends unknown
-  ? Union & { readonly [Key in Exclude<AllKeys, keyof Union>]?: never }
-  : never;

@@ -1,0 +1,12 @@
+/** Removes `readonly` from a type's fields. Hot paths assign optional fields, which is much faster than spreading them. */
+export type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
+
+type KeysOf<Union> = Union extends unknown ? keyof Union : never;
+
+/**
+ * Forbids each member of a union the fields that only other members have. A value can't mix two members, and reading
+ * another member's field gives undefined.
+ */
+export type ExclusiveUnion<Union, AllKeys extends PropertyKey = KeysOf<Union>> = Union extends unknown
+  ? Union & { readonly [Key in Exclude<AllKeys, keyof Union>]?: never }
+  : never;
