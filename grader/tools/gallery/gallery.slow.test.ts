@@ -6,7 +6,7 @@ import { Project } from 'ts-morph';
 import { expect, test, vi } from 'vitest';
 import { withExplanation } from '../../explain/failure.ts';
 import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoint-sources.ts';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { readLastRun } from '../../learning/progress/last-run.ts';
 import { counterexampleOf } from '../../grading/results/counterexample.ts';
 import type { TaskResult } from '../../grading/results/model.ts';

@@ -31,7 +31,7 @@ export async function render(task: Task, result: TaskResult): Promise<Outputs> {
   let printed = '';
   const stream = { columns: COLUMNS, write: (text: string): string => (printed += text) };
   const terminal = createTerminal([], { stdout: stream, stderr: stream, env: {} });
-  const context = createCommandContext({ root, cwd: root, toolkit: toolkitIn(root), terminal });
+  const context = createCommandContext({ root, cwd: root, toolkit: toolkitIn(root), terminal }, {});
   const options = reportOptions(root, terminal);
   const print = (lines: readonly string[]): string => {
     terminal.print(lines);
