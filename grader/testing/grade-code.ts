@@ -6,7 +6,7 @@ import { expect, onTestFinished } from 'vitest';
 import { diagnose, type DiagnoseOptions } from '../grading/diagnosis/diagnose.ts';
 import type { PathLine } from '../explain/recorder/call-path.ts';
 import type { Failure } from '../explain/failure.ts';
-import { sandboxForTests } from '../grading/isolate/testing/sandbox-for-tests.ts';
+import { sandboxForTests } from './isolate/sandbox-for-tests.ts';
 import { counterexampleOf } from '../grading/results/counterexample.ts';
 import type { TaskResult } from '../grading/results/model.ts';
 import { run, type RunnerRequest } from '../grading/runner/node-runner.ts';

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
-import { gradeIn } from '../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../testing/cli/grade-in.ts';
 import { updateAdvice } from '../testing/update-advice.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { discover } from '../grading/workbook/discover.ts';

@@ -105,7 +105,7 @@ export type {
   RunPhase, // each of the phases that `phasesOf` returns
 } from '#harness';
 
-// Declared in grader/protocols/comparison/helpers/build-report.ts
+// Declared in grader/protocols/comparison/helpers/benchmark.ts
 export type {
   SamplePair, // one metric in the two runs of one seed
 } from '#harness';

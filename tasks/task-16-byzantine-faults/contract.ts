@@ -50,23 +50,15 @@ export interface Exports {
 
 // The types of this task. You can import them from the module #harness. Open the named file to see their fields.
 
-// Declared in grader/protocols/byzantine-faults/attack.ts
+// Declared in grader/protocols/byzantine-faults/parts.ts
 export type {
   Goal, // the safety property that an attack must violate
   LoneAttack, // an attack with at most one faulty server
   LoneAttackStep, // a step of the attack's script
   System, // a cluster's protocol and size, and whether it uses checksums
-} from '#harness';
-
-// Declared in grader/protocols/byzantine-faults/observations.ts
-export type {
   Classified, // a fault class and its witness
   FaultClass,
   Observation, // an action of a node, an event on its links, or another node's claim about it
-} from '#harness';
-
-// Declared in grader/protocols/byzantine-faults/parts.ts
-export type {
   FaultsPart, // equivalent to Exports
   Transport, // sends and receives messages
 } from '#harness';

@@ -30,7 +30,7 @@ export interface Exports {
 
 // The types of this task. You can import them from the module #harness. Open the named file to see their fields.
 
-// Declared in grader/protocols/pbft/threshold/attack.ts
+// Declared in grader/protocols/pbft/threshold/parts.ts
 export type {
   Attack, // the faulty replicas, and the messages that they send
   AttackStep, // one message from a faulty replica

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { expandAliases, isGradingAlias } from './aliases.ts';
+import { commands } from './command-table.ts';
 
 const workbookOf = (...ids: string[]) => ({ tasks: ids.map((id) => fakeTask(id)), broken: [] });
 const expand = async (line: string, workbook = workbookOf('task-01-a')) =>
-  (await expandAliases(line.split(' '), () => Promise.resolve(workbook))).join(' ');
+  (await expandAliases(line.split(' '), { commands, loadTasks: () => Promise.resolve(workbook) })).join(' ');
 
 test.each([
   ['help', '--help'],
@@ -37,5 +38,7 @@ test('a task wins over the alias of the same name', async () => {
 });
 
 test('`help` works if the tasks are unreadable', async () => {
-  expect(await expandAliases(['help'], () => Promise.reject(new Error('EACCES')))).toEqual(['--help']);
+  expect(await expandAliases(['help'], { commands, loadTasks: () => Promise.reject(new Error('EACCES')) })).toEqual([
+    '--help',
+  ]);
 });

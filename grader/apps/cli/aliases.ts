@@ -1,5 +1,5 @@
 import type { Discovery } from '../../grading/results/model.ts';
-import { commands, commandWords, isCommand, type CommandWord } from './command-table.ts';
+import type { CommandContext, Commands } from './command-context.ts';
 import { slugOf } from '../../grading/workbook/task-names.ts';
 
 /* The words that people guess before they have read the help. Unlike a command, an alias yields to a task's name. */
@@ -7,33 +7,27 @@ import { slugOf } from '../../grading/workbook/task-names.ts';
 const GRADING_ALIASES = ['task', 'test', 'run', 'check'];
 const PROGRESS_ALIASES = ['list', 'ls', 'tasks', 'status', 'progress'];
 
-const COMMAND_ALIASES: ReadonlyMap<string, CommandWord> = new Map(
-  commandWords.flatMap((word) => commands[word].aliases?.map((alias) => [alias, word] as const) ?? []),
-);
-
-export const aliases: readonly string[] = [
-  'help',
-  'version',
-  ...GRADING_ALIASES,
-  ...PROGRESS_ALIASES,
-  ...COMMAND_ALIASES.keys(),
-];
+export function aliasesOf(commands: Commands): readonly string[] {
+  const ofCommands = Object.values(commands).flatMap(({ aliases = [] }) => aliases);
+  return ['help', 'version', ...GRADING_ALIASES, ...PROGRESS_ALIASES, ...ofCommands];
+}
 
 /** Rewrites a command line that begins with an alias. Aliases for grading are left to `resolveTasksToGrade`. */
 export async function expandAliases(
   argv: readonly string[],
-  loadTasks: () => Promise<Discovery>,
+  { commands, loadTasks }: Pick<CommandContext, 'commands' | 'loadTasks'>,
 ): Promise<readonly string[]> {
   const [first = '', ...rest] = argv;
+  const isCommand = (word = ''): boolean => Object.hasOwn(commands, word);
   const isAlias = async (word: string): Promise<boolean> =>
     // Help must work in a damaged workbook too.
     !namesTask(word, await loadTasks().catch(() => ({ tasks: [], broken: [] })));
   if (first === '-v' || first === '-V') return ['--version'];
   // In other commands, `task` may begin a question or name a folder.
-  if (isCommand(first) && commands[first].tasks === 'first' && rest[0] === 'task' && (await isAlias('task')))
+  if (commands[first]?.tasks === 'first' && rest[0] === 'task' && (await isAlias('task')))
     return [first, ...rest.slice(1)];
-  if (!aliases.includes(first) || GRADING_ALIASES.includes(first) || !(await isAlias(first))) return argv;
-  const command = COMMAND_ALIASES.get(first);
+  if (!aliasesOf(commands).includes(first) || GRADING_ALIASES.includes(first) || !(await isAlias(first))) return argv;
+  const command = Object.keys(commands).find((word) => commands[word]?.aliases?.includes(first));
   if (command) return [command, ...rest];
   if (first === 'version') return ['--version'];
   if (first === 'help') return [...(isCommand(rest[0]) ? rest : []), '--help'];

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { commandWords } from './command-table.ts';
 
 const marker = join(scratchFolder(), 'running');

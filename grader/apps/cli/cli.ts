@@ -1,6 +1,6 @@
 import { describeMissing } from '../../bin/describe-missing.js';
 import { missingPathsOf, requireFolders } from '../../grading/workbook/missing-folders.ts';
-import { COMPLETE_FLAG, isCommand } from './command-table.ts';
+import { commands, isCommand } from './command-table.ts';
 import { installStarters } from '../../learning/progress/install-starters.ts';
 import { exitCodes, type ExitCode } from '../../grading/results/exit-code.ts';
 import { jsonError } from '../../learning/report/json.ts';
@@ -10,7 +10,7 @@ import { UsageError } from '../../base/usage-error.ts';
 import { expandAliases } from './aliases.ts';
 import { showMap } from './commands/map.ts';
 import { requireMatchingWorkbook } from './actions/own-workbook.ts';
-import { createCommandContext, type Environment, type CommandContext } from './command-context.ts';
+import { COMPLETE_FLAG, createCommandContext, type Environment, type CommandContext } from './command-context.ts';
 import { createTerminal } from './terminal/terminal.ts';
 
 export interface Invocation {
@@ -35,8 +35,8 @@ export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode
 export async function runCommand(environment: Environment, argv: readonly string[]): Promise<ExitCode> {
   const { root, terminal } = environment;
   try {
-    const context = createCommandContext(environment);
-    const expanded = await expandAliases(argv, context.loadTasks);
+    const context = createCommandContext(environment, commands);
+    const expanded = await expandAliases(argv, context);
     requireMatchingWorkbook(environment, expanded);
     if (needsWorkbook(expanded)) await requireFolders(root, context.loadTasks);
     const starterProblem = await installStarters(root);

@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 
 const book = fixtureWorkbook([
   {

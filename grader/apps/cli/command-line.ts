@@ -2,13 +2,13 @@ import { resolve } from 'node:path';
 import yargs, { type Argv } from 'yargs';
 import { Parser } from 'yargs/helpers';
 import { exitCodes, type ExitCode } from '../../grading/results/exit-code.ts';
-import { availableCommands, commands, COMPLETE_FLAG, isCommand } from './command-table.ts';
+import { commands, isCommand } from './command-table.ts';
 import { formats } from '../../learning/report/formats/formats.ts';
 import { hasArchive } from '../../grading/workbook/archive.ts';
 import { UsageError } from '../../base/usage-error.ts';
 import { helpHeaderLines, collectHelpFooter } from './help.ts';
 import { suggestName } from './suggest-name.ts';
-import type { CommandContext } from './command-context.ts';
+import { availableCommands, COMPLETE_FLAG, type CommandContext } from './command-context.ts';
 import { version } from '../../../package.json';
 
 /** Parses the arguments with yargs and runs the command. */
@@ -45,7 +45,7 @@ async function parse(
   argv: readonly string[],
 ): Promise<{ readonly code: ExitCode; readonly output: string }> {
   // Only the learners' edition has an archive of packed tests, and it offers fewer commands.
-  const available = availableCommands(hasArchive(context.root));
+  const available = availableCommands(commands, hasArchive(context.root)).filter(isCommand);
   // Options may precede the command.
   const [first] = Parser([...argv], {
     boolean: ['color', 'help', 'h', 'version'],

@@ -1,21 +1,7 @@
-import type { AddCommand } from './command-context.ts';
+import type { Command } from './command-context.ts';
 
 // This module imports no code, so the CLI can distinguish a command from a task name without loading any command.
-
-export interface Command {
-  /** Its heading in the main help. */
-  readonly group: 'Start here' | 'Learning' | 'Interviews' | 'Teaching' | 'Setup' | 'Advanced';
-  readonly summary: string;
-  /** Words that people guess instead. */
-  readonly aliases?: readonly string[];
-  /** Where its arguments may name tasks. Tab completion offers them, and `task 3` means `3` as the first argument. */
-  readonly tasks?: 'first' | 'anywhere';
-  /** It needs the sources of the solutions and hidden tests, which the learners' edition lacks. */
-  readonly needsSources?: true;
-  /** An installed package runs it outside a workbook, because it needs no learner's files and changes no tasks. */
-  readonly runsInPackage?: true;
-  readonly load: () => Promise<{ readonly addCommand: AddCommand }>;
-}
+// A command reads the table from its context.
 
 /** In the order of the main help. A command's word can't be the name of a task. */
 const table = {
@@ -160,13 +146,6 @@ export type CommandWord = keyof typeof table;
 export const commands: Readonly<Record<CommandWord, Command>> = table;
 export const commandWords = Object.keys(table) as readonly CommandWord[];
 
-/** The hidden flag that the shell scripts pass on each Tab press, followed by the words typed so far. */
-export const COMPLETE_FLAG = '--complete-line';
-
 export function isCommand(word: string | undefined): word is CommandWord {
   return commandWords.some((command) => command === word);
-}
-
-export function availableCommands(isLearnerEdition: boolean): readonly CommandWord[] {
-  return commandWords.filter((word) => !(isLearnerEdition && commands[word].needsSources));
 }

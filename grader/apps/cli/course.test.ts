@@ -1,12 +1,12 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readScores } from '../../teaching/class/testing/fake-class.ts';
-import { sandboxForTests } from '../../grading/isolate/testing/sandbox-for-tests.ts';
+import { readScores } from '../../testing/class/fake-class.ts';
+import { sandboxForTests } from '../../testing/isolate/sandbox-for-tests.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

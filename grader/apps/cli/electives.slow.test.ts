@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import type { RunResult } from '../../grading/results/model.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';

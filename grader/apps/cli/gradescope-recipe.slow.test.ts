@@ -6,7 +6,7 @@ import { counterexampleOf } from '../../grading/results/counterexample.ts';
 import type { TaskResult } from '../../grading/results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 
 interface GradescopeResults {
   readonly score: number;

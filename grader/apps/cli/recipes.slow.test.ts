@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 
 /*
  * Tests the course platform recipes in RESULTS.md. Each test imitates a platform as documented: it places the learner's

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { copyTask } from '../../testing/copy-task.ts';
 import { sample } from '../../testing/sample.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 
 const TASK = 'task-05-election-restriction';
 const book = emptyWorkbook();

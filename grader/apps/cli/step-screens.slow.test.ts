@@ -13,7 +13,7 @@ import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { solutionAssets } from '../web/build/site/study-assets.ts';
 import { discover } from '../../grading/workbook/discover.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 
 const TASK = 'task-07-apply-channel';
 const book = emptyWorkbook();

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { RunResult } from '../../grading/results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

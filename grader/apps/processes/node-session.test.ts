@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { encode } from '../../harness/kernel/json.ts';
 import type { Message, NodeProgram } from '../../harness/node/node.ts';
 import { DiskProblem } from './node-disk.ts';
-import { forwarding } from './testing/programs.ts';
-import { createSessionFixture, startSession } from './testing/session-fixture.ts';
+import { forwarding } from '../../testing/processes/programs.ts';
+import { createSessionFixture, startSession } from '../../testing/processes/session-fixture.ts';
 
 const store = forwarding as unknown as NodeProgram<never>;
 

@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { JsonTestResults } from 'vitest/node';
-import { gradeIn } from '../cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import type { RunResult } from '../../grading/results/model.ts';
 import { titleOf } from '../../grading/results/test-title.ts';
 import { copyTask } from '../../testing/copy-task.ts';

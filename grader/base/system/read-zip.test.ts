@@ -1,7 +1,7 @@
 import { TextReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js/lib/zip-core-custom.js';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { zipOf } from '../../teaching/class/testing/zip.ts';
+import { zipOf } from '../../testing/class/zip.ts';
 import { blobSource, readZip, type ZipSource } from './read-zip.ts';
 
 const TEXT = 'return half + 1;';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
-import { formatLines, graphOfCalls } from '../testing/explain-calls.ts';
-import type { Call } from '../testing/record-calls.ts';
+import { formatLines, graphOfCalls } from '../../testing/explain/explain-calls.ts';
+import type { Call } from '../../testing/explain/record-calls.ts';
 import { describeLink, isPassedCheck, passesOn, type ReachedLink } from './link.ts';
 import type { ExecutionGraph } from './execution-graph.ts';
 import { startsOf, type Lead } from './find-leads.ts';

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { Cause } from '../findings.ts';
-import { formatLines, placeOfCalls } from '../testing/explain-calls.ts';
-import type { Call } from '../testing/record-calls.ts';
+import { formatLines, placeOfCalls } from '../../testing/explain/explain-calls.ts';
+import type { Call } from '../../testing/explain/record-calls.ts';
 import type { FoundPlace, PlaceSearch } from './find-place.ts';
 
 /** What a place claims. Calls count from 1. */

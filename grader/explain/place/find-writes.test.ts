@@ -3,8 +3,8 @@ import '../../protocols/index.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { Cause } from '../findings.ts';
-import { formatLines, placeOfCalls, type Explanation } from '../testing/explain-calls.ts';
-import type { Call } from '../testing/record-calls.ts';
+import { formatLines, placeOfCalls, type Explanation } from '../../testing/explain/explain-calls.ts';
+import type { Call } from '../../testing/explain/record-calls.ts';
 import type { PlaceSearch } from './find-place.ts';
 
 const server = { currentTerm: 1, role: 'follower', votedFor: null, log: [], commitIndex: 0, own: {}, out: 0 };

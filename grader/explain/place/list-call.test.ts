@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { fakeFailure } from '../../testing/fake-failure.ts';
 import type { Cause } from '../findings.ts';
-import { formatLines, placeOfCalls } from '../testing/explain-calls.ts';
+import { formatLines, placeOfCalls } from '../../testing/explain/explain-calls.ts';
 
 /** Lists the call of `f`, which a trial has replaced. */
 async function listingsOf(source: string, state: object, input: unknown, fact: WrongFact, cause: Partial<Cause> = {}) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recordCalls, type Call } from '../testing/record-calls.ts';
+import { recordCalls, type Call } from '../../testing/explain/record-calls.ts';
 
 /** Makes the calls, and describes what the last one read as `name value ← kind line@call`. */
 async function readsOf(source: string, state: object, calls: readonly Call[]) {

@@ -3,8 +3,8 @@ import { isEqual } from '../../harness/kernel/plain.ts';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { fakeFailure } from '../../testing/fake-failure.ts';
 import '../../protocols/index.ts';
-import { placeOfCalls } from '../testing/explain-calls.ts';
-import { recordCalls, type Call, type RecordedCalls } from '../testing/record-calls.ts';
+import { placeOfCalls } from '../../testing/explain/explain-calls.ts';
+import { recordCalls, type Call, type RecordedCalls } from '../../testing/explain/record-calls.ts';
 import type { Correction } from '../recorder/correct-value.ts';
 
 interface Example {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 
 const task = 'task-03-commitment';
 const book = emptyWorkbook();

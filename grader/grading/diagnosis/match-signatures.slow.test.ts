@@ -2,7 +2,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { buildArchive } from '../../teaching/handout/build-archive.ts';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook, type FixtureWorkbook } from '../../testing/workbook.ts';
 import { ARCHIVE_PATH, packArchive } from '../workbook/archive.ts';

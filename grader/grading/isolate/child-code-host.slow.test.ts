@@ -11,7 +11,7 @@ import { ChildCodeHost } from './child-code-host.ts';
 import { unsandboxedHost } from './sandbox.ts';
 import type { HostLimits } from './host-process.ts';
 import type { HostedCode } from './protocol.ts';
-import { compileHost, type CompiledTestSubmission } from './testing/compiled.ts';
+import { compileHost, type CompiledTestSubmission } from '../../testing/isolate/compiled.ts';
 
 const host = compileHost();
 const children: ChildCodeHost[] = [];

@@ -7,9 +7,9 @@ import { HostTerminated } from '../../harness/suite/test-failure.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { ChildCodeHost } from './child-code-host.ts';
 import type { HostLimits } from './host-process.ts';
-import { compileHost } from './testing/compiled.ts';
-import { watchSandboxes } from './testing/sandboxed-processes.ts';
-import { sandboxForTests } from './testing/sandbox-for-tests.ts';
+import { compileHost } from '../../testing/isolate/compiled.ts';
+import { watchSandboxes } from '../../testing/isolate/sandboxed-processes.ts';
+import { sandboxForTests } from '../../testing/isolate/sandbox-for-tests.ts';
 import { findNodeFiles } from './sandbox.ts';
 
 /**

@@ -21,9 +21,9 @@ import { runLines } from '../../learning/report/terminal/run-lines.ts';
 import { run } from '../runner/node-runner.ts';
 import { sample } from '../../testing/sample.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { buildHostileSource, hostileCases, hostileTestNames, type HostileCase } from './testing/hostile.ts';
-import { watchSandboxes } from './testing/sandboxed-processes.ts';
-import { sandboxForTests } from './testing/sandbox-for-tests.ts';
+import { buildHostileSource, hostileCases, hostileTestNames, type HostileCase } from '../../testing/isolate/hostile.ts';
+import { watchSandboxes } from '../../testing/isolate/sandboxed-processes.ts';
+import { sandboxForTests } from '../../testing/isolate/sandbox-for-tests.ts';
 
 type Kind = keyof typeof hostileTestNames;
 

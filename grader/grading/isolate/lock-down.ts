@@ -36,7 +36,7 @@ const disposeAsyncIterator: unknown = Reflect.get(asyncIteratorPrototype, Symbol
 
 repairIntrinsics({
   // Allow legitimate overrides such as `this.toString = …` or `error.name = …`.
-  // Case D11 in `testing/hostile.ts` has more examples.
+  // Case D11 in `testing/isolate/hostile.ts` has more examples.
   overrideTaming: 'severe',
   // Use native stack traces, which are filtered above.
   errorTaming: 'unsafe-debug',

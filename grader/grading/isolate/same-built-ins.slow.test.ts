@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { run } from '../runner/node-runner.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../workbook/discover.ts';
-import { runInCompartments } from './testing/run-in-compartments.ts';
-import { sandboxForTests } from './testing/sandbox-for-tests.ts';
+import { runInCompartments } from '../../testing/isolate/run-in-compartments.ts';
+import { sandboxForTests } from '../../testing/isolate/sandbox-for-tests.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const workbook = emptyWorkbook();

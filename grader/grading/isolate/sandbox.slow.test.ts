@@ -9,7 +9,7 @@ import { afterAll, expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { stubPlatform } from '../../testing/stub-platform.ts';
 import { unsandboxedHost, type HostCommand } from './sandbox.ts';
-import { sandboxForTests } from './testing/sandbox-for-tests.ts';
+import { sandboxForTests } from '../../testing/isolate/sandbox-for-tests.ts';
 
 const folder = scratchFolder('host, ä ');
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import { runInCompartments } from '../../grading/isolate/testing/run-in-compartments.ts';
+import { runInCompartments } from '../../testing/isolate/run-in-compartments.ts';
 
 const TEMPORAL_NOW = Object.getOwnPropertyNames(Temporal.Now).map((name) => `Temporal.Now.${name}()`);
 const OTHER_CLOCKS = [

@@ -36,5 +36,5 @@ test('a simulator that completes a write twice is reported as a fault of the gra
   });
   const { verdict, failure } = await grade('simulate');
   expect(verdict).toBe('grader-error');
-  expect(failure?.summary).toContain('a write in progress');
+  expect(failure?.summary).toContain('the write in progress');
 });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { hasFailed, type Run } from '../../harness/cluster/simulation.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { initialSchedule, openManualRun, playManualRun, playRandomSteps } from '../../harness/protocol/manual-run.ts';

@@ -2,7 +2,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import glob from 'fast-glob';
 import { expect, test } from 'vitest';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { loadCatalogue } from '../../grading/diagnosis/load-mistakes.ts';
 import type { RunResult } from '../../grading/results/model.ts';
 import { workbookWithProtocol } from '../../testing/workbook-with-protocol.ts';

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { readLastRun } from '../../learning/progress/last-run.ts';
 import { placeOf } from '../../grading/results/place.ts';
 import type { RunResult } from '../../grading/results/model.ts';

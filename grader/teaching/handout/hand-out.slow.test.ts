@@ -22,14 +22,15 @@ import { inflateRawSync } from 'node:zlib';
 import glob from 'fast-glob';
 import { ts } from 'ts-morph';
 import { expect, onTestFinished, test } from 'vitest';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { readLastRun } from '../../learning/progress/last-run.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { findFileLinks } from '../authoring/content-problems.ts';
 import { ARCHIVE_PATH } from '../../grading/workbook/archive.ts';
-import { availableCommands } from '../../apps/cli/command-table.ts';
+import { availableCommands } from '../../apps/cli/command-context.ts';
+import { commands } from '../../apps/cli/command-table.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { TASK_FOLDERS } from '../../grading/workbook/task-folders.ts';
@@ -275,7 +276,7 @@ test('recommends only commands that the edition can run, and says which tests it
   const help = await grade('play', '--help');
   expect(help.out).toContain('grade play task-01');
   expect(help.out).not.toMatch(/task-(?:05|20)/);
-  for (const command of availableCommands(true))
+  for (const command of availableCommands(commands, true))
     expect((await grade(command, '--help')).out, command).not.toMatch(/task-(?!0[12])\d/);
   expect((await grade('play', '1', '--byzantine', 'S1')).err).toMatch(/--byzantine:\snone\sin\sthis\sworkbook/);
   expect((await grade('reset')).err).toContain('grade reset task-01');

@@ -9,7 +9,7 @@ import { writeResults } from '../../teaching/class/output/write-results.ts';
 import { loadManualMarks } from '../../teaching/class/storage/load-manual-marks.ts';
 import { readSettings, type ClassSettings } from '../../teaching/class/storage/settings.ts';
 import { readCurrent, readStored } from '../../teaching/class/storage/stored.ts';
-import { readScores } from '../../teaching/class/testing/fake-class.ts';
+import { readScores } from '../class/fake-class.ts';
 import { openStoreFolder } from '../../apps/processes/interactive/store-folder.ts';
 import { listBackups } from '../../learning/progress/backup.ts';
 import { checksumOf, DOWNLOAD_INDEX, loadDownloadIndex } from '../../learning/progress/download-layout.ts';

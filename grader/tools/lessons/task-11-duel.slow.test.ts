@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoint-sources.ts';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { readLastRun } from '../../learning/progress/last-run.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';

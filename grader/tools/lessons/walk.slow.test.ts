@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { checkpointSources } from '../../teaching/authoring/checkpoints/checkpoint-sources.ts';
-import { gradeIn } from '../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { readLastRun } from '../../learning/progress/last-run.ts';
 import { counterexampleOf } from '../../grading/results/counterexample.ts';
 import { trapQuestionOf } from '../../grading/results/planned-failure.ts';

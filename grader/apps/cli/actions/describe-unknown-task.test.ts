@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fakeTask } from '../../../testing/fake-task.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
+import { commands } from '../command-table.ts';
 import { describeUnknownTasks } from './describe-unknown-task.ts';
 
 const root = scratchFolder();
@@ -13,7 +14,7 @@ const tasks = [
   fakeTask('whole-raft', { title: 'A whole server' }),
 ];
 const describe = (word: string, cwd = root) =>
-  describeUnknownTasks({ root, cwd }, { selectors: [word], unknown: [word] }, tasks);
+  describeUnknownTasks({ root, cwd, commands }, { selectors: [word], unknown: [word] }, tasks);
 
 test('lists the tasks that have the word in their name, title or track', () => {
   expect(describe('Paxos').split('\n')).toEqual([
@@ -55,9 +56,9 @@ test("points to the original when run inside a copy of a task's folder", () => {
 
 test('sends a question to the look-up, as a whole', () => {
   const selectors = ['why', 'is', "S1's", 'index', '3'];
-  expect(describeUnknownTasks({ root, cwd: root }, { selectors, unknown: selectors.slice(0, -1) }, tasks)).toBe(
-    `That names no task. To ask the workbook: npx grade concepts 'why is S1'\\''s index 3'`,
-  );
+  expect(
+    describeUnknownTasks({ root, cwd: root, commands }, { selectors, unknown: selectors.slice(0, -1) }, tasks),
+  ).toBe(`That names no task. To ask the workbook: npx grade concepts 'why is S1'\\''s index 3'`);
 });
 
 test('says where the lessons are', () => {

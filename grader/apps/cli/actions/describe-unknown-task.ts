@@ -6,14 +6,13 @@ import { wordsOf } from '../../../learning/study/search/words.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { shellQuote } from '../../../base/text/shell-arguments.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
-import { availableCommands, isCommand } from '../command-table.ts';
 import { taskFolder, taskIdOf } from '../../../grading/workbook/task-folders.ts';
 import { isCopyOf, shortId, slugOf } from '../../../grading/workbook/task-names.ts';
-import { aliases } from '../aliases.ts';
-import type { Environment } from '../command-context.ts';
+import { aliasesOf } from '../aliases.ts';
+import { availableCommands, type CommandContext } from '../command-context.ts';
 import { suggestName } from '../suggest-name.ts';
 
-type Folders = Pick<Environment, 'root' | 'cwd'>;
+type Context = Pick<CommandContext, 'root' | 'cwd' | 'commands'>;
 
 /** A shorter word would fit most titles. */
 const TOPIC_LENGTH_MIN = 3;
@@ -24,20 +23,21 @@ const LESSON_WORDS = ['lesson', 'read', 'open', 'show'];
 
 /** Explains the arguments that select no task. A question gets one message, and not one for each word. */
 export function describeUnknownTasks(
-  folders: Folders,
+  context: Context,
   { selectors, unknown }: { readonly selectors: readonly string[]; readonly unknown: readonly string[] },
   tasks: readonly Task[],
 ): string {
   const text = selectors.join(' ');
   if (unknown.join(' ').split(' ').length < QUESTION_WORDS_MIN || !isQuestion(text))
-    return unknown.map((word) => describeUnknownTask(folders, word, tasks)).join('\n');
+    return unknown.map((word) => describeUnknownTask(context, word, tasks)).join('\n');
   return `That names no task. To ask the workbook: npx grade concepts ${shellQuote(text)}`;
 }
 
-function describeUnknownTask(folders: Folders, word: string, tasks: readonly Task[]): string {
-  const copy = describeCopy(folders, word, tasks);
+function describeUnknownTask(context: Context, word: string, tasks: readonly Task[]): string {
+  const copy = describeCopy(context, word, tasks);
   if (copy !== null) return copy;
-  if (isCommand(word)) return `\`${word}\` is a command, so it must come first, as in \`npx grade ${word}\`.`;
+  if (Object.hasOwn(context.commands, word))
+    return `\`${word}\` is a command, so it must come first, as in \`npx grade ${word}\`.`;
   const problem = `There is no task \`${word}\`.`;
   if (LESSON_WORDS.includes(word))
     return `${problem} Each lesson is the README.md in its task's folder. To read them in a browser: npx grade report --open`;
@@ -47,12 +47,13 @@ function describeUnknownTask(folders: Folders, word: string, tasks: readonly Tas
       '\n',
     );
   const names = tasks.flatMap(({ id }) => [shortId(id), slugOf(id), id]);
-  const suggestion = suggestName(word, [...names, 'all', ...availableCommands(hasArchive(folders.root)), ...aliases]);
+  const words = [...availableCommands(context.commands, hasArchive(context.root)), ...aliasesOf(context.commands)];
+  const suggestion = suggestName(word, [...names, 'all', ...words]);
   if (suggestion !== null && suggestion !== word) return `${problem} Did you mean \`${suggestion}\`?`;
   return `${problem} Run \`npx grade\` to list the tasks, or \`npx grade --help\` for the commands.`;
 }
 
-function describeCopy({ root, cwd }: Folders, path: string, tasks: readonly Task[]): string | null {
+function describeCopy({ root, cwd }: Context, path: string, tasks: readonly Task[]): string | null {
   const folder = taskIdOf(relative(root, resolve(cwd, path))) ?? '';
   const beside = (id: string): string => `${dirname(taskFolder(id))}/${folder}`;
   const id = tasks.find((task) => isCopyOf(task.id, folder) && existsSync(resolve(root, beside(task.id))))?.id;

@@ -5,7 +5,7 @@ import { readLastRun } from '../../../learning/progress/last-run.ts';
 import { likelyMistakeId } from '../../../grading/results/likely-mistake.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const task = 'task-03-commitment';
 const book = emptyWorkbook();

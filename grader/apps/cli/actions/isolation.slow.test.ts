@@ -1,9 +1,9 @@
 import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { sandboxForTests } from '../../../grading/isolate/testing/sandbox-for-tests.ts';
+import { sandboxForTests } from '../../../testing/isolate/sandbox-for-tests.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade, start, finish } = gradeIn(book);

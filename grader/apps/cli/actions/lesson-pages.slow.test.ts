@@ -8,7 +8,7 @@ import { copyTask } from '../../../testing/copy-task.ts';
 import { checkLinks } from '../../../testing/dead-links.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const repository = join(import.meta.dirname, '../../../..');
 const book = emptyWorkbook();

@@ -7,7 +7,7 @@ import { ARCHIVE_PATH, packArchive } from '../../../grading/workbook/archive.ts'
 import { discover } from '../../../grading/workbook/discover.ts';
 import { loadCodeChanges } from '../../../grading/workbook/load-code-changes.ts';
 import type { CommandContext } from '../command-context.ts';
-import { createFakeTerminal } from '../testing/fake-terminal.ts';
+import { createFakeTerminal } from '../../../testing/cli/fake-terminal.ts';
 import { practiseQuiz } from './practise-quiz.ts';
 
 const repository = join(import.meta.dirname, '../../../..');

@@ -3,15 +3,14 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { firstStarterOf } from '../../../testing/released-starters.ts';
-import { gradeIn } from '../testing/grade-in.ts';
-import { storeWorkbook } from '../testing/store-workbook.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
+import { storeWorkbook } from '../../../testing/cli/store-workbook.ts';
 
 const solved = storeWorkbook();
 const unwritten = storeWorkbook(() => firstStarterOf('task-10-linearizable-kv'));
-const releasedFiles = parse(readFileSync(new URL('../testing/released-store.yaml', import.meta.url), 'utf8')) as Record<
-  string,
-  string
->;
+const releasedFiles = parse(
+  readFileSync(new URL('../../../testing/cli/released-store.yaml', import.meta.url), 'utf8'),
+) as Record<string, string>;
 
 function useStore(book: typeof solved, folder: string, commands: readonly string[], ...args: string[]) {
   const { start, finish } = gradeIn(book);

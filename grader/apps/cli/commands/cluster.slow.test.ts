@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gradeIn } from '../testing/grade-in.ts';
-import { beforeRequest, storeWorkbook } from '../testing/store-workbook.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
+import { beforeRequest, storeWorkbook } from '../../../testing/cli/store-workbook.ts';
 
 const book = storeWorkbook(beforeRequest(`if (request.key === '"bug"') throw new Error('no such branch');`));
 const { grade, start, finish } = gradeIn(book);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fixtureWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const book = fixtureWorkbook([{ id: 'task-12-accept', testNames: ['a'], suite: '', submission: '' }]);
 const { grade } = gradeIn(book);

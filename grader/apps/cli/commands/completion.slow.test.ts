@@ -1,10 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { commandWords, COMPLETE_FLAG } from '../command-table.ts';
+import { COMPLETE_FLAG } from '../command-context.ts';
+import { commandWords } from '../command-table.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

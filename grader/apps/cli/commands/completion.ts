@@ -1,13 +1,12 @@
 import { basename, join } from 'node:path';
 import { playableTasks } from '../../../protocols/index.ts';
-import { availableCommands, commands, COMPLETE_FLAG, isCommand } from '../command-table.ts';
 import { formats } from '../../../learning/report/formats/formats.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { hasArchive } from '../../../grading/workbook/archive.ts';
 import { OFFERED_WORDS } from '../../../learning/study/quiz/quiz-topics.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { taskNumber } from '../../../grading/workbook/task-names.ts';
-import type { AddCommand, CommandContext } from '../command-context.ts';
+import { availableCommands, COMPLETE_FLAG, type AddCommand, type CommandContext } from '../command-context.ts';
 import { shellQuote } from '../../../base/text/shell-arguments.ts';
 
 const shells = ['bash', 'zsh', 'fish'] as const;
@@ -44,7 +43,7 @@ export async function completionsOf(
   helpOf: (command: readonly string[]) => Promise<string>,
   [, ...line]: readonly string[],
 ): Promise<readonly string[]> {
-  const { root } = context;
+  const { root, commands } = context;
   const current = line.at(-1) ?? '';
   if (line.at(-2) === '--format') return formats.map(({ name }) => name).filter((name) => name.startsWith(current));
   if (line.at(-2) === '--puzzle') {
@@ -55,7 +54,7 @@ export async function completionsOf(
   }
   const [first = '', second] = line.slice(0, -1);
   // Only the learners' edition has an archive of packed tests, and it offers fewer commands.
-  const words = availableCommands(hasArchive(root));
+  const words = availableCommands(commands, hasArchive(root));
   const command = words.find((word) => word === first);
   const help = await helpOf([
     ...(command ? [command] : []),
@@ -71,7 +70,9 @@ export async function completionsOf(
         ? []
         : ((command && argumentWords[command]) ?? [
             ...(first === '' ? words : []),
-            ...(isCommand(first) && !commands[first].tasks ? [] : await taskCompletions(context, current)),
+            ...(Object.hasOwn(commands, first) && !commands[first]?.tasks
+              ? []
+              : await taskCompletions(context, current)),
           ]);
   return [...new Set(candidates)].filter((word) => word.startsWith(current));
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fixtureWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const book = fixtureWorkbook([]);
 const { grade } = gradeIn(book);

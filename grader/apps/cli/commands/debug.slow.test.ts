@@ -14,9 +14,9 @@ import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { createCommandContext } from '../command-context.ts';
 import { debugTest } from './debug.ts';
-import { createFakeTerminal } from '../testing/fake-terminal.ts';
-import { gradeIn } from '../testing/grade-in.ts';
-import { connectInspector, type InspectorClient, type PauseLocation } from '../testing/inspector-client.ts';
+import { createFakeTerminal } from '../../../testing/cli/fake-terminal.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
+import { connectInspector, type InspectorClient, type PauseLocation } from '../../../testing/cli/inspector-client.ts';
 
 const task = 'task-03-commitment';
 const file = `tasks/${task}/commitment.ts`;
@@ -153,7 +153,7 @@ test('pauses before a call that never returns', async () => {
   const { terminal, screen, waitForText } = createFakeTerminal();
   const heartbeatTimeoutMs = 1500;
   const ended = debugTest(
-    createCommandContext({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }),
+    createCommandContext({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }, {}),
     found,
     { test: hanging, seed: 1 },
     0,

@@ -9,7 +9,7 @@ import type { Diagram, NamedDiagram } from '../../../explain/diagram/diagram.ts'
 import type { Task } from '../../../grading/results/model.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const repository = join(import.meta.dirname, '../../../..');
 const book = emptyWorkbook();

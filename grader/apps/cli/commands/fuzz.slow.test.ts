@@ -7,7 +7,7 @@ import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { FAULT_LEAD } from '../../../learning/report/views/shared-texts.ts';
 import { discover } from '../../../grading/workbook/discover.ts';
 import { withFuzzTest } from '../../../grading/workbook/fuzz-targets.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const folder = 'tasks/task-03-commitment';
 const book = emptyWorkbook();

@@ -5,7 +5,7 @@ import { saveLastRun } from '../../../learning/progress/last-run.ts';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { fixtureWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const TASK = 'task-01-one';
 const LESSON = `### Step 1: Vote

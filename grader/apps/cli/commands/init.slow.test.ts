@@ -2,7 +2,7 @@ import { execSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readScores } from '../../../teaching/class/testing/fake-class.ts';
+import { readScores } from '../../../testing/class/fake-class.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { bin } from '../../../../package.json';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { saveQuizOutcome } from '../../../learning/progress/practice-store.ts';
 import { fixtureWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const book = fixtureWorkbook(
   ['task-03-commitment', 'task-10-store'].map((id) => ({ id, testNames: ['a'], suite: '', submission: '' })),

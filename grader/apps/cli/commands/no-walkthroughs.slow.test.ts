@@ -7,7 +7,7 @@ import { foldsOf, isWalkthrough } from '../../../learning/study/folds.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const TASK = 'task-12-paxos-accept';
 const LESSON = `tasks/${TASK}/README.md`;

@@ -6,8 +6,8 @@ import { createInterface } from 'node:readline';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import type { FixtureWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
-import { beforeRequest, storeWorkbook } from '../testing/store-workbook.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
+import { beforeRequest, storeWorkbook } from '../../../testing/cli/store-workbook.ts';
 
 /** Makes the learner's code print, to check that its output stays out of the protocol stream on stdout. */
 const addPrints = beforeRequest(`console.log('got', request.type); process.stdout.write('raw\\n');`);

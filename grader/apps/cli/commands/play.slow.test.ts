@@ -13,8 +13,8 @@ import { copyTask } from '../../../testing/copy-task.ts';
 import type { PlayedRun } from '../../../learning/progress/played-run.ts';
 import { fixtureFile } from '../../../testing/stored/fixtures.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { buttonFor, choose, makeMove, readTraceHash, sentenceOn } from '../testing/cluster-page.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { buttonFor, choose, makeMove, readTraceHash, sentenceOn } from '../../../testing/cli/cluster-page.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const task = 'task-05-election-restriction';
 const capstone = 'task-10-linearizable-kv';

@@ -6,8 +6,8 @@ import { saveQuizOutcome } from '../../../learning/progress/practice-store.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../../testing/browser.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { makeMove, readTraceHash } from '../testing/cluster-page.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { makeMove, readTraceHash } from '../../../testing/cli/cluster-page.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const task = 'task-05-election-restriction';
 const book = emptyWorkbook();

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { formatAnswer } from '../../../learning/study/quiz/answer.ts';
 import type { QuizQuestion } from '../../../learning/study/quiz/question.ts';
 import { fixtureWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const book = fixtureWorkbook([{ id: 'task-03-commitment', testNames: ['a'], suite: '', submission: '' }]);
 const { grade } = gradeIn(book);

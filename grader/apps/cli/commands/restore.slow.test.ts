@@ -4,7 +4,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { firstStarterOf } from '../../../testing/released-starters.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

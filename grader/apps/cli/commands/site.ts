@@ -130,7 +130,10 @@ async function chooseSource(
     throw new UsageError(
       `The hand-out in ${from} has no solutions. Build it with --solutions too, or leave that option out here.`,
     );
-  const chosen = await resolveTaskList(createCommandContext({ ...context, root: source.workbook }), list);
+  const chosen = await resolveTaskList(
+    createCommandContext({ ...context, root: source.workbook }, context.commands),
+    list,
+  );
   return {
     ...source,
     tasks: source.tasks.filter(({ id }) => chosen.some((task) => task.id === id)),

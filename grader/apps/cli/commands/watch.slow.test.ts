@@ -1,13 +1,15 @@
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
+import { createCommandContext } from '../command-context.ts';
+import { commands } from '../command-table.ts';
 import { discover } from '../../../grading/workbook/discover.ts';
 import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook, fixtureWorkbook, type FixtureWorkbook } from '../../../testing/workbook.ts';
 import { ESCAPE } from '../terminal/terminal.ts';
-import { createFakeTerminal, type FakeTerminal } from '../testing/fake-terminal.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import { createFakeTerminal, type FakeTerminal } from '../../../testing/cli/fake-terminal.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
 import type { WatchOptions } from '../watch/watch-context.ts';
 
@@ -65,7 +67,7 @@ async function startWatchIn(
   const [task] = (await discover(root)).tasks;
   if (!task) throw new Error('There is no task.');
   const fake = createFakeTerminal();
-  const context = { root, cwd: root, toolkit, terminal: fake.terminal };
+  const context = createCommandContext({ root, cwd: root, toolkit, terminal: fake.terminal }, commands);
   const ended = watchTasks(context, task, { options: { seeds: null, firstSeed: 1 }, poll: false, ...overrides });
   const one = { ...fake, ended };
   activeWatches.push(one);

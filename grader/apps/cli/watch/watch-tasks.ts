@@ -4,7 +4,7 @@ import { exitCodes, type ExitCode } from '../../../grading/results/exit-code.ts'
 import { shortId } from '../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import { shutdownSignals } from '../terminal/interruptible.ts';
-import type { Environment, CommandContext } from '../command-context.ts';
+import type { CommandContext } from '../command-context.ts';
 import { openWatchSession, type WatchSession } from './watch-session.ts';
 import { createInbox } from './inbox.ts';
 import { keyActions, type WatchOutcome } from './keys.ts';
@@ -12,9 +12,9 @@ import { message } from './watch-screen.ts';
 import { isAnyEvent, type WatchEvent, type WatchContext, type WatchOptions } from './watch-context.ts';
 
 /** Runs watch mode, starting with `first` and switching tasks on request, until the user quits. */
-export async function watchTasks(environment: Environment, first: Task, watchOptions: WatchOptions): Promise<ExitCode> {
+export async function watchTasks(outer: CommandContext, first: Task, watchOptions: WatchOptions): Promise<ExitCode> {
   // Tasks can be added or edited while watch mode runs, so it does not cache them.
-  const context: CommandContext = { ...environment, loadTasks: () => discover(environment.root) };
+  const context: CommandContext = { ...outer, loadTasks: () => discover(outer.root) };
   const inbox = createInbox<WatchEvent>();
   let isStopping = false;
   const onSignal = (): void => {

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { TimedFault } from '../../../harness/fault-injection/fault-schedule.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
-import { compileTestNodes } from '../testing/compiled-node.ts';
-import { shortRun } from '../testing/short-run.ts';
+import { compileTestNodes } from '../../../testing/processes/compiled-node.ts';
+import { shortRun } from '../../../testing/processes/short-run.ts';
 import type { NodeCommand } from './node-process.ts';
 
 const node = compileTestNodes();

@@ -2,12 +2,12 @@ import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import type { Callable } from '../../../harness/cluster/wrap-functions.ts';
-import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts';
+import { runInCompartments } from '../../../testing/isolate/run-in-compartments.ts';
 import { sample } from '../../../testing/sample.ts';
 import { toScript, type CompiledScript } from './compile-script.ts';
 import { insertLoopCounters } from './insert-loop-counters.ts';
 import { insertPathHooks } from './insert-path-hooks.ts';
-import { asModule, randomProgram } from './testing/random-program.ts';
+import { asModule, randomProgram } from '../../../testing/compile/random-program.ts';
 
 const seeds = sample(Array.from({ length: 500 }, (_, seed) => seed));
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gradeIn } from '../../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 import { setCores } from '../../../testing/cores.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { fixtureWorkbook } from '../../../testing/workbook.ts';

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import type { Program } from 'acorn';
 import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
-import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts';
+import { runInCompartments } from '../../../testing/isolate/run-in-compartments.ts';
 import { parseCode } from '../compile/parse-code.ts';
 import { findPortabilityProblem } from './find-problem.ts';
 import { NODE_TARGET } from '../../../base/node-version.js';

@@ -12,8 +12,8 @@ import { csvTable } from './csv.ts';
 import { truncateText } from './truncate.ts';
 import { formatNamed, formats } from './formats.ts';
 import { escapeWorkflowCommands } from './github.ts';
-import { readXml, type XmlElement } from './testing/read-xml.ts';
-import { junitRules, schemas } from './testing/schemas.ts';
+import { readXml, type XmlElement } from '../../../testing/formats/read-xml.ts';
+import { junitRules, schemas } from '../../../testing/formats/schemas.ts';
 
 const at = new Date('2026-06-01T14:32:05.123Z');
 const submission: ClassroomSubmission = {

@@ -14,8 +14,8 @@ import { identityOf } from './question.ts';
 import { KNOWN_WORDS, selectTopics, TOPIC_NAMES } from './quiz-topics.ts';
 import { createQuiz, type QuizRequest } from './quiz.ts';
 import { range } from './sampling.ts';
-import { sampleQuestions } from './testing/sample-questions.ts';
-import { matchIndexes, wrongRuleShares } from './testing/wrong-rules.ts';
+import { sampleQuestions } from '../../../testing/quiz/sample-questions.ts';
+import { matchIndexes, wrongRuleShares } from '../../../testing/quiz/wrong-rules.ts';
 import { selectVariants } from './variants.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));

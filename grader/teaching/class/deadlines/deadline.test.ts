@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { followRenames, formatLateness, parseExtension } from './deadline.ts';
-import { readOutputFiles } from '../testing/fake-class.ts';
-import { runClass, type Files } from '../testing/run-class.ts';
+import { readOutputFiles } from '../../../testing/class/fake-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
 
 const due = '2026-12-20 18:00 Europe/Berlin';
 const attempt = (login: string, time: string, file = 'one.ts') => `W3_${login}_attempt_2026-12-${time}_${file}`;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClassSettings } from '../storage/settings.ts';
-import { runClass } from '../testing/run-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
 
 const files = { 'Ada King_1_assignsubmission_file/one.ts': 20 };
 const rules = { due: '2026-12-20 18:00 UTC', latePenalty: '10' };

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { withReplacedResults } from '../storage/merge.ts';
 import { readAllStored, type StoredSubmission } from '../storage/stored.ts';
-import { codeFor } from '../testing/fake-class.ts';
-import { runClass, type Files } from '../testing/run-class.ts';
+import { codeFor } from '../../../testing/class/fake-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
 
 type Options = NonNullable<Parameters<typeof runClass>[1]>;
 /** The contents of one.ts and two.ts. */

@@ -4,7 +4,7 @@ import type { Deadline } from './deadline.ts';
 import { appealOptions, describeSettings } from '../output/describe-settings.ts';
 import { mergeShards } from '../storage/merge.ts';
 import type { ClassSettings } from '../storage/settings.ts';
-import { runClass } from '../testing/run-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
 
 const due = '2026-12-20 18:00 UTC';
 const plain: Deadline = {

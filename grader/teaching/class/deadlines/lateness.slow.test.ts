@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../testing/scratch.ts';
-import { runClass } from '../testing/run-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
 
 /* Compares the marks of generated classes with a model of the manual's rules. Times are in hours after the deadline. */
 

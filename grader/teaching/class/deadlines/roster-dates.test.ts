@@ -3,7 +3,7 @@ import type { Deadline } from './deadline.ts';
 import { readPeople } from '../roster/people.ts';
 import { withDateReadings } from './roster-dates.ts';
 import { parseRosterTable } from '../roster/roster-table.ts';
-import { runClass } from '../testing/run-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
 
 /** Returns the readings of a column's first cell. */
 function readFirst(cells: readonly string[], day = '2026-12-04'): readonly string[] | undefined {

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import type { StoredSubmission, StoredTask } from '../storage/stored.ts';
-import { codeFor } from '../testing/fake-class.ts';
-import { runClass, type Files } from '../testing/run-class.ts';
+import { codeFor } from '../../../testing/class/fake-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
 
 type Options = NonNullable<Parameters<typeof runClass>[1]>;
 

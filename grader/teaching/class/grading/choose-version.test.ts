@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runClass, type Files } from '../testing/run-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
 
 const deadline = { due: '2026-12-20 18:00 UTC', latePenalty: '10' };
 const attempt = (day: number, name: string): string => `W_ada_attempt_2026-12-${day}-10-00-00_${name}`;

@@ -7,7 +7,7 @@ import { removeDrafts } from '../storage/put-file.ts';
 import { readSettings } from '../storage/settings.ts';
 import { mergeTimes } from './stopwatch.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
-import { readOutputFiles, writeSubmissions, requestFor } from '../testing/fake-class.ts';
+import { readOutputFiles, writeSubmissions, requestFor } from '../../../testing/class/fake-class.ts';
 
 const classFolder = scratchFolder();
 writeSubmissions(classFolder, { ada: ['a', 'aa'], bob: ['b'], cem: ['c', 'cc'], dan: ['d'], eve: ['e', 'ee'] });

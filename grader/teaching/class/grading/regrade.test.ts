@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeMarkChanges, readScoreRows } from '../output/mark-changes.ts';
 import { findOthersDisplaced } from './partial-regrade.ts';
-import { runClass } from '../testing/run-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
 
 const people = 'Name,Login\nAda King,ada\nBen Okri,ben\nCem Öz,cem\nDana Li,dana\nEve Novak,eve\n';
 const first = await runClass({ 'ada/one.ts': 10, 'ben/one.ts': 20, 'cem/one.ts': 0, 'dana/one.ts': 5 }, { people });

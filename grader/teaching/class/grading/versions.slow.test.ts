@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { sampleSize } from '../../../testing/sample.ts';
 import { writeDownload } from '../../../apps/web/site/storage/transfer/write-download.ts';
 import { VERSIONS_MAX } from '../uploads/read-submission.ts';
-import { codeFor } from '../testing/fake-class.ts';
-import { runClass, type Files } from '../testing/run-class.ts';
-import { zipOf } from '../testing/zip.ts';
+import { codeFor } from '../../../testing/class/fake-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
+import { zipOf } from '../../../testing/class/zip.ts';
 
 const OWN = 'tasks/task-01-one/one.ts';
 const STARTER = "export const one = () => notWritten('the fake runner reads => 0');";

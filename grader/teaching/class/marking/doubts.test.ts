@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { failureOfTermination, type TerminationKind } from '../../../harness/suite/termination.ts';
 import { readAllStored, type StoredSubmission } from '../storage/stored.ts';
-import { codeFor } from '../testing/fake-class.ts';
-import { runClass, type Files } from '../testing/run-class.ts';
-import { zipOf } from '../testing/zip.ts';
+import { codeFor } from '../../../testing/class/fake-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
+import { zipOf } from '../../../testing/class/zip.ts';
 import { findMachineDoubts, findTimeDoubts } from './doubts.ts';
 
 const tooNew = { remark: 'one.ts:1:1: `Promise.try` is not available in Node.js 20, which a course may use.' };

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { codeFor, readOutputFiles } from '../testing/fake-class.ts';
-import { runClass, type Files } from '../testing/run-class.ts';
-import { zipOf } from '../testing/zip.ts';
+import { codeFor, readOutputFiles } from '../../../testing/class/fake-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
+import { zipOf } from '../../../testing/class/zip.ts';
 
 const deadline = { due: '2026-12-20 18:00 Europe/Berlin', latePenalty: '10' };
 const [PUNCTUAL, LATE] = ['2026-12-20 12:00', '2026-12-21 12:00'];

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { resolveManualMarks } from '../planning/resolve-marks.ts';
-import { readOutputFiles } from '../testing/fake-class.ts';
-import { runClass } from '../testing/run-class.ts';
+import { readOutputFiles } from '../../../testing/class/fake-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
 
 const canvas = (maximum: number) =>
   `Student,ID,SIS Login ID,Section,Group,Week 1 (501)\nPoints Possible,,,,,${maximum}\nAda King,1,ada,A,red,\nBen Okri,2,ben,A,red,\nCem Öz,3,cem,A,,\n`;

@@ -3,7 +3,7 @@ import { loadManualMarks } from '../storage/load-manual-marks.ts';
 import { listOverrides } from '../storage/merge-base.ts';
 import type { ManualMark } from '../storage/settings.ts';
 import { readAllStored, writeStored } from '../storage/stored.ts';
-import { runClass, tasks } from '../testing/run-class.ts';
+import { runClass, tasks } from '../../../testing/class/run-class.ts';
 import { createTotalComparer, taskPointsOf } from './mark-totals.ts';
 
 const [ONE, TWO] = ['task-01-one', 'task-02-two'];

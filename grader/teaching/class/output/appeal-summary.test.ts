@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runClass, type Files } from '../testing/run-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
 import { describeMarks } from './appeal-summary.ts';
 import { readScoreRows } from './mark-changes.ts';
 

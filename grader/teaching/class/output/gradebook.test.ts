@@ -1,6 +1,6 @@
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { runClass } from '../testing/run-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
 
 interface Cells {
   readonly previous?: string;

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { readOutputFiles } from '../testing/fake-class.ts';
-import { runClass } from '../testing/run-class.ts';
+import { readOutputFiles } from '../../../testing/class/fake-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
 
 const NOTE = 'task-01: no file was handed in.';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TestResult } from '../../../grading/results/model.ts';
 import { fakeFailure } from '../../../testing/fake-failure.ts';
 import { classResults } from '../marking/class-results.ts';
-import { tasks } from '../testing/fake-class.ts';
+import { tasks } from '../../../testing/class/fake-class.ts';
 import { currentGrader } from '../storage/grader-version.ts';
 import { scoresTable } from './scores-table.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { gradeIn } from '../../../apps/cli/testing/grade-in.ts';
+import { gradeIn } from '../../../testing/cli/grade-in.ts';
 import { gradescope } from '../../../learning/report/formats/gradescope.ts';
 import { reportCard } from '../../../learning/report/formats/report-card.ts';
 import { renderFeedback } from '../../../learning/report/html/page.ts';

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { readOutputFiles } from '../testing/fake-class.ts';
-import { runClass } from '../testing/run-class.ts';
-import { zipOf } from '../testing/zip.ts';
+import { readOutputFiles } from '../../../testing/class/fake-class.ts';
+import { runClass } from '../../../testing/class/run-class.ts';
+import { zipOf } from '../../../testing/class/zip.ts';
 
 const uploads = (out: string) =>
   Object.entries(unzipSync(readFileSync(join(out, 'upload/feedback.zip')))).map(([name, bytes]) => [

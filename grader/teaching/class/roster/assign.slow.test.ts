@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
 import { sampleSize } from '../../../testing/sample.ts';
-import { runClass, type Files } from '../testing/run-class.ts';
+import { runClass, type Files } from '../../../testing/class/run-class.ts';
 
 const moodle = (prefix: string) => `${prefix}_assignsubmission_file/one.ts`;
 const worksheet = 'Identifier,Full name,Group\nParticipant 1,Ada,Red\nParticipant 2,Ben,Red\nParticipant 3,Cem,Blue';

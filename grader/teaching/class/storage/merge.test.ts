@@ -5,7 +5,7 @@ import { fingerprintEntrant } from './fingerprint.ts';
 import { mergeShards, type ShardFolder } from './merge.ts';
 import type { ClassSettings } from './settings.ts';
 import { selectShard } from '../../../base/shard.ts';
-import { writeSubmissions, requestFor } from '../testing/fake-class.ts';
+import { writeSubmissions, requestFor } from '../../../testing/class/fake-class.ts';
 
 const classFolder = scratchFolder();
 writeSubmissions(classFolder, { ada: ['a'], bob: ['b'], cem: ['c'], dan: ['d'], eve: ['e'] });

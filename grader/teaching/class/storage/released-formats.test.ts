@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { readSettings } from './settings.ts';
-import { readOutputFiles, readScores, tasks } from '../testing/fake-class.ts';
+import { readOutputFiles, readScores, tasks } from '../../../testing/class/fake-class.ts';
 import { writeResults } from '../output/write-results.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));

@@ -10,9 +10,9 @@ import { sample } from '../../../testing/sample.ts';
 import { discover } from '../../../grading/workbook/discover.ts';
 import type { Attempt } from './attempt.ts';
 import { createSearchScope, readSubmission, type Submission } from './read-submission.ts';
-import { codeFor } from '../testing/fake-class.ts';
-import { FIRST_COMMITMENT_REFERENCE } from '../testing/first-commitment-reference.ts';
-import { zipOf, type ZipEntry } from '../testing/zip.ts';
+import { codeFor } from '../../../testing/class/fake-class.ts';
+import { FIRST_COMMITMENT_REFERENCE } from '../../../testing/class/first-commitment-reference.ts';
+import { zipOf, type ZipEntry } from '../../../testing/class/zip.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const ONE = 'tasks/task-01-one/one.ts';

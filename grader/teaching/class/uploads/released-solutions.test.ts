@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { inspectSource } from '../../../grading/workbook/inspect-source.ts';
-import { FIRST_COMMITMENT_REFERENCE } from '../testing/first-commitment-reference.ts';
+import { FIRST_COMMITMENT_REFERENCE } from '../../../testing/class/first-commitment-reference.ts';
 import { readReleasedSolutions, RELEASED_SOLUTIONS_PATH } from './released-solutions.ts';
 
 const REMEDY = `The parser or the code hash has changed, so the hashes in ${RELEASED_SOLUTIONS_PATH} match nothing now. Don't change this test: make \`serialize\` in grader/grading/workbook/inspect-source.ts give its earlier text, such as by mapping the new kinds of nodes to their earlier numbers.`;

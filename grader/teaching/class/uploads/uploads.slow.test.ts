@@ -14,7 +14,7 @@ import {
   type Row,
   type Student,
   type System,
-} from '../testing/random-class.ts';
+} from '../../../testing/class/random-class.ts';
 
 type Edit = (input: ClassInput, student: Student, system: System) => ClassInput;
 

@@ -1,10 +1,10 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readOutputFiles, readScores } from '../../../../teaching/class/testing/fake-class.ts';
+import { readOutputFiles, readScores } from '../../../../testing/class/fake-class.ts';
 import { scratchFolder } from '../../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
-import { gradeIn } from '../../testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

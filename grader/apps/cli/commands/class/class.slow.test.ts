@@ -1,12 +1,12 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { readOutputFiles, readScores } from '../../../../teaching/class/testing/fake-class.ts';
-import { zipOf } from '../../../../teaching/class/testing/zip.ts';
-import { sandboxForTests } from '../../../../grading/isolate/testing/sandbox-for-tests.ts';
+import { readOutputFiles, readScores } from '../../../../testing/class/fake-class.ts';
+import { zipOf } from '../../../../testing/class/zip.ts';
+import { sandboxForTests } from '../../../../testing/isolate/sandbox-for-tests.ts';
 import { scratchFolder } from '../../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
-import { gradeIn } from '../../testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade, start, finish } = gradeIn(book);

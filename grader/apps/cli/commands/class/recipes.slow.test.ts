@@ -11,10 +11,10 @@ import {
   runOnKubernetes,
   workflow,
   type Execute,
-} from '../../../../teaching/class/testing/run-recipe.ts';
+} from '../../../../testing/class/run-recipe.ts';
 import { scratchFolder } from '../../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
-import { gradeIn } from '../../testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade, finish } = gradeIn(book);

@@ -3,10 +3,10 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileS
 import { dirname, join } from 'node:path';
 import Papa from 'papaparse';
 import { expect, test, vi } from 'vitest';
-import { readOutputFiles, readScores } from '../../../../teaching/class/testing/fake-class.ts';
+import { readOutputFiles, readScores } from '../../../../testing/class/fake-class.ts';
 import { scratchFolder } from '../../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
-import { gradeIn } from '../../testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade, spawnGrade } = gradeIn(book);

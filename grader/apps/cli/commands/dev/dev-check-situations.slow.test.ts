@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
-import { gradeIn } from '../../testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

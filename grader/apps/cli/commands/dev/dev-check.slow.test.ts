@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { scratchFolder } from '../../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
-import { gradeIn } from '../../testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);

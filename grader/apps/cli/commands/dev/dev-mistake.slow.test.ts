@@ -5,14 +5,14 @@ import { inflateRawSync } from 'node:zlib';
 import glob from 'fast-glob';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { readAllMutants } from '../../../../teaching/authoring/mutant-files.ts';
-import { zipOf } from '../../../../teaching/class/testing/zip.ts';
+import { zipOf } from '../../../../testing/class/zip.ts';
 import { loadMistakes } from '../../../../grading/diagnosis/load-mistakes.ts';
-import { sandboxForTests } from '../../../../grading/isolate/testing/sandbox-for-tests.ts';
+import { sandboxForTests } from '../../../../testing/isolate/sandbox-for-tests.ts';
 import { copyTask, SHORT_TESTS } from '../../../../testing/copy-task.ts';
 import { scratchFolder } from '../../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { ARCHIVE_PATH, unpackArchive } from '../../../../grading/workbook/archive.ts';
-import { gradeIn } from '../../testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 
 const repository = join(import.meta.dirname, '../../../../..');
 const book = emptyWorkbook();

@@ -2,7 +2,6 @@ import { scaffold } from '../../../../teaching/authoring/scaffold.ts';
 import { exitCodes } from '../../../../grading/results/exit-code.ts';
 import { shortId } from '../../../../grading/workbook/task-names.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
-import { commandWords } from '../../command-table.ts';
 import type { AddCommand } from '../../command-context.ts';
 import { solutionFolder, taskFolder } from '../../../../grading/workbook/task-folders.ts';
 
@@ -26,7 +25,7 @@ export const addDevNew: AddCommand = (yargs, context, finish) =>
     async ({ slug, elective, number, part, title }) => {
       const created = await scaffold(context.root, {
         slug,
-        commandWords,
+        commandWords: Object.keys(context.commands),
         elective,
         ...(number !== undefined && { number }),
         ...(part !== undefined && { part }),

@@ -9,7 +9,7 @@ import { copyTask } from '../../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { discover } from '../../../../grading/workbook/discover.ts';
 import { outcomesFile } from '../../../../grading/workbook/task-folders.ts';
-import { gradeIn } from '../../testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 
 const TASK = 'task-01-log-replication';
 const EXAMPLE = 'does not count entries appended after the request was sent';

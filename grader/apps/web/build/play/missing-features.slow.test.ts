@@ -2,13 +2,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { gradeIn } from '../../../cli/testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 import { hasBrowser } from '../../../../testing/browser.ts';
 import { copyTask } from '../../../../testing/copy-task.ts';
 import { newProfile } from '../../../../testing/site.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { referenceIn } from '../../../../grading/workbook/solutions.ts';
-import { removeBuiltIns } from '../site/testing/remove-built-ins.ts';
+import { removeBuiltIns } from '../../../../testing/site/remove-built-ins.ts';
 
 const TASK = 'task-03-commitment';
 const NEWEST_FEATURES = "Temporal.Duration.from('PT1S'); { using stack = new DisposableStack(); }";

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { gradeIn } from '../../../cli/testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 import { copyTask } from '../../../../testing/copy-task.ts';
 import { hasFirefox, openInFirefox } from '../../../../testing/firefox.ts';
 import { hasWebKit, openInWebKit } from '../../../../testing/webkit.ts';

@@ -5,7 +5,7 @@ import { WRITE_OPENING } from '../../../../explain/transcript/opening.ts';
 import { accessibilityProblems, hasBrowser } from '../../../../testing/browser.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../../../../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';
-import { grade, write } from './testing/workbench.ts';
+import { grade, write } from '../../../../testing/site/workbench.ts';
 
 const TASK = 'task-08-no-op';
 const SNAPSHOTS = 'task-09-snapshots';

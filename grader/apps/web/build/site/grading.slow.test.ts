@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { hasBrowser } from '../../../../testing/browser.ts';
 import { buildTestSite, FIRST_TASKS, openSitePage, serveTestSite } from '../../../../testing/site.ts';
-import { editorText, grade } from './testing/workbench.ts';
+import { editorText, grade } from '../../../../testing/site/workbench.ts';
 
 const TASK = 'task-03-commitment';
 const DRAFT =

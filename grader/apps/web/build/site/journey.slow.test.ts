@@ -1,14 +1,14 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gradeIn } from '../../../cli/testing/grade-in.ts';
+import { gradeIn } from '../../../../testing/cli/grade-in.ts';
 import { hasBrowser } from '../../../../testing/browser.ts';
 import { copyTask, SHORT_TESTS } from '../../../../testing/copy-task.ts';
 import { sandbox } from '../../../../testing/grade-code.ts';
 import { buildTestSite, FIRST_TASKS, openSitePage } from '../../../../testing/site.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { serveSite } from './serve-site.ts';
-import { grade } from './testing/workbench.ts';
+import { grade } from '../../../../testing/site/workbench.ts';
 
 const TASK = 'task-01-log-replication';
 const reference = readFileSync(new URL(`../../../../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');

@@ -6,8 +6,8 @@ import { buildTestSite, FIRST_TASKS, newProfile, openSitePage, serveTestSite } f
 import { referenceIn } from '../../../../grading/workbook/solutions.ts';
 import { OPTIONAL_BUILT_INS } from '../../features/match-node.ts';
 import type { SiteServer } from './serve-site.ts';
-import { removeBuiltIns } from './testing/remove-built-ins.ts';
-import { grade, waitForResult, write } from './testing/workbench.ts';
+import { removeBuiltIns } from '../../../../testing/site/remove-built-ins.ts';
+import { grade, waitForResult, write } from '../../../../testing/site/workbench.ts';
 
 const TASK = 'task-03-commitment';
 const reference = readFileSync(referenceIn(join(import.meta.dirname, '../../../../..'), TASK) ?? '', 'utf8');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { choose, readTraceHash } from '../../../cli/testing/cluster-page.ts';
+import { choose, readTraceHash } from '../../../../testing/cli/cluster-page.ts';
 import { failedRuns } from '../../../../learning/play/failed-runs.ts';
 import { accessibilityProblems, hasBrowser } from '../../../../testing/browser.ts';
 import { FAULT_LABEL } from '../../../../learning/report/views/shared-texts.ts';

@@ -8,8 +8,8 @@ import { buildTestSite } from '../../../../testing/site.ts';
 import { hasWebKit, openInWebKit } from '../../../../testing/webkit.ts';
 import { discover } from '../../../../grading/workbook/discover.ts';
 import { referenceIn } from '../../../../grading/workbook/solutions.ts';
-import { gradeInBrowser, type Grade } from './testing/grade-in-browser.ts';
-import { gradeInTerminal, type GradeTasks } from './testing/grade-in-terminal.ts';
+import { gradeInBrowser, type Grade } from '../../../../testing/site/grade-in-browser.ts';
+import { gradeInTerminal, type GradeTasks } from '../../../../testing/site/grade-in-terminal.ts';
 import { isFullRun, sample } from '../../../../testing/sample.ts';
 
 const root = join(import.meta.dirname, '../../../../..');

@@ -9,7 +9,7 @@ import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../../..
 import { FAULT_LEAD } from '../../../../learning/report/views/shared-texts.ts';
 import { discover } from '../../../../grading/workbook/discover.ts';
 import type { SiteServer } from './serve-site.ts';
-import { grade, waitForResult, write } from './testing/workbench.ts';
+import { grade, waitForResult, write } from '../../../../testing/site/workbench.ts';
 
 const TASK = 'task-01-log-replication';
 const PATH = `tasks/${TASK}/`;

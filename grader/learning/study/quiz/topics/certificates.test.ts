@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { planNewView } from '../../../../../solutions/electives/view-change/view-change.ts';
 import { onCommit, onPrepare, onPrePrepare } from '../../../../../solutions/task-17-pbft/pbft.ts';
 import type { PbftContext, PbftState } from '../../../../api/harness.ts';
-import { figureOf, sampleQuestions } from '../testing/sample-questions.ts';
+import { figureOf, sampleQuestions } from '../../../../testing/quiz/sample-questions.ts';
 
 // The oracles give the messages that a question shows to the reference solutions.
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import * as reference from '../../../../../solutions/task-20-tendermint/tendermint.ts';
 import type { Step, TendermintContext, ValidatorState } from '../../../../api/harness.ts';
 import type { QuizQuestion } from '../question.ts';
-import { figureOf, sampleQuestions } from '../testing/sample-questions.ts';
+import { figureOf, sampleQuestions } from '../../../../testing/quiz/sample-questions.ts';
 
 // The oracle performs the table's rounds on the reference solution, with S4 as the Byzantine validator.
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { figureOf, sampleQuestions, subsetsOf } from '../testing/sample-questions.ts';
+import { figureOf, sampleQuestions, subsetsOf } from '../../../../testing/quiz/sample-questions.ts';
 
 const questions = sampleQuestions('paxos', 200);
 const [proposing, choosing] = ['several', 'one'].map((kind) => questions.filter(({ form }) => form.kind === kind));

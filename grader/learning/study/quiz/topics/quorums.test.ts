@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { QuizQuestion } from '../question.ts';
-import { figureOf, sampleQuestions, subsetsOf } from '../testing/sample-questions.ts';
+import { figureOf, sampleQuestions, subsetsOf } from '../../../../testing/quiz/sample-questions.ts';
 
 const questions = sampleQuestions('quorums', 300);
 const numbersIn = (text = '') => (text.match(/\d+/g) ?? []).map(Number);

@@ -5,7 +5,7 @@ import { loadMutant } from '../../../../teaching/authoring/load-mutant.ts';
 import '../../../../protocols/index.ts';
 import type { RaftScript } from '../raft/model.ts';
 import { performScript, SCRIPT_PART } from '../raft/perform-script.ts';
-import { figureOf, sampleQuestions, subsetsOf } from '../testing/sample-questions.ts';
+import { figureOf, sampleQuestions, subsetsOf } from '../../../../testing/quiz/sample-questions.ts';
 
 // The oracles read only what a question shows, and share no code with the generators. A log is a string of terms.
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { QuizQuestion } from '../question.ts';
-import { figureOf, sampleQuestions } from '../testing/sample-questions.ts';
+import { figureOf, sampleQuestions } from '../../../../testing/quiz/sample-questions.ts';
 
 const questions = sampleQuestions('reads', 80);
 

@@ -1,6 +1,6 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { zipOf, type ZipEntry } from '../../../../../teaching/class/testing/zip.ts';
+import { zipOf, type ZipEntry } from '../../../../../testing/class/zip.ts';
 import { fakeTask } from '../../../../../testing/fake-task.ts';
 import { firstStarterOf } from '../../../../../testing/released-starters.ts';
 import { mergeRecords } from '../../../../../learning/study/records.ts';

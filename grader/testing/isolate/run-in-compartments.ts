@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
-import { scratchFolder } from '../../../testing/scratch.ts';
+import { scratchFolder } from '../scratch.ts';
 
 /** Evaluates each script in a real compartment, and returns the result of its export `run`, or `{ thrown }`. */
 export function runInCompartments(scripts: readonly string[]): readonly unknown[] {

@@ -1,22 +1,22 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseFormats } from '../../../apps/cli/commands/class/class-output.ts';
-import { resolveDeadline } from '../planning/resolve-settings.ts';
-import { fakeTask } from '../../../testing/fake-task.ts';
-import { scratchFolder } from '../../../testing/scratch.ts';
-import { readDownload } from '../uploads/download.ts';
-import { carryCells } from '../deadlines/earlier-cells.ts';
-import { gradeClass } from '../grading/grade-class.ts';
-import { groupHolds } from '../marking/notices.ts';
-import { planClass, createRosterMatchScorer } from '../grading/plan-class.ts';
-import { parseRosterTable } from '../roster/roster-table.ts';
-import type { ClassSettings } from '../storage/settings.ts';
-import { writeResults } from '../output/write-results.ts';
+import { parseFormats } from '../../apps/cli/commands/class/class-output.ts';
+import { resolveDeadline } from '../../teaching/class/planning/resolve-settings.ts';
+import { fakeTask } from '../fake-task.ts';
+import { scratchFolder } from '../scratch.ts';
+import { readDownload } from '../../teaching/class/uploads/download.ts';
+import { carryCells } from '../../teaching/class/deadlines/earlier-cells.ts';
+import { gradeClass } from '../../teaching/class/grading/grade-class.ts';
+import { groupHolds } from '../../teaching/class/marking/notices.ts';
+import { planClass, createRosterMatchScorer } from '../../teaching/class/grading/plan-class.ts';
+import { parseRosterTable } from '../../teaching/class/roster/roster-table.ts';
+import type { ClassSettings } from '../../teaching/class/storage/settings.ts';
+import { writeResults } from '../../teaching/class/output/write-results.ts';
 import { codeFor, readScores, requestFor } from './fake-class.ts';
-import type { ClassArguments } from '../planning/class-arguments.ts';
+import type { ClassArguments } from '../../teaching/class/planning/class-arguments.ts';
 
-const root = fileURLToPath(new URL('../../../..', import.meta.url));
+const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const tasks = [
   fakeTask('task-01-one', { file: 'one.ts', exports: ['one'] }),
   fakeTask('task-02-two', { file: 'two.ts', exports: ['two'] }),

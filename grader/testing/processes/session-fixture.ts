@@ -1,10 +1,10 @@
-import { openLive } from '../../../harness/cluster/live-node.ts';
-import type { StateCopy } from '../../../harness/trace/events.ts';
-import type { NodeProgram } from '../../../harness/node/node.ts';
-import type { NodeDisk } from '../node-disk.ts';
-import { NodeSession, type SessionEnd } from '../node-session.ts';
-import type { RealTime } from '../real-time.ts';
-import type { Body, Envelope } from '../wire.ts';
+import { openLive } from '../../harness/cluster/live-node.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+import type { NodeProgram } from '../../harness/node/node.ts';
+import type { NodeDisk } from '../../apps/processes/node-disk.ts';
+import { NodeSession, type SessionEnd } from '../../apps/processes/node-session.ts';
+import type { RealTime } from '../../apps/processes/real-time.ts';
+import type { Body, Envelope } from '../../apps/processes/wire.ts';
 
 /** An in-process `NodeSession` whose clock and disk the test controls. */
 export interface SessionFixture {

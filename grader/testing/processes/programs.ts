@@ -1,4 +1,4 @@
-import { RpcTimeout, type Context, type Message, type NodeProgram } from '../../../harness/node/node.ts';
+import { RpcTimeout, type Context, type Message, type NodeProgram } from '../../harness/node/node.ts';
 
 /** Small key-value node programs, both correct and buggy, for testing `grade node` and `grade cluster`. */
 

@@ -5,10 +5,10 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import sirv from 'sirv';
-import type { TaskResult } from '../../../../../grading/results/model.ts';
-import { onFileFinished } from '../../../../../testing/cleanup.ts';
-import type { Sources } from '../../../site/book.ts';
-import { bundleForSite } from '../bundle-for-site.ts';
+import type { TaskResult } from '../../grading/results/model.ts';
+import { onFileFinished } from '../cleanup.ts';
+import type { Sources } from '../../apps/web/site/book.ts';
+import { bundleForSite } from '../../apps/web/build/site/bundle-for-site.ts';
 
 /** Grades the learner's files for a task, and returns the result that would be stored. `seeds` is as in `--seeds`. */
 export type Grade = (task: string, sources: Sources, seeds?: number) => Promise<TaskResult>;

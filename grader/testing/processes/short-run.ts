@@ -1,7 +1,7 @@
-import { scratchFolder } from '../../../testing/scratch.ts';
-import type { NodeCommand } from '../cluster/node-process.ts';
-import { runCluster, type ClusterResult, type ClusterSettings } from '../cluster/run-cluster.ts';
-import { defaultClusterLimits } from '../cluster/process-cluster.ts';
+import { scratchFolder } from '../scratch.ts';
+import type { NodeCommand } from '../../apps/processes/cluster/node-process.ts';
+import { runCluster, type ClusterResult, type ClusterSettings } from '../../apps/processes/cluster/run-cluster.ts';
+import { defaultClusterLimits } from '../../apps/processes/cluster/process-cluster.ts';
 
 /** Runs a cluster for a fixed number of operations rather than a fixed time, so tests also pass on slow machines. */
 export function shortRun(

@@ -1,7 +1,7 @@
-import '../lock-down.ts';
+import '../../grading/isolate/lock-down.ts';
 import { readFileSync } from 'node:fs';
-import { createGuardedGlobals } from '../../../harness/cluster/guarded-globals.ts';
-import { evaluateInCompartment } from '../evaluate.ts';
+import { createGuardedGlobals } from '../../harness/cluster/guarded-globals.ts';
+import { evaluateInCompartment } from '../../grading/isolate/evaluate.ts';
 
 // Entry point of the process behind `runInCompartments`. The lockdown can't be undone, so tests can't apply it themselves.
 const globals = harden(createGuardedGlobals());

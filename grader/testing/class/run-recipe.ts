@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { scratchFolder } from '../../../testing/scratch.ts';
+import { scratchFolder } from '../scratch.ts';
 
 /* Stands in for GitHub Actions and Kubernetes: runs a recipe's own commands on two shards, and retries each once. */
 
@@ -50,7 +50,7 @@ interface IndexedJob {
 }
 
 const read = (name: string): unknown =>
-  parse(readFileSync(new URL(`../../../../templates/class-on-${name}.yml`, import.meta.url), 'utf8'));
+  parse(readFileSync(new URL(`../../../templates/class-on-${name}.yml`, import.meta.url), 'utf8'));
 export const workflow = read('github') as Workflow;
 export const indexedJob = read('kubernetes') as IndexedJob;
 

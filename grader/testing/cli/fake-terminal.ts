@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { WindowSize } from '../../../learning/report/terminal/layout/pages.ts';
-import { plain } from '../../../learning/report/terminal/layout/paint.ts';
-import type { Terminal } from '../terminal/terminal.ts';
+import type { WindowSize } from '../../learning/report/terminal/layout/pages.ts';
+import { plain } from '../../learning/report/terminal/layout/paint.ts';
+import type { Terminal } from '../../apps/cli/terminal/terminal.ts';
 
 /** An in-memory terminal that lets a test read the screen and press keys. */
 export interface FakeTerminal {

@@ -1,4 +1,4 @@
-import { sandboxedHost, type HostCommand } from '../sandbox.ts';
+import { sandboxedHost, type HostCommand } from '../../grading/isolate/sandbox.ts';
 
 /**
  * Returns the sandbox command, or null if no sandbox is available and its tests must be skipped. Throws instead in CI,

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { emptyWorkbook, type FixtureWorkbook } from '../../../testing/workbook.ts';
+import { emptyWorkbook, type FixtureWorkbook } from '../workbook.ts';
 
 const reference = fileURLToPath(
-  new URL('../../../../solutions/task-10-linearizable-kv/linearizable-kv.ts', import.meta.url),
+  new URL('../../../solutions/task-10-linearizable-kv/linearizable-kv.ts', import.meta.url),
 );
 const tests = [{ name: 'a', suite: 'unit', points: 1, source: 'Raft §8' }];
 const manifest = { title: 'A store', subtrack: 'Fixtures', difficulty: 'advanced', concepts: [], needs: [], tests };

@@ -1,12 +1,12 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import Papa from 'papaparse';
-import type { RunResult, Task, TaskResult, TestResult } from '../../../grading/results/model.ts';
-import { fakeTask } from '../../../testing/fake-task.ts';
-import type { ClassRequest } from '../grading/grade-class.ts';
-import { readDownload } from '../uploads/download.ts';
-import { TIMES_FILE } from '../grading/stopwatch.ts';
-import { taskFolder } from '../../../grading/workbook/task-folders.ts';
+import type { RunResult, Task, TaskResult, TestResult } from '../../grading/results/model.ts';
+import { fakeTask } from '../fake-task.ts';
+import type { ClassRequest } from '../../teaching/class/grading/grade-class.ts';
+import { readDownload } from '../../teaching/class/uploads/download.ts';
+import { TIMES_FILE } from '../../teaching/class/grading/stopwatch.ts';
+import { taskFolder } from '../../grading/workbook/task-folders.ts';
 
 export const tasks: readonly Task[] = [fakeTask('task-01-one'), fakeTask('task-02-two')];
 

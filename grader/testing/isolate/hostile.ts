@@ -1,4 +1,4 @@
-import type { Verdict } from '../../results/model.ts';
+import type { Verdict } from '../../grading/results/model.ts';
 
 /**
  * A test case for isolation: a malicious or broken submission, usually a reference solution with a few lines added. The

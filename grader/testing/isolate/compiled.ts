@@ -2,17 +2,17 @@ import { buildSync } from 'esbuild';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import * as harness from '../../../api/harness.ts';
-import { harnessShimSource, toScript } from '../../runner/compile/compile-script.ts';
-import { isStateless } from '../../runner/compile/module-state.ts';
-import { parseCode } from '../../runner/compile/parse-code.ts';
-import { toolkitIn } from '../../runner/toolkit.ts';
-import { scratchFolder } from '../../../testing/scratch.ts';
-import { realBundle } from '../../../testing/workbook.ts';
-import type { HostedCode } from '../protocol.ts';
-import { NODE_TARGET } from '../../../base/node-version.js';
+import * as harness from '../../api/harness.ts';
+import { harnessShimSource, toScript } from '../../grading/runner/compile/compile-script.ts';
+import { isStateless } from '../../grading/runner/compile/module-state.ts';
+import { parseCode } from '../../grading/runner/compile/parse-code.ts';
+import { toolkitIn } from '../../grading/runner/toolkit.ts';
+import { scratchFolder } from '../scratch.ts';
+import { realBundle } from '../workbook.ts';
+import type { HostedCode } from '../../grading/isolate/protocol.ts';
+import { NODE_TARGET } from '../../base/node-version.js';
 
-const grader = fileURLToPath(new URL('../../..', import.meta.url));
+const grader = fileURLToPath(new URL('../..', import.meta.url));
 const solutions = join(grader, '../solutions');
 const references = {
   'task-01-log-replication': 'log-replication.ts',

@@ -1,7 +1,13 @@
-import { isEqual } from '../../../../harness/kernel/plain.ts';
-import type { Answer, QuizQuestion } from '../question.ts';
-import type { TopicName } from '../quiz-topics.ts';
-import { commonPrefixLength, lastTerm, serverName, serversWith, type Log } from '../raft/model.ts';
+import { isEqual } from '../../harness/kernel/plain.ts';
+import type { Answer, QuizQuestion } from '../../learning/study/quiz/question.ts';
+import type { TopicName } from '../../learning/study/quiz/quiz-topics.ts';
+import {
+  commonPrefixLength,
+  lastTerm,
+  serverName,
+  serversWith,
+  type Log,
+} from '../../learning/study/quiz/raft/model.ts';
 import { bestGuessRate, figureOf } from './sample-questions.ts';
 
 /** Returns undefined for a question to which the rule doesn't apply. */

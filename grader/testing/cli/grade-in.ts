@@ -2,12 +2,12 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
-import { createDiagnosisWorker, type DiagnosisWorker } from '../../../grading/diagnosis/diagnosis-worker.ts';
-import { toolkitIn } from '../../../grading/runner/toolkit.ts';
-import { onFileFinished } from '../../../testing/cleanup.ts';
-import type { FixtureWorkbook } from '../../../testing/workbook.ts';
-import type * as Cli from '../cli.ts';
-import { createTerminal } from '../terminal/terminal.ts';
+import { createDiagnosisWorker, type DiagnosisWorker } from '../../grading/diagnosis/diagnosis-worker.ts';
+import { toolkitIn } from '../../grading/runner/toolkit.ts';
+import { onFileFinished } from '../cleanup.ts';
+import type { FixtureWorkbook } from '../workbook.ts';
+import type * as Cli from '../../apps/cli/cli.ts';
+import { createTerminal } from '../../apps/cli/terminal/terminal.ts';
 
 export interface CommandOutcome {
   readonly code: number | null;

@@ -1,14 +1,14 @@
 import { buildSync } from 'esbuild';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { scratchFolder } from '../../../testing/scratch.ts';
-import type { NodeCommand } from '../cluster/node-process.ts';
-import { NODE_TARGET } from '../../../base/node-version.js';
+import { scratchFolder } from '../scratch.ts';
+import type { NodeCommand } from '../../apps/processes/cluster/node-process.ts';
+import { NODE_TARGET } from '../../base/node-version.js';
 
 /** An entry point that serves the test program named by its argument, with its disk in the working directory. */
 const ENTRY = `
-import { openLive } from '../../../harness/cluster/live-node.ts';
-import { serve, takeOverStdio } from '../run-node.ts';
+import { openLive } from '../../harness/cluster/live-node.ts';
+import { serve, takeOverStdio } from '../../apps/processes/run-node.ts';
 import * as programs from './programs.ts';
 
 const stdio = takeOverStdio(() => process.exit(0));

@@ -8,11 +8,11 @@ import { setStepObserver, stepObserver } from '../../harness/cluster/step-observ
 import type { Message } from '../../harness/node/node.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
-import { connectRecorder } from '../recorder/path-recorder.ts';
-import { CONTROL_RECORDER, isRecording, type Recording } from '../recorder/recording.ts';
-import type { Statement } from '../recorder/statements.ts';
-import type { Correction } from '../recorder/correct-value.ts';
-import { TurnStates, type TurnState } from '../recorder/turns.ts';
+import { connectRecorder } from '../../explain/recorder/path-recorder.ts';
+import { CONTROL_RECORDER, isRecording, type Recording } from '../../explain/recorder/recording.ts';
+import type { Statement } from '../../explain/recorder/statements.ts';
+import type { Correction } from '../../explain/recorder/correct-value.ts';
+import { TurnStates, type TurnState } from '../../explain/recorder/turns.ts';
 
 export type Call = readonly [name: string, input?: unknown, node?: string];
 

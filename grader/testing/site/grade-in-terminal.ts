@@ -1,12 +1,12 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gradeIn } from '../../../../cli/testing/grade-in.ts';
-import { readLastRun } from '../../../../../learning/progress/last-run.ts';
-import type { TaskResult } from '../../../../../grading/results/model.ts';
-import { emptyWorkbook } from '../../../../../testing/workbook.ts';
-import { discover } from '../../../../../grading/workbook/discover.ts';
-import type { Sources } from '../../../site/book.ts';
-import { withoutPlaceInLesson } from '../../../../../learning/study/place-in-lesson.ts';
+import { gradeIn } from '../cli/grade-in.ts';
+import { readLastRun } from '../../learning/progress/last-run.ts';
+import type { TaskResult } from '../../grading/results/model.ts';
+import { emptyWorkbook } from '../workbook.ts';
+import { discover } from '../../grading/workbook/discover.ts';
+import type { Sources } from '../../apps/web/site/book.ts';
+import { withoutPlaceInLesson } from '../../learning/study/place-in-lesson.ts';
 
 /** Grades tasks in one command, and returns their stored results. `seeds` is as in `--seeds`. */
 export type GradeTasks = (ids: readonly string[], sources: Sources, seeds?: number) => Promise<readonly TaskResult[]>;

@@ -1,4 +1,4 @@
-import { randomFor } from '../../../../harness/kernel/random.ts';
+import { randomFor } from '../../harness/kernel/random.ts';
 
 /**
  * A grammar of programs that terminate and record their side effects with `log`. In a rule, `E` stands for an

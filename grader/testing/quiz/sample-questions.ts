@@ -1,8 +1,8 @@
-import { isFullRun } from '../../../../testing/sample.ts';
-import type { Figure, QuizQuestion } from '../question.ts';
-import { TOPICS, type TopicName } from '../quiz-topics.ts';
-import { createQuiz } from '../quiz.ts';
-import { range } from '../sampling.ts';
+import { isFullRun } from '../sample.ts';
+import type { Figure, QuizQuestion } from '../../learning/study/quiz/question.ts';
+import { TOPICS, type TopicName } from '../../learning/study/quiz/quiz-topics.ts';
+import { createQuiz } from '../../learning/study/quiz/quiz.ts';
+import { range } from '../../learning/study/quiz/sampling.ts';
 
 /** Multiplies the samples. */
 const SCALE = isFullRun ? 5 : 1;

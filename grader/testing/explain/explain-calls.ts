@@ -1,10 +1,10 @@
 import type { WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { fakeFailure } from '../../testing/fake-failure.ts';
-import { ExecutionGraph } from '../chain/execution-graph.ts';
-import { findPlace, type FoundPlace, type PlaceSearch } from '../place/find-place.ts';
-import type { FailureListing } from '../place/list-call.ts';
-import { listFailure } from '../place/list-failure.ts';
-import type { ListedLine } from '../place/listed-line.ts';
+import { ExecutionGraph } from '../../explain/chain/execution-graph.ts';
+import { findPlace, type FoundPlace, type PlaceSearch } from '../../explain/place/find-place.ts';
+import type { FailureListing } from '../../explain/place/list-call.ts';
+import { listFailure } from '../../explain/place/list-failure.ts';
+import type { ListedLine } from '../../explain/place/listed-line.ts';
 import { recordCalls, type Call, type RecordedCalls } from './record-calls.ts';
 
 /** Makes the calls in order. A call that follows one on S2 handles its message. */
