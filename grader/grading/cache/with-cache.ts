@@ -8,7 +8,7 @@ import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../results/model.ts';
 import type { RunListener } from '../runner/parent/round.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
-import { snapshotGrader, snapshotSubmissions } from './inputs.ts';
+import { snapshotGrader, snapshotSubmissions } from './local-inputs.ts';
 import { snapshotSharedInputs, snapshotTaskInputs } from './result-inputs.ts';
 import { isUnchanged, type Snapshot } from './snapshot.ts';
 
