@@ -213,7 +213,7 @@ test('gives no hint for unwritten code or an interrupted run', async () => {
     tests: [...result.tests, ...result.tests].map((one, i) => ({
       ...one,
       verdict: i === 0 ? 'pass' : 'not-run',
-      failure: fakeFailure(undefined),
+      failure: undefined,
     })),
   };
   const saved = { version: 1, workbookVersion: WORKBOOK_VERSION, result: interrupted };

@@ -62,6 +62,7 @@ const cause = {
   isAlone: true,
   node: 'S2',
   event: 'S1 ──RequestVote(term 1, last entry 0 of term 0)──▶ S2',
+  eventNumber: 2,
   did: 'votedFor becomes S1',
   should: 'votedFor stays null',
 } as const;
