@@ -5,7 +5,6 @@ import { hasFuzzTargets } from '../../../../grading/workbook/fuzz-targets.ts';
 import { loadCodeChanges } from '../../../../grading/workbook/load-code-changes.ts';
 import type { Puzzle } from '../../../../grading/workbook/puzzle.ts';
 import { taskFolder } from '../../../../grading/workbook/task-folders.ts';
-import { renameFigureFields } from '../../../../learning/progress/stored-result/rename-fields.ts';
 import { loadPuzzles } from '../../../../teaching/authoring/puzzles.ts';
 import { adaptCommands } from '../../../../teaching/handout/adapt-commands.ts';
 import { canRun, readEditionContents } from '../../../../teaching/handout/edition-commands.ts';
@@ -89,8 +88,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
   const runs: Record<string, Uint8Array> = {};
   for (const file of figureFiles.filter((one) => !isUnusedFigureFile(one, pageTexts))) {
     const contents = await readFile(join(workbook, file));
-    if (runFiles.includes(file))
-      runs[basename(file)] = Buffer.from(JSON.stringify(renameFigureFields(JSON.parse(contents.toString()))));
+    if (runFiles.includes(file)) runs[basename(file)] = contents;
     else figures[file] = contents;
   }
   return { pages, sources, figures, runs };

@@ -1,4 +1,5 @@
 import type { NamedDiagram } from '../../../../explain/diagram/diagram.ts';
+import { renameFigureFields } from '../../../../learning/progress/stored-result/rename-fields.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson, RELOAD_ADVICE } from '../assets.ts';
 
@@ -17,11 +18,12 @@ async function watch(button: HTMLElement): Promise<void> {
   // A disabled button would lose the focus.
   button.ariaDisabled = 'true';
   try {
-    const [{ showRunDialog }, diagrams] = await Promise.all([
+    const [{ showRunDialog }, runs] = await Promise.all([
       import('./run-dialog.tsx'),
-      fetchJson<readonly NamedDiagram[]>(button.dataset['figureRun'] ?? ''),
+      fetchJson<unknown>(button.dataset['figureRun'] ?? ''),
     ]);
-    await showRunDialog(diagrams, {
+    // The site may have been built from an earlier release's hand-out.
+    await showRunDialog(renameFigureFields(runs) as readonly NamedDiagram[], {
       owner: 'figure',
       description: button.parentElement?.querySelector('img')?.alt ?? '',
     });
