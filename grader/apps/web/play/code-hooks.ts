@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useReducer, useState } from 'preact/hooks';
 import { stepsOfRows } from '../../../explain/diagram/diagram.ts';
-import { pathView, type PathView } from '../../../learning/report/views/failure/path-view.ts';
+import type { PathView } from '../../../learning/report/views/failure/path-view.ts';
 import { CodeMarks } from '../cluster/code-marks.tsx';
 import { useChanges } from '../cluster/hooks.ts';
 import type { Playback } from '../cluster/playback.ts';
@@ -42,7 +42,16 @@ export function useCodeMarks(playback: Playback, source: CodeSource | undefined)
   return { marks, isPending };
 }
 
-const NO_LINES = { functions: [], lines: [] };
+const NO_LINES: Omit<PathView, 'title'> = {
+  number: null,
+  anchor: null,
+  line: null,
+  isDeciding: false,
+  isShortened: false,
+  rows: [],
+  foldedCount: 0,
+  prints: [],
+};
 
 /** Returns the path of a row, by default the one at which the run is paused. It is undefined while the run moves or the path loads. */
 export function useEventPath(
@@ -74,9 +83,13 @@ export function useEventPath(
 async function viewOfRow({ index: { diagram } }: Playback, row: number, source: CodeSource): Promise<PathView> {
   const node = diagram.nodes[diagram.rows[row]?.node ?? -1]?.id;
   const steps = stepsOfRows(diagram.rows)[row];
-  if (!steps || node === undefined) return { ...pathView(NO_LINES), title: 'There is no code to show for this event' };
-  const path = await source.pathOf(steps).catch(() => undefined);
+  if (!steps || node === undefined) return { ...NO_LINES, title: 'There is no code to show for this event' };
+  const [path, views] = await Promise.all([
+    source.pathOf(steps),
+    // A cluster that runs the reference, such as the home page's, never needs this module.
+    import('../../../learning/report/views/failure/path-view.ts'),
+  ]).catch(() => []);
   return path && (path.node ?? node) === node
-    ? pathView({ ...path, node })
-    : { ...pathView(NO_LINES), title: 'The code of this event could not be recorded' };
+    ? views.pathView({ ...path, node })
+    : { ...NO_LINES, title: 'The code of this event could not be recorded' };
 }

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { notesOf, type PathView } from '../../../learning/report/views/failure/path-view.ts';
+import { notesOf } from '../../../learning/report/views/failure/origin-view.ts';
+import type { PathView } from '../../../learning/report/views/failure/path-view.ts';
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import type { Playback } from '../cluster/playback.ts';
 import { RecentEvents } from '../cluster/recent-events.tsx';

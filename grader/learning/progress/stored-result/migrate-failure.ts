@@ -1,6 +1,6 @@
 import { shortSeed } from '../../../base/seed.ts';
 import type { ExampleLine, Failure } from '../../../explain/failure.ts';
-import { isSlipKind } from '../../../explain/recorder/javascript-errors.ts';
+import type { SlipKind } from '../../../explain/recorder/javascript-errors.ts';
 import type { LoggedEvent } from '../../../explain/transcript/event-log.ts';
 
 /** A failure as any release has stored it. Up to 1.4.0, one record had the fields of all kinds. */
@@ -26,6 +26,20 @@ type StoredExampleLine = ExampleLine & { readonly fields?: readonly string[] };
 
 /** A stored seed of at least this value belongs to a search scenario, which a replay must now select by name. */
 const SEARCH_SEED_MIN = 20_000_000_000;
+
+/** The catalogue's kinds. Every page of the site loads results, and the catalogue itself would add 5 KB to each. */
+const SLIP_KINDS: Readonly<Record<SlipKind, true>> = {
+  'default-sort': true,
+  'equal-objects': true,
+  'fall-through': true,
+  'removal-in-loop': true,
+  'postfix-value': true,
+  'ordered-undefined': true,
+  'falsy-value': true,
+  'return-in-loop': true,
+  'replicated-time': true,
+  'stale-read': true,
+};
 
 const TIMED_LINE = /^ *(\d+) ms {2}(.*)$/s;
 const BLANK_TIME = ' '.repeat(10);
@@ -92,7 +106,7 @@ function withoutFrame({ frame, ...failure }: StoredFailure): StoredFailure {
 
 /** 1.3.0 also named kinds of slip whose correction it had not tried. They prove no line faulty. */
 function withoutUntriedSlip(failure: StoredFailure): StoredFailure {
-  if (!failure.path?.slip || isSlipKind(failure.path.slip.kind)) return failure;
+  if (!failure.path?.slip || Object.hasOwn(SLIP_KINDS, failure.path.slip.kind)) return failure;
   const { place, ...rest } = failure;
   const { slip: _, ...path } = failure.path;
   return { ...rest, ...(place && place.proof !== 'slip' && { place }), path };

@@ -37,3 +37,8 @@ export function describeOrigin(origin: ValueOrigin, time: string): Pick<OriginVi
 export function textOfOrigin({ lead, write }: OriginView): string {
   return lead + write;
 }
+
+/** Lists the note and the origins of a path's row as text. */
+export function notesOf(row: { readonly note: string; readonly origins: readonly OriginView[] }): readonly string[] {
+  return [...(row.note === '' ? [] : [row.note]), ...row.origins.map(textOfOrigin)];
+}

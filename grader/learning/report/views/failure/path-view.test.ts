@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { CallPath, ValueOrigin } from '../../../../explain/recorder/call-path.ts';
 import { foldListings } from './code-view.ts';
-import { notesOf, pathView, type PathView } from './path-view.ts';
+import { notesOf } from './origin-view.ts';
+import { pathView, type PathView } from './path-view.ts';
 
 test.for<[Partial<CallPath>, string, string]>([
   [{}, 'In countVote', 'What countVote did'],

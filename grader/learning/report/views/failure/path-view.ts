@@ -3,7 +3,7 @@ import { formatList, plural } from '../../../../base/text/grammar.ts';
 import type { CallPath, PathLine } from '../../../../explain/recorder/call-path.ts';
 import { spansLine } from '../../../../explain/recorder/statements.ts';
 import { FAULT_LEAD } from '../shared-texts.ts';
-import { describeOrigin, textOfOrigin, type OriginView } from './origin-view.ts';
+import { describeOrigin, type OriginView } from './origin-view.ts';
 
 /** The lines that ran for one call or event, or in one pass through a function. Also built in the browser. */
 export interface PathView {
@@ -135,11 +135,6 @@ export function describeTime(number: number | undefined, node: string | undefine
 
 export function withDividers(rows: readonly PathRow[]): readonly PathRow[] {
   return rows.map((row, i) => ({ ...row, divider: row.resumption === rows[i - 1]?.resumption ? '' : row.resumption }));
-}
-
-/** Lists a row's note and origins as text. */
-export function notesOf({ note, origins }: PathRow): readonly string[] {
-  return [...(note === '' ? [] : [note]), ...origins.map(textOfOrigin)];
 }
 
 /** Says when a line of a whole path ran, as far as that differs from the `previous` one. */
