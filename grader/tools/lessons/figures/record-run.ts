@@ -1,3 +1,4 @@
+import { capitalize } from '../../../base/text/grammar.ts';
 import type { Envelope } from '../../../harness/cluster/fleet-environment.ts';
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
@@ -127,7 +128,7 @@ function isRedundant({ position, node }: ExcerptNote, events: readonly TraceEven
 
 function describeNote({ node, text }: ExcerptNote): string {
   const line = text.replaceAll('\n', ' ');
-  return node === undefined ? line.charAt(0).toUpperCase() + line.slice(1) : `${node}: ${line}`;
+  return node === undefined ? capitalize(line) : `${node}: ${line}`;
 }
 
 /** Says what the headings say, such as `The run starts with S1 (leader), S2 (follower)`. */

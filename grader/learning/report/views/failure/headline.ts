@@ -1,5 +1,5 @@
 import { escapeText } from '../../../../base/text/escape.ts';
-import { endSentence } from '../../../../base/text/grammar.ts';
+import { capitalize, endSentence } from '../../../../base/text/grammar.ts';
 import { ValueNames } from '../../../../explain/diagram/value-names.ts';
 import type { Failure } from '../../../../explain/failure.ts';
 import type { FailedTestResult } from '../../../../grading/results/counterexample.ts';
@@ -113,6 +113,6 @@ function withSubject(message: string, call: string | undefined): string {
 function toSentence(text: string, { path }: Failure): string {
   const [word = ''] = /^[a-z]+(?=[ ,])/.exec(text) ?? [];
   const isFunction = path?.calls.some(({ functions }) => functions.includes(word));
-  const capitalized = word === '' || isFunction ? text : text.charAt(0).toUpperCase() + text.slice(1);
+  const capitalized = word === '' || isFunction ? text : capitalize(text);
   return endSentence(capitalized);
 }
