@@ -4,8 +4,8 @@ export type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 type KeysOf<Union> = Union extends unknown ? keyof Union : never;
 
 /**
- * Forbids each member of a union the fields that only other members have. A value can't mix two members, and reading
- * another member's field gives undefined.
+ * Adds to each member of a union the other members' fields, as optional `never`. A value can't mix two members, and
+ * reading another member's field gives undefined.
  */
 export type ExclusiveUnion<Union, AllKeys extends PropertyKey = KeysOf<Union>> = Union extends unknown
   ? Union & { readonly [Key in Exclude<AllKeys, keyof Union>]?: never }

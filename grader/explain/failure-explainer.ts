@@ -6,7 +6,7 @@ import { InvariantError } from '../harness/kernel/invariant.ts';
 import type { FailedRunCase, FailedSimulation, RepeatCase } from '../harness/suite/failed-case.ts';
 import { countEvents, failureOfRun, isUnmetExpectation } from '../harness/suite/failed-run.ts';
 import type { TranscriptHead } from '../harness/suite/outcome.ts';
-import { isStrict, type Explainer } from '../harness/suite/suite-run/explainer.ts';
+import { isStrict, type Explainer, type RepeatTest } from '../harness/suite/suite-run/explainer.ts';
 import type { CaseLog } from './counterexamples.ts';
 import type { CauseSearchResult } from './cause/describe-cause.ts';
 import { findCause } from './cause/find-cause.ts';
@@ -63,7 +63,7 @@ export class FailureExplainer implements Explainer {
     return transcribeRun(run, reported, this.#state.binding.options.traces === true);
   }
 
-  async explain(...[thrown, repeatTest]: Parameters<Explainer['explain']>): Promise<Failure> {
+  async explain(thrown: TestFailure, repeatTest: RepeatTest): Promise<Failure> {
     const { binding, host, testName, standIns, needsOnlyVerdict } = this.#state;
     // A malformed output fails at its source only while outputs are checked.
     const withChecks = <T>(checked: CodeHost, run: () => Promise<T>): Promise<T> =>
@@ -179,7 +179,7 @@ export class FailureExplainer implements Explainer {
   }
 }
 
-function repeatWholeTest(repeatTest: Parameters<Explainer['explain']>[1]): Reproducer {
+function repeatWholeTest(repeatTest: RepeatTest): Reproducer {
   return async (host) => {
     const thrown = await repeatTest(host);
     if (!thrown) return { steps: [] };

@@ -32,7 +32,7 @@ export type Failure = ExclusiveUnion<
     )
 >;
 
-/** Only a failure that a report may show gets a story. */
+/** The description of a failed run. The fields of `Story` are set only if a report may show the failure. */
 export interface DescribedRun extends Story {
   /** The run's significant events, or a row's state and calls. */
   readonly eventLog?: readonly LoggedEvent[];
@@ -77,7 +77,7 @@ interface DescribedStall {
   readonly stalledState?: readonly string[];
 }
 
-/** What may be added to a failure. No explanation changes its kind. */
+/** The fields that an explanation may add to a failure. They don't include `kind`. */
 export type FailureDetails = CodeFindings &
   DescribedRow &
   DescribedHistory &
@@ -88,7 +88,7 @@ export function withExplanation(failure: Failure, details: FailureDetails | unde
   return { ...failure, ...details } as Failure;
 }
 
-/** For a protocol's own verb: defers the description of a failure until its verdict is safe. */
+/** For a protocol's own verb: defers the description of a failure until its verdict is decided. */
 export function describedBy(describe: () => FailureDetails): FailedCase {
   return { kind: 'custom', describe: (facts) => withExplanation(facts, describe()) };
 }

@@ -5,9 +5,9 @@ import { messageOf } from '../../base/text/message-of.ts';
 
 export interface DiagnosisOptions {
   readonly root: string;
-  /** Is told why the diagnosis has failed. The result then stays as it is. */
+  /** Called with the reason if the diagnosis fails. The result is then returned unchanged. */
   readonly onProblem: (message: string) => void;
-  /** Is used if it was started during the run. */
+  /** The thread that diagnoses, if it was started during the run. */
   readonly worker?: DiagnosisWorker | undefined;
   readonly gradedTasks?: readonly Task[];
   /** The files are the learner's own, so the solved ones are checked for type errors that the tests may have missed. */

@@ -20,9 +20,9 @@ export interface GradingRequest extends CacheRequest {
   readonly diagnosisWorker: DiagnosisWorker | undefined;
 }
 
-/** How an application shows a grading. It decides nothing. */
+/** The callbacks with which an application runs the tests and shows their progress. */
 export interface GradingDisplay {
-  /** Starts to show the run of the graded files. That lasts until they are diagnosed. */
+  /** Opens the progress display, which is disposed once the files are diagnosed. */
   readonly open: (tasks: readonly Task[], worker: DiagnosisWorker | undefined) => ShownRun;
   /** Runs the references. */
   readonly runTests: RunTests;

@@ -8,7 +8,7 @@ import { isConclusive } from '../../grading/results/verdicts.ts';
 import { shortId } from '../../grading/workbook/task-names.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 
-/** Ctrl-C has ended a grading whose results are of no use unless they are complete. */
+/** Thrown when Ctrl-C interrupts a grading whose partial results must not be stored. */
 export class Interrupted extends Error {}
 
 /** What is graded: the workbook's own variants, or a wrong file from anybody. */

@@ -4,16 +4,16 @@ import type { FailureFacts } from '../failure-facts.ts';
 import type { TranscriptHead } from '../outcome.ts';
 import type { TestFailure } from '../test-failure.ts';
 
+/** Runs the whole test again on `host`, and returns its failure, if any. */
+export type RepeatTest = (host: CodeHost) => Promise<TestFailure | undefined>;
+
 /**
- * Turns what the harness has established into what a learner reads. `explain/` implements it, so the harness knows no
- * narration. An explainer can't change a verdict.
+ * Describes a failed test for the learner. `explain/` implements it, so the harness imports
+ * no narration code. An explainer can't change a verdict.
  */
 export interface Explainer {
-  /** Returns the failure with its explanation. `repeatTest` runs the whole test again, and returns its failure, if any. */
-  readonly explain: (
-    thrown: TestFailure,
-    repeatTest: (host: CodeHost) => Promise<TestFailure | undefined>,
-  ) => Promise<FailureFacts>;
+  /** Returns the failure with its explanation. */
+  readonly explain: (thrown: TestFailure, repeatTest: RepeatTest) => Promise<FailureFacts>;
   /** Returns the reported run with its events. */
   readonly transcribe: (run: Run, reported: TranscriptHead) => TranscriptHead;
 }

@@ -79,7 +79,7 @@ export class ScenarioRunner implements RunRepeater {
       ...(exceeded && { [exceeded.kind]: Math.min(exceeded.limit, usualLimit * RERUN_SHARES[exceeded.kind]) }),
     };
     return (open) =>
-      conditions ? this.#simulate(seed, { open, conditions, limits: limits }) : this.#replay(run, run.schedule, open);
+      conditions ? this.#simulate(seed, { open, conditions, limits }) : this.#replay(run, run.schedule, open);
   }
 
   async withOutput(run: Run): Promise<Run> {

@@ -27,7 +27,7 @@ type StoredExampleLine = ExampleLine & { readonly fields?: readonly string[] };
 /** A stored seed of at least this value belongs to a search scenario, which a replay must now select by name. */
 const SEARCH_SEED_MIN = 20_000_000_000;
 
-/** The catalogue's kinds. Every page of the site loads results, and the catalogue itself would add 5 KB to each. */
+/** The ids in `javascript-errors.ts`. Importing that module would add 5 KB to every page of the site. */
 const SLIP_KINDS: Readonly<Record<SlipKind, true>> = {
   'default-sort': true,
   'equal-objects': true,
@@ -55,7 +55,7 @@ export function migrateFailure(stored: StoredFailure): Failure {
   return { ...failure, kind: atLoad ? 'load' : kindOf(failure) } as Failure;
 }
 
-/** Goes by the fields, even if a kind is stored: the loader may have dropped a damaged one that this kind requires. */
+/** Infers the kind from the fields, even if one is stored: the loader may have dropped a damaged field that it needs. */
 function kindOf({ kind, rows, finding, rule, violation, event, events, during }: StoredFailure): Failure['kind'] {
   if (kind === 'load') return kind;
   if (rows) return 'row';
