@@ -25,7 +25,15 @@ export interface LoadedMistake extends Mistake, Location {
 }
 
 const SHARED = 'shared-mistakes';
-const CANNOT_READ = "The mistake definitions can't be loaded.";
+
+export class CatalogueError extends Error {
+  readonly problems: readonly string[];
+
+  constructor(problems: readonly string[]) {
+    super(["The mistake definitions can't be loaded.", ...problems].join('\n'));
+    this.problems = problems;
+  }
+}
 
 /** The contents of the `mistakes` folders. */
 export interface Catalogue {
@@ -57,7 +65,7 @@ export async function loadCatalogue(root: string, tasks?: readonly string[]): Pr
     ...validateIds(mistakeFiles),
     ...checklistFiles.flatMap(({ file, checklist }) => validateChecklist(checklist).map((one) => `${file}: ${one}`)),
   ];
-  if (problems.length > 0) throw new Error([CANNOT_READ, ...problems].join('\n'));
+  if (problems.length > 0) throw new CatalogueError(problems);
   const taskIds = [...new Set(paths.flatMap((file) => locationOf(file).task ?? []))];
   const recorded = new Map(taskIds.flatMap((task) => Object.entries(loadMutantOutcomes(root, task))));
   return {
@@ -85,20 +93,20 @@ async function importAll(root: string, files: readonly string[]): Promise<readon
   const contents = files.map((file, i) => `import * as m${i} from ${JSON.stringify(`./${file}`)};`).join('\n');
   const list = `export const modules = [${files.map((_, i) => `m${i}`).join(', ')}];`;
   const url = await bundleToDataUrl(root, `${contents}\n${list}`, archivePlugin(root)).catch((error: unknown) => {
-    throw new Error(formatCompileError(error));
+    throw compileErrorOf(error);
   });
   const { modules } = (await import(url)) as { modules: readonly Omit<CatalogueFile, 'file'>[] };
   return files.map((file, i) => ({ file, ...modules[i] }));
 }
 
-function formatCompileError(error: unknown): string {
+function compileErrorOf(error: unknown): Error {
   const { errors = [] } = error as Partial<BuildFailure>;
-  if (errors.length === 0) return String(error);
+  if (errors.length === 0) return new Error(String(error));
   const lines = errors.map(({ text, location }) => {
     const where = location ? `${location.file}:${location.line}:${location.column + 1}` : 'a mistake';
     return `${where} does not compile: ${text}. A mistake file may import only types from #mistake.`;
   });
-  return [CANNOT_READ, ...lines].join('\n');
+  return new CatalogueError(lines);
 }
 
 const requiredFields: readonly (keyof Mistake)[] = ['id', 'title'];

@@ -190,8 +190,12 @@ export interface LoadProblem {
   readonly kind: 'missing' | 'load' | 'too-large' | 'syntax' | 'exports' | 'import';
   /** Says what happened, where, and what to do next. */
   readonly message: string;
+  /** For a file that can't be read: `message` without the advice for a learner. */
+  readonly reason?: string;
   /** The source lines around the error, with a caret, ready to print. */
   readonly frame?: string;
+  /** The row of `frame` that has the caret, and the column at which each row's code starts. Both count from 0. */
+  readonly caret?: { readonly row: number; readonly codeStart: number };
   /** The error's 1-based line in the graded file. */
   readonly line?: number;
 }

@@ -65,14 +65,14 @@ function describeAttempts(attempts: readonly Attempt[]): readonly string[] {
   const byServer = new Map<string, Attempt>();
   for (const attempt of attempts)
     if (byServer.get(attempt.node)?.outcome.type !== 'info') byServer.set(attempt.node, attempt);
-  return [...Map.groupBy(byServer.values(), describeAttempt)].map(([text, group]) => {
+  return [...Map.groupBy(byServer.values(), (one) => describeAttempt(one))].map(([text, group]) => {
     const servers = formatList(group.map(({ node }) => node).sort());
-    return `${servers} ${group.length > 1 ? text.replace(/^is/, 'are') : text}`;
+    return `${servers} ${group[1] ? describeAttempt(group[1], 'are') : text}`;
   });
 }
 
-function describeAttempt({ delivery, outcome, errorCode }: Attempt): string {
-  if (delivery === 'not-sent') return 'is down';
+function describeAttempt({ delivery, outcome, errorCode }: Attempt, verb: 'is' | 'are' = 'is'): string {
+  if (delivery === 'not-sent') return `${verb} down`;
   if (delivery === 'unanswered') return "didn't reply";
   if (outcome.type === 'ok') return 'answered';
   return errorCode === errorCodes['temporarily-unavailable'].code ? 'refused' : `sent ${outcome.why}`;

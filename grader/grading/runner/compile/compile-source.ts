@@ -194,7 +194,11 @@ function problemFromMessage(
 ): LoadProblem {
   const position = codeFrame(message, source);
   const where = position ? `${displayPath}:${position.line}:${position.column}` : displayPath;
-  const frame = position && { frame: position.frame, line: position.line };
+  const frame = position && {
+    frame: position.frame,
+    line: position.line,
+    ...(position.caret && { caret: position.caret }),
+  };
   const unknown = /^No matching export in ".*" for import "(.*)"$/.exec(message.text)?.[1];
   if (unknown !== undefined) {
     const suggestion = nearest(unknown, names);
@@ -229,7 +233,7 @@ function problemFromBraces({ location }: Message, source: string, displayPath: s
   return {
     kind: 'syntax',
     message: `${displayPath}:${line} does not compile: ${brace.message}`,
-    frame: excerpt(source, line),
+    ...excerpt(source, line),
     line,
   };
 }

@@ -22,10 +22,11 @@ export async function readSource(file: string, displayPath: string): Promise<str
 export function decodeSource(contents: Uint8Array, displayPath: string): string | LoadProblem {
   const source = decodeText(contents);
   if (DOCUMENT_SIGNATURE.test(source))
-    return {
-      kind: 'missing',
-      message: `${displayPath} is a document or an archive, despite its extension. Save your code as plain text.`,
-    };
+    return readProblem(
+      'missing',
+      `${displayPath} is a document or an archive, despite its extension.`,
+      'Save your code as plain text.',
+    );
   return source.trim() === '' ? missingFileProblem(displayPath, 'is empty') : source;
 }
 
@@ -46,12 +47,14 @@ export async function isStarter(source: string | LoadProblem): Promise<boolean> 
 
 export function missingFileProblem(displayPath: string, reason: string): LoadProblem {
   const task = shortId(taskIdOf(displayPath) ?? 'all');
-  return {
-    kind: 'missing',
-    message: `${displayPath} ${reason}. Write your solution in that file, or restore the starter with \`npx grade reset ${task}\`.`,
-  };
+  const advice = `Write your solution in that file, or restore the starter with \`npx grade reset ${task}\`.`;
+  return readProblem('missing', `${displayPath} ${reason}.`, advice);
 }
 
 export function tooLargeProblem(displayPath: string): LoadProblem {
-  return { kind: 'too-large', message: `${displayPath} is larger than 1 MiB, the size limit. Reduce its size.` };
+  return readProblem('too-large', `${displayPath} is larger than 1 MiB, the size limit.`, 'Reduce its size.');
+}
+
+function readProblem(kind: LoadProblem['kind'], reason: string, advice: string): LoadProblem {
+  return { kind, message: `${reason} ${advice}`, reason };
 }

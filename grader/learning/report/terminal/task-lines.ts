@@ -85,10 +85,13 @@ function withheldLines({ withheldNotice }: TaskView, { width, paint }: ReportOpt
   return withheldNotice === '' ? [] : wrapAfter('  ', withheldNotice, width).map(paint.strong);
 }
 
-function problemLines({ message, frame, conclusion }: ProblemView, { width, paint }: ReportOptions): readonly string[] {
+function problemLines(
+  { message, frame, caret, conclusion }: ProblemView,
+  { width, paint }: ReportOptions,
+): readonly string[] {
   return [
     ...wrapAfter(`  ${paint.bad('✗')} `, message, width, '    '),
-    ...fitFrame(frame, Math.max(width - DETAIL_INDENT.length, 20)).map((line) => DETAIL_INDENT + line),
+    ...fitFrame(frame, caret, Math.max(width - DETAIL_INDENT.length, 20)).map((line) => DETAIL_INDENT + line),
     '',
     ...wrapAfter('  ', conclusion, width).map(paint.strong),
   ];

@@ -146,6 +146,8 @@ const keys: readonly (readonly [key: string, does: string, when?: readonly TaskS
   ['q', 'quit'],
 ];
 
+const KEY_GAP = '  ';
+
 /**
  * Formats the key bindings that are relevant to the result. An unwritten step has hints only if it has a walkthrough.
  * `hasWalkthrough` parses the lesson, so it is called only when needed.
@@ -161,13 +163,14 @@ export function keyLines(
   const shown = available.filter(
     ([key, , when]) => (when?.includes(status) ?? true) || (key === 'h' && result && hasWalkthrough(result)),
   );
-  return wrap(shown.map(([key, description]) => `${key}·${description.replaceAll(' ', '·')}`).join('  '), width).map(
-    (line) =>
-      line.replaceAll(
-        /(\S)·(\S+)/g,
-        (_, key: string, description: string) => `${paint.strong(key)} ${paint.dim(description.replaceAll('·', ' '))}`,
-      ),
-  );
+  const rows: (typeof shown)[] = [];
+  const lengthOf = (row: typeof shown): number => row.map(([key, does]) => `${key} ${does}`).join(KEY_GAP).length;
+  for (const binding of shown) {
+    const last = rows.at(-1);
+    if (last && lengthOf([...last, binding]) <= width) last.push(binding);
+    else rows.push([binding]);
+  }
+  return rows.map((row) => row.map(([key, does]) => `${paint.strong(key)} ${paint.dim(does)}`).join(KEY_GAP));
 }
 
 function hasNoFailure(result: TaskResult): boolean {

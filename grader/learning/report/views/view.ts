@@ -3,7 +3,14 @@ import { counterexampleOf } from '../../../grading/results/counterexample.ts';
 import { featuredRun } from '../../../grading/results/featured-run.ts';
 import { gradesReferences, REFERENCES_NOTICE } from '../../../grading/results/reference-results.ts';
 import { isUngraded, isNotWritten, countedLimitOf } from '../../../grading/results/verdicts.ts';
-import type { Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../../grading/results/model.ts';
+import type {
+  LoadProblem,
+  Results,
+  ReplacedPart,
+  TaskResult,
+  TestResult,
+  Verdict,
+} from '../../../grading/results/model.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
 import { causeView, type CauseView } from './failure/cause-view.ts';
 import { escapeText } from '../../../base/text/escape.ts';
@@ -94,6 +101,7 @@ export interface ProblemView {
   readonly line: number | null;
   /** The source lines around the error. */
   readonly frame: readonly string[];
+  readonly caret: NonNullable<LoadProblem['caret']> | null;
   readonly conclusion: string;
 }
 
@@ -233,6 +241,7 @@ function problemOf({ file, problem }: TaskResult): ProblemView | null {
       .split('\n')
       .filter((line) => line !== '')
       .map(escapeText),
+    caret: problem.caret ?? null,
     conclusion:
       problem.kind === 'missing' ? 'No test was run.' : `No test was run: ${escapeText(file)} can't be loaded.`,
   };

@@ -135,8 +135,7 @@ function classify(
   const { task, path, name, source, facts, stamp } = candidate;
   const hasName = hasTaskFileName(candidate, task, scope);
   if (typeof source !== 'string')
-    // The message's second sentence is advice for a learner.
-    return { attempt, task, hold: holds.unreadableUpload(source.message.replace(/\. .*/s, '.')), isWeak: !hasName };
+    return { attempt, task, hold: holds.unreadableUpload(source.reason ?? source.message), isWeak: !hasName };
   if (!facts && !hasName) return { attempt, task, hold: holds.unreadableUpload(`${path} can't be parsed in time.`) };
 
   const exportsAll = (one: Task): boolean =>

@@ -284,3 +284,9 @@ test('a search that reaches a limit holds the mark', async () => {
   const tooDeep = `${CODE}${'['.repeat(100_000)}`;
   expect(reasonsOf(await readZip(many(5, (i) => ({ name: `${i}.ts`, text: tooDeep }))))).toContain('amount of code');
 });
+
+test('the hold for an unreadable file names the whole path and the cause, without advice for a learner', async () => {
+  const folder = fillFolder((path) => writeFileSync(path('J. Smith/one.ts'), '%PDF-1.7'));
+  const text = JSON.stringify(await read(folder, 'folder'));
+  expect(text).toContain('J. Smith/one.ts is a document or an archive, despite its extension."');
+});

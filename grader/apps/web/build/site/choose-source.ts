@@ -3,7 +3,7 @@ import * as suite from '../../../../api/suite.ts';
 import { parse } from 'acorn';
 import { messageOf } from '../../../../base/text/message-of.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
-import { loadCatalogue } from '../../../../grading/diagnosis/load-mistakes.ts';
+import { CatalogueError, loadCatalogue } from '../../../../grading/diagnosis/load-mistakes.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { maxPointsOf } from '../../../../grading/results/points.ts';
 import type { WorkbookArchive } from '../../../../grading/workbook/archive.ts';
@@ -74,8 +74,7 @@ function missingImports(code: string): readonly string[] {
   });
 }
 
-/** The catalogue's error has a heading, and then a line for each problem. */
 function firstProblemOf(error: unknown): string {
-  const [heading = '', first = heading] = messageOf(error).split('\n');
+  const [first = messageOf(error)] = error instanceof CatalogueError ? error.problems : [];
   return first.replace(/\.$/, '');
 }

@@ -18,7 +18,10 @@ test.each([
 });
 
 const LONG = 'export function becomeLeader(state: State, ctx: Context, more: More): void { return @; more(); more(); }';
-const fitted = (caret: number, width: number) => fitFrame(excerpt(`${LONG}\n${LONG}`, 2, caret).split('\n'), width);
+function fitted(indent: number, width: number) {
+  const { frame, caret = null } = excerpt(`${LONG}\n${LONG}`, 2, indent);
+  return fitFrame(frame.split('\n'), caret, width);
+}
 
 test('leaves a frame that fits unchanged, and marks each cut', () => {
   expect(fitted(7, 200)).toEqual([`1 | ${LONG}`, `2 | ${LONG}`, '  |        ^']);

@@ -1,5 +1,6 @@
 import { escapeText } from '../../../../base/text/escape.ts';
 import type { Hunk } from '../../../../base/text/line-diff.ts';
+import type { LoadProblem } from '../../../../grading/results/model.ts';
 import type { ReportOptions } from './paint.ts';
 import { widthOf, wrapAfter, cut } from './wrap.ts';
 
@@ -27,7 +28,6 @@ export function wrapCode(prefix: string, code: string, width: number, continuati
   return [prefix + code.slice(0, end).trimEnd(), ...wrapCode(continuation, code.slice(end), width, continuation)];
 }
 
-const CARET_ROW = /^ *\| *\^$/;
 /** The columns that stay visible after the caret. */
 const CONTEXT = 12;
 
@@ -35,10 +35,13 @@ const CONTEXT = 12;
  * Fits the rows of a compiler's code frame, such as `12 | code`, to a width. An ellipsis marks each cut. If the caret is
  * too far to the right, its line is cut on the left too.
  */
-export function fitFrame(rows: readonly string[], width: number): readonly string[] {
-  const caretIndex = rows.findIndex((row) => CARET_ROW.test(row));
+export function fitFrame(
+  rows: readonly string[],
+  caret: LoadProblem['caret'] | null,
+  width: number,
+): readonly string[] {
+  const { row: caretIndex = -1, codeStart = 0 } = caret ?? {};
   const caretRow = rows[caretIndex] ?? '';
-  const codeStart = caretRow.indexOf('|') + '| '.length;
   const needed = Math.min(caretRow.length + CONTEXT, Math.max(caretRow.length, rows[caretIndex - 1]?.length ?? 0));
   const shift = Math.min(needed - width, caretRow.length - codeStart - 2);
   return rows.map((row, i) => {

@@ -163,9 +163,8 @@ function listEntryLines(
     ...wrap(`${question.isCore ? '[core] ' : ''}${inlineText(question.question)}`, textWidth),
     ...(reason ? wrap(describeReason(reason), textWidth).map((line) => paint.dim(line)) : []),
   ];
-  return lines
-    .map((line, i) => `  ${padTo(i === 0 ? state : '', STATE_WIDTH)}${line}`)
-    .map((line, i) => (i === 0 ? line.replace(state, paintState(state, paint)) : line));
+  const label = paintState(state, paint) + padTo('', STATE_WIDTH - state.length);
+  return lines.map((line, i) => `  ${i === 0 ? label : padTo('', STATE_WIDTH)}${line}`);
 }
 
 function headingOf({ id, title, taskLabel }: Lesson): string {
