@@ -37,6 +37,7 @@ test('failed rows carry their tags, inputs and mismatch as bounded JSON', async 
     },
     {
       name: 'row',
+      about: 'result of echo, a, b',
       got: 'result of echo, a, b: 1',
       expected: '2',
       mismatch: { kind: 'result', field: 'a.b', actual: 1, expected: 2, details: { call: 'echo' } },

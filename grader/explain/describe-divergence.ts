@@ -24,10 +24,10 @@ export function describeDivergentRuns(
 ): Divergence {
   const at = all.findIndex((event, i) => lineOf(event) !== lineOf(repeated[i]));
   const events = all.slice(0, at + 1);
+  const eventLog = summarizeRun(events, DIFFERENCE_LINES);
   return {
     ...(at >= 0 && contrastRuns(all, repeated, at)),
-    eventLog: summarizeRun(events, DIFFERENCE_LINES),
-    ...(at > 0 && storyOfDivergence(events)),
+    ...(at > 0 ? storyOfDivergence(events, eventLog) : { eventLog }),
     ...laterCodeOf(events, { kind: 'divergence', repeated: repeated[at] }),
     trace: encodeTraceTail(events),
   };

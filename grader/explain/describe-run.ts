@@ -9,7 +9,7 @@ import type { TraceEvent } from '../harness/trace/events.ts';
 import { explainStall, type Stall } from './explain-stall.ts';
 import { withExplanation, type DescribedRun, type Failure } from './failure.ts';
 import { storyOf } from './story/key-events.ts';
-import type { LoggedEvent } from './transcript/event-log.ts';
+import type { EventLog } from './transcript/event-log.ts';
 import { summarizeRun, summarizeStall } from './transcript/narrate.ts';
 import { BRIEF_TRACE_LENGTH_MAX, encodeTraceTail } from './transcript/trace-tail.ts';
 import { wrongFactOf } from './wrong-fact-of.ts';
@@ -38,7 +38,7 @@ export async function describeRun(
     ...(history && { history }),
   });
   return mayReport(failure)
-    ? withExplanation(failure, { ...storyOf(run), trace: encodeTraceTail(events) })
+    ? withExplanation(failure, { ...storyOf(run, failure.eventLog), trace: encodeTraceTail(events) })
     : withExplanation(failure, { trace: encodeTraceTail(events, BRIEF_TRACE_LENGTH_MAX) });
 }
 
@@ -53,12 +53,7 @@ export function laterCodeOf(events: readonly TraceEvent[], failure: RunFailure):
   return laterCode ? { laterCode } : {};
 }
 
-function eventLogOf(
-  run: Run,
-  events: readonly TraceEvent[],
-  isShort: boolean,
-  stall: Stall | undefined,
-): readonly LoggedEvent[] {
+function eventLogOf(run: Run, events: readonly TraceEvent[], isShort: boolean, stall: Stall | undefined): EventLog {
   const nodes = [...new Set([...(run.broken?.violation.nodes ?? []), ...(stall ? [stall.node] : [])])];
   if (isUnmetExpectation(run) && nodes.length > 0) return summarizeStall(events, nodes);
   return isShort ? summarizeRun(events, SHRUNK_LINES) : summarizeRun(events);

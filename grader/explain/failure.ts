@@ -16,7 +16,6 @@ import type {
 import type { TestVerdict } from '../harness/suite/outcome.ts';
 import type { CodeFindings, Story } from './findings.ts';
 import type { Explanation } from '../harness/checkers/linearizability/index.ts';
-import type { LoggedEvent } from './transcript/event-log.ts';
 
 /** Everything that a learner may see about one failed test: the harness's facts, and their explanation. */
 export type Failure = ExclusiveUnion<
@@ -32,10 +31,8 @@ export type Failure = ExclusiveUnion<
     )
 >;
 
-/** The description of a failed run. The fields of `Story` are set only if a report may show the failure. */
+/** The description of a failed run. It has a story only if a report may show the failure. */
 export interface DescribedRun extends Story {
-  /** The run's significant events, or a row's state and calls. */
-  readonly eventLog?: readonly LoggedEvent[];
   /** The encoded trace up to the failure, for diagnosis and diagrams. Only the tail of a long run is included. */
   readonly trace?: Json;
   /** In `whole-raft`: the lesson step whose code the run used. */

@@ -9,6 +9,7 @@ import { localNameOf, type SourceOutline, type Statement } from './recorder/stat
 import { describeListings } from './place/describe-listings.ts';
 import { findPlace, type FoundPlace, type PlacedCall, type PlaceSearch } from './place/find-place.ts';
 import { listFailure } from './place/list-failure.ts';
+import { keyEventsIn } from './transcript/event-log.ts';
 
 /** Of a longer example, only the last calls and the listed one get a whole path. */
 const CALLS_MAX = 12;
@@ -36,7 +37,7 @@ export async function findPath(
   exports: readonly string[],
   stoppingLine: number | undefined,
 ): Promise<FoundPath | undefined> {
-  const { cause, keyEvents = [] } = failure;
+  const { cause, eventLog } = failure;
   const { turns, outcome } = first.rerun;
   const isExample = !outcome.run;
   const leads = findLeads(first, failure);
@@ -51,7 +52,7 @@ export async function findPath(
   ].filter((turn) => turn !== undefined);
   const listed = isExample
     ? [...turns.keys()].slice(0, lastTurn + 1).slice(-CALLS_MAX)
-    : keyEvents.flatMap(({ number }) => first.turnNumbered(number) ?? []);
+    : keyEventsIn(eventLog).flatMap(({ number }) => first.turnNumbered(number) ?? []);
   const shown = [...new Set([...examined, ...listed])];
   const withTurns =
     examined.length > 0 ? await first.including([...new Set(examined)], [...listed, lastTurn]) : undefined;

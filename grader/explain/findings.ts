@@ -8,7 +8,7 @@ import type { RunPicture } from './diagram/picture.ts';
 import type { StoredNames } from './diagram/value-names.ts';
 import type { CallPath, ChainFacts, PathLine } from './recorder/call-path.ts';
 import type { Slip } from './slips/slip.ts';
-import type { CondensedEvent } from './transcript/condense-trace.ts';
+import type { EventLog } from './transcript/event-log.ts';
 
 /** What the search for the faulty code has found. Any kind of failure may have these fields. */
 export interface CodeFindings {
@@ -32,9 +32,11 @@ export interface CodeFindings {
   readonly asyncFunction?: string;
 }
 
-/** The few events that explain a failed run. */
+/** A failed run's events. The other fields are set once the few events that explain it have been selected. */
 export interface Story {
-  readonly keyEvents?: readonly KeyEvent[];
+  readonly eventLog?: EventLog;
+  /** A story is empty if the run has no events. */
+  readonly hasStory?: true;
   /** The number of the key event that the story is about, such as a request that got no answer. It need not be faulty. */
   readonly decidingEvent?: number;
   /** What a reader must know before the key events: the faulty nodes, and the values that letters stand for. */
@@ -95,13 +97,6 @@ type LineProof = 'throw' | 'endless-loop' | 'timeout' | 'slip' | 'type-error';
 
 /** `trial`: see `Cause`. `only-call`: no other code ran. `hidden-state`: no other function changes data outside the state. */
 type CallProof = 'trial' | 'only-call' | 'hidden-state';
-
-/** Without a `sentence`, reports show the event's `text`. */
-export interface KeyEvent extends CondensedEvent {
-  readonly sentence?: string;
-  /** The lines below the sentence: fields, prints and `notes`. */
-  readonly details?: readonly string[];
-}
 
 /** An action of the faulty call, or a change made by other handlers while it waited. */
 export interface ReportedAction {
@@ -170,6 +165,8 @@ export interface Deviation {
   readonly value?: Json;
   /** For a changed field or a missing effect: what the reference does, such as `set votedFor to S1`. */
   readonly action?: string;
+  /** For a message or reply to a node: `action` without the node. */
+  readonly withoutRecipient?: string;
 }
 
 const EFFECT_KINDS: readonly unknown[] = ['send', 'reply', 'answer', 'apply', 'decide', 'persist', 'timer'];

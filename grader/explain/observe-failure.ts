@@ -44,7 +44,8 @@ export async function observeFailure(
   const recorded = await RecordedCase.open(submission, reproduce, failure.kind === 'row');
   if (recorded?.rerun.outcome.failure === undefined) return undefined;
   const run = marksFault ? recorded.rerun.outcome.run : undefined;
-  const storyAround = (event: number | undefined): Story => (run && event !== undefined ? storyOf(run, [event]) : {});
+  const storyAround = (event: number | undefined): Story =>
+    run && event !== undefined ? storyOf(run, failure.eventLog, [event]) : {};
   const expectedEvent = (run && failure.cause?.call?.number) ?? findFaultyEvent(failure.cause, run);
   const story = storyAround(expectedEvent);
   const linesRun = describeLinesRun(failure, recorded.rerun, submission);

@@ -15,6 +15,7 @@ import './index.ts';
 import { replicasWithin, write } from './multi-paxos/script.ts';
 import { asks, learns } from './paxos/script.ts';
 import { allHoldEntry1, put, stepsWithin } from './raft/script.ts';
+import { keyEventsIn } from '../explain/transcript/event-log.ts';
 
 const { until, elect } = stepsWithin(300);
 const ignore = () => undefined;
@@ -36,7 +37,7 @@ async function stallOf(parts: object, part: string, overrides: object, scenario:
     text: stall?.lines.join('\n'),
     wrong: stall?.wrong,
     evidence: stall?.evidence,
-    keyEvents: storyOf(run).keyEvents ?? [],
+    keyEvents: keyEventsIn(storyOf(run).eventLog),
   };
 }
 
@@ -62,9 +63,9 @@ describe('Raft', () => {
     expect(text).toMatchInlineSnapshot(
       `"S1, the leader of term 2, has last log index 2, commitIndex 0. Its matchIndex is 0 for S2, 0 for S3; nextIndex is 2 for S2. S2, a follower in term 2, has last log index 2, commitIndex 0."`,
     );
-    const texts = keyEvents.map(({ text }) => text);
-    expect(texts).toContainEqual(expect.stringMatching(/^client ──put x──▶ S1$/));
-    expect(texts.at(-1)).toMatch(/──success.*▶ S1$/);
+    const texts = keyEvents.map(({ sentence }) => sentence);
+    expect(texts).toContainEqual(expect.stringMatching(/^A client asks S1.* to put x\./));
+    expect(texts.at(-1)).toMatch(/^S1.* receives success/);
   });
 
   test('shows a server that does not apply its committed entries', async () => {
@@ -121,7 +122,7 @@ describe('Multi-Paxos', () => {
       { onHeartbeat: ignore },
       { ...scenario, script: lossy as typeof script },
     );
-    expect(keyEvents.flatMap(({ notes = [] }) => notes)).toEqual(['accept(1.S1, slot 1) never reaches S2 or S3']);
+    expect(keyEvents.flatMap(({ notes }) => notes)).toEqual(['accept(1.S1, slot 1) never reaches S2 or S3']);
   });
 
   test('shows the follower if the leader has learned the slot', async () => {
@@ -185,7 +186,7 @@ test('Tendermint: tells whose votes are missing, and what the first of them did 
   const onPrevote: typeof tendermint.onPrevote = (state, vote, ctx) =>
     ctx.id === 'S1' ? tendermint.onPrevote(state, vote, ctx) : undefined;
   const { keyEvents } = await stallOf({ tendermint }, 'tendermint', { onPrevote }, { servers: 4, settleWithinMs: 500 });
-  expect(keyEvents.flatMap(({ notes = [] }) => notes)).toEqual(['no such precommit is ever sent by S2 or S3 or S4']);
+  expect(keyEvents.flatMap(({ notes }) => notes)).toEqual(['no such precommit is ever sent by S2 or S3 or S4']);
   expect(keyEvents.map(({ sentence }) => sentence)).toContainEqual(expect.stringMatching(/^S2 .*sends prevote/));
 });
 
@@ -203,7 +204,9 @@ describe('Viewstamped Replication', () => {
       Your own fields at S2, latest change first: own.collected.joined = Set {"S3"}, own.collected.logs = Map {}"
     `);
     expect(evidence).toHaveLength(2);
-    expect(keyEvents.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^S3 ──DoViewChange.*▶ S2$/));
+    expect(keyEvents.map(({ sentence }) => sentence)).toContainEqual(
+      expect.stringMatching(/^S2.* receives DoViewChange.* from S3/),
+    );
   });
 
   test('lists the responses that a recovering replica has received', async () => {

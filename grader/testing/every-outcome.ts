@@ -103,7 +103,7 @@ function tableTestFailure(): FailureFields {
       { name: 'all five hold it', got: 'result of nextCommitIndex: 2', expected: '1' },
       { name: 'nobody else does', got: 'it never answers' },
     ],
-    schedule: ['S1 with log [1,2,4]', 'nextCommitIndex(commitIndex 1)'],
+    schedule: ['S1 with log [1, 2, 4]', 'nextCommitIndex(commitIndex 1)'],
   };
 }
 

@@ -23,6 +23,8 @@ export interface StepDifference
   readonly fields: readonly string[];
   /** Whether the other run differs only by doing less, or can't be compared at this step. */
   readonly otherDoesLess: boolean;
+  /** Set if the other run's differing values include NaN. */
+  readonly otherHasNaN?: boolean;
 }
 
 /**
@@ -182,14 +184,17 @@ function withoutDiskSteps(steps: readonly StepRecord[]): readonly StepRecord[] {
 }
 
 type Mismatch = Required<Pick<StepDifference, 'did' | 'should' | 'fields'>> &
-  Pick<StepDifference, 'deviations' | 'contrasts'>;
+  Pick<StepDifference, 'deviations' | 'contrasts' | 'otherHasNaN'>;
 
 const DEVIATIONS_MAX = 8;
 
 function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences = false): Mismatch | undefined {
   if (step.threw !== undefined)
-    return other.threw === undefined ? { did: step.threw, should: describeResult(other), fields: [] } : undefined;
-  if (other.threw !== undefined) return { did: describeResult(step), should: other.threw, fields: [] };
+    return other.threw === undefined
+      ? { did: step.threw, should: describeResult(other), fields: [], otherHasNaN: hasNaN(other.result) }
+      : undefined;
+  if (other.threw !== undefined)
+    return { did: describeResult(step), should: other.threw, fields: [], otherHasNaN: hasNaN(other.threw) };
   if (usesOtherRepresentation(step, other)) return undefined;
   const pairs = [
     ...diffResults(step, other),
@@ -207,6 +212,7 @@ function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences
         did: wording('did'),
         should: wording('should'),
         fields: [...new Set(pairs.flatMap(({ fields }) => fields))],
+        otherHasNaN: shown.some(({ otherHasNaN }) => otherHasNaN),
         deviations: shown.flatMap(({ deviations = [] }) => deviations).slice(0, DEVIATIONS_MAX),
         contrasts: shown
           .slice(0, DEVIATIONS_MAX)
@@ -241,13 +247,13 @@ function diffResults(step: StepRecord, other: StepRecord): readonly Mismatch[] {
   const fields = isObject(actual) && isObject(expected) ? differingKeys(actual, expected) : [];
   const { path, is, should } = findDifferingPath(actual, expected);
   const deviations: readonly Deviation[] = [{ kind: 'result' }];
-  if (path === '') return [{ did: describeResult(step), should: describeResult(other), fields, deviations }];
+  const facts = { fields, deviations, otherHasNaN: hasNaN(should) };
+  if (path === '') return [{ did: describeResult(step), should: describeResult(other), ...facts }];
   return [
     {
       did: `returns ${path} ${comparableValue(is ?? null)}`,
       should: `returns ${path} ${comparableValue(should ?? null)}`,
-      fields,
-      deviations,
+      ...facts,
     },
   ];
 }
@@ -342,9 +348,14 @@ function describeBothValues(
   textOf: (value: unknown) => string = comparableValue,
 ): Omit<Mismatch, 'fields'> {
   if (textOf(got ?? null) !== textOf(should ?? null))
-    return { did: describeChange(path, previous, got, textOf), should: describeChange(path, previous, should, textOf) };
+    return {
+      did: describeChange(path, previous, got, textOf),
+      should: describeChange(path, previous, should, textOf),
+      otherHasNaN: hasNaN(should),
+    };
   const inner = findDifferingPath(got, should, path);
   return {
+    otherHasNaN: hasNaN(inner.should),
     did: describeChange(inner.path, undefined, inner.is, comparableValue),
     should: describeChange(inner.path, undefined, inner.should, comparableValue),
   };
@@ -353,6 +364,12 @@ function describeBothValues(
 function describeChange(path: string, previous: unknown, got: unknown, textOf: (value: unknown) => string): string {
   if (previous === undefined) return `${path} is ${textOf(got ?? null)}`;
   return isEqual(previous, got) ? `${path} stays ${textOf(got ?? null)}` : `${path} becomes ${textOf(got ?? null)}`;
+}
+
+/** Also finds a NaN that the code has made part of a string, such as a key. */
+function hasNaN(value: unknown): boolean {
+  if (!isObject(value)) return typeof value === 'string' ? value.includes('NaN') : Number.isNaN(value);
+  return (value instanceof Map || value instanceof Set ? [...value] : Object.entries(value).flat()).some(hasNaN);
 }
 
 const isWrite = ({ kind }: EmittedEffect): boolean => kind === 'persist';
@@ -396,12 +413,13 @@ function diffEffects(step: StepRecord, other: StepRecord, inAnyOrder: boolean): 
           ? describe(missing, all)
           : joinPhrases(extra.map((one) => describeMissingEffect(one, others))),
       fields,
+      otherHasNaN: hasNaN(missing),
       deviations: [
         ...extra.map((value): Deviation => ({ kind: 'extra-effect', ...toBoundedJson({ value }) })),
         ...missing.map((value): Deviation => ({
           kind: 'missing-effect',
           ...toBoundedJson({ value }),
-          action: describeAction(value),
+          ...describeAction(value),
         })),
       ],
     },
@@ -465,20 +483,21 @@ function describeEffect(effect: EmittedEffect, sender?: string): Phrase {
 }
 
 /** Completes the sentence "The call does not ...". */
-function describeAction(effect: EmittedEffect): string {
+function describeAction(effect: EmittedEffect): Pick<Deviation, 'action' | 'withoutRecipient'> {
   switch (effect.kind) {
     case 'send':
-      return `send ${effect.message.type} to ${effect.to}`;
-    case 'reply':
-      return `reply to ${effect.to}`;
+    case 'reply': {
+      const withoutRecipient = effect.kind === 'send' ? `send ${effect.message.type}` : 'reply';
+      return { action: `${withoutRecipient} to ${effect.to}`, withoutRecipient };
+    }
     case 'answer':
-      return 'reply to the client';
+      return { action: 'reply to the client' };
     case 'persist':
-      return 'write to disk (ctx.persist())';
+      return { action: 'write to disk (ctx.persist())' };
     case 'apply':
-      return `apply entry ${effect.index}`;
+      return { action: `apply entry ${effect.index}` };
     case 'decide':
-      return `decide ${comparableValue(effect.value)}`;
+      return { action: `decide ${comparableValue(effect.value)}` };
   }
 }
 
@@ -486,7 +505,7 @@ function describeMissingEffect(effect: EmittedEffect, emitted: readonly EmittedE
   switch (effect.kind) {
     case 'send': {
       if (!sendsType(emitted, effect.message.type)) return [`sends no ${effect.message.type}`, '', ''];
-      const hasSimilar = emitted.some((one) => describeAction(one) === describeAction(effect));
+      const hasSimilar = emitted.some((one) => isEqual(describeAction(one), describeAction(effect)));
       return [`sends no ${hasSimilar ? 'other ' : ''}${effect.message.type} to`, effect.to, ''];
     }
     case 'reply':

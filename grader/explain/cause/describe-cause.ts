@@ -82,8 +82,9 @@ export function toCauseFields({
   of: _of,
   stepNumber: _stepNumber,
   otherDoesLess: _otherDoesLess,
+  otherHasNaN: _otherHasNaN,
   ...fields
-}: StepDifference): Omit<StepDifference, 'of' | 'stepNumber' | 'otherDoesLess'> {
+}: StepDifference): Omit<StepDifference, 'of' | 'stepNumber' | 'otherDoesLess' | 'otherHasNaN'> {
   return fields;
 }
 

@@ -301,7 +301,7 @@ async function findFixingFunction(
 
 /** The reference computes NaN only from data in the submission's own format, which may well be correct. */
 function misreadsData(failed: RerunOutcome, trial: RerunOutcome): boolean {
-  return firstDifference(failed.steps, trial.steps)?.should?.includes('NaN') ?? false;
+  return firstDifference(failed.steps, trial.steps)?.otherHasNaN ?? false;
 }
 
 /**

@@ -19,6 +19,6 @@ function isOmission({ kind, action, changed, value }: Deviation): boolean {
 }
 
 /** The same action for several peers counts as one. */
-function subjectOf({ field, action = '' }: Deviation): string {
-  return field ?? action.replace(/ to \w+$/, '');
+function subjectOf({ field, action, withoutRecipient }: Deviation): string | undefined {
+  return field ?? withoutRecipient ?? action;
 }

@@ -3,6 +3,7 @@ import type { NodeId } from '../../harness/node/node.ts';
 import { isNumberedEvent } from '../../harness/trace/events.ts';
 import type { WrongFact, Action } from '../../harness/trace/wrong-fact.ts';
 import type { Failure } from '../failure.ts';
+import { keyEventsIn } from '../transcript/event-log.ts';
 import type { RecordedCase } from '../recorder/recorded-case.ts';
 import type { RecordedAction } from '../recorder/recording.ts';
 import { pathKeyOf } from '../recorder/state-paths.ts';
@@ -22,7 +23,7 @@ export interface Lead {
 
 /** Lists where a failure's explanation may start, the most direct first. */
 export function findLeads(recorded: RecordedCase, failure: Failure): readonly Lead[] {
-  const { decidingEvent, keyEvents = [], events } = failure;
+  const { decidingEvent, eventLog, events } = failure;
   const { turns, outcome } = recorded.rerun;
   const { run } = outcome;
   // The whole test was repeated. If it explores many runs, its last step need not belong to the one that is shown.
@@ -48,7 +49,9 @@ export function findLeads(recorded: RecordedCase, failure: Failure): readonly Le
     ...(outcome.breaksInvariant && decidingEvent !== events ? leadAt(recorded.turnNumbered(decidingEvent)) : []),
     ...(fact && turn >= 0 ? [{ fact, node: recorded.nodeOf(turn), since, turn }] : []),
     ...leadAt(recorded.turnNumbered(decidingEvent)),
-    ...keyEvents.toReversed().flatMap(({ number }) => leadAt(recorded.turnNumbered(number))),
+    ...keyEventsIn(eventLog)
+      .toReversed()
+      .flatMap(({ number }) => leadAt(recorded.turnNumbered(number))),
     ...leadAt(lastWithCode()),
   ];
 }

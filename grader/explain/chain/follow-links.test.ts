@@ -13,7 +13,7 @@ function nearestLines(graph: ExecutionGraph, links: readonly ReachedLink[]) {
     .filter((link) => link.step.statement.kind !== 'entry' && !(link.parent && passesOn(link)))
     .filter((link) => link.distance <= 1 || !isPassedCheck(link))
     .map((link) => ({ ...link, ...describeLink(graph, link) }))
-    .filter(({ note, parent }) => note ?? !parent)
+    .filter(({ notes, parent }) => notes.length > 0 || !parent)
     .filter(({ step }, i, all) => all.findIndex((other) => other.step.statement.line === step.statement.line) === i)
     .slice(0, 5)
     .sort((a, b) => graph.completionOf(a.step) - graph.completionOf(b.step));

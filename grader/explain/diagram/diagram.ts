@@ -82,7 +82,7 @@ export interface DiagramRow {
   /** Those of `lines` that show what the learner's code printed. */
   readonly prints?: readonly string[];
   /** What the node did, as phrases that follow its name, such as `commits entry 4`. */
-  readonly outcomes?: readonly string[];
+  readonly outcomes?: readonly Outcome[];
   /** The full transcript of the event and its effects. */
   readonly lines: readonly string[];
   /** Set if a disk write completed. */
@@ -95,6 +95,9 @@ export interface DiagramRow {
   /** In a played run, the learner's functions that the event called. */
   readonly calls?: readonly string[];
 }
+
+/** A server's reply to a client is in parts, because a sentence may have named the request already. */
+export type Outcome = string | { readonly request: string; readonly reply: string };
 
 /** The changes to a node in one row. */
 export interface NodeChange {

@@ -20,6 +20,7 @@ import {
   type RowKind,
   type DiagramRow,
   type NodeChange,
+  type Outcome,
   type Partition,
   type RunningTimer,
   type Arrow,
@@ -42,7 +43,7 @@ import { messageIn, ValueNames } from './value-names.ts';
 import type { Mutable } from '../../base/utility-types.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
-type RowDraft = Mutable<DiagramRow> & { lines: string[]; rawLines: string[]; results?: readonly string[] };
+type RowDraft = Mutable<DiagramRow> & { lines: string[]; rawLines: string[]; results?: readonly Outcome[] };
 export type DrawnRun = Omit<DiagramPatch, 'ending'> & { readonly lastRowByNode: ReadonlyMap<string, number> };
 
 /** A sentence names only this many of a row's last applies, decisions and replies to clients. */
@@ -289,7 +290,7 @@ export class DiagramBuilder {
     if (departure.kind === 'answer' || departure.kind === 'apply' || departure.kind === 'decide') {
       const takesPriority = departure.kind === 'decide' || row.effect === undefined;
       if (takesPriority && row.label !== effectLabel(departure)) this.#showEffect(effectLabel(departure));
-      const result = this.#names.rename(describeResult(node, departure));
+      const result = describeResult(node, departure, this.#names.rename);
       row.results = [...(row.results ?? []), result].slice(-RESULTS_MAX);
       return;
     }
@@ -448,8 +449,10 @@ export class DiagramBuilder {
   }
 }
 
-function compareOutcomes(a: string, b: string): number {
-  return Number(a.startsWith('then ')) - Number(b.startsWith('then '));
+/** An adapter begins a phrase with `then` if it follows the step's results. */
+function compareOutcomes(a: Outcome, b: Outcome): number {
+  const isLate = (outcome: Outcome): boolean => typeof outcome === 'string' && outcome.startsWith('then ');
+  return Number(isLate(a)) - Number(isLate(b));
 }
 
 function rowKindOf(trigger: NodeEvent): RowKind {

@@ -1,12 +1,19 @@
 import type { KvReply } from '../../harness/node/kv.ts';
-import type { Message } from '../../harness/node/node.ts';
+import { isClient, type Message } from '../../harness/node/node.ts';
 import { findInPresentations, adapterOf } from '../../harness/protocol/registry.ts';
 import type { ReceivedVote, DigestNamer, MessageToken } from '../../harness/protocol/diagram-adapter.ts';
 import type { TraceEvent, EmittedEffect } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import type { StateChange } from '../../harness/protocol/state-change.ts';
-import { describeMessage, describeMessageFrom, describeReply } from '../transcript/describe.ts';
+import {
+  describeClientReply,
+  describeMessage,
+  describeMessageFrom,
+  describeReply,
+  describeRequest,
+} from '../transcript/describe.ts';
 import { changesOf, describeEffect } from '../transcript/describe-event.ts';
+import type { Outcome } from './diagram.ts';
 import { messageIn } from './value-names.ts';
 
 /** Returns a short label for a message's arrow. */
@@ -67,11 +74,13 @@ export function phraseOf(
 }
 
 /** Describes an apply, a decision or a reply to a client, as a phrase that follows the node's name. */
-export function describeResult(node: string, effect: EmittedEffect): string {
+export function describeResult(node: string, effect: EmittedEffect, rename: (text: string) => string): Outcome {
+  if (effect.kind === 'answer' && !isClient(node))
+    return { request: rename(describeRequest(effect.request)), reply: rename(describeClientReply(effect.reply)) };
   const applied =
     effect.kind === 'apply'
       ? (findInPresentations(({ adapter }) => adapter.applied?.(effect)) ??
         findInPresentations(({ adapter }) => adapter.appliedOutcome?.(effect)))
       : undefined;
-  return applied ?? describeEffect(node, effect);
+  return rename(applied ?? describeEffect(node, effect));
 }

@@ -22,10 +22,10 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string
     return text.endsWith('?') ? text : `${text}.`;
   }
   const aside = outcomes || !effectKind || effectKind === 'action' || effect === '' ? '' : ` (${effect})`;
-  const actions = [...changesOf(row), ...describeSends(index, rowIndex, isCutOff)];
+  const request = opening.kind === 'phrase' && !isClient(name) ? opening.request : undefined;
+  const actions = [...changesOf(row, request), ...describeSends(index, rowIndex, isCutOff)];
   const subject = title === undefined ? name : `${name}, ${title},`;
-  if (opening.kind === 'phrase' && opening.request !== undefined && !isClient(name))
-    return describeRequestAt(name, subject, opening.request, actions, aside);
+  if (request !== undefined) return describeRequestAt(name, subject, request, actions, aside);
   if (opening.kind === 'timer' || opening.kind === 'timeout') {
     const verb = opening.kind === 'timer' ? 'fires' : 'expires';
     const owner = title === undefined ? `${name}'s` : `At ${subject} the`;
@@ -65,9 +65,10 @@ export function briefSentenceOf(
   const firstFitting = (...sentences: readonly string[]): string | undefined =>
     [whole, ...sentences].find(({ length }) => length <= lengthMax);
   if (opening.kind === 'phrase' && opening.request !== undefined) {
+    const actions = main === sends ? sends : changesOf(row, opening.request);
     const asked = isClient(name)
       ? say([opening.text, ...main])
-      : describeRequestAt(name, title ? `${name}, ${title},` : name, opening.request, main);
+      : describeRequestAt(name, title ? `${name}, ${title},` : name, opening.request, actions);
     const ending = main.join().includes(opening.request) ? '' : ` for “${opening.request}”`;
     return firstFitting(asked, say(main, ending), say(main, ending, name)) ?? asked;
   }
@@ -76,7 +77,7 @@ export function briefSentenceOf(
   return firstFitting(say([...trigger, ...main]), say([...changes, ...sends]), say(main)) ?? say(main);
 }
 
-/** Tells a client's request, and then what the server does. Its reply needn't repeat the request. */
+/** Tells a client's request, and then what the server does. */
 function describeRequestAt(
   name: string,
   subject: string,
@@ -84,13 +85,18 @@ function describeRequestAt(
   actions: readonly string[],
   aside = '',
 ): string {
-  const phrases = actions.map((action) => action.replace(clientReplyLead(request), 'replies with '));
   const asked = `A client asks ${subject} to ${request}${aside}.`;
-  return phrases.length === 0 ? asked : `${asked} ${name} ${joinWithAnd(phrases)}.`;
+  return actions.length === 0 ? asked : `${asked} ${name} ${joinWithAnd(actions)}.`;
 }
 
-function changesOf({ outcomes, effect = '', effectKind }: DiagramRow): readonly string[] {
-  return outcomes ?? (effectKind === 'action' ? [effect] : []);
+/** A reply doesn't repeat a request that the sentence has `named`. */
+function changesOf({ outcomes, effect = '', effectKind }: DiagramRow, named?: string): readonly string[] {
+  if (!outcomes) return effectKind === 'action' ? [effect] : [];
+  return outcomes.map((outcome) => {
+    if (typeof outcome === 'string') return outcome;
+    const { request, reply } = outcome;
+    return request === named ? `replies with ${reply}` : clientReplyLead(request) + reply;
+  });
 }
 
 function describeArrival(index: DiagramIndex, rowIndex: number, { label }: DiagramRow): string {

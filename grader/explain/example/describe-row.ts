@@ -9,10 +9,10 @@ import { adapterOf } from '../../harness/protocol/registry.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { Placeholder, type CallOutcome, type Row } from '../../harness/suite/row.ts';
-import type { LoggedEvent } from '../transcript/event-log.ts';
+import type { LogRow } from '../transcript/event-log.ts';
 
 /** Describes a row in full. */
-export function describeRow(original: Row): readonly LoggedEvent[] {
+export function describeRow(original: Row): readonly LogRow[] {
   if (original.shown) return original.shown.map((line) => (typeof line === 'string' ? { text: line } : line));
   const row = withExplicitArguments(original);
   const fields = describeFields(row.state ?? {});
@@ -120,12 +120,23 @@ function shortFormOf(fields: StateCopy, field: string): string | undefined {
   }
 }
 
-/** Lists the terms of entries. Ten or more equal ones, which nobody can count by eye, become `[1 (20 times) 2]`. */
+/** Nobody can count this many equal terms by eye. */
+const FOLDED_TERMS_MIN = 10;
+
+/** Lists the terms of entries. Many equal ones become `[1 (20 times) 2]`. */
 function describeTerms(entries: readonly { readonly term?: unknown }[]): string {
-  return `[${entries.map(({ term }) => valueText(term)).join(' ')}]`.replaceAll(
-    /\b(\d+)(?: \1\b){9,}/g,
-    (run, term: string) => `${term} (${run.split(' ').length} times)`,
+  const runs: { readonly term: unknown; count: number }[] = [];
+  for (const { term } of entries) {
+    const last = runs.at(-1);
+    if (last && last.term === term) last.count++;
+    else runs.push({ term, count: 1 });
+  }
+  const texts = runs.flatMap(({ term, count }) =>
+    typeof term === 'number' && count >= FOLDED_TERMS_MIN
+      ? `${term} (${count} times)`
+      : Array<string>(count).fill(valueText(term)),
   );
+  return `[${texts.join(' ')}]`;
 }
 
 function describeInput(input: unknown): string {

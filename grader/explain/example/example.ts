@@ -1,10 +1,11 @@
 import type { StoredNames } from '../../explain/diagram/value-names.ts';
-import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { valueText } from '../../harness/protocol/value-text.ts';
+import { isEqual, isObject, isRecord } from '../../harness/kernel/plain.ts';
+import { abridgedValue, valueText } from '../../harness/protocol/value-text.ts';
 import type { FailedRowCase, Focus } from '../../harness/suite/failed-case.ts';
 import type { ShownLine } from '../../harness/suite/problem.ts';
 import type { DescribedRow, ExampleLine } from '../failure.ts';
 import { timeColumn } from '../transcript/event-log.ts';
+import { readableText } from '../transcript/quoted-values.ts';
 import { partsOf } from './call-parts.ts';
 import { countingPrefix, foldCounting, foldCalls } from './fold-calls.ts';
 import { renamerOf, digestNamesOf } from './digest-names.ts';
@@ -54,7 +55,8 @@ export function exampleOf(
   { got = '', valueNames }: Context = {},
 ): readonly ExampleLine[] {
   const rename = renamerOf(valueNames);
-  if (shown) return linesThrough(shown.map(textOfShownLine), wrongStep).map((text) => ({ text: rename(text) }));
+  if (shown)
+    return linesThrough(shown.map(textOfShownLine), wrongStep).map((text) => ({ text: readableText(rename(text)) }));
   const row = withExplicitArguments(original, outcomes);
   const describeFields = (state: object): readonly { name: string; text: string }[] =>
     Object.entries(state).map(([name, value]) => ({
@@ -68,15 +70,28 @@ export function exampleOf(
     const { remark, ...rest } = partsOf(call, distinctions[i] ?? '', rename);
     return { ...rest, remark: remark + interruptionAt(row, i) };
   });
+  const abridge = abridgerOf(calls);
   const state = { lead: `${row.self ?? 'S1'} with `, fields: describeFields(row.state ?? {}) };
   return [
     ...(state.fields.length === 0 ? [] : [{ text: state.lead + joinFields(state.fields), state }]),
     ...commandLines(row.state ?? {}, outcomes, got),
     ...foldCalls(parts, (i) => changes[i]?.length !== 0).flatMap(({ start, length, text }) => [
       ...(changes[start]?.length ? [{ text: `meanwhile ${joinFields(changes[start])}` }] : []),
-      { ...(row.calls.length > 1 && { call: start + 1 }), ...(length > 1 && { lastCall: start + length }), text },
+      {
+        ...(row.calls.length > 1 && { call: start + 1 }),
+        ...(length > 1 && { lastCall: start + length }),
+        text: abridge(text),
+      },
     ]),
   ];
+}
+
+/** Returns a function that abridges the long strings of these calls, even where a protocol's notation quotes them. */
+function abridgerOf(calls: readonly Call[]): (text: string) => string {
+  const stringsIn = (value: unknown): readonly string[] =>
+    isObject(value) ? Object.entries(value).flat().flatMap(stringsIn) : typeof value === 'string' ? [value] : [];
+  const long = [...new Set(stringsIn(calls))].filter((one) => abridgedValue(one) !== valueText(one));
+  return (text) => long.reduce((shown, one) => shown.replaceAll(valueText(one), () => abridgedValue(one)), text);
 }
 
 export function joinFields(fields: readonly { readonly text: string }[]): string {

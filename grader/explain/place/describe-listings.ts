@@ -1,6 +1,6 @@
 import { clip } from '../../harness/protocol/value-text.ts';
 import { isInside, type Step } from '../chain/execution-graph.ts';
-import type { CallPath, PathLine, ValueOrigin } from '../recorder/call-path.ts';
+import { valueFact, type CallPath, type PathLine, type ValueOrigin } from '../recorder/call-path.ts';
 import { withoutRepeatedOrigins, type RecordedCase } from '../recorder/recorded-case.ts';
 import type { StepPosition } from '../recorder/recording.ts';
 import { overlaps, type StatePath } from '../recorder/state-paths.ts';
@@ -97,18 +97,17 @@ function leftoverOriginOf(recorded: RecordedCase, { leftover: write }: ListedLin
  * Chooses among the origins that a whole path has. A listing gives those of the values that its notes state, and of the
  * data on which a test or a result rests. Without a line to follow, a value that nothing has set may still be the fault.
  */
-function originsOf(recorded: RecordedCase, { executions, note = '', isContext }: ListedLine): readonly ValueOrigin[] {
+function originsOf(recorded: RecordedCase, { executions, notes, isContext }: ListedLine): readonly ValueOrigin[] {
   const all = executions.flatMap((step) => recorded.originsOf(step));
   const isTest = executions.some(({ statement }) => statement.kind === 'condition');
   if (isContext) return all.filter(({ line, value }) => isTest && line !== undefined && value !== undefined).slice(-1);
-  const facts = note.split('; ');
   const informative = all.filter(
     ({ name, value, line, kind, number }) =>
       line !== undefined ||
-      facts.includes(`${name} is ${value}`) ||
+      notes.includes(valueFact(name, value)) ||
       (kind === 'start' && (value === 'undefined' || number !== undefined)),
   );
-  const named = informative.filter(({ name }) => note.includes(name));
+  const named = informative.filter(({ name }) => notes.some((note) => note.includes(name)));
   const isAction = executions.some(({ changes, actions }) => changes.length + actions.length > 0);
   return (named.length > 0 || isAction ? named : informative.toReversed()).slice(0, ORIGINS_PER_LINE_MAX);
 }

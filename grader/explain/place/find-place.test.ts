@@ -114,7 +114,7 @@ describe('a line that throws', () => {
     expect(claimOf(found)).toEqual({ kind: 'call', proof: 'trial', function: 'clear', call: 1 });
     expect(found.listings.at(-1)).toMatchObject({
       stops: true,
-      lines: [{ line: 5, note: expect.stringMatching(/throws$/) as unknown }],
+      lines: [{ line: 5, notes: expect.arrayContaining(['throws']) as unknown }],
     });
   });
 

@@ -26,8 +26,8 @@ test('lists each line that ran once, in the order of the source, with the iterat
   const lines = await listingOf(source, { next: {}, other: 0 }, ['a', 'bb', 'ccc'], wrong.state('next', 'bb'));
   expect(lines.map(({ line }) => line)).toEqual([2, 4, 5, 6]);
   expect(lines[1]).toMatchObject({ iteration: { nth: 2, of: 3 } });
-  expect(lines[2]).toMatchObject({ note: 'next.bb becomes 2', rank: 0 });
-  expect(lines[3]).toMatchObject({ note: 'other 0 → 1', isContext: true });
+  expect(lines[2]).toMatchObject({ notes: ['next.bb becomes 2'], rank: 0 });
+  expect(lines[3]).toMatchObject({ notes: ['other 0 → 1'], isContext: true });
 });
 
 test("the line that consumes an iterator does not count the calls of the iterator's callback", async () => {
@@ -52,7 +52,7 @@ test.each([
     state.ids = ids;
   }`;
   const lines = await listingOf(source, { ids: [] }, 3, wrong.state('ids'));
-  expect(lines.slice(0, 2).map((line) => line.note)).toEqual(['ids = [3]', note]);
+  expect(lines.slice(0, 2).map((line) => line.notes.join('; '))).toEqual(['ids = [3]', note]);
 });
 
 const withHelpers = `export function double(n) {
@@ -92,7 +92,7 @@ test("a later iteration does not show the counter's first value", async () => {
   const source = 'export function f(state) {\nfor (let i = 0; i < 3; i++)\nstate.n = i;\n}';
   const [header] = await listingOf(source, { n: 0 }, 0, wrong.state('n'));
   expect(header?.iteration).toEqual({ nth: 3, of: 3 });
-  expect(header?.note ?? '').not.toContain('i = 0');
+  expect(header?.notes.join() ?? '').not.toContain('i = 0');
 });
 
 test('each branch of a chain of else-if has its own line', async () => {

@@ -1,3 +1,4 @@
+import { isEqual } from '../../harness/kernel/plain.ts';
 import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { createsOnDemand } from '../chain/follow-links.ts';
 import {
@@ -9,6 +10,7 @@ import {
   type Link,
   type ReachedLink,
 } from '../chain/link.ts';
+import { joinNotes } from '../recorder/call-path.ts';
 import { JAVASCRIPT_ERRORS } from '../recorder/javascript-errors.ts';
 import { spansLine } from '../recorder/statements.ts';
 import { choosePass, type Pass } from './choose-pass.ts';
@@ -173,9 +175,13 @@ function listPass(
       ({ pitfall }) => pitfall && (link !== undefined || pitfall.kind !== 'return-in-for-each'),
     );
     const step =
-      link?.step ?? withPitfall ?? executions.findLast((one) => briefNote(graph, one, source)) ?? executions[0];
+      link?.step ??
+      withPitfall ??
+      executions.findLast((one) => briefNotes(graph, one, source).length > 0) ??
+      executions[0];
     const text = (link ?? withPitfall) && describeLink(graph, link ?? { step });
-    const isWordy = link !== undefined && isPassedCheck(link) && (text?.note?.length ?? 0) > CHECK_NOTE_LENGTH_MAX;
+    const isWordy =
+      link !== undefined && isPassedCheck(link) && joinNotes(text?.notes ?? []).length > CHECK_NOTE_LENGTH_MAX;
     const isKey = withPitfall !== undefined || (link !== undefined && position < keyCount && !isWordy);
     const helpers = frames.filter((frame) => executions.some((one) => isCalledBy(frame, one)));
     const calling = links.findIndex((other) => helpers.some((frame) => isInside(other.step, frame)));
@@ -193,7 +199,7 @@ function listPass(
       step,
       executions,
       line: text?.line ?? step.statement.line,
-      note: isKey ? text?.note : iteration && step.statement.isLoop ? undefined : briefNote(graph, step, source),
+      notes: isKey ? (text?.notes ?? []) : iteration && step.statement.isLoop ? [] : briefNotes(graph, step, source),
       rank: Math.min(
         ownRank,
         calling < 0 ? Infinity : Math.max(calling, CALLER_RANK_MIN),
@@ -206,7 +212,7 @@ function listPass(
     };
   });
   return lines.map((line, i) =>
-    repeatsValue(line, lines[i - 1]) ? { ...line, note: briefNote(graph, line.step, source) } : line,
+    repeatsValue(line, lines[i - 1]) ? { ...line, notes: briefNotes(graph, line.step, source) } : line,
   );
 }
 
@@ -226,13 +232,13 @@ function isCalledBy({ caller }: Step, other: Step): boolean {
 }
 
 /** Whether a condition's note would only give the variable that the line above has just defined and shown. */
-function repeatsValue({ step, note }: ListedLine, above: ListedLine | undefined): boolean {
+function repeatsValue({ step, notes }: ListedLine, above: ListedLine | undefined): boolean {
   const { kind, reads } = step.statement;
-  if (kind !== 'condition' || reads.length !== 1 || note !== step.summary || !above?.note) return false;
+  if (kind !== 'condition' || reads.length !== 1 || !isEqual(notes, step.summary ?? []) || !above) return false;
   const { statement, summary, call } = above.step;
   return (
     call === step.call &&
-    above.note === summary &&
+    isEqual(above.notes, summary) &&
     statement.kind === 'definition' &&
     statement.variables?.[0] === reads[0]
   );
@@ -259,14 +265,14 @@ function lineOf(step: Step): number {
 }
 
 /** Says only which way a branch went, or what a statement did. */
-function briefNote(graph: ExecutionGraph, step: Step, source: readonly string[]): string | undefined {
+function briefNotes(graph: ExecutionGraph, step: Step, source: readonly string[]): readonly string[] {
   const { statement, isTruthy, changes, actions } = step;
-  if (graph.isInterrupted(step)) return describeWait(step);
-  if (statement.kind === 'item') return step.summary;
+  if (graph.isInterrupted(step)) return [describeWait(step)];
+  if (statement.kind === 'item') return step.summary ?? [];
   const [effect] = [...changes, ...actions.filter(({ kind }) => kind !== 'persist')];
-  if (statement.kind !== 'condition' || isTruthy === undefined) return effect?.text;
+  if (statement.kind !== 'condition' || isTruthy === undefined) return effect ? [effect.text] : [];
   // After `if (…) return;`, a bare `false` would read as the result.
-  return source[statement.lastLine - 1]?.trimEnd().endsWith('{') ? String(isTruthy) : `condition is ${isTruthy}`;
+  return [source[statement.lastLine - 1]?.trimEnd().endsWith('{') ? String(isTruthy) : `condition is ${isTruthy}`];
 }
 
 export interface FailureListing extends Listing {

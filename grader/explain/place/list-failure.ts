@@ -122,7 +122,7 @@ function listStop(graph: ExecutionGraph, stop: Step, source: readonly string[]):
 
 /** The recorder's own words for a statement that didn't finish give way to the note. */
 function withNote(line: ListedLine, note: string | undefined, side: 'before' | 'after'): ListedLine {
-  const own = (line.note?.split('; ') ?? []).filter((part) => part !== note && part !== ENDLESS_WAIT);
+  const own = line.notes.filter((part) => part !== note && part !== ENDLESS_WAIT);
   const added = note === undefined || own.some((part) => part.includes(note)) ? [] : [note];
-  return { ...line, note: (side === 'before' ? [...added, ...own] : [...own, ...added]).join('; ') };
+  return { ...line, notes: side === 'before' ? [...added, ...own] : [...own, ...added] };
 }

@@ -37,7 +37,7 @@ export function withWrites(
     keep(
       step,
       () => ({ ...listAround(write.graph, { step, note }, source, true), write }),
-      (line) => (line.isContext ? { note } : {}),
+      (line) => (line.isContext ? { notes: [note] } : {}),
     );
   }
   return all;

@@ -25,7 +25,7 @@ export interface ListedLine
 }
 
 export function describeListedLine(
-  { step: _, leftover: _leftover, executions, note, ...listed }: ListedLine,
+  { step: _, leftover: _leftover, executions, ...listed }: ListedLine,
   source: readonly string[],
 ): PathLine {
   const line = Math.min(...executions.map(({ statement }) => statement.line));
@@ -38,7 +38,6 @@ export function describeListedLine(
       ? { line, lastLine, text: whole }
       : { lastLine: listed.line, text: single }),
     depth: indentOf(source[line - 1]),
-    notes: note ? [note] : [],
   };
 }
 

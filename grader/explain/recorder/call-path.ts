@@ -68,7 +68,7 @@ export interface PathLine {
   readonly text: string;
   /** In a whole path: 0 in the function that the grader called, and one more in each helper. In a listing: the blocks around it. */
   readonly depth: number;
-  /** Operands and results, and then what was changed, sent or returned. */
+  /** Operands and results, and then what was changed, sent or returned. Each note is one fact. */
   readonly notes: readonly string[];
   /** Where the line's values from the state came from. */
   readonly origins?: readonly ValueOrigin[];
@@ -92,6 +92,15 @@ export interface PathLine {
   readonly isContext?: true;
   /** Set in a listing if the line wrote a value on which the failure rests, or reads one of an earlier era. It is never folded. */
   readonly isKept?: true;
+}
+
+/** Returns the note that states a value. */
+export function valueFact(name: string, value: string | undefined): string {
+  return `${name} is ${value}`;
+}
+
+export function joinNotes(notes: readonly string[]): string {
+  return notes.join('; ');
 }
 
 /** A value is `created` together with the object that holds it. */

@@ -1,5 +1,6 @@
 import { isObject, isRecord } from '../../harness/kernel/plain.ts';
 import { clip } from '../../harness/protocol/value-text.ts';
+import { valueFact } from './call-path.ts';
 import { copyText, isOpaqueInstance, Opaque, PROMISE, type Copy } from '../../harness/protocol/safe-copy.ts';
 import {
   decidingOperands,
@@ -56,10 +57,11 @@ export function describeStatement(
 
 /** The one thing to say about an execution, apart from its changes and effects. */
 export interface Summary {
-  readonly text?: string | undefined;
+  /** One fact, or one for each test that decided a condition. */
+  readonly facts: readonly string[];
   /** The line of the operand that it is about. */
   readonly line?: number | undefined;
-  readonly oddity?: string | undefined;
+  readonly oddity?: readonly string[] | undefined;
 }
 
 export function summarizeStatement(statement: Statement, values: ObservedValues): Summary {
@@ -74,6 +76,8 @@ export function nameOfOperand(operand: Expression, values: ObservedValues): stri
 
 class StatementDescriber {
   readonly #values: ObservedValues;
+  /** The facts so far whose last value is undefined. */
+  readonly #undefinedFacts = new Set<string>();
 
   constructor(values: ObservedValues) {
     this.#values = values;
@@ -123,7 +127,7 @@ class StatementDescriber {
     });
     const targets = target ? [this.expand(target)] : variables;
     const names = this.#values.result ? targets.slice(0, defined.length) : [];
-    return [...read, ...names.map((name, i) => [name, `${name} is ${copyText(defined[i], VALUE_LENGTH)}`] as const)];
+    return [...read, ...names.map((name, i) => [name, valueFact(name, copyText(defined[i], VALUE_LENGTH))] as const)];
   }
 
   summarize(statement: Statement): Summary {
@@ -132,30 +136,29 @@ class StatementDescriber {
     if (!expression || !result) {
       const facts = kind === 'item' || expression ? this.describe(statement, false) : [];
       const text =
-        kind === 'item' ? facts.join(', ') : (facts.findLast((fact) => fact.endsWith(' undefined')) ?? facts.at(-1));
-      return { text };
+        kind === 'item' ? facts.join(', ') : (facts.findLast((fact) => this.#undefinedFacts.has(fact)) ?? facts.at(-1));
+      return { facts: listOf(text) };
     }
     if (kind === 'condition' || (typeof result.value === 'boolean' && isTest(expression))) {
       const tests = this.#decidingTests(expression).slice(-TESTS_MAX);
-      const facts = new Set(tests.flatMap((test) => this.#describeTest(test) ?? []));
+      const facts = [...new Set(tests.flatMap((test) => this.#describeTest(test) ?? []))];
       const hasUndefined = tests.some((test) => this.#undefinedOperand(test));
-      const text = [...facts].join('; ');
-      return { text, line: tests.at(-1)?.line, oddity: hasUndefined ? text : undefined };
+      return { facts, line: tests.at(-1)?.line, oddity: hasUndefined ? facts : undefined };
     }
     const odd = this.#undefinedOperand(expression);
-    const oddity = odd && this.#ownFact(odd, true);
+    const oddity = odd && listOf(this.#ownFact(odd, true));
     const value = clip(copyText(result.value, VALUE_LENGTH), VALUE_LENGTH);
-    if (kind === 'action') return { text: this.#describeAction(expression, false).at(-1), oddity };
-    if (kind === 'subject') return { text: this.#ownFact(expression, true), oddity };
-    if (isOpaqueInstance(result.value)) return {};
+    if (kind === 'action') return { facts: this.#describeAction(expression, false).slice(-1), oddity };
+    if (kind === 'subject') return { facts: listOf(this.#ownFact(expression, true)), oddity };
+    if (isOpaqueInstance(result.value)) return { facts: [] };
     // A formula's terms say more than its result.
     const terms = isFormula(expression) && this.expand(expression);
     const text =
       terms && terms !== sourceOf(expression) && terms.length <= VALUE_LENGTH ? `${terms} = ${value}` : value;
     // A chain of methods gets its value on its last line.
     const line = expression.kind === 'call' ? expression.line : undefined;
-    if (kind === 'return') return { text: result.value === undefined ? undefined : `returns ${text}`, line, oddity };
-    return { text: variable === undefined ? undefined : `${variable} = ${text}`, line, oddity };
+    if (kind === 'return') return { facts: result.value === undefined ? [] : [`returns ${text}`], line, oddity };
+    return { facts: variable === undefined ? [] : [`${variable} = ${text}`], line, oddity };
   }
 
   #decidingTests(expression: Expression): readonly Expression[] {
@@ -177,16 +180,22 @@ class StatementDescriber {
     if (!left || sides.some((side) => side.kind === 'other' || !this.#copyOf(side))) return undefined;
     const { operator = '' } = test;
     const isEquality = /^[!=]=/.test(operator);
-    const [a, b] = sides.map((side) => copyText(this.#copyOf(side)?.value, VALUE_LENGTH));
+    const [a = '', b = ''] = sides.map((side) => copyText(this.#copyOf(side)?.value, VALUE_LENGTH));
     const so = `, so ${/^\w/.test(operator) ? `“${operator}”` : operator} is ${String(outcome.value)}`;
-    const first = `${this.#nameOf(left)} is ${a}`;
-    if (!right) return isEquality ? (this.#ownFact(left, true) ?? first) : first + so;
+    const first = valueFact(this.#nameOf(left), a);
+    if (!right) return isEquality ? (this.#ownFact(left, true) ?? this.#endingWith(left, first)) : first + so;
     const named =
       a === b
         ? `${this.#nameOf(left)} and ${this.#nameOf(right)} are both ${a}`
-        : `${first}, ${this.#nameOf(right)} is ${b}`;
+        : `${first}, ${valueFact(this.#nameOf(right), b)}`;
     const isEqual = outcome.value === operator.startsWith('=');
-    return isEquality && isEqual === (a === b) ? named : named + so;
+    return isEquality && isEqual === (a === b) ? this.#endingWith(right, named) : named + so;
+  }
+
+  /** Returns a fact that ends with the operand's value, and remembers it if that is undefined. */
+  #endingWith(operand: Expression, fact: string): string {
+    if (this.#copyOf(operand)?.value === undefined) this.#undefinedFacts.add(fact);
+    return fact;
   }
 
   /** Returns how a note refers to an operand. A call or lookup shows its arguments' values, if they are short. */
@@ -283,7 +292,7 @@ class StatementDescriber {
     const isComputed = kind === 'lookup' || kind === 'call' || kind === 'arithmetic' || kind === 'comparison';
     const isPlain = kind === 'name' || kind === 'size' || kind === 'await';
     return isComputed || (isTested && isPlain)
-      ? `${this.expand(expression)} is ${copyText(copy.value, VALUE_LENGTH)}`
+      ? this.#endingWith(expression, valueFact(this.expand(expression), copyText(copy.value, VALUE_LENGTH)))
       : undefined;
   }
 
@@ -316,6 +325,10 @@ class StatementDescriber {
   #copyOf({ slot = -1 }: Expression): Copy | undefined {
     return this.#values.slots.get(slot);
   }
+}
+
+function listOf(fact: string | undefined): readonly string[] {
+  return fact ? [fact] : [];
 }
 
 function isTest({ kind }: Expression): boolean {

@@ -102,23 +102,23 @@ function newLine(
 /** The line's own result sums up what its callbacks return, so only their last facts and actions are kept. */
 function addCallbackNotes(
   { callbackNotes, remark: known }: ExecutedLine,
-  { notes, pitfall, outcome }: Execution,
+  { notes, returnNote, pitfall, outcome }: Execution,
 ): void {
   if (pitfall && known === undefined) callbackNotes.clear();
-  const facts = notes.filter((note) => !note.startsWith('returns'));
+  const facts = notes.filter((note) => note !== returnNote);
   for (const note of outcome === 'throws' ? facts : facts.slice(-1)) callbackNotes.add(note);
 }
 
 export function describeExecutedLine(executed: ExecutedLine, source: readonly string[]): PathLine {
   const { line, lastLine, depth, nth, times, notes, callbackNotes, remark } = executed;
   const shown = [...callbackNotes].slice(0, CALLBACK_NOTES_MAX);
-  const inCallback = [...shown, ...(callbackNotes.size > shown.length ? ['…'] : [])].join('; then ');
+  const inCallback = [...shown, ...(callbackNotes.size > shown.length ? ['…'] : [])];
   return {
     line,
     lastLine,
     text: joinLines(source.slice(line - 1, lastLine)),
     depth,
-    notes: shown.length > 0 ? [inCallback, ...notes] : notes,
+    notes: [...inCallback.map((note, i) => (i === 0 ? note : `then ${note}`)), ...notes],
     ...(remark !== undefined && { remark }),
     ...(times > 1 && { repeat: [nth, times] }),
   };

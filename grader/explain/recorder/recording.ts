@@ -80,12 +80,14 @@ export interface Execution {
   readonly times: number;
   /** Its actions, and the values that its call has not stated yet. */
   readonly notes: readonly string[];
+  /** The note that says what it returns. */
+  readonly returnNote?: string | undefined;
   readonly waits: readonly Wait[];
   /** Only its result, or the operands that decided a test, and the line on which they stand. */
-  readonly summary?: string | undefined;
+  readonly summary?: readonly string[] | undefined;
   readonly summaryLine?: number | undefined;
   /** An operand that was undefined, if the statement computed with it. */
-  readonly oddity?: string | undefined;
+  readonly oddity?: readonly string[] | undefined;
   readonly pitfall?: Pitfall | undefined;
   /** Whether it began a `ctx.rpc` or `ctx.execute` that failed. */
   readonly hasFailedCall?: boolean | undefined;
@@ -223,11 +225,12 @@ export function isRecording(value: unknown, statementCount: number): value is Re
         nth: count,
         times: count,
         notes: listOf(text),
+        returnNote: optional(text),
         waits: listOf(shaped({ notes: listOf(text), end: optional(shaped({ turn: count, step: count })) })),
         pitfall: optional(shaped({ kind: isPitfallKind, slot: optional(count), value: optional(text) })),
-        summary: optional(text),
+        summary: optional(listOf(text)),
         summaryLine: optional(count),
-        oddity: optional(text),
+        oddity: optional(listOf(text)),
         hasFailedCall: optional(flag),
         isTruthy: optional(flag),
         operands: listOf(operand),

@@ -97,17 +97,18 @@ export function describeExecution(
     ...returns,
     ...(ending === undefined ? [] : [ending]),
   ];
-  const { text: summary, line: summaryLine, oddity } = summarizeStatement(statement, running);
+  const { facts, line: summaryLine, oddity } = summarizeStatement(statement, running);
   const hasThrown = ending !== undefined && !hasWaited;
   return {
     times,
     hasFailedCall: running.hasFailedCall,
     notes: notes.map(bounded),
+    returnNote: returns.map(bounded)[0],
     waits: running.waits,
     pitfall: findPitfall(statement, running),
-    summary: (hasThrown ? undefined : ending) ?? (summary && bounded(summary)),
+    summary: ending === undefined || hasThrown ? boundedFacts(facts) : [ending],
     summaryLine,
-    oddity: oddity && bounded(oddity),
+    oddity: boundedFacts(oddity),
     isTruthy: result && (statement.kind !== 'condition' || Boolean(result.value)),
     operands: operandsSeen(running, statement),
     changes: truncateItems(changes),
@@ -151,6 +152,10 @@ function truncateItems<Item extends { readonly text: string }>(items: readonly I
 
 function bounded(text: string): string {
   return clip(text, NOTE_LENGTH_MAX);
+}
+
+function boundedFacts(facts: readonly string[] = []): readonly string[] | undefined {
+  return facts.length > 0 ? facts.map(bounded) : undefined;
 }
 
 const PITFALL_KINDS = Object.keys(JAVASCRIPT_ERRORS).filter(isPitfallKind);

@@ -31,7 +31,11 @@ async function explain(
   const slip = suspect?.slip;
   // A slip's line is marked, and no other.
   expect(place?.line).toBe(slip?.line);
-  return { slip, listing: listings[0]?.lines.map(({ line, note }) => `${line} ${note}`), lines: listings[0]?.lines };
+  return {
+    slip,
+    listing: listings[0]?.lines.map(({ line, notes }) => `${line} ${notes.join('; ')}`),
+    lines: listings[0]?.lines,
+  };
 }
 
 const slipOf = async (body: string, example: Example) => (await explain(body, example)).slip;

@@ -3,6 +3,7 @@ import '../../protocols/index.ts';
 import { TraceBuilder } from '../../testing/harness/trace-builder.ts';
 import type { Run } from '../../harness/cluster/simulation.ts';
 import { storyOf } from './key-events.ts';
+import { keyEventsIn } from '../transcript/event-log.ts';
 
 const write = { type: 'write', key: 'k', value: 1, clientId: 'C1', seq: 1 };
 
@@ -16,7 +17,7 @@ function attempts(...servers: string[]) {
 function notesOf({ events }: Pick<TraceBuilder, 'events'>, waiting = 'S1', endMs = 3000) {
   const trace = { events: [...events, { kind: 'note', at: endMs, text: 'the deadline' }] };
   const run = { trace, broken: { isInvariant: false, violation: { nodes: [waiting] } } } as unknown as Run;
-  return storyOf(run).keyEvents?.flatMap(({ notes = [] }) => notes.filter((note) => note.includes('C1')));
+  return keyEventsIn(storyOf(run).eventLog).flatMap(({ notes }) => notes.filter((note) => note.includes('C1')));
 }
 
 test('a stall shows where a client without a result sends its requests', () => {

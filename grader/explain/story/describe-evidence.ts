@@ -27,7 +27,7 @@ export function describeEvent(
   const consequences = detail === 'changes' ? [] : timeline.consequencesOf(event);
   const alone = event.kind === 'step' ? { ...event, effectsAhead: 0 } : event;
   const names = evidence.flatMap((one) => one.names ?? []);
-  const described = condenseTrace(
+  return condenseTrace(
     [
       beginningBefore(timeline, event),
       detail === 'prints' ? withOutputOnOneLine(alone, PRINTED_LENGTH_MAX) : withoutOutput(alone),
@@ -36,8 +36,10 @@ export function describeEvent(
     undefined,
     (step) => briefChangesOf(step, names),
   )[1];
-  const notes = [...new Set(evidence.flatMap(({ note }) => note ?? []))];
-  return described && { ...described, ...(notes.length > 0 && { notes }) };
+}
+
+export function notesIn(evidence: readonly StoryEvent[]): readonly string[] {
+  return [...new Set(evidence.flatMap(({ note }) => note ?? []))];
 }
 
 /** Describes an effect or a completed write without its step. */

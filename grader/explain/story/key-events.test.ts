@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../harness/trace/events.ts';
 import { WRITE_OPENING } from '../transcript/opening.ts';
 import { explainStall } from '../explain-stall.ts';
 import { storyOf } from './key-events.ts';
+import { keyEventsIn } from '../transcript/event-log.ts';
 
 function stalled({ events }: { events: readonly TraceEvent[] }, node: string, facts = {}, endMs = 1000) {
   const trace = { events: [...events, { kind: 'note', at: endMs, text: 'the deadline' }] };
@@ -18,8 +19,8 @@ function brokenAtEnd(events: readonly unknown[]): Run {
 }
 
 const textOf = (run: Run, faultyEvents?: number[]) =>
-  storyOf(run, faultyEvents)
-    .keyEvents?.flatMap(({ sentence, details = [] }) => [sentence, ...details])
+  keyEventsIn(storyOf(run, [], faultyEvents).eventLog)
+    .flatMap(({ sentence, details, notes }) => [sentence, ...details, ...notes.map((note) => `(${note})`)])
     .join('\n');
 const from = (sender: string, message: Message) => ({ event: { kind: 'message', from: sender, message } }) as const;
 const asked = (message: unknown) => ({ event: { kind: 'client', message } }) as const;
@@ -37,7 +38,7 @@ describe('a waiting client', () => {
 
   test('is explained by the event in which the leader handled its own request', () => {
     const run = stalled(ignored(), 'C1');
-    expect(storyOf(run).keyEvents?.map(({ nodes }) => nodes)).toEqual([['S1', 'C1']]);
+    expect(keyEventsIn(storyOf(run).eventLog).map(({ node }) => node)).toEqual(['S1']);
     expect(textOf(run)).toMatchInlineSnapshot(`
       "S1, the leader of term 1, receives read k (C1, request 1) from C1.
       its state stays the same, and it sends nothing"
@@ -99,7 +100,7 @@ test('the message at which a run stops has no receiver, because it may be a broa
 test('a throw comes with the event in which the sender stored NaN', () => {
   const trace = new TraceBuilder({ S1: leader, S2: {} }).step('S1', { nextIndex: { S2: NaN } });
   const run = { trace, error: { node: 'S2', ...from('S1', { type: 'Ping' }) } } as unknown as Run;
-  const notes = storyOf(run).keyEvents?.flatMap((event) => event.notes ?? []);
+  const notes = keyEventsIn(storyOf(run).eventLog).flatMap((event) => event.notes);
   expect(notes).toEqual([expect.stringMatching(/S1 .*NaN.*nextIndex\.S2/)]);
   expect(textOf(run)).toContain(notes?.[0]);
 });

@@ -6,7 +6,7 @@ import { attempt } from '../attempt.ts';
 import { explainStall } from '../explain-stall.ts';
 import type { Story } from '../findings.ts';
 import { changesOf } from '../transcript/describe-event.ts';
-import { traceTail } from '../transcript/trace-tail.ts';
+import { keyEventsIn, type EventLog } from '../transcript/event-log.ts';
 import { describeLoneEffect, unfinishedStepOf, describeUnfinishedStep } from './describe-evidence.ts';
 import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, isInvocation, type StoryEvent } from './evidence.ts';
 import { forgeryIn, storedNaN } from './invalid-values.ts';
@@ -34,17 +34,17 @@ const BACKGROUND_LENGTH_MAX = 620;
 const STORM_EVENTS_MAX = 600;
 
 /**
- * Selects and describes the few events that explain a failing run.
+ * Selects the few events that explain a failing run, and tells them in its `log`.
  * They include the `faultyEvents`, by number, of which the first is marked.
  */
-export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
-  return attempt(() => selectStory(run, faultyEvents)) ?? {};
+export function storyOf(run: Run, log: EventLog = [], faultyEvents: readonly number[] = []): Story {
+  return attempt(() => selectStory(run, log, faultyEvents)) ?? {};
 }
 
-function selectStory(run: Run, faultyEvents: readonly number[]): Story {
+function selectStory(run: Run, log: EventLog, faultyEvents: readonly number[]): Story {
   const { trace, broken, error, exceeded } = run;
   const events = trace.events.slice(0, broken?.step);
-  const timeline = new Timeline(traceTail(events, exceeded ? STORM_EVENTS_MAX : Infinity));
+  const timeline = new Timeline(events, exceeded ? STORM_EVENTS_MAX : Infinity);
   const stall = explainStall(run);
   // The last event of a stalled run is arbitrary, and that of a throw is not in the trace.
   const last = broken?.isInvariant === false || error?.event ? undefined : timeline.events.at(-1);
@@ -93,7 +93,7 @@ function selectStory(run: Run, faultyEvents: readonly number[]): Story {
   const selected = [...selection.describe(), ...endings];
   const decidingEvent = selected.find(({ event }) => event === marked)?.condensed.number;
   return {
-    ...tellStory(timeline, selected, marked ?? lastChange),
+    ...tellStory(timeline, log, selected, marked ?? lastChange),
     ...(decidingEvent !== undefined && { decidingEvent }),
   };
 }
@@ -137,21 +137,21 @@ function nodeOf(event: TraceEvent): NodeId | undefined {
 }
 
 /** Tells exactly these events, and marks none. */
-export function storyOfEvidence(timeline: Timeline, evidence: readonly StoryEvent[]): Story {
+export function storyOfEvidence(timeline: Timeline, log: EventLog, evidence: readonly StoryEvent[]): Story {
   const selection = new Selection(timeline, []);
   for (const one of evidence) selection.add(one, true);
-  return tellStory(timeline, selection.describe(), undefined);
+  return tellStory(timeline, log, selection.describe(), undefined);
 }
 
 /** Tells how a node reached the last event, at which two runs of the same code differ. */
-export function storyOfDivergence(events: readonly TraceEvent[]): Story {
+export function storyOfDivergence(events: readonly TraceEvent[], log: EventLog): Story {
   const timeline = new Timeline(events);
   const last = timeline.ownerOf(events.at(-1) as TraceEvent);
   const selection = new Selection(timeline, [{ event: last, note: 'the two runs differ here' }]);
   for (const evidence of contextOf(timeline, [nodeOf(last) ?? ''], selection))
     selection.add(evidence, selection.size < KEY_EVENTS_MIN);
   for (const event of missingTransitions(timeline, selection.inOrder())) selection.add({ event }, true);
-  return tellStory(timeline, selection.describe(), last);
+  return tellStory(timeline, log, selection.describe(), last);
 }
 
 /** Tells the event at this position in one line, with the fields that it changed. */
@@ -164,7 +164,8 @@ export function tellEvent(events: readonly TraceEvent[], position: number): stri
     { event, names: event.kind === 'step' ? event.changed : [] },
     { event: last },
   ]);
-  const { sentence, details = [] } = tellStory(timeline, selection.describe(), undefined).keyEvents?.[0] ?? {};
+  const { sentence, details = [] } =
+    keyEventsIn(tellStory(timeline, [], selection.describe(), undefined).eventLog)[0] ?? {};
   return sentence && `${event.at} ms: ${sentence}${details.length > 0 ? ` (${details.join('; ')})` : ''}`;
 }
 

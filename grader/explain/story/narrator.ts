@@ -9,8 +9,9 @@ import { presentationOfTrace } from '../../harness/protocol/registry.ts';
 import { isNumberedEvent, type TraceEvent } from '../../harness/trace/events.ts';
 import { describeBehaviour } from '../transcript/describe.ts';
 import type { CondensedEvent } from '../transcript/condense-trace.ts';
-import type { Story, KeyEvent } from '../findings.ts';
-import { printsOf, withoutOtherEntries } from './describe-evidence.ts';
+import { withStory, type EventLog, type KeyEvent } from '../transcript/event-log.ts';
+import type { Story } from '../findings.ts';
+import { notesIn, printsOf, withoutOtherEntries } from './describe-evidence.ts';
 import { type StoryEvent, evidenceOf } from './evidence.ts';
 import { startsLeading, leadingTitleOf } from './leading-title.ts';
 import { isFreeForm, markedDetails, messageLine, namedChanges, describeLateWrite } from './step-details.ts';
@@ -31,31 +32,37 @@ export interface SelectedEvent {
   readonly condensed: CondensedEvent;
 }
 
-/** Tells the selected events in order, in the cluster view's sentences. Only the `marked` one shows all its fields, and beside it the others are brief. */
+/**
+ * Adds a story to a run's log, in the cluster view's sentences. Only the `marked` event shows all its fields, and beside
+ * it the others are brief.
+ */
 export function tellStory(
   timeline: Timeline,
+  log: EventLog,
   selected: readonly SelectedEvent[],
   marked: TraceEvent | undefined,
 ): Story {
   const run = timeline.events;
   const names = new ValueNames(run);
   const narrator = new Narrator(timeline, selected, names, marked);
-  const keyEvents = selected.map((one) => ({
-    ...one.condensed,
-    ...narrator.tell(one),
+  const told = selected.map((one) => ({
+    position: timeline.positionInRun(one.event),
+    at: one.event.at,
+    story: narrator.tell(one),
   }));
   const picture = drawPicture(
     run,
     selected.flatMap(({ event }) => [event, ...timeline.consequencesOf(event)]),
     names,
   );
-  const words = new Set(keyEvents.flatMap(({ sentence = '' }) => sentence.split(/\W+/)));
+  const words = new Set(told.flatMap(({ story }) => story.sentence.split(/\W+/)));
   const aliases = names.aliases
     .filter(({ name }) => words.has(name))
     .map(({ name, value }) => `${name} stands for “${value}”.`);
   const premises = [...describeFaultyNodes(run[0]), ...explainExcessFaults(run), ...aliases];
   return {
-    keyEvents,
+    eventLog: withStory(log, told),
+    hasStory: true,
     ...(premises.length > 0 && { premises }),
     ...(picture && { picture }),
     ...(names.stored.length > 0 && { valueNames: names.stored }),
@@ -111,8 +118,8 @@ class Narrator {
   }
 
   /** Call it for each event in order. */
-  tell(selected: SelectedEvent): Pick<KeyEvent, 'sentence' | 'details' | 'notes'> {
-    const { event, condensed } = selected;
+  tell(selected: SelectedEvent): KeyEvent {
+    const { event, evidence, condensed } = selected;
     const isMarked = event === this.#marked;
     const effects = this.#effectsOf(selected, isMarked);
     const arrival = this.#describeArrival(event);
@@ -127,11 +134,13 @@ class Narrator {
         ? this.#detailsOf(event, selected, sentence, isMarked)
         : condensed.more.map(this.#names.rename);
     const prints = event.kind === 'step' && selected.isRequired ? printsOf(event) : [];
-    const notes = [...(arrival && !isBrief ? [arrival.note] : []), ...(condensed.notes ?? [])].map(this.#names.rename);
+    const notes = [...(arrival && !isBrief ? [arrival.note] : []), ...notesIn(evidence)].map(this.#names.rename);
     return {
+      ...(condensed.number !== undefined && { number: condensed.number }),
+      ...(event.kind === 'step' && condensed.changed && { node: event.node }),
       sentence,
-      details: [...fields, ...prints, ...notes.map((note) => `(${note})`)],
-      ...(notes.length > 0 && { notes }),
+      details: [...fields, ...prints],
+      notes,
     };
   }
 

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../harness/trace/events.ts';
-import { describeEvent, type Detail } from './describe-evidence.ts';
+import { describeEvent, notesIn, type Detail } from './describe-evidence.ts';
 import type { StoryEvent } from './evidence.ts';
 import type { SelectedEvent } from './narrator.ts';
 import type { Timeline } from './timeline.ts';
@@ -27,7 +27,7 @@ export class Selection {
 
   get lengthWithoutPrints(): number {
     return this.describe('effects')
-      .flatMap(({ condensed: { text, more, notes = [] } }) => [text, ...more, ...notes])
+      .flatMap(({ condensed: { text, more }, evidence }) => [text, ...more, ...notesIn(evidence)])
       .join('').length;
   }
 

@@ -36,9 +36,10 @@ export function markedDetails(told: ToldStep): readonly string[] {
 
 /** Returns another step's changes of the failure's subject, if no sentence can describe them. */
 export function namedChanges(told: ToldStep): readonly string[] {
-  const { step, names, sentence } = told;
+  const { step, names } = told;
   if (!isFreeForm(step) || startsLeading(step)) return [];
-  const untold = names.filter((name) => !sentence.includes(`changes ${name} `));
+  const stated = adapterOf(step.before).fieldInOutcomes?.(step);
+  const untold = names.filter((name) => name !== stated);
   return changesLine(told, ({ text }) => untold.some((name) => text.includes(name)));
 }
 

@@ -14,6 +14,7 @@ import { DiagramIndex } from '../diagram/diagram-index.ts';
 import { sentenceOf } from '../diagram/sentence.ts';
 import { applyMutant } from '../../teaching/authoring/mutant.ts';
 import type { Failure } from '../failure.ts';
+import { keyEventsIn } from '../transcript/event-log.ts';
 
 const { tasks } = await discover(root);
 const taskOf = (id: string) => tasks.find((task) => task.id.startsWith(id)) as Task;
@@ -44,7 +45,7 @@ async function explain(id: string, code: string, selection: RegExp | number) {
   return { failure: failure as Failure, text: linesAt(500).join('\n') };
 }
 
-const notesOf = ({ keyEvents = [] }: Failure) => keyEvents.flatMap(({ notes = [] }) => notes);
+const notesOf = ({ eventLog }: Failure) => keyEventsIn(eventLog).flatMap(({ notes }) => notes);
 
 test("tells how the longer log arose and who led meanwhile, in the cluster view's sentences", async () => {
   const code = await withMistake('task-05', 'L5-LONGER-WINS');
@@ -145,5 +146,5 @@ test('says how many disks have an entry when it is applied too early', async () 
     wanted,
     options: { seeds: null, firstSeed: 1, untilFailure: true },
   });
-  expect(failure?.keyEvents?.at(-1)?.notes).toEqual([expect.stringMatching(/on 1 of 3 disks/)]);
+  expect(keyEventsIn(failure?.eventLog).at(-1)?.notes).toEqual([expect.stringMatching(/on 1 of 3 disks/)]);
 });

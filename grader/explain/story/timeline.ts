@@ -4,6 +4,7 @@ import type { NodeId } from '../../harness/node/node.ts';
 import { EffectOwners } from '../../harness/trace/effect-owners.ts';
 import { isNumberedEvent, type StateCopy, type TraceEvent } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { traceTail } from '../transcript/trace-tail.ts';
 
 /** A node's memory and disk at some point of a run. A node that is down has only its disk. */
 export interface NodeData {
@@ -19,12 +20,16 @@ export class Timeline {
   readonly #numbered: readonly TraceEvent[];
   /** The numbered events before the trace, if it is the tail of a longer one. */
   readonly #omittedCount: number;
+  readonly #offset: number;
   /** For each effect and completed write, the step that caused it. */
   readonly #owners: ReadonlyMap<TraceEvent, StepEvent>;
   readonly #emissions = new Map<TraceEvent, TraceEvent | undefined>();
 
-  constructor(events: readonly TraceEvent[]) {
+  /** With `lengthMax`, it has only the end of a longer run. */
+  constructor(run: readonly TraceEvent[], lengthMax = Infinity) {
+    const events = traceTail(run, lengthMax);
     this.events = events;
+    this.#offset = run.length - events.length;
     this.steps = events.filter((event) => event.kind === 'step');
     this.#numbered = events.filter(isNumberedEvent);
     this.#omittedCount = (events[0]?.kind === 'begin' ? events[0].after?.events : undefined) ?? 0;
@@ -34,6 +39,11 @@ export class Timeline {
 
   positionOf(event: TraceEvent): number {
     return this.#positions.get(event) ?? this.events.length;
+  }
+
+  /** Returns the event's index in the whole run. */
+  positionInRun(event: TraceEvent): number {
+    return this.#offset + this.positionOf(event);
   }
 
   /** Returns the event that reports give this number. */

@@ -23,8 +23,6 @@ export interface CondensedEvent extends TranscriptEntry {
   /** For a step: its key from `eventKeyOf`, and the state fields that it changed. */
   readonly eventKey?: string;
   readonly changed?: readonly string[];
-  /** For a key event: facts that its fields don't show, such as who has a value now, or that a message is a duplicate. */
-  readonly notes?: readonly string[];
   /** The event changed nothing that the protocol's adapter reports. */
   readonly isQuiet?: true;
 }

@@ -6,7 +6,7 @@ import { freshRaftState, type RaftState } from '../../protocols/raft/state.ts';
 import { logOf } from '../../protocols/raft/script.ts';
 import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import { describeMessage } from './describe.ts';
-import { logLines } from './event-log.ts';
+import { logLines, logRows } from './event-log.ts';
 import { summarizeStall, narrate, summarizeRun } from './narrate.ts';
 import { changedFields } from '../../harness/trace/trace.ts';
 import '../../protocols/index.ts';
@@ -392,7 +392,7 @@ test('a summary has the time, text and changes of each event', () => {
   const timeout = step({ kind: 'timer', name: 'election' }, {}, { currentTerm: 1, role: 'candidate' }, at);
   const [text, ...changes] = narrate(timeout).map((line) => line.trimStart());
   expect(changes).not.toEqual([]);
-  expect(summarizeRun([{ kind: 'note', at, text: 'wait' }, timeout], 1)).toEqual([
+  expect(logRows(summarizeRun([{ kind: 'note', at, text: 'wait' }, timeout], 1))).toEqual([
     { at, text: '— plan: wait', isRemark: true },
     { text: '… the last events in full' },
     { at, text, changes },

@@ -12,14 +12,14 @@ import {
   describeOutcome,
   describeRequest,
 } from './describe.ts';
-import { logLines, type LoggedEvent } from './event-log.ts';
+import { logLines, type EventLog, type LoggedEvent } from './event-log.ts';
 
 /** Returns the lines that describe an event in a summary; none if it is insignificant. */
 export function narrate(event: TraceEvent): readonly string[] {
-  return entriesOf(event).flatMap(({ text, changes = [] }) => [text, ...changes.map(indent)]);
+  return logLines(entriesOf(event));
 }
 
-function entriesOf(event: TraceEvent): readonly LoggedEvent[] {
+function entriesOf(event: TraceEvent): EventLog {
   if (event.kind === 'step') return entriesOfStep(event);
   if (event.kind === 'begin') return describeAdversaries(event).map(toEntry);
   if (event.kind === 'leave') return narrateEffect(event.node, event.departure).map(toEntry);
@@ -29,25 +29,23 @@ function entriesOf(event: TraceEvent): readonly LoggedEvent[] {
   return [{ text: descriptionOf(event).headline, ...(event.kind === 'note' && { isRemark: true }) }];
 }
 
-function entriesOfStep(step: StepEvent): readonly LoggedEvent[] {
+function entriesOfStep(step: StepEvent): EventLog {
   const { node, event } = step;
-  const { headline, label = '', changes: stateChanges = [], prints = [] } = descriptionOf(step);
-  const changes = stateChanges.map((change) => formatChange(node, change));
+  const { headline, label = '', changes = [], prints = [] } = descriptionOf(step);
   const isSilent =
     event.kind === 'start' || event.kind === 'durable' || (event.kind === 'timer' && event.name === 'heartbeat');
-  const text = event.kind === 'client' && isClient(node) ? `${node} begins: ${label}` : headline;
-  // A silent event's first change takes the place of its headline.
-  const [first, ...others] = isSilent ? [...changes.slice(0, 1).map(indent), ...changes.slice(1)] : [text, ...changes];
-  const own = first === undefined ? [] : [{ text: first, ...(others.length > 0 && { changes: others }) }];
-  return [...own, ...prints.map(toEntry)];
+  if (isSilent && changes.length + prints.length === 0) return [];
+  return [
+    {
+      ...(!isSilent && { text: event.kind === 'client' && isClient(node) ? `${node} begins: ${label}` : headline }),
+      ...(changes.length > 0 && { changes: changes.map((change) => formatChange(node, change)) }),
+      ...(prints.length > 0 && { prints }),
+    },
+  ];
 }
 
 function toEntry(text: string): LoggedEvent {
   return { text };
-}
-
-function indent(change: string): string {
-  return `  ${change}`;
 }
 
 /**
@@ -76,8 +74,8 @@ const TURNING_POINTS = 16;
 const PRINTED_LINES = 8;
 
 /** Summarizes a failing run: first its turning points, then every significant event near the end. */
-export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETAILED_LINES): readonly LoggedEvent[] {
-  const detailed: (readonly LoggedEvent[])[] = [];
+export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETAILED_LINES): EventLog {
+  const detailed: EventLog[] = [];
   let lines = 0;
   let i = events.length - 1;
   const endsWithApplyOrClientReply = isApplyOrClientReply(events[i]);
@@ -86,20 +84,16 @@ export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETA
     // Skip events that changed nothing, such as heartbeats, but always show the last event.
     const isQuiet =
       isIdle(event) || (event.kind === 'leave' && !endsWithApplyOrClientReply && !isSuccess(event.departure));
-    const entries = isQuiet && i < events.length - 1 ? [] : narrateWithTime(event);
+    const entries = isQuiet && i < events.length - 1 ? [] : logEvent(events, event);
     detailed.push(entries);
     // Prints must not push events out of the summary.
     lines += logLines(entries).length - (event.kind === 'step' ? Math.min(event.output.length, PRINTED_LINES + 1) : 0);
   }
   const earlier = events.slice(0, i + 1).filter(isTurningPoint);
-  const skipped = earlier.length > TURNING_POINTS ? [omissionLine('earlier events')] : [];
-  const points = earlier.slice(-TURNING_POINTS).flatMap((event) => narrateWithTime(event));
-  return [
-    ...skipped,
-    ...points,
-    ...(i >= 0 ? [omissionLine('the last events in full')] : []),
-    ...detailed.reverse().flat(),
-  ];
+  const skipped: EventLog = earlier.length > TURNING_POINTS ? [{ gap: { before: 'first' } }] : [];
+  const points = earlier.slice(-TURNING_POINTS).flatMap((event) => logEvent(events, event));
+  const gap: EventLog = i >= 0 ? [{ gap: { before: 'last' } }] : [];
+  return [...skipped, ...points, ...gap, ...detailed.reverse().flat()];
 }
 
 function isIdle(event: TraceEvent): boolean {
@@ -127,11 +121,11 @@ const EARLIER_POINTS = 6;
  * Summarizes a run that made no progress: the earlier turning points, the last changes involving `nodes`, and their
  * latest idle steps.
  */
-export function summarizeStall(events: readonly TraceEvent[], nodes: readonly string[]): readonly LoggedEvent[] {
+export function summarizeStall(events: readonly TraceEvent[], nodes: readonly string[]): EventLog {
   const involved = events.filter(
     (event) => event.kind !== 'leave' && event.kind !== 'written' && involves(event, nodes),
   );
-  const isNarrated = (event: TraceEvent): boolean => narrateWithTime(event).length > 0;
+  const isNarrated = (event: TraceEvent): boolean => entriesOf(event).length > 0;
   const isEventful = (event: TraceEvent): boolean =>
     event.kind === 'step' ? changesOf(event).length > 0 : isNarrated(event);
   const eventful = takeLast(involved, LAST_CHANGES, isEventful);
@@ -144,12 +138,10 @@ export function summarizeStall(events: readonly TraceEvent[], nodes: readonly st
       (event) => isTurningPoint(event) && !(event.kind === 'step' && adapterOf(event.before).isProgress?.(event)),
     );
   const points = earlier.slice(-EARLIER_POINTS);
-  return [
-    ...(earlier.length > points.length ? [omissionLine('earlier events')] : []),
-    ...points.flatMap(narrateWithTime),
-    ...(hasMore ? [omissionLine(`the last events of ${nodes.join(' and ')}`)] : []),
-    ...last.flatMap(narrateWithTime),
-  ];
+  const skipped: EventLog = earlier.length > points.length ? [{ gap: { before: 'first' } }] : [];
+  const gap: EventLog = hasMore ? [{ gap: { before: 'last', nodes } }] : [];
+  const logAll = (some: readonly TraceEvent[]): EventLog => some.flatMap((event) => logEvent(events, event));
+  return [...skipped, ...logAll(points), ...gap, ...logAll(last)];
 }
 
 /** Reads from the end, because describing every event of a long run is slow. */
@@ -168,13 +160,9 @@ function involves(event: TraceEvent, nodes: readonly string[]): boolean {
   );
 }
 
-function omissionLine(text: string): LoggedEvent {
-  return { text: `… ${text}` };
-}
-
-function narrateWithTime(event: TraceEvent): readonly LoggedEvent[] {
+function logEvent(events: readonly TraceEvent[], event: TraceEvent): EventLog {
   return entriesOf(withClippedOutput(event, PRINTED_LINES)).map((entry, i) =>
-    i === 0 ? { at: event.at, ...entry } : entry,
+    i === 0 ? { position: events.lastIndexOf(event), at: event.at, ...entry } : entry,
   );
 }
 

@@ -58,23 +58,15 @@ test('ignores a test that timed out, but uses the other tests', () => {
   expect([evidence?.broke('LC'), evidence?.broke('LM'), evidence?.found('G-ALIAS')]).toEqual([true, false, false]);
 });
 
-test('parses the actual and expected values of rows that compared values', () => {
+test("takes a row's values from its data, whatever its message says", () => {
+  const mismatch = { kind: 'result', actual: 7, expected: 5 };
   const evidence = evidenceFromRows(
-    { name: 'one', got: 'result of quorumMatch: 7', expected: '5' },
-    { name: 'two', got: 'the state afterwards, log: [{"term":1}]', expected: '[]' },
-    { name: 'three', got: 'matchIndex[S2] = 3; expected 2' },
-    { name: 'four', got: 'a judge says: 7' },
-    { name: 'five' },
-    { name: 'six', got: 'result of f: undefined', expected: '{"a":1}' },
+    { name: 'compared', about: 'result of quorumMatch', got: 'reworded', expected: 'five', mismatch },
+    { name: 'checked', got: 'a judge says: 7', expected: '5' },
   );
-  const parsed = evidence?.rows().map(({ name, about, value, should }) => [name, about, value, should]);
-  expect(parsed).toEqual([
-    ['one', 'result of quorumMatch', 7, 5],
-    ['two', 'the state afterwards, log', [{ term: 1 }], []],
-    ['three', '', undefined, undefined],
-    ['four', '', undefined, undefined],
-    ['five', '', undefined, undefined],
-    ['six', 'result of f', undefined, { a: 1 }],
+  expect(evidence?.rows().map(({ name, about, value, should }) => [name, about, value, should])).toEqual([
+    ['compared', 'result of quorumMatch', 7, 5],
+    ['checked', '', undefined, undefined],
   ]);
 });
 

@@ -10,7 +10,7 @@ import type { ObservationInput, TestTrace, WrongRow } from '../../harness/protoc
 import { protocols, type DeclaredProtocol } from '../../protocols/index.ts';
 import type { ThrownError } from '../../harness/cluster/code-error.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
-import { matchesText, parseRowText, type TextFilter } from './row-text.ts';
+import { matchesText, type TextFilter } from './row-text.ts';
 
 /** The facts that protocols derive from failing tests, as the intersection of all protocols' types. */
 type Observations = ObservationConsumer<DeclaredProtocol> extends (traces: infer All) => void ? All : never;
@@ -72,7 +72,7 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
   );
   if (problem || failures.length === 0 || failures.some(({ failure }) => failure.kind === 'load')) return undefined;
   const rows = failures
-    .flatMap(({ test, failure }) => parseFailedRows(test, failure))
+    .flatMap(({ test, failure }) => wrongRowsOf(test, failure))
     .filter(({ kind }) => kind !== 'not-written');
   const thrown = failures.flatMap(({ verdict, failure }) =>
     verdict === 'learner-error' && !failure.finding ? [failure] : [],
@@ -117,12 +117,11 @@ function blamesOtherTask({ culprits }: Failure, task: string): boolean {
   return culprits !== undefined && !culprits.includes(task);
 }
 
-function parseFailedRows(test: string, { rows = [] }: Failure): WrongRow[] {
+function wrongRowsOf(test: string, { rows = [] }: Failure): WrongRow[] {
   return rows.map((row) => {
-    const text = parseRowText(row);
-    const { tags = [], inputs = {}, mismatch } = row;
-    const { kind = '', field = '', details = {}, actual = text.value, expected = text.should } = mismatch ?? {};
-    return { ...text, test, tags, inputs, kind, field, details, value: actual, should: expected };
+    const { name, got = '', about = '', tags = [], inputs = {}, mismatch } = row;
+    const { kind = '', field = '', details = {}, actual, expected } = mismatch ?? {};
+    return { name, got, about, test, tags, inputs, kind, field, details, value: actual, should: expected };
   });
 }
 

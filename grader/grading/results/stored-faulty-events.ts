@@ -1,5 +1,6 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { Failure } from '../../explain/failure.ts';
+import { logRows } from '../../explain/transcript/event-log.ts';
 import type { RunResult, TaskResult, TestResult } from './model.ts';
 
 /**
@@ -18,5 +19,5 @@ export function withStoredFaultyEvents(replay: RunResult, last: TaskResult | und
 
 /** Returns the fields that change if an edit to the file has changed the run. */
 function identityOf({ during, seed, events, summary, eventLog, playable }: Failure): unknown {
-  return [during, seed, events, summary, eventLog, playable];
+  return [during, seed, events, summary, logRows(eventLog), playable];
 }

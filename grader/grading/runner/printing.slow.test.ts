@@ -13,6 +13,7 @@ import { sample, WIDE_STRIDE } from '../../testing/sample.ts';
 import { withPrints } from '../../testing/with-prints.ts';
 import { discover } from '../workbook/discover.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
+import { keyEventsIn } from '../../explain/transcript/event-log.ts';
 
 const { tasks } = await discover(root);
 const shortTests = { wanted: (name: string) => SHORT_TESTS.test(name) };
@@ -93,7 +94,7 @@ describe.each(modes)('in $mode', ({ request }) => {
       ...request,
     });
     const failures = result.tests.flatMap(({ failure }) => failure ?? []);
-    const shown = JSON.stringify(failures.map(({ keyEvents, eventLog }) => [keyEvents, eventLog]));
+    const shown = JSON.stringify(failures.map(({ eventLog }) => eventLog));
     expect(shown).toContain('prints: onRequestVote {');
     expect(shown).not.toContain('output omitted: this test');
   });
@@ -103,7 +104,7 @@ describe.each(modes)('in $mode', ({ request }) => {
     const faulty = referenceOf(id).replace(/const canVote = .*;/, 'const canVote = true;');
     const keyEventsOf = async (code: string) => {
       const { result } = await gradeCode(id, code, { ...shortTests, ...request });
-      return result.tests.flatMap(({ failure }) => failure?.keyEvents?.map(({ number }) => number) ?? []);
+      return result.tests.flatMap(({ failure }) => keyEventsIn(failure?.eventLog).map(({ number }) => number));
     };
     const quiet = await keyEventsOf(faulty);
     expect(quiet).not.toEqual([]);

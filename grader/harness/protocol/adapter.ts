@@ -49,6 +49,8 @@ export interface ProtocolAdapter<Types extends ProtocolTypes = ProtocolTypes> ex
   readonly changes: (event: StepEvent<Types>) => readonly StateChange[];
   /** Describes fewer changes for a short report, but all those of the fields and keys in `names`. */
   readonly briefChanges?: (event: StepEvent<Types>, names: readonly string[]) => readonly StateChange[];
+  /** With `briefChanges`: the field whose new value the step's `outcomes` already give. */
+  readonly fieldInOutcomes?: (event: StepEvent<Types>) => string | undefined;
   /**
    * Describes the changes that `changes` omits, for a full transcript. A summary then skips a step that has only these.
    * The default is the raw value of each changed field that is not in `toldFields`.

@@ -71,12 +71,19 @@ export interface ValueDifference {
 const WHOLE_LENGTH_MAX = 24;
 const LISTED_MAX = 4;
 
-/** Lists the parts in which two values of plain data differ. The parts are never abbreviated. */
-export function differencesOf(got: unknown, expected: unknown, path = ''): readonly ValueDifference[] {
+type Formatter = (value: unknown) => string;
+
+/** Lists the parts in which two values of plain data differ. Parts that would look alike are shown in full. */
+export function differencesOf(
+  got: unknown,
+  expected: unknown,
+  path = '',
+  formatPart: Formatter = valueText,
+): readonly ValueDifference[] {
   return diffValues(got, expected, isEitherLong).map(({ path: members, before, after }) => {
     const accessors = members.map(({ accessor }) => accessor).join('');
     const absentText = members.at(-1)?.parent instanceof Set ? 'false' : undefined;
-    const textOf = (value: unknown): string | undefined => (value === absent ? absentText : valueText(value));
+    const textOf = (value: unknown): string | undefined => (value === absent ? absentText : formatPart(value));
     const format = textOf(before) === textOf(after) ? canonicalText : textOf;
     return {
       path: path === '' ? accessors.replace(/^\./, '') : path + accessors,
@@ -95,8 +102,13 @@ export function describeSide(path: string, text: string | undefined): string {
 }
 
 /** Reduces two values to their differing parts, one per line. */
-export function differingParts(got: unknown, expected: unknown, path = ''): Record<'got' | 'expected', string> {
-  const differences = differencesOf(got, expected, path);
+export function differingParts(
+  got: unknown,
+  expected: unknown,
+  path = '',
+  formatPart?: Formatter,
+): Record<'got' | 'expected', string> {
+  const differences = differencesOf(got, expected, path, formatPart);
   return {
     got: listFirst(differences.map((one) => describeSide(one.path, one.got))),
     expected: listFirst(differences.map((one) => describeSide(one.path, one.expected))),

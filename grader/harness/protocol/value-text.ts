@@ -1,11 +1,11 @@
 import { canonicalText, isRecord } from '../kernel/plain.ts';
-import { short } from '../kernel/abridged-text.ts';
+import { abridgedString, short } from '../kernel/abridged-text.ts';
 import type { Message } from '../node/node.ts';
 import type { Signed } from '../node/signing.ts';
 import { findInPresentations } from './registry.ts';
 
-// The notation of values in reports. Checks store their values as JSON or `canonicalText`, which courses' filters match,
-// and reports convert that text when they show it.
+// The notation of values in reports. A check quotes its values as JSON or `canonicalText` instead, and
+// `explain/transcript/quoted-values.ts` converts those.
 
 /** A digest or signature. A number's digits alone are not taken for one. */
 const HASH = /^(?=.*[a-f])[0-9a-f]{16}$/;
@@ -44,6 +44,13 @@ const INLINE_LENGTH_MAX = 80;
  */
 export function valueText(value: unknown, depth = Infinity, abbreviate?: Detail['abbreviate']): string {
   return format(value, { depth, items: Infinity, fields: Infinity, abbreviate });
+}
+
+/** Like `valueText`, but a long string is abridged. Reports quote a check's values in this form. */
+export function abridgedValue(value: unknown, abbreviate?: Detail['abbreviate']): string {
+  return valueText(value, Infinity, (part) =>
+    typeof part === 'string' ? abridgedString(part, valueText) : abbreviate?.(part),
+  );
 }
 
 /** Like `valueText`, in as much detail as fits in `lengthMax`. An object's own fields are shown even if they don't. */

@@ -30,7 +30,7 @@ async function failuresOf(
   return result.tests.flatMap(({ name, failure }) => (tests.includes(name) && failure) || []);
 }
 
-const hasKeyEvents = ({ keyEvents }: Failure): boolean => keyEvents !== undefined;
+const hasKeyEvents = ({ hasStory }: Failure): boolean => hasStory === true;
 const traceLength = ({ trace = [] }: Failure): number => (decode(trace) as readonly TraceEvent[]).length;
 
 test('of several stalls, only the counterexample is described in full', async () => {

@@ -30,7 +30,7 @@ export function failureOfRun(failedCase: FailedRunCase | FailedSimulation, part:
     const during = `${origin.during}; ${node} was handling ${event?.kind ?? 'a reply'}`;
     return failureOfFault(
       fault,
-      { kind: 'throw', ...facts, during, wrong: { kind: 'throw', node } },
+      { kind: 'throw', ...facts, during, runName: origin.during, wrong: { kind: 'throw', node } },
       output,
       failedCase,
     );

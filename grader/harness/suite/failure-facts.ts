@@ -65,6 +65,8 @@ export interface RowFacts extends CommonFacts, Setting, Difference, Thrown {
   readonly rule?: Rule;
   /** The row's `because`, if neither it nor `rule` is about this failure, as with an error. */
   readonly purpose?: string;
+  /** Set if `summary` says only that the row failed. */
+  readonly isSummaryNeutral?: true;
   /** With `NOT-WRITTEN`: the functions called by the rows that passed. */
   readonly passedCalls?: readonly string[];
 }
@@ -109,6 +111,8 @@ export interface StallFacts extends BrokenRuleFacts {
 /** The submission threw, or never returned, in an event of a run. */
 export interface ThrowFacts extends CommonRunFacts, Thrown {
   readonly kind: 'throw';
+  /** `during` without the event. */
+  readonly runName?: string;
 }
 
 /** A run was stopped at its limit on messages or events. */
@@ -134,6 +138,8 @@ export interface LoadFacts extends CommonFacts, Thrown {
 /** The test could not finish: its process ended, it was not run, or the grader itself failed. */
 export interface AbortFacts extends CommonFacts {
   readonly kind: 'abort';
+  /** Set if the process died for no known reason, so that the machine may be at fault. */
+  readonly hasProcessDied?: true;
 }
 
 /** A row of a table whose outcome was wrong. */
@@ -142,8 +148,10 @@ export interface FailedRow {
   readonly tags?: readonly string[];
   readonly inputs?: Facts;
   readonly mismatch?: Mismatch;
-  /** If the compared values are long, only their differing parts, one per line. */
-  readonly difference?: { readonly got: string; readonly expected: string };
+  /** The compared value, such as `result of quorumMatch`. Absent if a check has described the failure itself. */
+  readonly about?: string;
+  /** If the compared values are long, only their differing parts, one per line. Values of different types are `whole`. */
+  readonly difference?: Required<Difference> & { readonly whole?: Required<Difference> };
   readonly got?: string;
   readonly expected?: string;
 }

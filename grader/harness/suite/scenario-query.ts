@@ -14,13 +14,13 @@ export function matchesScenario(query: string, name: string): boolean {
  * replay is sure to repeat only the test's first run and a selected scenario.
  */
 export function scenarioQueryFor(
-  { kind, seed, during }: FailureFacts,
+  { kind, seed, during, runName = during }: FailureFacts,
   { scenarios, runs }: Pick<TestRecord, 'scenarios' | 'runs'>,
 ): string | undefined {
   if (seed === undefined || during === undefined) return undefined;
   const last = scenarios.at(-1);
   // A failure outside the last scenario is in a generated case, which every replay runs.
-  const failed = last && during.startsWith(last.name) ? last : undefined;
+  const failed = last?.name === runName ? last : undefined;
   const needsRepetition = kind === 'divergence' && failed !== undefined && runs > 0;
   const excluded = scenarios.filter((one) => one !== failed && (needsRepetition || !one.passedSeeds.has(seed)));
   if (excluded.length === 0 && !needsRepetition) return undefined;

@@ -172,12 +172,14 @@ describe('rows of pure functions', () => {
     expect(failure?.rows).toEqual([
       {
         name: 'row 2',
+        about: 'result of add',
         got: 'result of add: 2',
         expected: '4',
         mismatch: { kind: 'result', field: '', actual: 2, expected: 4, details: { call: 'add' } },
       },
       {
         name: 'row 3',
+        about: 'result of add',
         got: 'result of add: 3',
         expected: '5',
         mismatch: { kind: 'result', field: '', actual: 3, expected: 5, details: { call: 'add' } },

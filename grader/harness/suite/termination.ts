@@ -25,8 +25,6 @@ export interface Termination {
 export const SLOW_START =
   'The tests did not start in time. The machine may be busy: close other programs, then grade again.';
 
-export const PROCESS_ENDED = 'The code ended the whole process';
-
 /** Returns the verdict and failure for the test that was running when the process ended. */
 export function failureOfTermination({
   kind,
@@ -66,7 +64,10 @@ export function failureOfTermination({
         },
       ];
     case 'crashed':
-      return ['crashed', { kind: 'abort', summary: `${PROCESS_ENDED} ${phase}.`, ...printed }];
+      return [
+        'crashed',
+        { kind: 'abort', summary: `The code ended the whole process ${phase}.`, hasProcessDied: true, ...printed },
+      ];
   }
 }
 

@@ -1,5 +1,6 @@
 import { formatList } from '../../base/text/grammar.ts';
-import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import { abridgedValue } from '../../harness/protocol/value-text.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import type { ExampleLine } from '../../explain/failure.ts';
 import type { EmittedEffect, Link, TraceEvent } from '../../harness/trace/events.ts';
@@ -122,7 +123,7 @@ function raftActionsOf(event: TraceEvent): readonly Action[] {
 }
 
 function raftChangesOf({ node, event, before, after }: StepEvent<RaftTypes>): readonly Action[] {
-  const term = `term ${canonicalText(after.currentTerm)}`;
+  const term = `term ${abridgedValue(after.currentTerm)}`;
   const isNewTerm = after.currentTerm !== before.currentTerm;
   const isLeader = after.role === 'leader';
   // A vote's sentence has the term.
@@ -149,7 +150,7 @@ function raftRepliesOf(node: NodeId, effect: EmittedEffect): readonly Action[] {
   const { to, reply } = effect;
   const { type, term, prevLogIndex, entries }: Readonly<Record<string, unknown>> = { ...effect.request };
   if (type === 'RequestVote') {
-    const election = `for ${to} in term ${canonicalText(term)}`;
+    const election = `for ${to} in term ${abridgedValue(term)}`;
     return [reply['voteGranted'] ? actionOf(node, 'vote', election) : actionOf(node, 'refuse', `to vote ${election}`)];
   }
   if (type !== 'AppendEntries' || typeof prevLogIndex !== 'number' || !Array.isArray(entries) || entries.length === 0)
@@ -165,7 +166,7 @@ function describeEntries(previousIndex: number, lastIndex: number): string {
 function paxosActionsOf(event: TraceEvent): readonly Action[] {
   if (event.kind !== 'leave') return [];
   const { node, departure: effect } = event;
-  if (effect.kind === 'decide') return [actionOf(node, 'learn', canonicalText(effect.value))];
+  if (effect.kind === 'decide') return [actionOf(node, 'learn', abridgedValue(effect.value))];
   if (effect.kind === 'reply') return [actionOf(node, 'reply', describeReply(effect.request, effect.reply))];
   return effect.kind === 'send' && isClient(node) ? [actionOf(node, 'send', describeMessage(effect.message))] : [];
 }

@@ -4,8 +4,10 @@ import { ExecutionGraph } from '../../explain/chain/execution-graph.ts';
 import { findPlace, type FoundPlace, type PlaceSearch } from '../../explain/place/find-place.ts';
 import type { FailureListing } from '../../explain/place/list-call.ts';
 import { listFailure } from '../../explain/place/list-failure.ts';
+import { joinNotes } from '../../explain/recorder/call-path.ts';
 import type { ListedLine } from '../../explain/place/listed-line.ts';
 import { recordCalls, type Call, type RecordedCalls } from './record-calls.ts';
+import '../../protocols/index.ts';
 
 /** Makes the calls in order. A call that follows one on S2 handles its message. */
 export async function graphOfCalls(source: string, state: object, calls: readonly Call[]): Promise<ExecutionGraph> {
@@ -50,6 +52,6 @@ export async function placeOfCalls(
 }
 
 /** Writes each line as `call:line note`, with the calls counted from 1. */
-export function formatLines(lines: readonly Pick<ListedLine, 'step' | 'line' | 'note'>[] = []): readonly string[] {
-  return lines.map(({ step, line, note = '' }) => `${step.turn + 1}:${line} ${note}`.trimEnd());
+export function formatLines(lines: readonly Pick<ListedLine, 'step' | 'line' | 'notes'>[] = []): readonly string[] {
+  return lines.map(({ step, line, notes }) => `${step.turn + 1}:${line} ${joinNotes(notes)}`.trimEnd());
 }

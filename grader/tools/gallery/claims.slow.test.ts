@@ -44,14 +44,14 @@ test.for(sample(designs, 1))('what is said about edits of %s (%s) is true', { ti
     failing++;
     const screen = screenLines(taskView(result, root), { root, width: COLUMNS, paint: plain }).join('\n');
     const message = `Line ${line} is edited:\n${screen}`;
-    const { place, keyEvents, finding } = failure;
+    const { place, hasStory, finding } = failure;
     if (place?.function !== undefined && isFaultyPlace(place))
       expect(linesReachableFrom(code, place.function), message).toContain(line);
     expect(
       markedLinesOn(screen).filter((marked) => marked !== line),
       message,
     ).toEqual([]);
-    if (keyEvents && !place && finding !== 'G-HIDDEN-STATE') expect(linesShownOn(screen), message).toEqual([]);
+    if (hasStory && !place && finding !== 'G-HIDDEN-STATE') expect(linesShownOn(screen), message).toEqual([]);
     for (const lines of listingsOn(screen)) expect(lines, message).toEqual([...new Set(lines)].sort((a, b) => a - b));
   }
   expect(failing, 'No edit fails, so nothing was checked. Change the seed').toBeGreaterThan(0);

@@ -15,15 +15,18 @@ export interface StoredRun {
   readonly events: readonly Json[];
 }
 
-/** The fields of a failure that `retell` writes. */
-export const TOLD_FIELDS = ['keyEvents', 'decidingEvent', 'premises', 'picture', 'valueNames', 'stalledState'] as const;
+/** The fields of a failure that `retell` writes, besides the story in its `eventLog`. */
+export const TOLD_FIELDS = ['hasStory', 'decidingEvent', 'premises', 'picture', 'valueNames', 'stalledState'] as const;
 
 /** Selects and words a failure's events as a grading does, but from the stored run. */
 export function retell(failure: Failure, stored: StoredRun): Failure {
   const run = restoreRun(failure, stored);
   const stall = explainStall(run);
   const faultyEvents = [failure.faultyEvent ?? failure.place?.number ?? []].flat();
-  return withExplanation(failure, { ...storyOf(run, faultyEvents), ...(stall && { stalledState: stall.lines }) });
+  return withExplanation(failure, {
+    ...storyOf(run, failure.eventLog, faultyEvents),
+    ...(stall && { stalledState: stall.lines }),
+  });
 }
 
 function restoreRun({ kind, rule, violation = '', nodes = [] }: Failure, { checkers = [], events }: StoredRun): Run {

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Json } from '../../harness/kernel/json.ts';
 import { withExplanation, type Failure } from '../../explain/failure.ts';
+import { keyEventsIn, logRows } from '../../explain/transcript/event-log.ts';
 import { counterexampleOf } from '../../grading/results/counterexample.ts';
 import type { TaskResult, TestResult } from '../../grading/results/model.ts';
 import { retell, TOLD_FIELDS, type StoredRun } from './retell.ts';
@@ -60,18 +61,19 @@ export function parseStoredResult(text: string): TaskResult {
 
 /** Returns the failure's run if it gives the same story again. The tail of a long run, for one, may not. */
 function retellableRunOf(failure: Failure): StoredRun | undefined {
-  if (!failure.keyEvents || !Array.isArray(failure.trace)) return undefined;
+  if (!failure.hasStory || !Array.isArray(failure.trace)) return undefined;
   const checkers = failure.playable?.runSetup.checkers;
   const run = { ...(checkers && { checkers }), events: failure.trace as readonly Json[] };
-  const told = JSON.parse(JSON.stringify(retell(omit(failure, TOLD_FIELDS), run))) as Failure;
-  return TOLD_FIELDS.every((field) => isDeepStrictEqual(told[field], failure[field])) ? run : undefined;
+  const told = JSON.parse(JSON.stringify(retell(withShortLog(omit(failure, TOLD_FIELDS)), run))) as Failure;
+  const storyIn = (one: Failure): unknown => [keyEventsIn(one.eventLog), TOLD_FIELDS.map((field) => one[field])];
+  return isDeepStrictEqual(storyIn(told), storyIn(failure)) ? run : undefined;
 }
 
 function shownFailure(failure: Failure, run: StoredRun | undefined): Failure {
   const shown = omit(failure, ['trace', 'playable', 'linesRun', 'stepDigest']);
-  // The screen shows the event log only if it has neither a story nor an example.
-  const brief = (failure.keyEvents ?? failure.example) ? withShortLog(shown) : shown;
-  return run ? omit(brief, TOLD_FIELDS) : brief;
+  if (run) return withShortLog(omit(shown, TOLD_FIELDS));
+  // The screen shows the whole log only if it has neither a story nor an example.
+  return (failure.hasStory ?? failure.example) ? withShortLog(shown) : shown;
 }
 
 function briefFailure(failure: Failure): Failure {
@@ -80,7 +82,7 @@ function briefFailure(failure: Failure): Failure {
     name,
     ...(mismatch && { mismatch: omit(mismatch, ['actual', 'expected', 'details']) }),
   }));
-  const { eventLog } = withShortLog(failure);
+  const { eventLog } = withShortLog(omit(failure, ['hasStory']));
   return {
     kind: failure.kind,
     summary: failure.summary,
@@ -90,10 +92,12 @@ function briefFailure(failure: Failure): Failure {
   } as Failure;
 }
 
-/** Keeps one event with a time, which marks the failure as a run that can be replayed. */
+/** Keeps any story, and one event with a time, which marks the failure as a run that can be replayed. */
 function withShortLog(failure: Failure): Failure {
-  const eventLog = failure.eventLog?.flatMap(({ at, text }) => (at === undefined ? [] : { at, text })).slice(0, 1);
-  return withExplanation(failure, eventLog && { eventLog });
+  const { eventLog, hasStory } = failure;
+  const timed = logRows(eventLog).flatMap(({ at, text }) => (at === undefined ? [] : { at, text }));
+  const told = keyEventsIn(hasStory && eventLog).map(({ at = 0, ...story }) => ({ at, story }));
+  return withExplanation(failure, eventLog && { eventLog: [...timed.slice(0, 1), ...told] });
 }
 
 /** The fields must be optional. */

@@ -3,8 +3,8 @@ import type { CodeHost, Instance, PureCall } from '../../cluster/code-host.ts';
 import { toBoundedJson } from '../../kernel/json.ts';
 import { canonicalText, frozenCopy, isEqual, isRecord, thawedCopy } from '../../kernel/plain.ts';
 import { nodeFactoryOf } from '../../protocol/registry.ts';
-import { differingParts } from '../../protocol/value-differences.ts';
-import { valueText } from '../../protocol/value-text.ts';
+import { differencesOf, differingParts } from '../../protocol/value-differences.ts';
+import { abridgedValue, valueText } from '../../protocol/value-text.ts';
 import type { Rule } from '../../trace/checker.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { wrong } from '../../trace/wrong-fact.ts';
@@ -53,7 +53,7 @@ export function defineTable(suiteRun: SuiteRun) {
       const row = rows[first.indexOf(failed)] as Row;
       const focus = failed instanceof RowFailure ? failed.focus : undefined;
       const isUnchecked = !(failed instanceof RowFailure) && failed.failure.finding !== 'NOT-WRITTEN';
-      const summary =
+      const unexplained =
         failed instanceof RowFailure
           ? summarizeUnexplained({ row, mismatch: failed.mismatch, callNumber: focus?.callNumber, rows, outcomes })
           : undefined;
@@ -62,8 +62,8 @@ export function defineTable(suiteRun: SuiteRun) {
         {
           ...(failed.failure as CheckFacts),
           kind: 'row',
-          ...(summary !== undefined && { summary }),
-          ...((isUnchecked || summary !== undefined) && { purpose: row.because }),
+          ...unexplained,
+          ...((isUnchecked || unexplained) && { purpose: row.because }),
           ...facts,
         },
         { kind: 'row', row, table: { rows, outcomes: outcomes.get(row) ?? [], focus, repeat: repeatOf(row) } },
@@ -187,18 +187,20 @@ function describePasses(first: unknown, second: unknown): Pick<CheckFacts, 'got'
 /** A row's failed expectation or custom assertion. */
 export class RowFailure extends TestFailure {
   readonly mismatch: Mismatch | undefined;
+  readonly about: string | undefined;
   readonly difference: FailedRow['difference'];
   readonly focus: Focus | undefined;
 
-  constructor(row: Row, { mismatch, difference, focus, ...facts }: CheckFacts & Difference) {
+  constructor(row: Row, { mismatch, about, difference, focus, ...facts }: CheckFacts & Difference) {
     super('fail', facts, { kind: 'row', row });
     this.mismatch = mismatch;
+    this.about = about;
     this.difference = difference;
     this.focus = focus;
   }
 }
 
-type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'difference'> &
+type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'about' | 'difference'> &
   Pick<CheckFacts, 'wrong'> & { readonly focus?: Focus };
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
@@ -212,6 +214,7 @@ function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonl
       ...(tags.length > 0 && { tags }),
       ...(inputs && { inputs: toBoundedJson(inputs) }),
       ...(rowMismatch && { mismatch: rowMismatch }),
+      ...(outcome instanceof RowFailure && outcome.about !== undefined && { about: outcome.about }),
       ...(outcome instanceof RowFailure && outcome.difference && { difference: outcome.difference }),
     };
   });
@@ -275,6 +278,7 @@ function resolveResultOf({ resultOf, ...call }: Call, earlier: readonly CallOutc
     throw new RowFailure(row, {
       ...situationOf(row, rule),
       summary: row.because,
+      about: `result of ${producer}`,
       got: `result of ${producer}: ${canonicalText(found)}`,
       expected: `a valid input for ${call.call}`,
       wrong: { ...wrong.result(), call: index + 1 },
@@ -412,13 +416,20 @@ function compare(
   const isLong = typeof got === 'object' && [got, expected].some((value) => valueText(value).length > WHOLE_LENGTH_MAX);
   return {
     ...(isLong && {
-      difference: differingParts(got, expected, [...(kind === 'result' ? [kind] : []), ...path].join('.')),
+      difference: describeLongValues(got, expected, [...(kind === 'result' ? [kind] : []), ...path].join('.')),
     }),
+    about: subject,
     got: `${subject}: ${canonicalText(got)}`,
     expected: canonicalText(expected),
     wrong: { kind, path },
     mismatch: { kind, field: path.join('.'), ...toBoundedJson({ actual: got, expected }), details: { call } },
   };
+}
+
+function describeLongValues(got: unknown, expected: unknown, name: string): NonNullable<FailedRow['difference']> {
+  const [first] = differencesOf(got, expected, '', abridgedValue);
+  const whole = first?.path === '' && { got: first.got ?? '', expected: first.expected ?? '' };
+  return { ...differingParts(got, expected, name, abridgedValue), ...(whole && { whole }) };
 }
 
 /** For a table that stops at a stub, lists the functions that its passing rows call. */

@@ -1,5 +1,6 @@
 import { isRecord } from '../../kernel/plain.ts';
 import type { WrongFact } from '../../trace/wrong-fact.ts';
+import type { RowFacts } from '../failure-facts.ts';
 import type { Mismatch } from '../problem.ts';
 import type { CallOutcome, Row } from '../row.ts';
 
@@ -14,19 +15,24 @@ export interface WrongRowInTable {
   readonly outcomes: ReadonlyMap<Row, readonly CallOutcome[]>;
 }
 
-export const NEUTRAL_SUMMARY = 'The code does not behave as this example requires.';
+const NEUTRAL_SUMMARY = 'The code does not behave as this example requires.';
 
 /**
  * Returns a summary to use instead of the row's reason, if that reason is not about the check that failed. Reports then
  * leave out the table's rule too.
  */
-export function summarizeUnexplained(wrong: WrongRowInTable): string | undefined {
+export function summarizeUnexplained(
+  wrong: WrongRowInTable,
+): Pick<RowFacts, 'summary' | 'isSummaryNeutral'> | undefined {
   const { row, mismatch, callNumber, outcomes } = wrong;
-  if (neverReturnsResult(wrong)) return `${row.calls.at(-1)?.call} returns nothing where a result is required.`;
+  if (neverReturnsResult(wrong))
+    return { summary: `${row.calls.at(-1)?.call} returns nothing where a result is required.` };
   const stringified = describeStringifiedNumber(row, outcomes.get(row)?.slice(0, callNumber) ?? []);
-  if (stringified !== undefined) return stringified;
+  if (stringified !== undefined) return { summary: stringified };
   const names = namesOf(mismatch);
-  return row.explains?.some((name) => names.includes(name)) === false ? NEUTRAL_SUMMARY : undefined;
+  return row.explains?.some((name) => names.includes(name)) === false
+    ? { summary: NEUTRAL_SUMMARY, isSummaryNeutral: true }
+    : undefined;
 }
 
 /** Returns the reason for the check that failed: its own, or else the row's. */

@@ -52,6 +52,16 @@ const diagnoses = v.array(
   v.object({ mistake: text, title: text, signals: v.array(v.object({ kind: text, says: text })) }),
 );
 const rows = v.array(v.object({ label: text, effect: v.optional(text), lines: texts }));
+const loggedEvent = v.partial(
+  v.object({
+    at: number,
+    text,
+    changes: texts,
+    prints: texts,
+    gap: v.object({ nodes: v.optional(texts) }),
+    story: v.object({ sentence: text, details: texts, notes: texts }),
+  }),
+);
 
 const resultParts: OptionalParts<TaskResult> = {
   cause,
@@ -95,8 +105,10 @@ const failureParts: OptionalParts<StoredFailure> = {
       state: v.optional(v.object({ lead: text, fields: v.array(v.object({ text })) })),
     }),
   ),
-  eventLog: v.array(v.object({ at: v.optional(number), text, changes: v.optional(texts) })),
-  keyEvents: records,
+  eventLog: v.array(loggedEvent),
+  keyEvents: v.array(
+    v.object({ text, more: texts, sentence: v.optional(text), details: v.optional(texts), notes: v.optional(texts) }),
+  ),
   schedule: texts,
   premises: texts,
   stalledState: texts,

@@ -1,7 +1,7 @@
 import { shortSeed } from '../../../base/seed.ts';
 import type { ExampleLine, Failure } from '../../../explain/failure.ts';
 import type { SlipKind } from '../../../explain/recorder/javascript-errors.ts';
-import type { LoggedEvent } from '../../../explain/transcript/event-log.ts';
+import type { EventLog, LoggedEvent } from '../../../explain/transcript/event-log.ts';
 
 /** A failure as any release has stored it. Up to 1.4.0, one record had the fields of all kinds. */
 export type StoredFailure = Pick<Failure, 'summary'> & {
@@ -14,12 +14,28 @@ export type StoredFailure = Pick<Failure, 'summary'> & {
   readonly step?: number;
   /** Now `eventLog`, of which these are the rendered lines. */
   readonly schedule?: readonly string[];
+  /** Now the stories in `eventLog`. */
+  readonly keyEvents?: readonly StoredKeyEvent[];
   /** The line at which the code stopped, among other marked lines. */
   readonly frame?: {
     readonly marks: readonly { readonly line: number; readonly notes: readonly string[] }[];
     readonly source: readonly { readonly line: number; readonly text: string }[];
   };
 };
+
+/** `text` and `more` are the event in a transcript's notation. `details` end with the `notes`. */
+interface StoredKeyEvent {
+  readonly number?: number;
+  readonly at: number;
+  readonly nodes?: readonly string[];
+  /** Set for a completed step. */
+  readonly changed?: readonly string[];
+  readonly text: string;
+  readonly more: readonly string[];
+  readonly sentence?: string;
+  readonly details?: readonly string[];
+  readonly notes?: readonly string[];
+}
 
 /** `fields` are the parts at the end of `text`. Each starts with its field's name. */
 type StoredExampleLine = ExampleLine & { readonly fields?: readonly string[] };
@@ -45,14 +61,26 @@ const TIMED_LINE = /^ *(\d+) ms {2}(.*)$/s;
 const BLANK_TIME = ' '.repeat(10);
 
 export function migrateFailure(stored: StoredFailure): Failure {
-  const { atLoad, step, schedule, example, ...rest } = withShortSeed(withoutUntriedSlip(withoutFrame(stored)));
+  const { atLoad, step, schedule, keyEvents, example, ...rest } = withShortSeed(
+    withoutUntriedSlip(withoutFrame(stored)),
+  );
+  const log = schedule ? parseSchedule(schedule) : rest.eventLog;
   const failure = {
     ...rest,
+    ...factsInSummary(rest.summary),
     ...(step !== undefined && { event: step }),
-    ...(schedule && { eventLog: parseSchedule(schedule) }),
+    ...(log && { eventLog: log }),
+    // These events have no positions by which they could be matched with the log's. Each report reads only one sort.
+    ...(keyEvents && { eventLog: [...(log ?? []), ...keyEvents.map(migrateKeyEvent)], hasStory: true as const }),
     ...(example && { example: example.map(migrateExampleLine) }),
   };
   return { ...failure, kind: atLoad ? 'load' : kindOf(failure) } as Failure;
+}
+
+/** Earlier releases stored these facts only as words. */
+function factsInSummary(summary: string): Pick<StoredFailure, 'hasProcessDied' | 'isSummaryNeutral'> {
+  if (summary.startsWith('The code ended the whole process')) return { hasProcessDied: true };
+  return summary === 'The code does not behave as this example requires.' ? { isSummaryNeutral: true } : {};
 }
 
 /** Infers the kind from the fields, even if one is stored: the loader may have dropped a damaged field that it needs. */
@@ -68,7 +96,7 @@ function kindOf({ kind, rows, finding, rule, violation, event, events, during }:
 }
 
 /** Each event has a time column, and its changes are indented below it. */
-function parseSchedule(lines: readonly string[]): readonly LoggedEvent[] {
+function parseSchedule(lines: readonly string[]): EventLog {
   const log: LoggedEvent[] = [];
   for (const line of lines) {
     const [, at, timed] = TIMED_LINE.exec(line) ?? [];
@@ -80,6 +108,20 @@ function parseSchedule(lines: readonly string[]): readonly LoggedEvent[] {
       log.push({ ...(at !== undefined && { at: Number(at) }), text, ...(text.startsWith('— ') && { isRemark: true }) });
   }
   return log;
+}
+
+function migrateKeyEvent(stored: StoredKeyEvent): LoggedEvent {
+  const { number, at, nodes: [node] = [], changed, text, more, sentence = text, details, notes = [] } = stored;
+  return {
+    at,
+    story: {
+      ...(number !== undefined && { number }),
+      ...(changed && node !== undefined && { node }),
+      sentence,
+      details: details?.slice(0, details.length - notes.length) ?? more,
+      notes,
+    },
+  };
 }
 
 function migrateExampleLine({ fields, ...line }: StoredExampleLine): ExampleLine {

@@ -6,7 +6,7 @@ import { isClient } from '../../../harness/node/node.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { describeClientReply } from '../../../explain/transcript/describe.ts';
 import { describeDifference } from '../views/failure/difference.ts';
-import { readableText } from '../views/failure/readable-text.ts';
+import { readableText } from '../../../explain/transcript/quoted-values.ts';
 import { citeRule } from '../views/failure/rule-text.ts';
 
 /** Describes the failure that ends a drawn run, in the notation of a result's summary and with the diagram's value names. */

@@ -17,7 +17,6 @@ import type { Hint, HintSequence } from './hints.ts';
 import { describeTime } from './failure/path-view.ts';
 import { withoutAnswer } from './planned-view.ts';
 import { terminalPointers, type PointersFor } from './failure/pointers.ts';
-import { readableText } from './failure/readable-text.ts';
 import { TEXT, walkthroughTitle } from './shared-texts.ts';
 import { hintsForSlip } from './slip-hints.ts';
 import { hintForTypeError } from './type-errors-view.ts';
@@ -181,7 +180,7 @@ export function describeComparison(failure: Failure, isPlanned = false): string 
   // A planned failure is known to come from what the step adds.
   if (place.readsEarlierData && !isPlanned) return undefined;
   const contrast = neededContrasts(failure)
-    .map((one) => ({ ...one, did: readableText(rename(one.did)), should: readableText(rename(one.should)) }))
+    .map((one) => ({ ...one, did: rename(one.did), should: rename(one.should) }))
     .find(({ about, did, should }) => [did, should].every((text) => isPlain(text, about)));
   if (!contrast || place.kind !== 'call') return undefined;
   const { about, did, should } = contrast;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-19-fault-threshold/fault-threshold.ts';
-import { logLines } from '../../../explain/transcript/event-log.ts';
+import { keyEventsIn, logLines } from '../../../explain/transcript/event-log.ts';
 import { bindTo, type HiddenTestResult } from '../../../testing/harness/fake-binding.ts';
 import { pbftReference, thresholdBinding } from '../../../testing/harness/threshold-binding.ts';
 import type { Attack, AttackStep } from './parts.ts';
@@ -90,7 +90,7 @@ describe('an attack', () => {
 
   test("says that a backup's pre-prepare is ignored", async () => {
     const { failure } = await gradeAttack({ ...split, faulty: ['S3'], steps: allPhases('y', ['S2'], 'S3') }, [4, 1, 3]);
-    expect(failure?.keyEvents?.flatMap(({ notes = [] }) => notes)).toEqual([
+    expect(keyEventsIn(failure?.eventLog).flatMap(({ notes }) => notes)).toEqual([
       'S2 ignores it, because S3 is not the primary',
     ]);
   });

@@ -103,11 +103,7 @@ class AttackCheck {
     const failed = this.#toFailure(checkAttackOutcome(attack, outcome, this.#sizes), run);
     if (failed) this.#suiteRun.reporter.transcript(run, runLabel, 'shown');
     else this.#recordRun(run, outcome);
-    const describe = (): DescribedRow => ({
-      eventLog: summarizeRun(run.trace.events, SHOWN_LINES),
-      ...tellFailedAttack(run, attack),
-    });
-    return failed && { ...failed, failedCase: describedBy(describe) };
+    return failed && { ...failed, failedCase: describedBy(() => tellFailedAttack(run, attack)) };
   }
 
   async #callFindAttack(instance: Instance): Promise<unknown> {
@@ -190,7 +186,8 @@ function tellFailedAttack({ trace, servers }: Run, attack: Attack): DescribedRow
       facts.push(`No correct replica got a pre-prepare for ${request} from the primary.`);
     else facts.push(`Request ${request} was proposed to ${listReplicas(fromPrimary)}, and ${execution}.`);
   }
-  return { ...storyOfEvidence(timeline, evidence), stalledState: [facts.join(' ')] };
+  const log = summarizeRun(trace.events, SHOWN_LINES);
+  return { ...storyOfEvidence(timeline, log, evidence), stalledState: [facts.join(' ')] };
 }
 
 function listReplicas(events: readonly { readonly node: NodeId }[]): string {

@@ -74,13 +74,17 @@ function describeStatusChange({ before, after, changed }: Step): readonly string
 }
 
 /** Describes the first field that looks like a log by its entries' terms, because their indexes are unknown. */
-function describeLogChange({ before, after, changed }: Step): readonly string[] {
-  const field = changed.find((name) => isLog(before[name]) || isLog(after[name]));
-  const log = field === undefined ? undefined : after[field];
+function describeLogChange(step: Step): readonly string[] {
+  const { field, log } = changedLogOf(step);
   if (isEqual(log, [])) return [`empties ${field}`];
   if (!isLog(log)) return [];
   const terms = [...(log.length > TERMS_MAX ? ['…'] : []), ...log.slice(-TERMS_MAX).map(({ term }) => term)];
   return [`changes ${field} to terms [${terms.join(' ')}]`];
+}
+
+function changedLogOf({ before, after, changed }: Step): { readonly field?: string; readonly log?: unknown } {
+  const field = changed.find((name) => isLog(before[name]) || isLog(after[name]));
+  return field === undefined ? {} : { field, log: after[field] };
 }
 
 /** A message with entries carries a value, and one with an empty list is taken for a heartbeat. */
@@ -129,6 +133,10 @@ export const wholeRaftAdapter = defineAdapter<WholeRaftTypes>({
       .map(({ text }) => text),
   changes: (step) => stateChangesOf(changesOf(step)),
   briefChanges: (step, names) => stateChangesOf(briefChangesOf(step, names)),
+  fieldInOutcomes: (step) => {
+    const { field, log } = changedLogOf(step);
+    return isLog(log) ? field : undefined;
+  },
   rawChanges: (step) => stateChangesOf({ shown: changesOf(step).omitted, overflowCount: 0 }),
   headlineField: (step) => changesOf(step).shown[0]?.path[0] as string | undefined,
   isTurningPoint: isElection,

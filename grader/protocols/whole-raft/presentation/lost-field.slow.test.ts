@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
 import { discover } from '../../../grading/workbook/discover.ts';
+import { keyEventsIn } from '../../../explain/transcript/event-log.ts';
 
 const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
 const tests = (await discover(root)).tasks.find(({ id }) => id === 'whole-raft')?.manifest.tests ?? [];
@@ -28,8 +29,8 @@ test.each([
   ['the term is not durable', "'currentTerm', 'votedFor', ", "'votedFor', ", 'currentTerm'],
 ])('the fact names the lost field and the crashed server if %s', async (_, find, replacement, field) => {
   const failure = await failureWith(find, replacement);
-  const crash = failure?.keyEvents?.find(({ sentence }) => sentence?.includes('crashes'));
-  expect(failure?.wrong).toEqual({ kind: 'disk', path: [field], node: crash?.nodes[0] });
+  const crash = keyEventsIn(failure?.eventLog).find(({ sentence }) => sentence.includes('crashes'));
+  expect(failure?.wrong).toEqual({ kind: 'disk', path: [field], node: crash?.sentence.match(/^S\d/)?.[0] });
 });
 
 test('the disk is not blamed for a vote that the server clears after its restart', async () => {

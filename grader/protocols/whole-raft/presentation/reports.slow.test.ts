@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { loadMistakes } from '../../../grading/diagnosis/load-mistakes.ts';
 import { diagramOf } from '../../../learning/report/diagram/diagram-of.ts';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
+import { keyEventsIn } from '../../../explain/transcript/event-log.ts';
 
 const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
 
@@ -16,9 +17,11 @@ async function grade(code: string, ...tests: string[]) {
 test('two leaders are explained by the votes, the wins and the crash, and by no function or line', async () => {
   const unsavedVote = reference.replace(/(state\.votedFor = candidate;)\s+void ctx\.persist\(\);/, '$1');
   const { result, failure } = await grade(unsavedVote, 'remembers its term and its vote');
-  const story = failure.keyEvents?.flatMap(({ text, more }) => [text, ...more]).join('\n');
-  expect(story).toMatch(/votedFor null → .*crashes\n[^\n]*disk: votedFor.*votedFor null → /s);
-  expect(story?.match(/leads term 1/g)).toHaveLength(2);
+  const story = keyEventsIn(failure.eventLog)
+    .flatMap(({ sentence, details }) => [sentence, ...details])
+    .join('\n');
+  expect(story).toMatch(/sets votedFor .*crashes\.\n[^\n]*disk: votedFor.*sets votedFor /s);
+  expect(story.match(/becomes the leader of term 1/g)).toHaveLength(2);
   const claims = [result.cause, failure.cause, failure.stoppingLine, failure.faultyEvent, failure.location];
   expect(claims.filter((claim) => claim !== undefined)).toEqual([]);
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
+import { keyEventsIn } from '../../../explain/transcript/event-log.ts';
 
 const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
 
@@ -24,7 +25,7 @@ test.each([
     wanted: (name) => /snapshot/.test(name),
     options: { seeds: 2, firstSeed: 1, untilFailure: true },
   });
-  const story = failure?.keyEvents?.map(({ sentence, notes = [] }) => [sentence, ...notes].join(' ')) ?? [];
+  const story = keyEventsIn(failure?.eventLog).map(({ sentence, notes }) => [sentence, ...notes].join(' '));
   expect(story).toContainEqual(expect.stringMatching(event));
   expect(story.length).toBeLessThanOrEqual(6);
 });

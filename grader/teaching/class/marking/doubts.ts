@@ -2,7 +2,6 @@ import { NODE_VERSION } from '../../../base/node-version.js';
 import type { TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
 import { isEndlessLoop } from '../../../harness/cluster/code-error.ts';
-import { PROCESS_ENDED } from '../../../harness/suite/termination.ts';
 import { latePenaltyOf, type Deadline } from '../deadlines/deadline.ts';
 import { hasChangedAtSameTime, PUNCTUAL } from '../deadlines/timed-code.ts';
 import { parseSystemNames } from '../roster/system-names.ts';
@@ -33,9 +32,7 @@ function doubtAbout({ task, remark, problem, tests }: TaskResult, node: number):
 
 /** Endless loops are found by counting, which gives the same verdict on every machine. */
 function isStoppedByMachine({ verdict, failure }: TestResult): boolean {
-  return verdict === 'timeout'
-    ? !isEndlessLoop(failure)
-    : verdict === 'crashed' && failure?.summary.startsWith(PROCESS_ENDED) === true;
+  return verdict === 'timeout' ? !isEndlessLoop(failure) : verdict === 'crashed' && failure?.hasProcessDied === true;
 }
 
 /** Returns the holds for a submission whose time is known, but may not be that of the graded files. */

@@ -40,7 +40,7 @@ export function causeView(cause: Cause, didLabel = 'Your code'): CauseView {
 
 /** Returns a clause such as `onRequestVote does not restart the election timer`. */
 function describeMissingAction({ function: name, missing }: Cause): string | undefined {
-  return missing === undefined ? undefined : `${name} does not ${missing.replaceAll('`', '')}`;
+  return missing === undefined ? undefined : `${name} does not ${missing}`;
 }
 
 /** Removes the triggering event, for output that already shows it. */

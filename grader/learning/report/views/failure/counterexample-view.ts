@@ -5,7 +5,7 @@ import type { RunPicture } from '../../../../explain/diagram/picture.ts';
 import { ValueNames } from '../../../../explain/diagram/value-names.ts';
 import { joinFields } from '../../../../explain/example/example.ts';
 import type { ExampleLine, Failure } from '../../../../explain/failure.ts';
-import { logLines } from '../../../../explain/transcript/event-log.ts';
+import { keyEventsIn, logLines } from '../../../../explain/transcript/event-log.ts';
 import { counterexampleOf, type FailedTestResult } from '../../../../grading/results/counterexample.ts';
 import { FUZZ_TEST } from '../../../../grading/results/fuzz-test.ts';
 import type { TaskResult } from '../../../../grading/results/model.ts';
@@ -19,7 +19,7 @@ import { wrongRowSentence, citationOf, hasRowSentence, headlineOf, isWrongRow } 
 import { historyView } from './history-view.ts';
 import type { PathView } from './path-view.ts';
 import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
-import { readableText } from './readable-text.ts';
+import { readableText } from '../../../../explain/transcript/quoted-values.ts';
 import { codeView, type CodeView } from './code-view.ts';
 
 /** The one failure that a report explains. Every field describes the same table row or cluster run. */
@@ -88,13 +88,13 @@ export function counterexampleView(
   const rule = citationOf(test) ?? '';
   return {
     ...code,
-    ...(failure.keyEvents && failure.path?.excerpt.length === 0 && code.excerpt.length === 0 && { caption: anyEvent }),
+    ...(failure.hasStory && failure.path?.excerpt.length === 0 && code.excerpt.length === 0 && { caption: anyEvent }),
     unlistedPath: code.paths.find((path) => path.isDeciding && !steps.some((step) => step.path === path)) ?? null,
     testIndex: result.tests.indexOf(test),
     isExample: failure.kind === 'row',
-    isStory: failure.keyEvents !== undefined,
+    isStory: failure.hasStory === true,
     headline: headlineOf(test),
-    setting: escapeText(readableText(settingOf(test))),
+    setting: escapeText(settingOf(test)),
     needsSetting: test.suite === FUZZ_TEST.suite || rule === '',
     steps,
     faultMark: `${FAULT_LEAD} here${failure.place?.readsEarlierData ? ' or earlier' : ''}`,
@@ -114,11 +114,12 @@ function hasExcerpt({ path, wrong }: Failure): boolean {
 }
 
 function settingOf(test: FailedTestResult): string {
-  const { kind, during, servers, seed, events, keyEvents } = test.failure;
+  const { kind, servers, seed, events, hasStory, eventLog } = test.failure;
+  const during = test.failure.during && readableText(test.failure.during);
   const title = titleOf(test);
   const name = during ?? title;
   if (kind === 'row') return `Example: ${name}`;
-  const shown = keyEvents?.filter(({ number }) => number !== undefined).length ?? events;
+  const shown = hasStory ? keyEventsIn(eventLog).filter(({ number }) => number !== undefined).length : events;
   const length = events === undefined ? [] : [`${shown === events ? '' : `${shown} of `}${plural(events, 'event')}`];
   if (test.suite === FUZZ_TEST.suite) return [`Case: ${name}`, ...length.map((text) => `(${text})`)].join(' ');
   const details = [
@@ -131,7 +132,7 @@ function settingOf(test: FailedTestResult): string {
 }
 
 function stepsOf(failure: Failure, omittedLines: OmittedLines, { paths }: CodeView): readonly StepView[] {
-  const { keyEvents, faultyEvent, example, place, eventLog, premises = [] } = failure;
+  const { hasStory, faultyEvent, example, place, eventLog, premises = [] } = failure;
   const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
   const quoted = (failure.path?.excerpt ?? []).flatMap(({ number, continues, lines }) => [
     number ?? null,
@@ -139,7 +140,7 @@ function stepsOf(failure: Failure, omittedLines: OmittedLines, { paths }: CodeVi
     ...lines.flatMap(({ origins = [] }) => origins.map((origin) => origin.number ?? null)),
   ]);
   const prints = sharePrints(paths, omittedLines);
-  if (!keyEvents) {
+  if (!hasStory) {
     const lines = withoutUnquotedCalls(example ?? logLines(eventLog).map((text) => ({ text })), quoted, omittedLines);
     // Every step of a script is the learner's own, and no other view has them.
     return (failure.isScript ? lines : withoutMiddle(lines, omittedLines)).map((line) => {
@@ -147,7 +148,7 @@ function stepsOf(failure: Failure, omittedLines: OmittedLines, { paths }: CodeVi
       const path = covered.findLast(({ number }) => quoted.includes(number)) ?? covered.at(-1) ?? null;
       return {
         number: numberOf(line),
-        text: escapeText(readableText(withoutUnusedFields(line, failure))),
+        text: escapeText(withoutUnusedFields(line, failure)),
         details: covered.flatMap((one) => prints.get(one) ?? []).map((text) => `prints: ${text}`),
         isFaulty:
           place?.kind !== 'function' &&
@@ -157,22 +158,21 @@ function stepsOf(failure: Failure, omittedLines: OmittedLines, { paths }: CodeVi
       };
     });
   }
+  const keyEvents = keyEventsIn(eventLog);
   // A completed write has no number, so its path is found by its node and time.
-  const eventPaths = keyEvents.map(({ number, at, nodes, changed }) => {
-    if (number !== undefined || changed === undefined) return pathOf(number);
-    const index = failure.path?.calls.findIndex(({ write, node }) => write?.at === at && node === nodes[0]) ?? -1;
+  const eventPaths = keyEvents.map(({ number, at, node }) => {
+    if (number !== undefined || node === undefined) return pathOf(number);
+    const index = failure.path?.calls.findIndex((call) => call.write?.at === at && call.node === node) ?? -1;
     return paths[index] ?? null;
   });
-  const events = keyEvents.map(({ number, text, more, notes = [], sentence = text, details }, i) => ({
+  const events = keyEvents.map(({ number, sentence, details, notes }, i) => ({
     number: number === undefined ? '' : `#${number}`,
-    text: escapeText(readableText(sentence)),
+    text: escapeText(sentence),
     // A listing has the values of its event.
-    details: (number !== undefined && number === place?.number && !pathOf(number)?.prints.length
-      ? notes.map((note) => `(${note})`)
-      : (details ?? [...more, ...notes.map((note) => `(${note})`)])
-    )
-      .map(readableText)
-      .map(escapeText),
+    details: [
+      ...(number !== undefined && number === place?.number && !pathOf(number)?.prints.length ? [] : details),
+      ...notes.map((note) => `(${note})`),
+    ].map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
     isCited: eventPaths[i]?.isDeciding === true,
     path: eventPaths[i] ?? null,
@@ -243,7 +243,7 @@ function factsOf(
   const isToldByStory =
     failure.wrong !== undefined &&
     path !== undefined &&
-    failure.keyEvents !== undefined &&
+    failure.hasStory === true &&
     (failure.kind === 'violation' || stalledState.length > 0);
   const situation = isToldByStory && hasExcerpt(failure) ? stalledState.slice(0, 1) : stalledState;
   // Only a run without progress makes a missing call worth noting. A lone server gets no replies to handle.

@@ -2,7 +2,7 @@ import '../../../../protocols/index.ts';
 import { expect, test } from 'vitest';
 import { short } from '../../../../harness/kernel/abridged-text.ts';
 import { canonicalText } from '../../../../harness/kernel/plain.ts';
-import { readableText } from './readable-text.ts';
+import { readableText } from '../../../../explain/transcript/quoted-values.ts';
 import { describeDifference } from './difference.ts';
 
 test.each<[unknown, string]>([

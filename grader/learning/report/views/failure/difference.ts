@@ -1,10 +1,12 @@
-import { canonicalText } from '../../../../harness/kernel/plain.ts';
+import { canonicalText, isEqual, isRecord } from '../../../../harness/kernel/plain.ts';
 import { findInPresentations } from '../../../../harness/protocol/registry.ts';
 import { differingParts } from '../../../../harness/protocol/value-differences.ts';
+import { abridgedValue } from '../../../../harness/protocol/value-text.ts';
 import type { FailedRow } from '../../../../harness/suite/failure-facts.ts';
-import { findLiterals, readableText } from './readable-text.ts';
+import { findLiterals, readableText } from '../../../../explain/transcript/quoted-values.ts';
 
 type Difference = Pick<FailedRow, 'got' | 'expected'>;
+type Values = Required<Difference>;
 type Source = Difference & Pick<FailedRow, 'mismatch' | 'difference'>;
 
 /** A longer value doesn't fit on its line, so only its differing parts are shown. */
@@ -12,26 +14,46 @@ const WHOLE_LENGTH_MAX = 66;
 
 /** Formats the actual and expected value of a table row or violation alike, and so that their difference is visible. */
 export function describeDifference(source: Source): Difference {
-  const { got, expected } = inShortForm(source) ?? source.difference ?? withSubject(source);
-  if (got === undefined || expected === undefined)
-    return {
-      ...(got !== undefined && { got: readableText(got) }),
-      ...(expected && { expected: readableText(expected) }),
-    };
-  const readable = { got: readableText(got), expected: readableText(expected) };
-  const isLong = Math.max(readable.got.length, readable.expected.length) > WHOLE_LENGTH_MAX;
-  const shown = (isLong && !source.mismatch && reduceToParts(got, expected)) || readable;
-  return shown.got === shown.expected ? { got, expected } : shown;
+  const { mismatch, difference } = source;
+  const values = shortValuesOf(source) ?? (difference ? undefined : fullValuesOf(source));
+  if (!values && difference) return { got: difference.got, expected: difference.expected };
+  const partial = listsSomeFields(source) && `a result that includes ${abridgedValue(mismatch?.expected)}`;
+  if (!values)
+    return { ...describeQuotedValues(source), ...(partial && mismatch?.actual === undefined && { expected: partial }) };
+  const subject = subjectOf(source);
+  return { got: `${subject} ${values.got}`, expected: partial || `${subject} ${values.expected}` };
+}
+
+/** Returns the two values that a row has compared, without their name, if its report shows both of them whole. */
+export function comparedValuesOf(source: Source): Values | undefined {
+  const short = shortValuesOf(source);
+  if (short ?? source.difference) return short ?? source.difference?.whole;
+  return listsSomeFields(source) ? undefined : fullValuesOf(source);
+}
+
+function subjectOf({ mismatch: { kind, field = '' } = { kind: '' } }: Source): string {
+  return kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
+}
+
+/** A row lists only the fields of a result that it checks. */
+function listsSomeFields({ mismatch }: Source): boolean {
+  return mismatch?.kind === 'result' && !mismatch.field && isRecord(mismatch.expected);
+}
+
+function fullValuesOf({ mismatch }: Source): Values | undefined {
+  const { kind, actual, expected } = mismatch ?? {};
+  if ((kind !== 'state' && kind !== 'result') || actual === undefined || expected === undefined) return undefined;
+  if (isEqual(actual, expected)) return undefined;
+  const format = abridgedValue(actual) === abridgedValue(expected) ? canonicalText : abridgedValue;
+  return { got: format(actual), expected: format(expected) };
 }
 
 /** Returns a state field's values in the protocol's short form, unless that hides the difference. */
-function inShortForm({ mismatch }: Source): Difference | undefined {
-  const { kind, field = '', actual, expected } = mismatch ?? {};
-  if (kind !== 'state' || actual === undefined || expected === undefined) return undefined;
-  const [shortActual, shortExpected] = [actual, expected].map((value) => shortFormOf(field, value));
-  return shortActual !== undefined && shortExpected !== undefined && shortActual !== shortExpected
-    ? { got: `${field} ${shortActual}`, expected: `${field} ${shortExpected}` }
-    : undefined;
+function shortValuesOf({ mismatch }: Source): Values | undefined {
+  const { kind, field = '', actual, expected: wanted } = mismatch ?? {};
+  if (kind !== 'state' || actual === undefined || wanted === undefined) return undefined;
+  const [got, expected] = [actual, wanted].map((value) => shortFormOf(field, value));
+  return got !== undefined && expected !== undefined && got !== expected ? { got, expected } : undefined;
 }
 
 function shortFormOf(field: string, value: unknown): string | undefined {
@@ -43,23 +65,21 @@ function shortFormOf(field: string, value: unknown): string | undefined {
   }
 }
 
-/** Puts the name of the compared value before both of a row's values. */
-function withSubject(source: Source): Difference {
-  const { kind, field = '', actual, expected } = source.mismatch ?? {};
-  if ((kind !== 'state' && kind !== 'result') || expected === undefined) return source;
-  const subject = kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
-  const expectedText = canonicalText(expected);
-  // A row lists only the fields that it checks.
-  const isPartial = subject === 'result' && expectedText.startsWith('{');
-  const named = isPartial ? `a result that includes ${expectedText}` : `${subject} ${expectedText}`;
-  if (actual === undefined) return isPartial ? { ...source, expected: named } : source;
-  return canonicalText(actual) === expectedText
-    ? source
-    : { got: `${subject} ${canonicalText(actual)}`, expected: named };
+/** For values that are known only from a check's own words. */
+function describeQuotedValues({ got, expected, mismatch }: Source): Difference {
+  if (got === undefined || expected === undefined)
+    return {
+      ...(got !== undefined && { got: readableText(got) }),
+      ...(expected && { expected: readableText(expected) }),
+    };
+  const readable = { got: readableText(got), expected: readableText(expected) };
+  const isLong = Math.max(readable.got.length, readable.expected.length) > WHOLE_LENGTH_MAX;
+  const shown = (isLong && !mismatch && reduceToParts(got, expected)) || readable;
+  return shown.got === shown.expected ? { got, expected } : shown;
 }
 
 /** If each text ends with its only collection, replaces the two collections with their differing parts. */
-function reduceToParts(got: string, expected: string): Required<Difference> | undefined {
+function reduceToParts(got: string, expected: string): Values | undefined {
   const [gotValue, expectedValue] = [got, expected].map((text) => {
     const [only, ...others] = findLiterals(text).filter(({ value }) => typeof value === 'object');
     return only?.end === text.length && others.length === 0 ? only : undefined;

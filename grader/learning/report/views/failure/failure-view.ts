@@ -4,13 +4,13 @@ import { plural } from '../../../../base/text/grammar.ts';
 import type { HistoryDiagram } from '../../../../explain/diagram/history-diagram.ts';
 import { ValueNames } from '../../../../explain/diagram/value-names.ts';
 import type { Failure } from '../../../../explain/failure.ts';
-import { isTimed, timeColumn, type LoggedEvent } from '../../../../explain/transcript/event-log.ts';
+import { isTimed, logRows, timeColumn, type LogRow } from '../../../../explain/transcript/event-log.ts';
 import { isElective, shortId, slugOf } from '../../../../grading/workbook/task-names.ts';
 import type { FailedRow } from '../../../../harness/suite/failure-facts.ts';
 import type { Rule } from '../../../../harness/trace/checker.ts';
 import { escapeDeep } from '../../diagram/escape-deep.ts';
 import { historyView } from './history-view.ts';
-import { readableText } from './readable-text.ts';
+import { readableText } from '../../../../explain/transcript/quoted-values.ts';
 import { citeRule, citeRuleWithId } from './rule-text.ts';
 import { describeDifference } from './difference.ts';
 
@@ -24,7 +24,7 @@ export interface FailureView {
   readonly history: HistoryDiagram | null;
   /** Servers, seed and length of the run; empty for a table test. */
   readonly runSize: string;
-  readonly schedule: readonly (LoggedEvent & { readonly time: string })[];
+  readonly schedule: readonly (LogRow & { readonly time: string })[];
   /** Whether the schedule's events have times. A table row's calls don't. */
   readonly isTimed: boolean;
   readonly output: readonly string[];
@@ -50,7 +50,10 @@ export interface OtherRow {
 export const DURING_LABEL = 'During';
 
 export function failureView(failure: Failure, root: string): FailureView {
-  const schedule = escapeDeep(failure.eventLog ?? []).map((event) => ({ ...event, time: timeColumn(event.at).trim() }));
+  const schedule = escapeDeep(logRows(failure.eventLog)).map((event) => ({
+    ...event,
+    time: timeColumn(event.at).trim(),
+  }));
   return {
     summary: escapeText(readableText(failure.summary)),
     facts: factsOf(failure, root),

@@ -43,3 +43,22 @@ test.each([
 ])('leaves no pronoun without an antecedent in “%s”', (got, text) => {
   expect(sentenceOf({ name: 'an example', got }).text).toBe(text);
 });
+
+test.each<[string, Partial<FailedRow>, string]>([
+  ['short values', {}, 'f returned [1, 2], but should return null.'],
+  [
+    'long values that differ in parts',
+    { difference: { got: 'result[1] 2', expected: 'no result[1]' } },
+    'f returned a wrong result.',
+  ],
+  [
+    'long values of different types',
+    { difference: { got: 'a', expected: 'b', whole: { got: '[1, 2]', expected: 'null' } } },
+    'f returned [1, 2], but should return null.',
+  ],
+])("tells %s from the row's data, whatever its message says", (_, fields, text) => {
+  const mismatch = { kind: 'result', field: '', actual: [1, 2], expected: null, details: { call: 'f' } };
+  expect(sentenceOf({ name: 'an example', got: 'reworded', expected: 'reworded too', mismatch, ...fields }).text).toBe(
+    text,
+  );
+});

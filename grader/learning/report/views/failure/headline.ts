@@ -3,10 +3,9 @@ import { capitalize, endSentence } from '../../../../base/text/grammar.ts';
 import { ValueNames } from '../../../../explain/diagram/value-names.ts';
 import type { Failure } from '../../../../explain/failure.ts';
 import type { FailedTestResult } from '../../../../grading/results/counterexample.ts';
-import { NEUTRAL_SUMMARY } from '../../../../harness/suite/verbs/unexplained.ts';
-import { readableText } from './readable-text.ts';
+import { readableText } from '../../../../explain/transcript/quoted-values.ts';
 import { citeRule } from './rule-text.ts';
-import { describeDifference } from './difference.ts';
+import { comparedValuesOf, describeDifference } from './difference.ts';
 
 type JudgedFailure = Pick<FailedTestResult, 'verdict' | 'failure'>;
 
@@ -29,7 +28,7 @@ export function citationOf({ verdict, failure: { rule, purpose } }: JudgedFailur
 
 /** With a `purpose`, the summary may already say what went wrong, such as that the function never returns a result. */
 export function hasRowSentence(test: JudgedFailure): boolean {
-  return isWrongRow(test) && (test.failure.purpose === undefined || test.failure.summary === NEUTRAL_SUMMARY);
+  return isWrongRow(test) && (test.failure.purpose === undefined || test.failure.isSummaryNeutral === true);
 }
 
 /** Returns the headline with its values as the check stored them. */
@@ -73,10 +72,7 @@ export function wrongRowSentence(failure: Failure): WrongRowSentence {
   // A long description starts with its summary.
   if (expected === undefined)
     return { text: toSentence(withSubject(got.split(/:?\n/)[0] ?? '', call), failure), hasValues: false };
-  const subject = kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
-  const [actual, wanted] = [got, expected].map((text) =>
-    text.startsWith(`${subject} `) && !text.includes('\n') ? text.slice(subject.length + 1) : undefined,
-  );
+  const { got: actual, expected: wanted } = (row && comparedValuesOf(row)) ?? {};
   const hasValues = actual !== undefined && wanted !== undefined && actual.length + wanted.length <= VALUES_LENGTH_MAX;
   if (kind === 'state')
     return {

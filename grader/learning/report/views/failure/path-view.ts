@@ -1,6 +1,6 @@
 import { escapeText } from '../../../../base/text/escape.ts';
-import { formatList, plural } from '../../../../base/text/grammar.ts';
-import type { CallPath, PathLine } from '../../../../explain/recorder/call-path.ts';
+import { capitalize, formatList, plural } from '../../../../base/text/grammar.ts';
+import { joinNotes, valueFact, type CallPath, type PathLine } from '../../../../explain/recorder/call-path.ts';
 import { spansLine } from '../../../../explain/recorder/statements.ts';
 import { FAULT_LEAD } from '../shared-texts.ts';
 import { describeOrigin, type OriginView } from './origin-view.ts';
@@ -208,7 +208,9 @@ function titleOfListing(path: CallPath, { claim, previous, calls = [] }: PathCon
   if (calledBy !== undefined) return `In ${subject}${calledBy === previous ? '' : `, called by ${calledBy}`}`;
   const begun = timeOf(continues?.number);
   // An example's reader knows a function's call by its number, whatever has begun since.
-  const occasion = begun !== '' && node === undefined ? `in ${begun}` : occasionOf(path, timeOf);
+  const isKnownByStart = begun !== '' && node === undefined;
+  const occasion = isKnownByStart ? `in ${begun}` : occasionOf(path, timeOf);
+  const isNamedTurn = isKnownByStart || turnOf(path, timeOf) !== '';
   const nth = occasion === '' ? positionAmong(calls, path) : undefined;
   const call = nth === undefined ? subject : `the ${ordinal(nth)} call of ${subject}`;
   const where = `${call}${onNode(path)}${begun !== '' && node !== undefined ? `, begun in ${begun}` : ''}`;
@@ -216,8 +218,7 @@ function titleOfListing(path: CallPath, { claim, previous, calls = [] }: PathCon
   const lead = stops ? 'Your code stops' : CLAIM_LEADS[isClaimed ? claim : 'none'];
   if (lead !== '') return `${lead} ${occasion && `${occasion}, `}in ${where}`;
   if (occasion === '') return `In ${where}`;
-  if (!occasion.startsWith('in ')) return `In ${where}, ${occasion}`;
-  return `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)}, ${where}`;
+  return isNamedTurn ? `${capitalize(occasion)}, ${where}` : `In ${where}, ${occasion}`;
 }
 
 /**
@@ -240,12 +241,19 @@ function onNode({ node }: CallPath): string {
   return node === undefined ? '' : ` on ${node}`;
 }
 
-/** Says when a call ran. A call of another run has no number that the learner could look up. */
-function occasionOf({ isFromAnotherRun, isLaterCall, continues, number, write }: CallPath, timeOf: TimeOf): string {
-  if (isFromAnotherRun) return isLaterCall ? 'in a later call' : 'when the grader repeated the test';
-  if (write) return `when a write ended at ${write.at} ms`;
-  if (timeOf(number) !== '') return `in ${timeOf(number)}`;
-  return continues ? 'after a wait' : '';
+/** Says when a call ran. */
+function occasionOf(path: CallPath, timeOf: TimeOf): string {
+  const turn = turnOf(path, timeOf);
+  if (turn !== '') return `in ${turn}`;
+  if (path.isFromAnotherRun) return 'when the grader repeated the test';
+  if (path.write) return `when a write ended at ${path.write.at} ms`;
+  return path.continues ? 'after a wait' : '';
+}
+
+/** Names the call or event in which a path ran. A call of another run has no number that the learner could look up. */
+function turnOf({ isFromAnotherRun, isLaterCall, number, write }: CallPath, timeOf: TimeOf): string {
+  if (isFromAnotherRun) return isLaterCall ? 'a later call' : '';
+  return write ? '' : timeOf(number);
 }
 
 function ordinal(n: number): string {
@@ -257,10 +265,10 @@ function ordinal(n: number): string {
 export function noteOf({ notes, remark, origins = [] }: PathLine): string {
   // The origin of a value from an earlier era names it without the state's variable.
   const isStated = (fact: string): boolean =>
-    origins.some(({ name, value, eras }) => [fact, eras && fact.replace(/^\w+\./, '')].includes(`${name} is ${value}`));
-  const facts = notes
-    .flatMap((note) => note.split('; '))
-    .filter((fact) => !isStated(fact))
-    .join('; ');
+    origins.some(({ name, value, eras }) => {
+      const stated = valueFact(name, value);
+      return fact === stated || (eras !== undefined && fact.endsWith(`.${stated}`));
+    });
+  const facts = joinNotes(notes.filter((fact) => !isStated(fact)));
   return (remark === undefined ? facts : `${facts}${facts === '' ? '' : '. '}Note: ${remark}`).replaceAll('\n', ' ');
 }

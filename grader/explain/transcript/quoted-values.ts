@@ -1,5 +1,4 @@
-import { abridgedString } from '../../../../harness/kernel/abridged-text.ts';
-import { valueText } from '../../../../harness/protocol/value-text.ts';
+import { abridgedValue } from '../../harness/protocol/value-text.ts';
 
 /** A value that a message quotes in the form of `canonicalText`, and its position in the message. */
 export interface Literal {
@@ -17,25 +16,24 @@ const DEPTH_MAX = 32;
 const ANY_VALUE = Symbol('any value');
 
 /**
- * Rewrites the values that a message quotes in the notation of `valueText`. Suites and checkers, including a course's
- * own, store JSON. The message is unchanged if two different values would look alike.
+ * Rewrites the values that a check quotes, in the notation of `valueText`. A suite's or checker's message is a plain
+ * string, in which the authors' interface has values as `canonicalText`. The message is unchanged if two different
+ * values would look alike.
  */
 export function readableText(text: string): string {
   const sources = new Map<string, string>();
   let [result, position] = ['', 0];
   for (const { value, start, end } of findLiterals(text)) {
-    const [source, shown] = [text.slice(start, end), valueText(value, Infinity, abbreviate)];
+    const [source, shown] = [
+      text.slice(start, end),
+      abridgedValue(value, (part) => (part === ANY_VALUE ? '…' : undefined)),
+    ];
     if ((sources.get(shown) ?? source) !== source) return text;
     sources.set(shown, source);
     result += text.slice(position, start) + shown;
     position = end;
   }
   return result + text.slice(position);
-}
-
-function abbreviate(value: unknown): string | undefined {
-  if (value === ANY_VALUE) return '…';
-  return typeof value === 'string' ? abridgedString(value, valueText) : undefined;
 }
 
 /** Returns the outermost strings and collections in a message. */
