@@ -6,12 +6,14 @@ import type { FailedOutcome } from './failure.ts';
 /** Starts a failure's description with what the submission did that the task doesn't support. */
 export function withCaveat({ verdict, failure }: FailedOutcome, caveat: Caveat | undefined): FailedOutcome {
   if (caveat === undefined || failure.finding === 'NOT-WRITTEN') return { verdict, failure };
-  const { summary } = failure;
+  // With the caveat, even a neutral summary says something.
+  const { isSummaryNeutral: _, ...rest } = failure;
+  const { summary, violation } = failure;
   const { text } = caveat;
   return {
     verdict,
     failure: {
-      ...(failure.violation === undefined ? failure : { ...failure, violation: `${text} ${failure.violation}` }),
+      ...(violation === undefined ? rest : { ...failure, violation: `${text} ${violation}` }),
       summary: summary.includes(text) ? text : `${text} ${summary}`,
       ...(caveat.asyncFunction !== undefined && { asyncFunction: caveat.asyncFunction }),
       ...(caveat.function !== undefined && { cause: { function: caveat.function, isAlone: true } }),

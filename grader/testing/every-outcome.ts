@@ -54,6 +54,7 @@ export const everyOutcome: RunResult = {
         kind: 'syntax',
         message: 'tasks/task-01-log-replication/log-replication.ts:3:9 does not compile: Unexpected "}".',
         frame: '  2 | if (x {\n  3 | }\n    | ^\n',
+        caret: { row: 2, codeStart: 6 },
       },
     },
     taskOf('task-02-log-matching', 'Log matching', 'tasks/task-02-log-matching/log-matching.ts', [

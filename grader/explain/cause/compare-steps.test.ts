@@ -250,3 +250,11 @@ test('does not compare forwarding a write with rejecting it, since both are corr
   });
   expect(diff(asked(vote('S2')), asked(refuses))).not.toContain(undefined);
 });
+
+test.each([
+  ['a value', { nextIndex: { S2: NaN, S3: 3 } }, true],
+  ['a key', { nextIndex: { S2: 3, S3: 3, NaN: 1 } }, true],
+  ['neither', { nextIndex: { S2: 4, S3: 3 } }, false],
+])('tells whether the other run has computed NaN, in %s', (_, after, hasNaN) => {
+  expect(firstDifference([step()], [step(after)])?.otherHasNaN).toBe(hasNaN);
+});

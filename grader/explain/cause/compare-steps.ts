@@ -247,7 +247,7 @@ function diffResults(step: StepRecord, other: StepRecord): readonly Mismatch[] {
   const fields = isObject(actual) && isObject(expected) ? differingKeys(actual, expected) : [];
   const { path, is, should } = findDifferingPath(actual, expected);
   const deviations: readonly Deviation[] = [{ kind: 'result' }];
-  const facts = { fields, deviations, otherHasNaN: hasNaN(should) };
+  const facts = { fields, deviations, otherHasNaN: hasNaN([path, should]) };
   if (path === '') return [{ did: describeResult(step), should: describeResult(other), ...facts }];
   return [
     {
@@ -351,11 +351,11 @@ function describeBothValues(
     return {
       did: describeChange(path, previous, got, textOf),
       should: describeChange(path, previous, should, textOf),
-      otherHasNaN: hasNaN(should),
+      otherHasNaN: hasNaN([path, should]),
     };
   const inner = findDifferingPath(got, should, path);
   return {
-    otherHasNaN: hasNaN(inner.should),
+    otherHasNaN: hasNaN([inner.path, inner.should]),
     did: describeChange(inner.path, undefined, inner.is, comparableValue),
     should: describeChange(inner.path, undefined, inner.should, comparableValue),
   };

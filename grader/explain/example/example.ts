@@ -86,11 +86,11 @@ export function exampleOf(
   ];
 }
 
-/** Returns a function that abridges the long strings of these calls, even where a protocol's notation quotes them. */
-function abridgerOf(calls: readonly Call[]): (text: string) => string {
+/** Returns a function that abridges the long strings in this data, even where a protocol's notation quotes them. */
+function abridgerOf(data: unknown): (text: string) => string {
   const stringsIn = (value: unknown): readonly string[] =>
     isObject(value) ? Object.entries(value).flat().flatMap(stringsIn) : typeof value === 'string' ? [value] : [];
-  const long = [...new Set(stringsIn(calls))].filter((one) => abridgedValue(one) !== valueText(one));
+  const long = [...new Set(stringsIn(data))].filter((one) => abridgedValue(one) !== valueText(one));
   return (text) => long.reduce((shown, one) => shown.replaceAll(valueText(one), () => abridgedValue(one)), text);
 }
 
@@ -136,6 +136,8 @@ function commandLines(state: object, outcomes: readonly CallOutcome[], got: stri
   const words = new Set<unknown>(got.split(/\W+/));
   const hasApplied = outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply'));
   if (!commands.some(({ op }) => words.has(op)) && !(hasApplied && words.has('ok'))) return [];
-  const texts = commands.map((command, i) => `${lastDiscardedIndex + i + 1}: ${valueText(command)}`);
+  const texts = commands
+    .map((command, i) => `${lastDiscardedIndex + i + 1}: ${valueText(command)}`)
+    .map(abridgerOf(commands));
   return [{ text: `${texts.length === 1 ? 'entry' : 'entries'} ${texts.join('; ')}` }];
 }

@@ -76,14 +76,20 @@ function nameOf([field = '', ...keys]: StatePath): string {
   return clip(field + keys.map(accessorOf).join(''), NAME_LENGTH_MAX);
 }
 
-function leftoverOriginOf(recorded: RecordedCase, { leftover: write }: ListedLine): readonly ValueOrigin[] | undefined {
+function leftoverOriginOf(
+  recorded: RecordedCase,
+  { leftover: write, executions }: ListedLine,
+): readonly ValueOrigin[] | undefined {
   if (!write?.leftover) return undefined;
   const { path, text: value, isItem, era, currentEra } = write.leftover;
   const { number } = recorded.headingOf(write.step.turn);
+  const name = nameOf(path);
+  const read = executions.flatMap(({ reads }) => reads).find((one) => one.name.endsWith(`.${name}`));
   return [
     {
-      name: nameOf(path),
+      name,
       value,
+      ...(read && { readAs: read.name }),
       ...(isItem && { isItem }),
       kind: 'set',
       line: write.step.statement.line,

@@ -111,6 +111,8 @@ export interface ValueOrigin {
   /** The expression that read it, and its value unless that is an object. */
   readonly name: string;
   readonly value?: string;
+  /** If `name` lacks the state's variable: the whole expression, by which a note may state the value. */
+  readonly readAs?: string;
   /** Set if `value` is one of the items of a Set or array. */
   readonly isItem?: true;
   /** With `start`, nothing has changed it since its node started, or restarted in event `number`. */

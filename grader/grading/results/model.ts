@@ -154,7 +154,7 @@ export interface TestResult extends ManifestTest {
   readonly verdict: Verdict;
   /**
    * Only the first failing run and those that could become the task's counterexample are shrunk. Other failures than
-   * the counterexample may have a shorter `trace` and no `keyEvents`. The counterexample has `path` if it can be
+   * the counterexample may have a shorter `trace` and no story. The counterexample has `path` if it can be
    * repeated, unless a reference was graded.
    *
    * `servers` is the cluster's size, and `example` ends at the failing call or step. In `whole-raft`, `stalledState` ends

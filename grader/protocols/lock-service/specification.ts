@@ -66,7 +66,7 @@ function checkTransition(lock: Lock, { index, command }: Omit<LockEntry, 'term'>
     return expect('ok', command.op === 'renew' ? { ...lock, lease } : free);
   }
   if (lock.lease) return expect('held');
-  if (!got.startsWith('token')) return expect('a token');
+  if (!isRecord(result) || result['ok'] !== true) return { kind: 'outcome', got, expected: 'a token' };
   const { token } = result as { readonly token: number };
   return Number.isSafeInteger(token) && token > lock.token
     ? { token, lease }

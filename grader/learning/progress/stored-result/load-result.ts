@@ -51,7 +51,9 @@ const calls = v.array(v.object({ functions: texts, lines: v.array(pathLine) }));
 const diagnoses = v.array(
   v.object({ mistake: text, title: text, signals: v.array(v.object({ kind: text, says: text })) }),
 );
-const rows = v.array(v.object({ label: text, effect: v.optional(text), lines: texts }));
+const rows = v.array(
+  v.object({ label: text, effect: v.optional(text), lines: texts, outcomes: v.optional(v.array(v.unknown())) }),
+);
 const loggedEvent = v.partial(
   v.object({
     at: number,

@@ -41,7 +41,7 @@ test('a schedule becomes an event log that is rendered as it was', () => {
 test('key events join the log, and each report shows what it did before', () => {
   const schedule = ['   10 ms  S2 ──vote──▶ S1', '   20 ms  S1 crashes'];
   const step = { at: 10, nodes: ['S1', 'S2'], changed: ['role'], text: 'S2 ──vote──▶ S1', more: ['S1 leads term 1'] };
-  const told = { sentence: 'S1 wins.', details: ['received: vote', '(a duplicate)'], notes: ['a duplicate'] };
+  const told = { sentence: 'S1 wins.', details: ['received: vote', '(a duplicate)'], notes: ['a raw note'] };
   const crash = { number: 5, at: 20, nodes: ['S1'], text: 'S1 crashes', more: ['on disk: term 0'] };
   const failure = migrateFailure({ summary: '', ...run, schedule, keyEvents: [{ ...step, ...told }, crash] });
   expect(failure.hasStory).toBe(true);

@@ -23,7 +23,7 @@ export type StoredFailure = Pick<Failure, 'summary'> & {
   };
 };
 
-/** `text` and `more` are the event in a transcript's notation. `details` end with the `notes`. */
+/** `text` and `more` are the event in a transcript's notation. `details` end with the `notes`, in parentheses. */
 interface StoredKeyEvent {
   readonly number?: number;
   readonly at: number;
@@ -112,14 +112,16 @@ function parseSchedule(lines: readonly string[]): EventLog {
 
 function migrateKeyEvent(stored: StoredKeyEvent): LoggedEvent {
   const { number, at, nodes: [node] = [], changed, text, more, sentence = text, details, notes = [] } = stored;
+  const fieldCount = (details?.length ?? 0) - notes.length;
   return {
     at,
     story: {
       ...(number !== undefined && { number }),
       ...(changed && node !== undefined && { node }),
       sentence,
-      details: details?.slice(0, details.length - notes.length) ?? more,
-      notes,
+      details: details?.slice(0, fieldCount) ?? more,
+      // Up to 1.1.0, only the copies in `details` had the names of values.
+      notes: details?.slice(fieldCount).map((note) => note.slice(1, -1)) ?? notes,
     },
   };
 }

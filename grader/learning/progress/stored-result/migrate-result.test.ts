@@ -4,7 +4,11 @@ import { drawRun } from '../../../explain/diagram/draw-run.ts';
 import type { NodeEvent } from '../../../harness/node/node.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
 import { exampleRun } from '../../../testing/example-run.ts';
-import { migrateDiagram } from './migrate-result.ts';
+import { DiagramIndex } from '../../../explain/diagram/diagram-index.ts';
+import { sentenceOf } from '../../../explain/diagram/sentence.ts';
+import { requestOpening } from '../../../explain/transcript/opening.ts';
+import { excerpt } from '../../../grading/runner/compile/code-frame.ts';
+import { migrateDiagram, migrateResult } from './migrate-result.ts';
 
 test('restores the fields that rows lacked before version 1.2', () => {
   const run = exampleRun();
@@ -23,4 +27,35 @@ test('restores the fields that rows lacked before version 1.2', () => {
   ]);
   const rows = drawn.rows.map(({ opening: _opening, effectKind: _kind, prints: _prints, ...row }) => row);
   expect(migrateDiagram({ ...drawn, rows, ending: null }).rows).toEqual(drawn.rows);
+});
+
+test("a stored row's sentence doesn't repeat the client's request", () => {
+  const outcomes = ["replies to the client's put x: ok", "replies to the client's put y: ok"];
+  const row = {
+    at: 0,
+    mark: 'client',
+    node: 0,
+    label: '',
+    opening: requestOpening('put x'),
+    lines: [],
+    outcomes,
+  } as const;
+  const diagram = migrateDiagram({
+    nodes: [{ id: 'S1' }],
+    eras: [],
+    rows: [row],
+    arrows: [],
+    partitions: [],
+    ending: null,
+  });
+  expect(sentenceOf(new DiagramIndex(diagram), 0)).toBe(
+    "A client asks S1 to put x. S1 replies with ok and replies to the client's put y: ok.",
+  );
+});
+
+test("a stored code frame gets its caret's position", () => {
+  const { frame, caret } = excerpt(`${'\n'.repeat(9)}if (x {\n}`, 10, 6);
+  const problem = { kind: 'syntax', message: '', frame } as const;
+  const result = { task: 'task-01', title: '', file: '', points: 0, maxPoints: 20, tests: [], problem };
+  expect(migrateResult(result).problem?.caret).toEqual(caret);
 });

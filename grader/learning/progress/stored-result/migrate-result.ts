@@ -1,13 +1,14 @@
 import { shortSeed } from '../../../base/seed.ts';
-import type { Diagram, DiagramNode, DiagramRow } from '../../../explain/diagram/diagram.ts';
+import type { Diagram, DiagramNode, DiagramRow, Outcome } from '../../../explain/diagram/diagram.ts';
 import {
+  clientReplyLead,
   internalTimerOpening,
   requestOpening,
   RPC_TIMEOUT_OPENING,
   WRITE_OPENING,
   type Opening,
 } from '../../../explain/transcript/opening.ts';
-import type { Diagnosis, TaskResult, TestResult } from '../../../grading/results/model.ts';
+import type { Diagnosis, LoadProblem, TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { REWORDED_TESTS } from '../../../grading/workbook/reworded-tests.ts';
 import { getOwn } from '../task-records.ts';
 
@@ -19,7 +20,15 @@ interface StoredDiagnosis extends Diagnosis {
 /** Converts a valid result of any release to today's shape, apart from its failures. A result that already has it is unchanged. */
 export function migrateResult(stored: TaskResult): TaskResult {
   const result = withCurrentNames(withFittingDiagnoses(stored));
-  return { ...result, tests: result.tests.map(migrateTest) };
+  const { problem, tests } = result;
+  return { ...result, ...(problem && { problem: withCaret(problem) }), tests: tests.map(migrateTest) };
+}
+
+/** Earlier releases stored a caret only as a row of the frame. */
+function withCaret(problem: LoadProblem): LoadProblem {
+  const rows = typeof problem.frame === 'string' && !problem.caret ? problem.frame.split('\n') : [];
+  const row = rows.findIndex((one) => /^ *\| *\^$/.test(one));
+  return row < 0 ? problem : { ...problem, caret: { row, codeStart: (rows[row] ?? '').indexOf('|') + '| '.length } };
 }
 
 function withCurrentNames(result: TaskResult): TaskResult {
@@ -69,12 +78,22 @@ function migrateTest(test: TestResult): TestResult {
 
 type StoredRow = Omit<DiagramRow, 'opening'> & Partial<DiagramRow>;
 
-/** Completes the rows of a diagram that was stored before version 1.2, from their labels and lines. */
+/** Updates a stored diagram's rows. Those from before version 1.2 are completed from their labels and lines. */
 export function migrateDiagram(diagram: Omit<Diagram, 'rows'> & { readonly rows: readonly StoredRow[] }): Diagram {
   return {
     ...diagram,
-    rows: diagram.rows.map((row) => (isComplete(row) ? row : completeRow(row, diagram.nodes))),
+    rows: diagram.rows.map((row) => withReplyInParts(isComplete(row) ? row : completeRow(row, diagram.nodes))),
   };
+}
+
+/** Earlier releases stored the reply to a row's own request as one phrase. */
+function withReplyInParts(row: DiagramRow): DiagramRow {
+  const { opening, outcomes } = row;
+  const request = opening.kind === 'phrase' ? opening.request : undefined;
+  if (request === undefined || !outcomes) return row;
+  const lead = clientReplyLead(request);
+  const isReply = (outcome: Outcome): outcome is string => typeof outcome === 'string' && outcome.startsWith(lead);
+  return { ...row, outcomes: outcomes.map((one) => (isReply(one) ? { request, reply: one.slice(lead.length) } : one)) };
 }
 
 function isComplete(row: StoredRow): row is DiagramRow {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { CallPath, ValueOrigin } from '../../../../explain/recorder/call-path.ts';
 import { foldListings } from './code-view.ts';
 import { notesOf } from './origin-view.ts';
-import { pathView, type PathView } from './path-view.ts';
+import { noteOf, pathView, type PathView } from './path-view.ts';
 
 test.for<[Partial<CallPath>, string, string]>([
   [{}, 'In countVote', 'What countVote did'],
@@ -131,4 +131,16 @@ test('a listing counts the calls of its function if the example has no numbers',
     ['the 1st call of apply', 'expire', 'the 2nd call of apply'].map((text) => `It goes wrong in ${text}`),
   );
   expect(titlesAmong(calls.toReversed())[2]).toBe('It goes wrong in apply');
+});
+
+test('leaves out only the note that an origin repeats, under the name by which the line read it', () => {
+  const origin = {
+    name: 'votedFor',
+    readAs: 'state.votedFor',
+    value: 'S1',
+    kind: 'set',
+    eras: ['term 1', 'term 2'],
+  } as const;
+  const notes = ['state.votedFor is S1', 'candidate is S2, state.votedFor is S1'];
+  expect(noteOf({ line: 1, lastLine: 1, text: '', depth: 0, notes, origins: [origin] })).toBe(notes[1]);
 });

@@ -263,12 +263,9 @@ function ordinal(n: number): string {
 
 /** Leaves out the values that the line's origins state. */
 export function noteOf({ notes, remark, origins = [] }: PathLine): string {
-  // The origin of a value from an earlier era names it without the state's variable.
-  const isStated = (fact: string): boolean =>
-    origins.some(({ name, value, eras }) => {
-      const stated = valueFact(name, value);
-      return fact === stated || (eras !== undefined && fact.endsWith(`.${stated}`));
-    });
-  const facts = joinNotes(notes.filter((fact) => !isStated(fact)));
+  const stated = origins.flatMap(({ name, readAs = name, value }) =>
+    [name, readAs].map((one) => valueFact(one, value)),
+  );
+  const facts = joinNotes(notes.filter((fact) => !stated.includes(fact)));
   return (remark === undefined ? facts : `${facts}${facts === '' ? '' : '. '}Note: ${remark}`).replaceAll('\n', ' ');
 }
