@@ -115,7 +115,7 @@ test.each([
   expect(
     listedLines(failure)
       .find(({ line }) => line === 9)
-      ?.notes.join(),
+      ?.notes.join('; '),
   ).toMatch(/^low is \d+, high is \d+, so < is true; this loop never ends$/);
   if (!sandbox) return;
   const isolated = await gradeCode('task-03-commitment', stuckSearch, { ...request, host: sandbox });
