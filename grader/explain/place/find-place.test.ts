@@ -112,10 +112,8 @@ describe('a line that throws', () => {
   test('is only context if a trial blames an earlier call', async () => {
     const found = await placeWith(trial({ function: 'clear', isAlone: true, call: { number: 1, nth: 1 } }));
     expect(claimOf(found)).toEqual({ kind: 'call', proof: 'trial', function: 'clear', call: 1 });
-    expect(found.listings.at(-1)).toMatchObject({
-      stops: true,
-      lines: [{ line: 5, notes: expect.arrayContaining(['throws']) as unknown }],
-    });
+    expect(found.listings.at(-1)).toMatchObject({ stops: true, lines: [{ line: 5 }] });
+    expect(found.listings.at(-1)?.lines[0]?.notes.at(-1)).toBe('throws');
   });
 
   test('is not the place if a trial blames its caller', async () => {

@@ -63,10 +63,14 @@ test("takes a row's values from its data, whatever its message says", () => {
   const evidence = evidenceFromRows(
     { name: 'compared', about: 'result of quorumMatch', got: 'reworded', expected: 'five', mismatch },
     { name: 'checked', got: 'a judge says: 7', expected: '5' },
+    { name: 'silent' },
+    { name: 'no result', about: 'result of f', mismatch: { kind: 'result', expected: { a: 1 } } },
   );
   expect(evidence?.rows().map(({ name, about, value, should }) => [name, about, value, should])).toEqual([
     ['compared', 'result of quorumMatch', 7, 5],
     ['checked', '', undefined, undefined],
+    ['silent', '', undefined, undefined],
+    ['no result', 'result of f', undefined, { a: 1 }],
   ]);
 });
 
