@@ -6,7 +6,7 @@ import type { FailedOutcome } from './failure.ts';
 /** Starts a failure's description with what the submission did that the task doesn't support. */
 export function withCaveat({ verdict, failure }: FailedOutcome, caveat: Caveat | undefined): FailedOutcome {
   if (caveat === undefined || failure.finding === 'NOT-WRITTEN') return { verdict, failure };
-  // With the caveat, even a neutral summary says something.
+  // A summary with a caveat is no longer neutral, so it becomes the headline.
   const { isSummaryNeutral: _, ...rest } = failure;
   const { summary, violation } = failure;
   const { text } = caveat;

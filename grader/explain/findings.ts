@@ -35,7 +35,7 @@ export interface CodeFindings {
 /** A failed run's events. The other fields are set once the few events that explain it have been selected. */
 export interface Story {
   readonly eventLog?: EventLog;
-  /** A story is empty if the run has no events. */
+  /** Set once key events have been selected, even if the run had none. */
   readonly hasStory?: true;
   /** The number of the key event that the story is about, such as a request that got no answer. It need not be faulty. */
   readonly decidingEvent?: number;

@@ -1,5 +1,5 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
-import { joinNotes } from '../recorder/call-path.ts';
+import { joinNotes, valueFact } from '../recorder/call-path.ts';
 import { expressionsIn, inEvaluationOrder, type Expression, type Statement } from '../recorder/statements.ts';
 import { operandOf, type Step, type ExecutionGraph } from './execution-graph.ts';
 
@@ -97,7 +97,7 @@ export function describeLink(graph: ExecutionGraph, link: Link): LinkText {
     (statement.kind === 'subject' && statement.isLoop);
   const own = statement.kind === 'action' ? (effect ?? summary) : (summary ?? effect);
   const whole = asNotes(link.note) ?? (isEvident ? undefined : own);
-  const outcome = value === undefined ? (whole ?? []) : [`${field?.key} is ${value}`];
+  const outcome = value === undefined ? (whole ?? []) : [valueFact(field?.key ?? '', value)];
   const line = (value === undefined ? expression : field)?.line ?? summaryLine;
   // The line may also have the test that led to the statement, or a callback that met an odd value.
   const [guard] = graph

@@ -1,3 +1,4 @@
+import { countRepeats } from '../../base/count-repeats.ts';
 import { valueAt } from '../../harness/cluster/script-step.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
@@ -125,13 +126,7 @@ const FOLDED_TERMS_MIN = 10;
 
 /** Lists the terms of entries. Many equal ones become `[1 (20 times) 2]`. */
 function describeTerms(entries: readonly { readonly term?: unknown }[]): string {
-  const runs: { readonly term: unknown; count: number }[] = [];
-  for (const { term } of entries) {
-    const last = runs.at(-1);
-    if (last && last.term === term) last.count++;
-    else runs.push({ term, count: 1 });
-  }
-  const texts = runs.flatMap(({ term, count }) =>
+  const texts = countRepeats(entries.map(({ term }) => term)).flatMap(({ value: term, count }) =>
     typeof term === 'number' && count >= FOLDED_TERMS_MIN
       ? `${term} (${count} times)`
       : Array<string>(count).fill(valueText(term)),

@@ -111,7 +111,7 @@ export interface ValueOrigin {
   /** The expression that read it, and its value unless that is an object. */
   readonly name: string;
   readonly value?: string;
-  /** If `name` lacks the state's variable: the whole expression, by which a note may state the value. */
+  /** The expression in the code, such as `state.votedFor`, if `name` is only the path `votedFor`. */
   readonly readAs?: string;
   /** Set if `value` is one of the items of a Set or array. */
   readonly isItem?: true;

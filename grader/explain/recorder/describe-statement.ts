@@ -137,7 +137,7 @@ class StatementDescriber {
       const facts = kind === 'item' || expression ? this.describe(statement, false) : [];
       const text =
         kind === 'item' ? facts.join(', ') : (facts.findLast((fact) => this.#undefinedFacts.has(fact)) ?? facts.at(-1));
-      return { facts: listOf(text) };
+      return { facts: asFacts(text) };
     }
     if (kind === 'condition' || (typeof result.value === 'boolean' && isTest(expression))) {
       const tests = this.#decidingTests(expression).slice(-TESTS_MAX);
@@ -146,10 +146,10 @@ class StatementDescriber {
       return { facts, line: tests.at(-1)?.line, oddity: hasUndefined ? facts : undefined };
     }
     const odd = this.#undefinedOperand(expression);
-    const oddity = odd && listOf(this.#ownFact(odd, true));
+    const oddity = odd && asFacts(this.#ownFact(odd, true));
     const value = clip(copyText(result.value, VALUE_LENGTH), VALUE_LENGTH);
     if (kind === 'action') return { facts: this.#describeAction(expression, false).slice(-1), oddity };
-    if (kind === 'subject') return { facts: listOf(this.#ownFact(expression, true)), oddity };
+    if (kind === 'subject') return { facts: asFacts(this.#ownFact(expression, true)), oddity };
     if (isOpaqueInstance(result.value)) return { facts: [] };
     // A formula's terms say more than its result.
     const terms = isFormula(expression) && this.expand(expression);
@@ -183,17 +183,17 @@ class StatementDescriber {
     const [a = '', b = ''] = sides.map((side) => copyText(this.#copyOf(side)?.value, VALUE_LENGTH));
     const so = `, so ${/^\w/.test(operator) ? `“${operator}”` : operator} is ${String(outcome.value)}`;
     const first = valueFact(this.#nameOf(left), a);
-    if (!right) return isEquality ? (this.#ownFact(left, true) ?? this.#endingWith(left, first)) : first + so;
+    if (!right) return isEquality ? (this.#ownFact(left, true) ?? this.#rememberIfUndefined(left, first)) : first + so;
     const named =
       a === b
         ? `${this.#nameOf(left)} and ${this.#nameOf(right)} are both ${a}`
         : `${first}, ${valueFact(this.#nameOf(right), b)}`;
     const isEqual = outcome.value === operator.startsWith('=');
-    return isEquality && isEqual === (a === b) ? this.#endingWith(right, named) : named + so;
+    return isEquality && isEqual === (a === b) ? this.#rememberIfUndefined(right, named) : named + so;
   }
 
-  /** Returns a fact that ends with the operand's value, and remembers it if that is undefined. */
-  #endingWith(operand: Expression, fact: string): string {
+  /** Returns `fact`, which ends with the operand's value. Adds it to `#undefinedFacts` if that value is undefined. */
+  #rememberIfUndefined(operand: Expression, fact: string): string {
     if (this.#copyOf(operand)?.value === undefined) this.#undefinedFacts.add(fact);
     return fact;
   }
@@ -292,7 +292,7 @@ class StatementDescriber {
     const isComputed = kind === 'lookup' || kind === 'call' || kind === 'arithmetic' || kind === 'comparison';
     const isPlain = kind === 'name' || kind === 'size' || kind === 'await';
     return isComputed || (isTested && isPlain)
-      ? this.#endingWith(expression, valueFact(this.expand(expression), copyText(copy.value, VALUE_LENGTH)))
+      ? this.#rememberIfUndefined(expression, valueFact(this.expand(expression), copyText(copy.value, VALUE_LENGTH)))
       : undefined;
   }
 
@@ -327,7 +327,7 @@ class StatementDescriber {
   }
 }
 
-function listOf(fact: string | undefined): readonly string[] {
+function asFacts(fact: string | undefined): readonly string[] {
   return fact ? [fact] : [];
 }
 

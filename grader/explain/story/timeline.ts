@@ -20,12 +20,13 @@ export class Timeline {
   readonly #numbered: readonly TraceEvent[];
   /** The numbered events before the trace, if it is the tail of a longer one. */
   readonly #omittedCount: number;
+  /** The index in the whole run, minus the index in `events`. */
   readonly #offset: number;
   /** For each effect and completed write, the step that caused it. */
   readonly #owners: ReadonlyMap<TraceEvent, StepEvent>;
   readonly #emissions = new Map<TraceEvent, TraceEvent | undefined>();
 
-  /** With `lengthMax`, it has only the end of a longer run. */
+  /** With `lengthMax`, the timeline keeps only the end of a longer run. */
   constructor(run: readonly TraceEvent[], lengthMax = Infinity) {
     const events = traceTail(run, lengthMax);
     this.events = events;

@@ -38,7 +38,7 @@ test('a second story replaces the first', () => {
   expect(withStory(withStory(log, [told(2, 10), told(5, 20)]), second)).toEqual(withStory(log, second));
 });
 
-test("a rerun that took another course doesn't lend its times to the log", () => {
+test('a key event with another time than the logged event at its position is a separate entry', () => {
   const merged = withStory(log, [told(2, 15)]);
   expect(logLines(merged)).toEqual(logLines(log));
   expect(keyEventsIn(merged)).toMatchObject([{ at: 15 }]);

@@ -2,7 +2,7 @@ import type { Milliseconds, NodeId } from '../../harness/node/node.ts';
 
 /**
  * A failure's run, as its significant events in order. A row's log has its state and calls instead. The detailed report
- * lists every entry that has something of its own to show, and the short report tells those with a `story`.
+ * lists the entries with a text, changes, prints or a gap, and the short report tells those with a `story`.
  */
 export type EventLog = readonly LoggedEvent[];
 
@@ -24,7 +24,7 @@ export interface LoggedEvent {
   readonly story?: KeyEvent;
 }
 
-/** Events are omitted before the first listed one, or before the last ones, which may be only those of some `nodes`. */
+/** Where events are omitted: before the `first` listed one, or before the run's `last` ones. `nodes` limits the last ones to those nodes' events. */
 export type Gap = { readonly before: 'first' } | { readonly before: 'last'; readonly nodes?: readonly NodeId[] };
 
 /** How the story tells an event. */
@@ -40,18 +40,18 @@ export interface KeyEvent {
   readonly notes: readonly string[];
 }
 
-/** An entry that the story tells. */
-export type ToldEvent = Pick<LoggedEvent, 'position' | 'at'> & { readonly story: KeyEvent };
+type ToldEvent = Required<Pick<LoggedEvent, 'position' | 'at' | 'story'>>;
 
 /** Replaces the log's story. Events that the log lacks are inserted by their positions. */
 export function withStory(log: EventLog, told: readonly ToldEvent[]): EventLog {
   const rest = log.map(({ story: _, ...event }) => event).filter((event) => rowsOfEvent(event).length > 0);
   const merged: LoggedEvent[] = [];
   for (const event of told) {
-    const { position = Infinity, at } = event;
+    const { position, at } = event;
     const earlierCount = rest.findLastIndex((other) => (other.position ?? Infinity) <= position) + 1;
     merged.push(...rest.splice(0, earlierCount));
     const last = merged.at(-1);
+    // A rerun may have taken another course, so the time must match too.
     const isListed = last?.position === position && last.at === at && !last.story;
     merged.push(isListed ? { ...merged.pop(), ...event } : event);
   }

@@ -101,14 +101,8 @@ export function describeSide(path: string, text: string | undefined): string {
   return text === undefined ? `no ${path}` : `${path} ${text}`.trimStart();
 }
 
-/** Reduces two values to their differing parts, one per line. */
-export function differingParts(
-  got: unknown,
-  expected: unknown,
-  path = '',
-  formatPart?: Formatter,
-): Record<'got' | 'expected', string> {
-  const differences = differencesOf(got, expected, path, formatPart);
+/** Lists each side's differing parts, one per line. */
+export function listSides(differences: readonly ValueDifference[]): Record<'got' | 'expected', string> {
   return {
     got: listFirst(differences.map((one) => describeSide(one.path, one.got))),
     expected: listFirst(differences.map((one) => describeSide(one.path, one.expected))),

@@ -111,7 +111,7 @@ export interface StallFacts extends BrokenRuleFacts {
 /** The submission threw, or never returned, in an event of a run. */
 export interface ThrowFacts extends CommonRunFacts, Thrown {
   readonly kind: 'throw';
-  /** `during` without the event. */
+  /** The scenario's or model's name. `during` adds the event that the node was handling. */
   readonly runName?: string;
 }
 
@@ -150,7 +150,7 @@ export interface FailedRow {
   readonly mismatch?: Mismatch;
   /** The compared value, such as `result of quorumMatch`. Absent if a check has described the failure itself. */
   readonly about?: string;
-  /** If the compared values are long, only their differing parts, one per line. Values of different types are `whole`. */
+  /** If the compared values are long, only their differing parts, one per line. `whole` has both values if they have no parts in common to compare. */
   readonly difference?: Required<Difference> & { readonly whole?: Required<Difference> };
   readonly got?: string;
   readonly expected?: string;

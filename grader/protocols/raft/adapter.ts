@@ -1,3 +1,4 @@
+import { countRepeats } from '../../base/count-repeats.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import { isKvRequest } from '../../harness/node/kv.ts';
 import type { Message } from '../../harness/node/node.ts';
@@ -198,13 +199,9 @@ export function logCells(
   eraOf: EraOf,
 ): readonly Cell[] | string {
   if (log.length === 0) return discarded > 0 ? `up to ${discarded} discarded` : '–';
-  const boxes: { term: number; count: number }[] = [];
-  for (const { term } of log) {
-    const last = boxes.at(-1);
-    if (log.length > MAX_UNGROUPED_ENTRIES && last?.term === term) last.count++;
-    else boxes.push({ term, count: 1 });
-  }
-  return boxes.map(({ term, count }) => ({
+  const terms = log.map(({ term }) => term);
+  const boxes = log.length > MAX_UNGROUPED_ENTRIES ? countRepeats(terms) : terms.map((value) => ({ value, count: 1 }));
+  return boxes.map(({ value: term, count }) => ({
     text: count === 1 ? String(term) : `${term} × ${count}`,
     era: eraOf(`term ${term}`, term),
   }));

@@ -67,7 +67,8 @@ function describeAttempts(attempts: readonly Attempt[]): readonly string[] {
     if (byServer.get(attempt.node)?.outcome.type !== 'info') byServer.set(attempt.node, attempt);
   return [...Map.groupBy(byServer.values(), (one) => describeAttempt(one))].map(([text, group]) => {
     const servers = formatList(group.map(({ node }) => node).sort());
-    return `${servers} ${group[1] ? describeAttempt(group[1], 'are') : text}`;
+    const [first] = group;
+    return `${servers} ${first && group.length > 1 ? describeAttempt(first, 'are') : text}`;
   });
 }
 

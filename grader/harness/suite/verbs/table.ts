@@ -3,7 +3,7 @@ import type { CodeHost, Instance, PureCall } from '../../cluster/code-host.ts';
 import { toBoundedJson } from '../../kernel/json.ts';
 import { canonicalText, frozenCopy, isEqual, isRecord, thawedCopy } from '../../kernel/plain.ts';
 import { nodeFactoryOf } from '../../protocol/registry.ts';
-import { differencesOf, differingParts } from '../../protocol/value-differences.ts';
+import { differencesOf, listSides } from '../../protocol/value-differences.ts';
 import { abridgedValue, valueText } from '../../protocol/value-text.ts';
 import type { Rule } from '../../trace/checker.ts';
 import type { StateCopy } from '../../trace/events.ts';
@@ -427,9 +427,10 @@ function compare(
 }
 
 function describeLongValues(got: unknown, expected: unknown, name: string): NonNullable<FailedRow['difference']> {
-  const [first] = differencesOf(got, expected, '', abridgedValue);
-  const whole = first?.path === '' && { got: first.got ?? '', expected: first.expected ?? '' };
-  return { ...differingParts(got, expected, name, abridgedValue), ...(whole && { whole }) };
+  const differences = differencesOf(got, expected, name, abridgedValue);
+  const [first] = differences;
+  const whole = first?.path === name && { got: first.got ?? '', expected: first.expected ?? '' };
+  return { ...listSides(differences), ...(whole && { whole }) };
 }
 
 /** For a table that stops at a stub, lists the functions that its passing rows call. */

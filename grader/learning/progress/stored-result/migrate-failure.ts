@@ -70,7 +70,7 @@ export function migrateFailure(stored: StoredFailure): Failure {
     ...factsInSummary(rest.summary),
     ...(step !== undefined && { event: step }),
     ...(log && { eventLog: log }),
-    // These events have no positions by which they could be matched with the log's. Each report reads only one sort.
+    // Stored key events have no positions, so they are appended. No report shows both them and the other entries.
     ...(keyEvents && { eventLog: [...(log ?? []), ...keyEvents.map(migrateKeyEvent)], hasStory: true as const }),
     ...(example && { example: example.map(migrateExampleLine) }),
   };

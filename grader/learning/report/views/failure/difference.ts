@@ -1,6 +1,6 @@
 import { canonicalText, isEqual, isRecord } from '../../../../harness/kernel/plain.ts';
 import { findInPresentations } from '../../../../harness/protocol/registry.ts';
-import { differingParts } from '../../../../harness/protocol/value-differences.ts';
+import { differencesOf, listSides } from '../../../../harness/protocol/value-differences.ts';
 import { abridgedValue } from '../../../../harness/protocol/value-text.ts';
 import type { FailedRow } from '../../../../harness/suite/failure-facts.ts';
 import { findLiterals, readableText } from '../../../../explain/transcript/quoted-values.ts';
@@ -15,27 +15,32 @@ const WHOLE_LENGTH_MAX = 66;
 /** Formats the actual and expected value of a table row or violation alike, and so that their difference is visible. */
 export function describeDifference(source: Source): Difference {
   const { mismatch, difference } = source;
-  const values = shortValuesOf(source) ?? (difference ? undefined : fullValuesOf(source));
-  if (!values && difference) return { got: difference.got, expected: difference.expected };
-  const partial = listsSomeFields(source) && `a result that includes ${abridgedValue(mismatch?.expected)}`;
-  if (!values)
-    return { ...describeQuotedValues(source), ...(partial && mismatch?.actual === undefined && { expected: partial }) };
-  const subject = subjectOf(source);
-  return { got: `${subject} ${values.got}`, expected: partial || `${subject} ${values.expected}` };
+  const short = shortValuesOf(source);
+  if (short) return withSubject(source, short);
+  if (difference) return { got: difference.got, expected: difference.expected };
+  const full = fullValuesOf(source);
+  const described = full ? withSubject(source, full) : describeQuotedValues(source);
+  return listsSomeFields(source) && !isEqual(mismatch?.actual, mismatch?.expected)
+    ? { ...described, expected: `a result that includes ${abridgedValue(mismatch?.expected)}` }
+    : described;
 }
 
 /** Returns the two values that a row has compared, without their name, if its report shows both of them whole. */
 export function comparedValuesOf(source: Source): Values | undefined {
   const short = shortValuesOf(source);
-  if (short ?? source.difference) return short ?? source.difference?.whole;
+  if (short) return short;
+  if (source.difference) return source.difference.whole;
   return listsSomeFields(source) ? undefined : fullValuesOf(source);
 }
 
-function subjectOf({ mismatch: { kind, field = '' } = { kind: '' } }: Source): string {
-  return kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
+/** Puts the name of the compared value before both of a row's values. */
+function withSubject({ mismatch }: Source, { got, expected }: Values): Values {
+  const { kind, field = '' } = mismatch ?? {};
+  const subject = kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
+  return { got: `${subject} ${got}`, expected: `${subject} ${expected}` };
 }
 
-/** A row lists only the fields of a result that it checks. */
+/** Whether the row expects an object as its result. It then lists only the fields that it checks. */
 function listsSomeFields({ mismatch }: Source): boolean {
   return mismatch?.kind === 'result' && !mismatch.field && isRecord(mismatch.expected);
 }
@@ -65,7 +70,7 @@ function shortFormOf(field: string, value: unknown): string | undefined {
   }
 }
 
-/** For values that are known only from a check's own words. */
+/** Formats values that the failure has only as text. */
 function describeQuotedValues({ got, expected, mismatch }: Source): Difference {
   if (got === undefined || expected === undefined)
     return {
@@ -85,7 +90,7 @@ function reduceToParts(got: string, expected: string): Values | undefined {
     return only?.end === text.length && others.length === 0 ? only : undefined;
   });
   if (!gotValue || !expectedValue) return undefined;
-  const parts = differingParts(gotValue.value, expectedValue.value);
+  const parts = listSides(differencesOf(gotValue.value, expectedValue.value));
   if (parts.got === '') return undefined;
   return {
     got: got.slice(0, gotValue.start) + parts.got,
