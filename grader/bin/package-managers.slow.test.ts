@@ -75,8 +75,12 @@ const FURTHER_CASES = [
   { manager: 'bun', source: 'hand-out', hasLockFile: false },
 ] as const;
 
+/** Yarn gives up when the registry drops a connection. Any other failure is final. */
+const retry = { count: 2, delay: 5000, condition: /ERR_SOCKET_CLOSED|ECONNRESET|ETIMEDOUT/ };
+
 test.concurrent.each([...ONE_CASE_PER_MANAGER, ...(isFullRun ? FURTHER_CASES : [])])(
   '$manager installs a $source and runs its own grader (lock file: $hasLockFile)',
+  { retry },
   async ({ manager, source, hasLockFile }) => {
     const book = scratchFolder('my book ');
     await cp(sources[source], book, { recursive: true });

@@ -1,7 +1,9 @@
 import type { Run } from '../harness/cluster/simulation.ts';
 import type { HiddenStateEvidence } from '../harness/explore/hidden-state.ts';
 import type { Transition } from '../harness/explore/local-state.ts';
-import { canonicalText } from '../harness/kernel/plain.ts';
+import { canonicalText, sortedCopy } from '../harness/kernel/plain.ts';
+import { contrastValues, type QuotedValue } from '../harness/protocol/value-differences.ts';
+import { abridgedValue } from '../harness/protocol/value-text.ts';
 import type { DivergenceFacts } from '../harness/suite/failure-facts.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import { laterCodeOf } from './describe-run.ts';
@@ -15,7 +17,7 @@ import { encodeTraceTail } from './transcript/trace-tail.ts';
 /** How many lines before the difference are shown in detail. */
 const DIFFERENCE_LINES = 12;
 
-type Divergence = DescribedRun & Pick<DivergenceFacts, 'got' | 'expected'>;
+type Divergence = DescribedRun & Pick<DivergenceFacts, 'got' | 'expected' | 'formatted'>;
 
 /** Describes where a run and its repetition in separate module instances differ. */
 export function describeDivergentRuns(
@@ -51,8 +53,7 @@ export function describeDivergentWalk({ node, explored, actual }: HiddenStateEvi
   const events = explored.flatMap((transition) => transition.events);
   const initialState = events.find((event) => event.kind === 'step')?.before ?? {};
   return {
-    ...(last && { expected: describeTransition(last) }),
-    got: describeTransition(actual),
+    ...contrastOutcomes(outcomeOf(actual), last && outcomeOf(last)),
     eventLog: summarizeRun(events, DIFFERENCE_LINES),
     trace: encodeTraceTail([
       { kind: 'begin', at: 0, states: { [node]: initialState }, disks: { [node]: initialState } },
@@ -61,7 +62,23 @@ export function describeDivergentWalk({ node, explored, actual }: HiddenStateEvi
   };
 }
 
-function describeTransition({ events, fault }: Transition): string {
+/** An event's outcome. It ends with the node's state, unless the node threw. */
+type Outcome = QuotedValue | string;
+
+function contrastOutcomes(got: Outcome, expected: Outcome | undefined): Divergence {
+  const hasStates = typeof got === 'object' && typeof expected === 'object';
+  const textOf = (outcome: Outcome): string => {
+    if (typeof outcome === 'string') return outcome;
+    return outcome.lead + (hasStates ? canonicalText : abridgedValue)(sortedCopy(outcome.value));
+  };
+  return {
+    ...(expected !== undefined && { expected: textOf(expected) }),
+    got: textOf(got),
+    ...(hasStates && { formatted: contrastValues(got, expected) }),
+  };
+}
+
+function outcomeOf({ events, fault }: Transition): Outcome {
   const steps = events.filter((event) => event.kind === 'step');
   const nodes = events.flatMap((event) => [
     ...('node' in event ? [event.node] : []),
@@ -69,8 +86,6 @@ function describeTransition({ events, fault }: Transition): string {
     ...(event.kind === 'leave' && 'to' in event.departure ? [event.departure.to] : []),
   ]);
   const sentence = steps.length > 0 && sentenceOfEvents([...new Set(nodes)], events, new ValueNames([]));
-  return [
-    ...(sentence ? [sentence.replace(/\.$/, '')] : []),
-    fault?.summary ?? `then its state is ${canonicalText(steps.at(-1)?.after)}`,
-  ].join('; ');
+  const lead = sentence ? `${sentence.replace(/\.$/, '')}; ` : '';
+  return fault ? lead + fault.summary : { lead: `${lead}then its state is `, value: steps.at(-1)?.after };
 }

@@ -12,6 +12,7 @@ import { describeMessage } from '../transcript/describe.ts';
 import { digestedIn, signedMessagesIn } from './digest-names.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { describeArguments, describeField } from './describe-row.ts';
+import type { Part } from './fold-counting.ts';
 
 /** A message with longer fields, such as a certificate, is summarized by its protocol. */
 const FIELDS_LENGTH_MAX = 200;
@@ -30,10 +31,9 @@ export interface CallParts {
   readonly remark: string;
 }
 
-export interface Argument {
+export interface Argument extends Part {
   /** Absent unless the argument is a field of the call's input. */
   readonly field?: string;
-  readonly text: string;
   /** Whether another argument already says this, as a request does for its digest. */
   readonly isImplied?: boolean;
 }
@@ -47,6 +47,7 @@ export function partsOf(call: Call, distinction: string, rename: (text: string) 
       if (on !== undefined) {
         const args = Object.entries(input).map(([field, value]) => ({
           field,
+          value,
           text: rename(`${field}: ${describeField(field, value)}`),
         }));
         return { name, on, args, remark: rename(distinction) };
@@ -54,11 +55,12 @@ export function partsOf(call: Call, distinction: string, rename: (text: string) 
       const from = typeof input['from'] === 'string' && NODE_ID.test(input['from']) ? input['from'] : undefined;
       const args = fieldsOf(name, input)
         .filter(([field]) => field !== 'from' || from === undefined)
-        .map(([field, value]) => ({ field, text: rename(`${field} ${describeField(field, value)}`) }));
+        .map(([field, value]) => ({ field, value, text: rename(`${field} ${describeField(field, value)}`) }));
       return { name, args, ...(from !== undefined && { from }), remark: rename(distinction + forgeriesIn(input)) };
     }
   }
-  return { name, args: describeArguments(call).map((text) => ({ text: rename(text) })), remark: rename(distinction) };
+  const args = describeArguments(call).map(({ text, value }) => ({ text: rename(text), value }));
+  return { name, args, remark: rename(distinction) };
 }
 
 /** The name `onPrePrepare` already gives the type of its message. */
@@ -84,14 +86,18 @@ function signedParts(
     const isNamed = digested?.content !== undefined && value === digested.value;
     return isNamed ? `${rename(valueText(ownDigest))}: ${digested.content}` : rename(`${field} ${valueText(value)}`);
   };
-  if (digested?.value === message) return { name, args: [{ text: describe('', message) }], remark };
+  if (digested?.value === message) return { name, args: [{ text: describe('', message), value: message }], remark };
   // A field that names the sender, such as `replica`, matters only if it isn't the signer.
   const args = fieldsOf(name, content)
     .filter(([, value]) => value !== signer)
-    .map(([field, value]) => ({ field, text: describe(field, value), isImplied: value === ownDigest }));
+    .map(([field, value]) => ({ field, value, text: describe(field, value), isImplied: value === ownDigest }));
   return args.map(({ text }) => text).join(', ').length <= FIELDS_LENGTH_MAX
     ? { name, args, from: signer, isSigned: true, remark }
-    : { name, args: [{ text: rename(describeMessage(message)) }], remark: rename(distinction) + remark };
+    : {
+        name,
+        args: [{ text: rename(describeMessage(message)), value: message }],
+        remark: rename(distinction) + remark,
+      };
 }
 
 function forgeriesIn(input: object): string {

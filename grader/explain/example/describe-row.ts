@@ -11,6 +11,7 @@ import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { Placeholder, type CallOutcome, type Row } from '../../harness/suite/row.ts';
 import type { LogRow } from '../transcript/event-log.ts';
+import type { Part } from './fold-counting.ts';
 
 /** Describes a row in full. */
 export function describeRow(original: Row): readonly LogRow[] {
@@ -70,19 +71,25 @@ export function distinctionsOf(calls: readonly Call[]): readonly string[] {
 }
 
 export function describeCall(call: Call): string {
-  return `${call.call}(${describeArguments(call).join(', ')})`;
+  const texts = describeArguments(call).map(({ text }) => text);
+  return `${call.call}(${texts.join(', ')})`;
 }
 
-export function describeArguments({ on, ...call }: Call): readonly string[] {
+export function describeArguments({ on, ...call }: Call): readonly Part[] {
   const { with: input, args, resultOf } = call;
+  const words = (text: string): Part => ({ text, value: text });
+  const literal = (value: unknown): Part => ({ text: valueText(value), value });
   if (on !== undefined) {
     const isPlainInput = args === undefined && resultOf === undefined && input !== undefined;
-    return [on, ...(isPlainInput ? [valueText(input)] : describeArguments(call))];
+    return [words(on), ...(isPlainInput ? [literal(input)] : describeArguments(call))];
   }
-  if (args) return args.map((arg) => (arg instanceof Placeholder ? arg.text : valueText(arg)));
+  if (args) return args.map((arg) => (arg instanceof Placeholder ? words(arg.text) : literal(arg)));
   const resultIndexes = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
-  const earlier = resultIndexes.map(([name, index]) => `${name} the result of call ${index + 1}`.trim());
-  return [...earlier, describeInput(input)].filter((text) => text !== '');
+  const earlier = resultIndexes.map(([name, index]) => ({
+    text: `${name} the result of call ${index + 1}`.trim(),
+    value: { [name]: index },
+  }));
+  return [...earlier, { text: describeInput(input), value: input }].filter(({ text }) => text !== '');
 }
 
 /** Longer field values, such as a whole state machine, are shown without their innermost levels. */

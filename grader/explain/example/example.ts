@@ -7,7 +7,8 @@ import type { DescribedRow, ExampleLine } from '../failure.ts';
 import { timeColumn } from '../transcript/event-log.ts';
 import { readableText } from '../transcript/quoted-values.ts';
 import { partsOf } from './call-parts.ts';
-import { countingPrefix, foldCounting, foldCalls } from './fold-calls.ts';
+import { foldCalls } from './fold-calls.ts';
+import { countingPrefix, foldCounting } from './fold-counting.ts';
 import { renamerOf, digestNamesOf } from './digest-names.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import {
@@ -119,8 +120,8 @@ function foldedField(state: object, field: string, value: unknown): string {
   const whole = describeStateField(state, field);
   if (whole.length <= FIELD_LENGTH_MAX || !isRecord(value) || !Object.values(value).every(isRecord)) return whole;
   const entries = Object.entries(value).map(([key, entry]) => [
-    key,
-    ...Object.entries(entry as object).map(([name, item]) => `${name}: ${valueText(item)}`),
+    { text: key, value: Number(key) },
+    ...Object.entries(entry as object).map(([name, item]) => ({ text: `${name}: ${valueText(item)}`, value: item })),
   ]);
   if (countingPrefix(entries).length < entries.length) return whole;
   const [keys, ...common] = foldCounting(entries);

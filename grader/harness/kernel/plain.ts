@@ -492,6 +492,17 @@ function objectText(value: object): string {
   return `${text}}`;
 }
 
+/** Returns a copy of plain data whose fields and members are in the order of `canonicalText`. */
+export function sortedCopy(value: unknown): unknown {
+  if (!isObject(value)) return value;
+  if (Array.isArray(value)) return value.map(sortedCopy);
+  const sorted = <Item>(items: Iterable<Item>): Item[] =>
+    [...items].sort((a, b) => (canonicalText(a) < canonicalText(b) ? -1 : 1));
+  if (value instanceof Set) return new Set(sorted(value).map(sortedCopy));
+  if (value instanceof Map) return new Map(sorted(value).map(([key, item]) => [sortedCopy(key), sortedCopy(item)]));
+  return Object.fromEntries(sortedKeys(value).map((key) => [key, sortedCopy((value as Record<string, unknown>)[key])]));
+}
+
 /** Uses insertion sort for small objects: their keys are often sorted already, and `sort` has a high fixed cost. */
 function sortedKeys(record: object): readonly string[] {
   const keys = Object.keys(record);

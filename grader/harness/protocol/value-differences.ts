@@ -1,5 +1,5 @@
-import { canonicalText, isEqual, isObject } from '../kernel/plain.ts';
-import { valueText, keyText } from './value-text.ts';
+import { canonicalText, isEqual, isObject, sortedCopy } from '../kernel/plain.ts';
+import { abridgedValue, valueText, keyText } from './value-text.ts';
 
 /** Stands for a member that doesn't exist, as opposed to one that is undefined. */
 export const absent = Symbol('absent');
@@ -101,8 +101,39 @@ export function describeSide(path: string, text: string | undefined): string {
   return text === undefined ? `no ${path}` : `${path} ${text}`.trimStart();
 }
 
+/** The texts of an actual and an expected value. */
+export type Sides = Readonly<Record<'got' | 'expected', string>>;
+
+/** A value, and the words that introduce it. */
+export interface QuotedValue {
+  readonly lead: string;
+  readonly value: unknown;
+}
+
+/** A longer text doesn't fit on its line of a report. */
+export const SIDE_LENGTH_MAX = 66;
+
+/** Formats two values for a report. If either is too long, both are reduced to their differing parts. */
+export function contrastValues(got: QuotedValue, expected: QuotedValue): Sides {
+  const sidesIn = (format: Formatter): Sides => ({
+    got: got.lead + format(sortedCopy(got.value)),
+    expected: expected.lead + format(sortedCopy(expected.value)),
+  });
+  const whole = sidesIn(abridgedValue);
+  const isLong = Math.max(whole.got.length, whole.expected.length) > SIDE_LENGTH_MAX;
+  const shown = (isLong && differingPartsOf(got, expected)) || whole;
+  return shown.got === shown.expected ? sidesIn(canonicalText) : shown;
+}
+
+/** Returns the parts in which two collections differ, if there are any. */
+export function differingPartsOf(got: QuotedValue, expected: QuotedValue): Sides | undefined {
+  if (!isObject(got.value) || !isObject(expected.value)) return undefined;
+  const parts = listSides(differencesOf(sortedCopy(got.value), sortedCopy(expected.value)));
+  return parts.got === '' ? undefined : { got: got.lead + parts.got, expected: expected.lead + parts.expected };
+}
+
 /** Lists each side's differing parts, one per line. */
-export function listSides(differences: readonly ValueDifference[]): Record<'got' | 'expected', string> {
+export function listSides(differences: readonly ValueDifference[]): Sides {
   return {
     got: listFirst(differences.map((one) => describeSide(one.path, one.got))),
     expected: listFirst(differences.map((one) => describeSide(one.path, one.expected))),

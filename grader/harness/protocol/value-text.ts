@@ -4,7 +4,7 @@ import type { Message } from '../node/node.ts';
 import type { Signed } from '../node/signing.ts';
 import { findInPresentations } from './registry.ts';
 
-// The notation of values in reports. A check quotes its values as JSON or `canonicalText` instead, and
+// The notation of values in reports. An author's check quotes its values as JSON or `canonicalText` instead, and
 // `explain/transcript/quoted-values.ts` converts those.
 
 /** A digest or signature. A number's digits alone are not taken for one. */

@@ -4,6 +4,7 @@ import type { Fault, SourceLocation } from '../cluster/code-error.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Rule, EntryPlace } from '../trace/checker.ts';
 import type { RunSetup } from '../protocol/run-setup.ts';
+import type { Sides } from '../protocol/value-differences.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { Facts, Mismatch } from './problem.ts';
 
@@ -125,6 +126,8 @@ export interface LimitFacts extends CommonRunFacts, Difference {
 export interface DivergenceFacts extends CommonFacts, Setting, Difference {
   readonly kind: 'divergence';
   readonly finding: 'G-HIDDEN-STATE';
+  /** `got` and `expected` as reports show them, if they quote values. */
+  readonly formatted?: Sides;
   readonly rule?: Rule;
   /** The length of the run, if one was repeated. */
   readonly events?: number;
@@ -151,7 +154,9 @@ export interface FailedRow {
   /** The compared value, such as `result of quorumMatch`. Absent if a check has described the failure itself. */
   readonly about?: string;
   /** If the compared values are long, only their differing parts, one per line. `whole` has both values if they have no parts in common to compare. */
-  readonly difference?: Required<Difference> & { readonly whole?: Required<Difference> };
+  readonly difference?: Sides & { readonly whole?: Sides };
+  /** `got` and `expected` as reports show them, if the values are short but `mismatch` can't store them. */
+  readonly formatted?: Sides;
   readonly got?: string;
   readonly expected?: string;
 }

@@ -1,15 +1,15 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
 import type { CodeHost, Instance, PureCall } from '../../cluster/code-host.ts';
 import { toBoundedJson } from '../../kernel/json.ts';
-import { canonicalText, frozenCopy, isEqual, isRecord, thawedCopy } from '../../kernel/plain.ts';
+import { canonicalText, frozenCopy, isEqual, isRecord, sortedCopy, thawedCopy } from '../../kernel/plain.ts';
 import { nodeFactoryOf } from '../../protocol/registry.ts';
-import { differencesOf, listSides } from '../../protocol/value-differences.ts';
+import { contrastValues, differencesOf, listSides } from '../../protocol/value-differences.ts';
 import { abridgedValue, valueText } from '../../protocol/value-text.ts';
 import type { Rule } from '../../trace/checker.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { wrong } from '../../trace/wrong-fact.ts';
 import type { Focus } from '../failed-case.ts';
-import type { FailedRow, FailureFacts, CheckFacts, RowFacts } from '../failure-facts.ts';
+import type { DivergenceFacts, FailedRow, FailureFacts, CheckFacts, RowFacts } from '../failure-facts.ts';
 import { NodeFixture, type Call } from '../fixture.ts';
 import { mapInBatches } from '../in-batches.ts';
 import type { MonitoredCodeHost } from '../monitored-code-host.ts';
@@ -172,11 +172,17 @@ function toComparable(outcome: unknown): unknown {
 }
 
 /** Describes a row's different outcomes in the two passes. */
-function describePasses(first: unknown, second: unknown): Pick<CheckFacts, 'got' | 'expected'> {
-  const [one, other] = [first, second].map((pass) =>
-    pass instanceof TestFailure ? describeFailure(pass).got : undefined,
-  );
-  if (one === undefined && other === undefined) return { got: canonicalText(second), expected: canonicalText(first) };
+function describePasses(first: unknown, second: unknown): Pick<DivergenceFacts, 'got' | 'expected' | 'formatted'> {
+  const [one, other] = [first, second].map((pass) => {
+    if (!(pass instanceof TestFailure)) return undefined;
+    return (pass instanceof RowFailure ? pass.formatted?.got : undefined) ?? describeFailure(pass).got;
+  });
+  if (one === undefined && other === undefined)
+    return {
+      got: canonicalText(second),
+      expected: canonicalText(first),
+      formatted: contrastValues({ lead: '', value: second }, { lead: '', value: first }),
+    };
   const passed = 'the example passed';
   return {
     got: `first run: ${one ?? passed}\nsecond run: ${other ?? passed}`,
@@ -189,18 +195,20 @@ export class RowFailure extends TestFailure {
   readonly mismatch: Mismatch | undefined;
   readonly about: string | undefined;
   readonly difference: FailedRow['difference'];
+  readonly formatted: FailedRow['formatted'];
   readonly focus: Focus | undefined;
 
-  constructor(row: Row, { mismatch, about, difference, focus, ...facts }: CheckFacts & Difference) {
+  constructor(row: Row, { mismatch, about, difference, formatted, focus, ...facts }: CheckFacts & Difference) {
     super('fail', facts, { kind: 'row', row });
     this.mismatch = mismatch;
     this.about = about;
     this.difference = difference;
+    this.formatted = formatted;
     this.focus = focus;
   }
 }
 
-type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'about' | 'difference'> &
+type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'about' | 'difference' | 'formatted'> &
   Pick<CheckFacts, 'wrong'> & { readonly focus?: Focus };
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
@@ -214,12 +222,21 @@ function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonl
       ...(tags.length > 0 && { tags }),
       ...(inputs && { inputs: toBoundedJson(inputs) }),
       ...(rowMismatch && { mismatch: rowMismatch }),
-      ...(outcome instanceof RowFailure && outcome.about !== undefined && { about: outcome.about }),
-      ...(outcome instanceof RowFailure && outcome.difference && { difference: outcome.difference }),
+      ...(outcome instanceof RowFailure && comparisonOf(outcome)),
     };
   });
   const isStub = ({ mismatch }: FailedRow): boolean => mismatch?.kind === 'not-written';
   return [...failed.filter((row) => !isStub(row)), ...failed.filter(isStub)];
+}
+
+/** Returns what a report needs beside `mismatch` to show the compared values. */
+function comparisonOf({ about, difference, formatted, mismatch }: RowFailure): Partial<FailedRow> {
+  const { actual, expected } = mismatch ?? {};
+  const hasValues = actual !== undefined && expected !== undefined && !isEqual(actual, expected);
+  return {
+    ...(about !== undefined && { about }),
+    ...(difference ? { difference } : formatted && !hasValues && { formatted }),
+  };
 }
 
 function faultMismatch({ finding, error }: FailureFacts): Mismatch | undefined {
@@ -275,12 +292,14 @@ function resolveResultOf({ resultOf, ...call }: Call, earlier: readonly CallOutc
     const found = earlier[index]?.result;
     if (isRecord(found)) return found;
     const producer = row.calls[index]?.call ?? '?';
+    const [about, expected] = [`result of ${producer}`, `a valid input for ${call.call}`];
     throw new RowFailure(row, {
       ...situationOf(row, rule),
       summary: row.because,
-      about: `result of ${producer}`,
-      got: `result of ${producer}: ${canonicalText(found)}`,
-      expected: `a valid input for ${call.call}`,
+      about,
+      got: `${about}: ${canonicalText(found)}`,
+      expected,
+      formatted: { got: `${about}: ${formatValue(found)}`, expected },
       wrong: { ...wrong.result(), call: index + 1 },
       mismatch: { kind: 'result', field: '', ...toBoundedJson({ actual: found }), details: { call: producer } },
     });
@@ -421,9 +440,14 @@ function compare(
     about: subject,
     got: `${subject}: ${canonicalText(got)}`,
     expected: canonicalText(expected),
+    formatted: { got: `${subject}: ${formatValue(got)}`, expected: formatValue(expected) },
     wrong: { kind, path },
     mismatch: { kind, field: path.join('.'), ...toBoundedJson({ actual: got, expected }), details: { call } },
   };
+}
+
+function formatValue(value: unknown): string {
+  return abridgedValue(sortedCopy(value));
 }
 
 function describeLongValues(got: unknown, expected: unknown, name: string): NonNullable<FailedRow['difference']> {

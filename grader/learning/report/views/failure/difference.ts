@@ -1,16 +1,12 @@
 import { canonicalText, isEqual, isRecord } from '../../../../harness/kernel/plain.ts';
 import { findInPresentations } from '../../../../harness/protocol/registry.ts';
-import { differencesOf, listSides } from '../../../../harness/protocol/value-differences.ts';
+import { differingPartsOf, SIDE_LENGTH_MAX, type Sides } from '../../../../harness/protocol/value-differences.ts';
 import { abridgedValue } from '../../../../harness/protocol/value-text.ts';
 import type { FailedRow } from '../../../../harness/suite/failure-facts.ts';
 import { findLiterals, readableText } from '../../../../explain/transcript/quoted-values.ts';
 
 type Difference = Pick<FailedRow, 'got' | 'expected'>;
-type Values = Required<Difference>;
-type Source = Difference & Pick<FailedRow, 'mismatch' | 'difference'>;
-
-/** A longer value doesn't fit on its line, so only its differing parts are shown. */
-const WHOLE_LENGTH_MAX = 66;
+type Source = Difference & Pick<FailedRow, 'mismatch' | 'difference' | 'formatted'>;
 
 /** Formats the actual and expected value of a table row or violation alike, and so that their difference is visible. */
 export function describeDifference(source: Source): Difference {
@@ -19,14 +15,14 @@ export function describeDifference(source: Source): Difference {
   if (short) return withSubject(source, short);
   if (difference) return { got: difference.got, expected: difference.expected };
   const full = fullValuesOf(source);
-  const described = full ? withSubject(source, full) : describeQuotedValues(source);
+  const described = full ? withSubject(source, full) : (source.formatted ?? describeQuotedValues(source));
   return listsSomeFields(source) && !isEqual(mismatch?.actual, mismatch?.expected)
     ? { ...described, expected: `a result that includes ${abridgedValue(mismatch?.expected)}` }
     : described;
 }
 
 /** Returns the two values that a row has compared, without their name, if its report shows both of them whole. */
-export function comparedValuesOf(source: Source): Values | undefined {
+export function comparedValuesOf(source: Source): Sides | undefined {
   const short = shortValuesOf(source);
   if (short) return short;
   if (source.difference) return source.difference.whole;
@@ -34,7 +30,7 @@ export function comparedValuesOf(source: Source): Values | undefined {
 }
 
 /** Puts the name of the compared value before both of a row's values. */
-function withSubject({ mismatch }: Source, { got, expected }: Values): Values {
+function withSubject({ mismatch }: Source, { got, expected }: Sides): Sides {
   const { kind, field = '' } = mismatch ?? {};
   const subject = kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
   return { got: `${subject} ${got}`, expected: `${subject} ${expected}` };
@@ -45,7 +41,7 @@ function listsSomeFields({ mismatch }: Source): boolean {
   return mismatch?.kind === 'result' && !mismatch.field && isRecord(mismatch.expected);
 }
 
-function fullValuesOf({ mismatch }: Source): Values | undefined {
+function fullValuesOf({ mismatch }: Source): Sides | undefined {
   const { kind, actual, expected } = mismatch ?? {};
   if ((kind !== 'state' && kind !== 'result') || actual === undefined || expected === undefined) return undefined;
   if (isEqual(actual, expected)) return undefined;
@@ -54,7 +50,7 @@ function fullValuesOf({ mismatch }: Source): Values | undefined {
 }
 
 /** Returns a state field's values in the protocol's short form, unless that hides the difference. */
-function shortValuesOf({ mismatch }: Source): Values | undefined {
+function shortValuesOf({ mismatch }: Source): Sides | undefined {
   const { kind, field = '', actual, expected: wanted } = mismatch ?? {};
   if (kind !== 'state' || actual === undefined || wanted === undefined) return undefined;
   const [got, expected] = [actual, wanted].map((value) => shortFormOf(field, value));
@@ -70,7 +66,7 @@ function shortFormOf(field: string, value: unknown): string | undefined {
   }
 }
 
-/** Formats values that the failure has only as text. */
+/** Formats the values that an author's check has quoted in its message. */
 function describeQuotedValues({ got, expected, mismatch }: Source): Difference {
   if (got === undefined || expected === undefined)
     return {
@@ -78,22 +74,18 @@ function describeQuotedValues({ got, expected, mismatch }: Source): Difference {
       ...(expected && { expected: readableText(expected) }),
     };
   const readable = { got: readableText(got), expected: readableText(expected) };
-  const isLong = Math.max(readable.got.length, readable.expected.length) > WHOLE_LENGTH_MAX;
+  const isLong = Math.max(readable.got.length, readable.expected.length) > SIDE_LENGTH_MAX;
   const shown = (isLong && !mismatch && reduceToParts(got, expected)) || readable;
   return shown.got === shown.expected ? { got, expected } : shown;
 }
 
 /** If each text ends with its only collection, replaces the two collections with their differing parts. */
-function reduceToParts(got: string, expected: string): Values | undefined {
+function reduceToParts(got: string, expected: string): Sides | undefined {
   const [gotValue, expectedValue] = [got, expected].map((text) => {
     const [only, ...others] = findLiterals(text).filter(({ value }) => typeof value === 'object');
-    return only?.end === text.length && others.length === 0 ? only : undefined;
+    return only?.end === text.length && others.length === 0
+      ? { lead: text.slice(0, only.start), value: only.value }
+      : undefined;
   });
-  if (!gotValue || !expectedValue) return undefined;
-  const parts = listSides(differencesOf(gotValue.value, expectedValue.value));
-  if (parts.got === '') return undefined;
-  return {
-    got: got.slice(0, gotValue.start) + parts.got,
-    expected: expected.slice(0, expectedValue.start) + parts.expected,
-  };
+  return gotValue && expectedValue && differingPartsOf(gotValue, expectedValue);
 }
