@@ -121,7 +121,10 @@ function foldedField(state: object, field: string, value: unknown): string {
   if (whole.length <= FIELD_LENGTH_MAX || !isRecord(value) || !Object.values(value).every(isRecord)) return whole;
   const entries = Object.entries(value).map(([key, entry]) => [
     { text: key, value: Number(key) },
-    ...Object.entries(entry as object).map(([name, item]) => ({ text: `${name}: ${valueText(item)}`, value: item })),
+    ...Object.entries(entry as Record<string, unknown>).map(([name, item]) => ({
+      text: `${name}: ${valueText(item)}`,
+      value: item,
+    })),
   ]);
   if (countingPrefix(entries).length < entries.length) return whole;
   const [keys, ...common] = foldCounting(entries);
