@@ -500,7 +500,7 @@ export function sortedCopy(value: unknown): unknown {
     [...items].sort((a, b) => (canonicalText(a) < canonicalText(b) ? -1 : 1));
   if (value instanceof Set) return new Set(sorted(value).map(sortedCopy));
   if (value instanceof Map) return new Map(sorted(value).map(([key, item]) => [sortedCopy(key), sortedCopy(item)]));
-  return Object.fromEntries(sortedKeys(value).map((key) => [key, sortedCopy((value as Record<string, unknown>)[key])]));
+  return Object.fromEntries(sortedKeys(value).map((key) => [key, sortedCopy(value[key])]));
 }
 
 /** Uses insertion sort for small objects: their keys are often sorted already, and `sort` has a high fixed cost. */

@@ -746,6 +746,28 @@ describe('misbehaving submissions', () => {
     });
   });
 
+  test('formats the differing part of two long outcomes', async () => {
+    const make = () => {
+      let calls = 0;
+      return { add: () => ({ sum: 3, words: ['one', 'two', 'three', 'four', 'five', 'six'], call: ++calls }) };
+    };
+    const rows = ['first', 'again'].map((name) => ({ ...sum, name, returns: { sum: 3 } }));
+    const { failure } = await runTable(make, rows);
+    expect(failure?.formatted).toEqual({ got: '[0].result.call 2', expected: '[0].result.call 1' });
+  });
+
+  test.each([
+    [undefined, 'undefined'],
+    [new Set(['S2', 'S1']), 'Set {"S1", "S2"}'],
+    [[NaN, 1], '[NaN, 1]'],
+  ])('formats %s, which JSON cannot store', async (result, text) => {
+    const { failure } = await runTable(
+      withAdd(() => result),
+      [sum],
+    );
+    expect(failure?.rows?.[0]?.formatted).toEqual({ got: `result of add: ${text}`, expected: '3' });
+  });
+
   test('blames a forbidden API only on the call that used it', async () => {
     const make = withAdd((({ a }: { a: number }) => (a === 0 ? Date.now() : 3)) as () => unknown);
     const offends = { ...sum, name: 'offends', calls: [{ call: 'add', with: { a: 0, b: 0 } }] };
