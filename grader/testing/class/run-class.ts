@@ -8,6 +8,7 @@ import { scratchFolder } from '../scratch.ts';
 import { readDownload } from '../../teaching/class/uploads/download.ts';
 import { carryCells } from '../../teaching/class/deadlines/earlier-cells.ts';
 import { gradeClass } from '../../teaching/class/grading/grade-class.ts';
+import { describeRow } from '../../teaching/class/marking/class-rows.ts';
 import { groupHolds } from '../../teaching/class/marking/notices.ts';
 import { planClass, createRosterMatchScorer } from '../../teaching/class/grading/plan-class.ts';
 import { parseRosterTable } from '../../teaching/class/roster/roster-table.ts';
@@ -89,7 +90,7 @@ export async function runClass(files: Files, options: Options = {}) {
     rows: results.rows,
     /** The reasons for held marks, one for each line. */
     held: groupHolds(results.rows)
-      .map(({ names, hold }) => `${names.join(', ')}: ${hold.why}`)
+      .map(({ rows, hold }) => `${rows.map(describeRow).join(', ')}: ${hold.why}`)
       .join('\n'),
     warnings: results.warnings.map(({ text }) => text).join('\n'),
     /** Such as `Ada King=20`, sorted; a row without a name has its first cell in brackets. */

@@ -15,7 +15,7 @@ import type { StoredSubmission } from '../storage/stored.ts';
 
 export interface HoldGroup {
   readonly hold: Hold;
-  readonly names: readonly string[];
+  readonly rows: readonly ClassRow[];
 }
 
 export interface WarningGroup {
@@ -32,7 +32,7 @@ export function groupHolds(rows: readonly ClassRow[]): readonly HoldGroup[] {
     row.decision.kind === 'held' && !row.isPending ? row.decision.holds.map((hold) => ({ hold, row })) : [],
   );
   return [...groupBy(all, ({ hold }) => [hold.why]).values()].flatMap(([first, ...others]) =>
-    first ? { hold: first.hold, names: [first, ...others].map(({ row }) => describeRow(row)) } : [],
+    first ? { hold: first.hold, rows: [first, ...others].map(({ row }) => row) } : [],
   );
 }
 

@@ -1,8 +1,8 @@
 import type { Mistake } from '../../../grading/diagnosis/mistake.ts';
-import type { Task } from '../../../grading/results/model.ts';
+import type { Task, TestResult } from '../../../grading/results/model.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { plural } from '../../../base/text/grammar.ts';
-import { maxPointsOf } from '../../../grading/results/points.ts';
+import { maxPointsOf, roundPoints } from '../../../grading/results/points.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
 import { describeGrader } from '../storage/grader-version.ts';
 import {
@@ -12,14 +12,16 @@ import {
   type ClassResults,
   type MistakeGroup,
 } from '../marking/class-results.ts';
-import { uploadedEntry } from '../marking/decision.ts';
 import { appealOptions, describeSettings, withoutOthersOverrides } from './describe-settings.ts';
 import { latenessNotes } from './feedback.ts';
 import { fillGradebook } from './gradebook.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { groupHolds, groupWarnings } from '../marking/notices.ts';
 import type { UnnamedGroup } from '../marking/unnamed-failures.ts';
-import type { StoredSubmission } from '../storage/stored.ts';
+import { pointsTable, type PointsTable } from './points-table.ts';
+import { linkTo, linkToRow, type Link } from './student-link.ts';
+import { isFailed } from '../../../grading/results/lesson-steps.ts';
+import { isNotWritten } from '../../../grading/results/verdicts.ts';
 import { FAULT_LEAD } from '../../../learning/report/views/shared-texts.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 import { percentOf } from '../../../base/arithmetic.ts';
@@ -31,15 +33,16 @@ interface ClassView {
   readonly title: string;
   /** Messages about submissions that the statistics don't include. */
   readonly notices: readonly string[];
-  /** How the deadline and the roster were understood. */
+  /** How the marking scheme, the deadline and the roster were understood. */
   readonly settings: readonly string[];
   /** What was set for single students. It is folded, because the page's top may be shown to the class. */
   readonly exceptions: readonly string[];
   /** Each reason for holding marks, with the students that it concerns. */
-  readonly held: readonly { readonly names: string; readonly why: string; readonly remedy: string }[];
+  readonly held: readonly { readonly students: readonly Link[]; readonly why: string; readonly remedy: string }[];
   /** What the gradebook upload contains. */
   readonly gradebook: string;
-  readonly warnings: readonly { readonly submission: string; readonly text: string }[];
+  /** A warning about the whole class has no students. */
+  readonly warnings: readonly { readonly students: readonly Link[]; readonly text: string }[];
   /** Numbered sets of submissions with identical code. `solution` names a workbook solution that also matches. */
   readonly sameCode: readonly {
     readonly set: number;
@@ -54,9 +57,8 @@ interface ClassView {
   readonly unnamed: readonly UnnamedView[];
   readonly moreUnnamed: readonly UnnamedView[];
   readonly tasks: readonly TaskView[];
-  readonly students: readonly StudentView[];
-  readonly hasGradebookMarks: boolean;
-  readonly notGraded: readonly { readonly name: string; readonly why: string }[];
+  readonly points: PointsTable;
+  readonly notGraded: readonly { readonly student: Link; readonly why: string }[];
   /** Submissions with tests that crashed or exceeded a limit. `what` lists the tasks and verdicts. */
   readonly stopped: readonly { readonly student: Link; readonly what: string }[];
   /** Remarks on submissions, such as lateness. `says` is the text. */
@@ -65,11 +67,6 @@ interface ClassView {
   readonly ignored: readonly { readonly student: Link; readonly names: string }[];
   /** The command-line options that reproduce a submission's mark. */
   readonly again: string;
-}
-
-interface Link {
-  readonly name: string;
-  readonly href: string;
 }
 
 interface MistakeView {
@@ -114,24 +111,22 @@ interface TaskView {
   readonly none: number;
   readonly fullPercent: number;
   readonly somePercent: number;
-  /** The tests that at least one submission failed, most failures first. */
+  /** Whether any submission lost points, so that the task has details to show. */
+  readonly hasDetails: boolean;
+  /** Those whose file can't be run. They count in no test's row. */
+  readonly unloaded: readonly Link[];
+  /** The tests that at least one submission didn't pass, most failures first. */
   readonly failed: readonly {
     readonly name: string;
     readonly source: string;
     readonly count: string;
     readonly percent: number;
+    /** The number of submissions for which the test stopped at a stub, or didn't run. */
+    readonly unfinished: number;
   }[];
   readonly causesHeading: string;
   /** The functions that caused failures, most common first. */
   readonly causes: readonly { readonly name: string; readonly count: string; readonly students: readonly Link[] }[];
-}
-
-interface StudentView extends Link {
-  readonly points: number;
-  /** The mark in the gradebook upload; empty if there is none. */
-  readonly mark: string;
-  /** The points for each task; empty if it was not submitted. */
-  readonly cells: readonly string[];
 }
 
 const EXPLAINED_MAX = 5;
@@ -141,6 +136,7 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[], o
   const classRules = describeSettings(withoutOthersOverrides(settings, []));
   const mistakeViews = groupByMistake(results, mistakes).map((one) => mistakeView(one, results));
   const unnamedViews = results.unnamedFailures.map((one) => unnamedView(one, results, out));
+  const links = new Map(submissions.map((one) => [one.id, linkTo(one)]));
   const shardNotice = settings.shard && `This is part ${settings.shard.index} of ${settings.shard.of} of the class.`;
   return {
     title: plural(submissions.length, 'submission'),
@@ -157,14 +153,14 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[], o
     exceptions: describeSettings(settings)
       .filter((line) => !classRules.includes(line))
       .map(escapeText),
-    held: groupHolds(results.rows).map(({ names, hold }) => ({
-      names: escapeText(names.join(', ')),
+    held: groupHolds(results.rows).map(({ rows, hold }) => ({
+      students: rows.map(linkToRow),
       why: escapeText(hold.why),
       remedy: escapeText(hold.remedy),
     })),
     gradebook: escapeText(fillGradebook(results)?.summary ?? ''),
     warnings: groupWarnings(results.warnings).map(({ submissions: ids, text }) => ({
-      submission: escapeText(ids.join(', ') || 'Class'),
+      students: ids.map((id) => links.get(id) ?? { name: escapeText(id), href: '' }),
       text: escapeText(text),
     })),
     sameCode: results.sameCode.map((same) => ({
@@ -178,21 +174,9 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[], o
     unnamed: unnamedViews.slice(0, EXPLAINED_MAX),
     moreUnnamed: unnamedViews.slice(EXPLAINED_MAX),
     tasks: tasks.map((task) => taskView(task, results)),
-    students: results.rows.flatMap(({ submission, member, decision }) =>
-      submission && decision.kind === 'marked'
-        ? {
-            ...linkTo({ ...submission, ...(member?.name && { name: member.name }) }),
-            points: decision.points,
-            mark: String(uploadedEntry(decision)?.mark ?? ''),
-            cells: tasks.map(({ id }) => String(resultOf(submission, id)?.points ?? '')),
-          }
-        : [],
-    ),
-    hasGradebookMarks: results.rows.some(({ decision }) => uploadedEntry(decision)),
-    notGraded: results.rows.flatMap(({ label, member, decision }) =>
-      decision.kind === 'nothing submitted'
-        ? { name: withName(label, member?.name), why: escapeText(decision.why) }
-        : [],
+    points: pointsTable(results),
+    notGraded: results.rows.flatMap((row) =>
+      row.decision.kind === 'nothing submitted' ? { student: linkToRow(row), why: escapeText(row.decision.why) } : [],
     ),
     stopped: submissions.flatMap((submission) => {
       const tests = stoppedTests(submission);
@@ -210,15 +194,6 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[], o
     ),
     again: appealOptions(settings, results.workbookTasks),
   };
-}
-
-/** Links to a student's report. The id is encoded because it may contain `#` or `?`. */
-function linkTo({ id, name }: StoredSubmission): Link {
-  return { name: withName(id, name), href: `students/${encodeURIComponent(id)}/report.html` };
-}
-
-function withName(id: string, name: string | undefined): string {
-  return escapeText(!name || name === id ? id : `${name} (${id})`);
 }
 
 function mistakeView(
@@ -266,26 +241,30 @@ function taskView(task: Task, { submissions }: ClassResults): TaskView {
   const maxPoints = maxPointsOf([task]);
   const full = points.filter((one) => one === maxPoints).length;
   const none = points.filter((one) => one === 0).length;
+  const loaded = attempted.filter(({ problem }) => !problem);
+  const isWrong = (test: TestResult): boolean => isFailed(test) && !isNotWritten(test);
   const failed = manifest.tests.map((listed) => {
     const { name, source } = listed;
-    const count = attempted.filter(({ tests }) =>
-      tests.some((test) => test.name === name && test.verdict !== 'pass'),
-    ).length;
-    return { name: titleOf(listed), source, count, percent: percentOf(count, attempted.length) };
+    const open = loaded.flatMap(({ tests }) => tests.filter((test) => test.name === name && test.verdict !== 'pass'));
+    const count = open.filter(isWrong).length;
+    const percent = percentOf(count, attempted.length);
+    return { name: titleOf(listed), source, count, percent, unfinished: open.length - count };
   });
   return {
     id: shortId(id),
     title: manifest.title,
     count: String(attempted.length),
-    median: String(medianOf(points)),
+    median: String(roundPoints(medianOf(points))),
     maxPoints,
     full,
     none,
     some: points.length - full - none,
     fullPercent: percentOf(full, points.length),
     somePercent: percentOf(points.length - full - none, points.length),
+    hasDetails: full < points.length,
+    unloaded: submissions.filter((one) => resultOf(one, id)?.problem).map(linkTo),
     failed: failed
-      .filter(({ count }) => count > 0)
+      .filter(({ count, unfinished }) => count + unfinished > 0)
       .sort((a, b) => b.count - a.count)
       .map((one) => ({ ...one, count: `${one.count} of ${attempted.length}` })),
     causesHeading: `${FAULT_LEAD} in`,

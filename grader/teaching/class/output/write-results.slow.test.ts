@@ -138,6 +138,10 @@ test.runIf(hasBrowser())(
     writeFileSync(file, await renderClassPage(results, [mistake('A'), mistake('B')], root));
     for (const options of [{}, { colorScheme: 'dark', viewport: { width: 360, height: 700 } }] as const) {
       const { page, problems } = await openPage(file, options);
+      await page.getByRole('link', { name: 'task-02 Two' }).click();
+      expect(await page.locator('details.tests[open] summary').allTextContents()).toEqual([
+        'task-02 Two: where points were lost',
+      ]);
       await page.evaluate("document.querySelectorAll('details').forEach((one) => one.setAttribute('open', ''))");
       expect(await accessibilityProblems(page)).toEqual([]);
       expect(problems).toEqual([]);

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 import { groupByMistake, type ClassResults } from '../../../../teaching/class/marking/class-results.ts';
-import type { ClassRow } from '../../../../teaching/class/marking/class-rows.ts';
+import { describeRow, type ClassRow } from '../../../../teaching/class/marking/class-rows.ts';
 import {
   describeAppealGradebook,
   describeMarks,
@@ -129,7 +129,9 @@ export async function reportClassResults(
 
 /** The Held lines, and then the Check lines. */
 function describeDoubts({ rows, warnings }: ClassResults): readonly string[] {
-  const held = groupHolds(rows).map(({ names, hold }) => `Held ${listNames(names)}: ${describeHold(hold)}`);
+  const held = groupHolds(rows).map(
+    (group) => `Held ${listNames(group.rows.map(describeRow))}: ${describeHold(group.hold)}`,
+  );
   const checks = groupWarnings(warnings).map(
     ({ submissions, text }) => `${`Check ${listNames(submissions)}`.trim()}: ${text}`,
   );
