@@ -87,6 +87,6 @@ export function readScores(out: string): readonly Readonly<Record<string, string
   return Papa.parse<Record<string, string>>(readFileSync(join(out, 'scores.csv'), 'utf8'), {
     header: true,
     skipEmptyLines: true,
-    transformHeader: (heading) => heading.replace(/ of \d+$/, ''),
+    transformHeader: (heading) => heading.replace(/ of [\d.]+$/, ''),
   }).data;
 }

@@ -1,11 +1,10 @@
-import { sum } from '../../../base/arithmetic.ts';
 import { pathIn } from '../../../base/system/relative-paths.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { plural } from '../../../base/text/grammar.ts';
 import { counterexampleOf } from '../../../grading/results/counterexample.ts';
 import type { Results, TaskResult, TestResult } from '../../../grading/results/model.ts';
 import { isFaultyPlace, lineToOpen, placeOf } from '../../../grading/results/place.ts';
-import type { Points } from '../../../grading/results/points.ts';
+import { addPoints, roundPoints, type Points } from '../../../grading/results/points.ts';
 import { gradesReferences } from '../../../grading/results/reference-results.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 import { isNotWritten } from '../../../grading/results/verdicts.ts';
@@ -98,7 +97,10 @@ export function reportCard(result: Results, root: string): ReportCard {
 }
 
 export function totalOf(tests: readonly CardTest[]): Points {
-  return { points: sum(tests.map(({ points }) => points)), maxPoints: sum(tests.map(({ maxPoints }) => maxPoints)) };
+  return {
+    points: addPoints(tests.map(({ points }) => points)),
+    maxPoints: addPoints(tests.map(({ maxPoints }) => maxPoints)),
+  };
 }
 
 function reasonToWithhold({ graderError, interrupted }: Results, tests: readonly CardTest[]): string | null {
@@ -212,7 +214,7 @@ const ADJUSTMENT_NAMES = { 'late penalty': 'Late penalty', instructor: 'Mark set
 export function withClassMark(card: ReportCard, { points, maxPoints, adjustedBy }: ClassMark): ReportCard {
   // A file that can't be loaded has a mark too.
   const marked = { ...card, points, maxPoints, isLoaded: true };
-  const difference = Math.round(100 * (points - card.points)) / 100;
+  const difference = roundPoints(points - card.points);
   if (difference === 0) return marked;
   const name = ADJUSTMENT_NAMES[adjustedBy];
   const text = `${name}: your mark is ${points} of ${plural(maxPoints, 'point')}. The tests gave ${card.points}.`;

@@ -155,7 +155,7 @@ test('going back to an earlier version after the deadline is late', async () => 
   };
   expect(await runClass(files, { due, latePenalty: '10' })).toMatchObject({
     marks: ['ada=9'],
-    warnings: expect.stringMatching(/\(9 points\) counts, not .*\(10 points\)/) as string,
+    warnings: expect.stringMatching(/\(9 of 20 points\) counts, not .*\(10 of 20 points\)/) as string,
   });
 });
 

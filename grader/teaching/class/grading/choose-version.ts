@@ -46,7 +46,9 @@ export function chooseVersion(
   { takesBest, showPath }: ChoiceRules,
 ): Choice {
   const markOf = ({ points, timing }: GradedVersion): number => penalize(points, timing);
-  const describe = (one: GradedVersion): string => `${showPath(one.copy.path)} (${plural(markOf(one), 'point')})`;
+  // The maximum is stated, because a weight can give the task another one in the mark.
+  const outOf = plural(maxPointsOf([task]), 'point');
+  const describe = (one: GradedVersion): string => `${showPath(one.copy.path)} (${markOf(one)} of ${outOf})`;
   const list = (versions: readonly GradedVersion[]): string => versions.map(describe).join(', ');
   const latest = graded.filter(({ isLatest }) => isLatest);
   const best = latest.reduce((a, b) => (markOf(b) > markOf(a) ? b : a));

@@ -74,6 +74,8 @@ function markInputsOf({
   entrantPrints,
   members = [],
   roster,
+  weights,
+  omittedTests,
 }: ClassSettings): ReadonlyMap<string, string> {
   const column = roster && findMarkColumn(roster);
   const scale = column && 'column' in column ? [column.table.header[column.column], column.maximum] : null;
@@ -81,7 +83,7 @@ function markInputsOf({
   return new Map(
     submissions.map((id, i) => {
       const people = authors.get(id)?.map((member) => [member.id, member.login, member.holds]);
-      return [id, JSON.stringify([entrantPrints[i], people, scale])];
+      return [id, JSON.stringify([entrantPrints[i], people, scale, weights, omittedTests])];
     }),
   );
 }

@@ -75,14 +75,14 @@ test("a file that was edited after the download doesn't have its time", async ()
 
 test('a later version with fewer points is listed for checking', async () => {
   const { warnings } = await runClass({ [attempt(18, 'one.ts')]: 9, [attempt(19, 'one.ts')]: 5 });
-  expect(warnings).toMatch(/the later .*19.* \(5 points\) counts, not .*18.* \(9 points\)/);
+  expect(warnings).toMatch(/the later .*19.* \(5 of 20 points\) counts, not .*18.* \(9 of 20 points\)/);
 });
 
 test("a hold shows each version's points, and the instructor settles it without grading again", async () => {
   const files = { ...inFolder({ 'one.ts': 5, 'old/a.ts': 9 }), ...inFolder({ 'a.ts': 7, 'b.ts': 6 }, 'ben/') };
   const { out, held } = await runClass(files);
   expect(held).toContain(
-    'ada: task-01 has different versions, in no known order: old/a.ts (9 points), one.ts (5 points).',
+    'ada: task-01 has different versions, in no known order: old/a.ts (9 of 20 points), one.ts (5 of 20 points).',
   );
   expect(await runClass(files, { out, takesBest: true })).toMatchObject({
     marks: ['[ada]=9', '[ben]=7'],

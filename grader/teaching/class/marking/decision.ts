@@ -2,7 +2,8 @@ import type { Deadline } from '../deadlines/deadline.ts';
 import { holds, withoutDuplicates, type Hold } from './holds.ts';
 import { findMachineDoubts, findTimeDoubts } from './doubts.ts';
 import type { TotalChange } from './total-change.ts';
-import { markOf, roundPoints, timingOf, type Mark } from './marks.ts';
+import { roundPoints } from '../../../grading/results/points.ts';
+import { markOf, timingOf, type Mark } from './marks.ts';
 import type { ManualMark, Member } from '../storage/settings.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 

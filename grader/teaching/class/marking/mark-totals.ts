@@ -1,11 +1,9 @@
 import type { Task } from '../../../grading/results/model.ts';
-import { maxPointsOf } from '../../../grading/results/points.ts';
-import { sum } from '../../../base/arithmetic.ts';
+import { addPoints, maxPointsOf, roundPoints } from '../../../grading/results/points.ts';
 import { hasTaskSelection } from '../output/describe-settings.ts';
 import { findMarkColumn } from '../roster/gradebook-column.ts';
 import type { ClassSettings, ManualMark, TaskPoints } from '../storage/settings.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
-import { roundPoints } from './marks.ts';
 import type { Readings, TotalChange } from './total-change.ts';
 
 /* Compares the total for which a manual mark was set with the class's current total. */
@@ -17,7 +15,7 @@ export function taskPointsOf(tasks: readonly Task[]): TaskPoints {
 }
 
 export function totalOf(points: TaskPoints): number {
-  return roundPoints(sum(Object.values(points)));
+  return addPoints(Object.values(points));
 }
 
 export function attemptedIn(submission: StoredSubmission | null): readonly string[] {

@@ -1,6 +1,6 @@
 import type { SubmissionTiming } from '../uploads/attempt.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
-import { sum } from '../../../base/arithmetic.ts';
+import { addPoints } from '../../../grading/results/points.ts';
 
 export interface Mark {
   /** After late penalties. */
@@ -11,8 +11,8 @@ export interface Mark {
 /** Adds up the tasks. Each is penalized for the lateness of the attempt that it comes from. */
 export function markOf({ tasks }: StoredSubmission): Mark {
   return {
-    points: roundPoints(sum(tasks.map(({ result, timing }) => penalize(result.points, timing)))),
-    rawPoints: sum(tasks.map(({ result }) => result.points)),
+    points: addPoints(tasks.map(({ result, timing }) => penalize(result.points, timing))),
+    rawPoints: addPoints(tasks.map(({ result }) => result.points)),
   };
 }
 
@@ -24,9 +24,4 @@ export function penalize(points: number, timing: SubmissionTiming | undefined): 
 export function timingOf({ tasks, tooLate }: StoredSubmission): SubmissionTiming | undefined {
   const timings = tasks.flatMap(({ timing }) => timing ?? []);
   return tooLate ?? timings.sort((a, b) => Date.parse(a.submitted) - Date.parse(b.submitted)).at(-1);
-}
-
-/** Gradebooks keep two decimals. */
-export function roundPoints(points: number): number {
-  return Math.round(points * 100) / 100;
 }

@@ -4,19 +4,15 @@ import { withoutElectives, isElective, shortId } from '../../../grading/workbook
 import { describeDeadline } from '../deadlines/deadline.ts';
 import { sortAndTruncate } from '../list-names.ts';
 import { formatManualMark, manualMarksOf } from '../marking/manual-marks.ts';
+import { describeScheme } from '../marking/scheme.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from '../roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../storage/settings.ts';
 
-/** Sentences that say how the deadline and the roster were understood, and which versions and marks the instructor chose. */
-export function describeSettings({
-  deadline,
-  roster,
-  members = [],
-  takesBest,
-  choices = [],
-  manualMarks = [],
-}: ClassSettings): readonly string[] {
+/** Sentences that say how the marking scheme, the deadline and the roster were understood, and which versions and marks the instructor chose. */
+export function describeSettings(settings: ClassSettings): readonly string[] {
+  const { deadline, roster, members = [], takesBest, choices = [], manualMarks = [] } = settings;
   return [
+    ...describeScheme(settings),
     ...(deadline ? describeDeadline(deadline) : []),
     ...(roster ? [describeRoster(roster, members.length)] : []),
     ...describeKeptCells(roster),

@@ -5,7 +5,7 @@ import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { escapeText } from '../../../base/text/escape.ts';
 import { plural } from '../../../base/text/grammar.ts';
 import type { Task, Results } from '../../../grading/results/model.ts';
-import { maxPointsOf } from '../../../grading/results/points.ts';
+import { maxPointsOf, roundPoints } from '../../../grading/results/points.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
 import type { ClassMark } from '../../../learning/report/formats/report-card.ts';
 import { formats, type Format } from '../../../learning/report/formats/formats.ts';
@@ -19,7 +19,7 @@ import type { ClassResults } from '../marking/class-results.ts';
 import { findPersonalMarks, rowsBySubmission, type ClassRow } from '../marking/class-rows.ts';
 import type { MarkedDecision } from '../marking/decision.ts';
 import { formatManualMark } from '../marking/manual-marks.ts';
-import { roundPoints } from '../marking/marks.ts';
+import { describeScheme } from '../marking/scheme.ts';
 import { putFile } from '../storage/put-file.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 import { missingTaskNotes, toRunResults } from './missing-task-feedback.ts';
@@ -55,7 +55,7 @@ export async function writeFeedback(
     const { id } = submission;
     const folder = join(out, 'students', id);
     const result = toRunResults(submission, countedTasks);
-    const addressee = addresseeOf(submission, rows.get(id) ?? [], countedTasks);
+    const addressee = addresseeOf(submission, rows.get(id) ?? [], results);
     const render = (format: PageFormat): Promise<string> => renderFeedback(format, result, root, addressee);
     const page = await render('html');
     await putFile(join(folder, REPORT), page);
@@ -104,10 +104,14 @@ function addToZip(zip: Zip, name: string, contents: Uint8Array): void {
 function addresseeOf(
   submission: StoredSubmission,
   authors: readonly ClassRow[],
-  countedTasks: readonly Task[],
+  { countedTasks, settings }: ClassResults,
 ): Addressee {
   const { id, name = id } = submission;
-  const lines = [...describeOutcome(submission, authors), ...missingTaskNotes(submission, countedTasks)];
+  const lines = [
+    ...describeOutcome(submission, authors),
+    ...missingTaskNotes(submission, countedTasks),
+    ...describeScheme(settings),
+  ];
   return { name: escapeText(name), notes: lines.map(escapeText) };
 }
 

@@ -144,7 +144,7 @@ test('a remark says which file was graded, unless that is obvious', async () => 
     '',
     '',
     'task-01: final.ts was graded.',
-    'task-01: tasks/task-01-one/one.ts (7 points) counts; there is also old.ts (1 point).',
+    'task-01: tasks/task-01-one/one.ts (7 of 20 points) counts; there is also old.ts (1 of 20 points).',
   ]);
 });
 

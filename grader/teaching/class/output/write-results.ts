@@ -5,6 +5,7 @@ import { BYTE_ORDER_MARK } from '../../../learning/report/formats/csv.ts';
 import type { Format } from '../../../learning/report/formats/formats.ts';
 import { renderTemplate } from '../../../learning/report/html/page.ts';
 import { classResults, type ClassResults } from '../marking/class-results.ts';
+import { weighSubmission, withScheme } from '../marking/scheme.ts';
 import { putFile } from '../storage/put-file.ts';
 import type { ClassSettings } from '../storage/settings.ts';
 import { isTestedBy, readCurrent } from '../storage/stored.ts';
@@ -44,10 +45,10 @@ export async function writeResults({
   attemptedByOthers,
   formats,
 }: WriteRequest): Promise<{ readonly results: ClassResults; readonly gradebook: Gradebook | null }> {
-  const submissions = (await readCurrent(out, settings)).filter(
-    (one) => !suiteFingerprints || isTestedBy(suiteFingerprints, one),
-  );
-  const results = await classResults(settings, submissions, tasks, root, attemptedByOthers);
+  const submissions = (await readCurrent(out, settings))
+    .filter((one) => !suiteFingerprints || isTestedBy(suiteFingerprints, one))
+    .map((one) => weighSubmission(one, settings));
+  const results = await classResults(settings, submissions, withScheme(tasks, settings), root, attemptedByOthers);
   const gradebook = fillGradebook(results);
   await writeFeedback(root, out, results, formats);
   await putFile(join(out, 'scores.csv'), BYTE_ORDER_MARK + scoresTable(results));

@@ -16,6 +16,9 @@ export interface ClassArguments extends Pick<SeedArguments, 'seed' | 'seeds'> {
   readonly out: string;
   readonly format?: string | undefined;
   readonly tasks?: string | undefined;
+  /** An option that is given several times has an array. */
+  readonly weights?: string | readonly string[] | undefined;
+  readonly omitTest?: string | readonly string[] | undefined;
   readonly people?: string | undefined;
   readonly due?: string | undefined;
   readonly teams?: boolean | undefined;

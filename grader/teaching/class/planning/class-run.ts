@@ -9,6 +9,7 @@ import type { Toolkit } from '../../../grading/runner/toolkit.ts';
 import type { Workbook } from '../../../grading/workbook/discover.ts';
 import { openClass, type ClassRequest, type OpenClass } from '../grading/grade-class.ts';
 import { manualMarksOf } from '../marking/manual-marks.ts';
+import { withoutOmittedTests } from '../marking/scheme.ts';
 import type { ClassArguments } from './class-arguments.ts';
 import type { Plan } from './make-plan.ts';
 import {
@@ -47,7 +48,7 @@ export async function openClassRun(
   args: Pick<ClassArguments, 'mark' | 'acceptTime'>,
   { out, source, settings, entrants, isAppeal }: Plan,
 ): Promise<ClassRun> {
-  const { tasks } = await loadTasks();
+  const tasks = withoutOmittedTests((await loadTasks()).tasks, settings);
   const setsMark = args.mark !== undefined;
   const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
   const [rootEntries, suiteFingerprints, mistakes, readEarlier, readHistory] = await Promise.all([

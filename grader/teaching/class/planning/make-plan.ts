@@ -20,6 +20,8 @@ import {
   toNextSubmissions,
 } from './same-assignment.ts';
 import { resolveChoices } from './resolve-choices.ts';
+import { resolveScheme } from './resolve-scheme.ts';
+import { withoutOmittedTests, withScheme } from '../marking/scheme.ts';
 import { withTotals, resolveManualMarks } from './resolve-marks.ts';
 import { requireExtensionsKept, requireOverridesKept } from './keep-overrides.ts';
 import {
@@ -74,6 +76,10 @@ export async function makePlan(
   const shard = resolveShard(args, earlier);
   const assigned = await resolveAssignedTasks(context, args, stored);
   const chosen = assigned.tasks;
+  const scheme = resolveScheme(args, stored ?? {}, {
+    ...context,
+    tasks: tasks.filter(({ id }) => chosen.includes(id)),
+  });
   const roster = await resolveRoster(context.cwd, args, stored);
   const download = await requireSubmissions(folder, args.folder, tasks, roster);
 
@@ -108,7 +114,7 @@ export async function makePlan(
     selected: selectedIds,
     isTeam,
     sharedSubmissions: entrants.flatMap(({ id, senders }) => (senders.length > 1 ? id : [])),
-    total: assignedPoints(rules, tasks),
+    total: assignedPoints(rules, withScheme(tasks, scheme)),
     isAppeal: isCopy,
     appealed: await listStoredIds(out),
   });
@@ -116,13 +122,14 @@ export async function makePlan(
   const marks = await withTotals(context, resolvedMarks, {
     source,
     stored,
-    next: { ...assigned, roster, submissions: plan.submissions },
+    next: { ...assigned, ...scheme, roster, submissions: plan.submissions },
     selected: selectedEntrants,
   });
   const settings = {
     ...seeds,
     ...rules,
     ...assigned,
+    ...scheme,
     shard,
     rosterFile: roster && (args.people ?? stored?.rosterFile),
     choices,
@@ -149,7 +156,7 @@ export async function makePlan(
   if (!isCopy && earlier) requireExtensionsKept(args.out, earlier, settings);
   if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings, await readMergeBase(out));
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
-  if (isConfined) await requireSamePoints(out, earlier, tasks);
+  if (isConfined) await requireSamePoints(out, earlier, withoutOmittedTests(tasks, earlier));
   return {
     out,
     source,

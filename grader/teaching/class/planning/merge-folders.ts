@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { createEarlierReader, createFingerprintsFor } from '../storage/earlier-results.ts';
 import { attemptedIn } from '../marking/mark-totals.ts';
+import { withoutOmittedTests } from '../marking/scheme.ts';
 import {
   findDifferences,
   NO_MERGE_BASE,
@@ -56,7 +57,7 @@ export async function mergeFolders(
       settings: await requireSettings(context, name),
     })),
   );
-  const { tasks } = await context.loadTasks();
+  const tasks = withoutOmittedTests((await context.loadTasks()).tasks, shards[0]?.settings ?? {});
   const merged = await mergeShards(shards, createFingerprintsFor(root, tasks));
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));
   await requireSameAssignment(context, outArgument, {

@@ -4,9 +4,10 @@ import { fileNameKey } from '../file-name-key.ts';
 import { suggestNames } from '../grading/suggest-names.ts';
 import { findDisplacedMarks, findMembersNamed, identifiersOf, isOwnedBy } from '../marking/manual-marks.ts';
 import { attemptedIn, countedTaskPoints } from '../marking/mark-totals.ts';
-import { roundPoints } from '../marking/marks.ts';
+import { roundPoints } from '../../../grading/results/points.ts';
+import { withScheme } from '../marking/scheme.ts';
 import { findMarkColumn, parseNumber } from '../roster/gradebook-column.ts';
-import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
+import type { ClassSettings, ManualMark, MarkingScheme, Member } from '../storage/settings.ts';
 import { readAllStored } from '../storage/stored.ts';
 import type { Entrant } from '../uploads/download.ts';
 import { NONE, type ClassArguments, type ClassContext } from './class-arguments.ts';
@@ -128,7 +129,7 @@ interface TotalContext {
   /** That folder's settings. */
   readonly stored: ClassSettings | null;
   /** This run's settings. */
-  readonly next: Pick<ClassSettings, 'tasks' | 'hasAllTasks' | 'roster' | 'submissions'>;
+  readonly next: Pick<ClassSettings, 'tasks' | 'hasAllTasks' | 'roster' | 'submissions' | keyof MarkingScheme>;
   /** The submissions that this run grades. */
   readonly selected: readonly Entrant[];
 }
@@ -144,6 +145,6 @@ export async function withTotals(
   const results = await readAllStored(source, stored?.submissions ?? []);
   const kept = results.filter(({ id }) => next.submissions.includes(id) && !selected.some((one) => one.id === id));
   const attempted = [...kept.map(attemptedIn), ...(await readAttemptedTasks(context, selected, next.tasks))];
-  const taskPoints = countedTaskPoints(next, attempted.flat(), tasks);
+  const taskPoints = countedTaskPoints(next, attempted.flat(), withScheme(tasks, next));
   return marks.map((mark) => (mark.taskPoints ? mark : { ...mark, taskPoints }));
 }

@@ -34,7 +34,9 @@ export async function fingerprintSuites(
 ): Promise<ReadonlyMap<string, string>> {
   const grader = takeSnapshot(root, { files: await findFiles(root, GRADER_FILES) });
   const shared = snapshotSharedInputs(root, node === undefined ? process.version : `v${node}`);
-  return new Map(tasks.map((task) => [task.id, hashOf([grader.key, shared.key, snapshotTaskInputs(root, task).key])]));
+  const fingerprintOf = (task: Task): string =>
+    hashOf([grader.key, shared.key, snapshotTaskInputs(root, task).key, ...(task.selectedTests ?? [])]);
+  return new Map(tasks.map((task) => [task.id, fingerprintOf(task)]));
 }
 
 /**

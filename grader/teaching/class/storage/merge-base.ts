@@ -47,7 +47,7 @@ export function listOverrides({ manualMarks = [], deadline, choices }: ClassSett
 }
 
 export function stateOf(
-  { tasks, deadline, roster, takesBest }: ClassSettings,
+  { tasks, deadline, roster, takesBest, weights, omittedTests }: ClassSettings,
   submissions: readonly StoredSubmission[],
 ): ClassState {
   const state: Record<string, string> = {
@@ -58,6 +58,8 @@ export function stateOf(
     'the roster or its options': hashOf([roster]),
     '--take-best': hashOf([takesBest]),
     ...(deadline?.isAllLate && { '--all-late': hashOf(true) }),
+    ...(weights && { 'the weights': hashOf(weights) }),
+    ...(omittedTests && { 'the omitted tests': hashOf(omittedTests) }),
   };
   for (const { id, uploads, tasks: graded } of submissions)
     state[`the work of ${id}`] = hashOf([uploads, graded.map(({ codeHash }) => codeHash)]);

@@ -91,6 +91,8 @@ function compareSettings(first: ShardFolder, other: ShardFolder): readonly strin
     ];
   if (differs('seeds')) return [`${first.name} and ${other.name} were graded with different --seeds.`];
   if (differs('tasks')) return [`${first.name} and ${other.name} were graded for different --tasks.`];
+  if (differs('weights') || differs('omittedTests'))
+    return [`${first.name} and ${other.name} were graded with different --weights or --omit-test.`];
   if (differs('deadline'))
     return [
       `${first.name} and ${other.name} have different deadlines. Give all parts the same --due with a zone, and the same --late-penalty, --grace and --all-late.`,

@@ -8,20 +8,25 @@ import type { RefusedEntry } from '../uploads/download.ts';
 import { putFile } from './put-file.ts';
 import type { RosterTable } from '../roster/roster-table.ts';
 import type { Shard } from '../../../base/shard.ts';
+import { getOwn } from '../../../learning/progress/task-records.ts';
+import { REWORDED_TESTS } from '../../../grading/workbook/reworded-tests.ts';
 import { tryParseJson } from '../../../base/try-parse-json.ts';
 
 const FILE = 'class.json';
 const FORMAT = 'the-consensus/class';
-const VERSION = 1;
+/** Only a class with a marking scheme has version 2. Earlier releases refuse it, and so can't ignore the scheme. */
+const VERSIONS = { plain: 1, withScheme: 2 } as const;
 
 const settingsFile = v.object({
   format: v.literal(FORMAT),
-  version: v.literal(VERSION),
+  version: v.picklist(Object.values(VERSIONS)),
   firstSeed: v.number(),
   seeds: v.nullable(v.number()),
   tasks: v.array(v.string()),
   submissions: v.array(v.string()),
   manualMarks: v.optional(v.array(v.object({ name: v.string(), mark: v.number(), reason: v.string() }))),
+  weights: v.optional(v.record(v.string(), v.pipe(v.number(), v.gtValue(0)))),
+  omittedTests: v.optional(v.array(v.object({ task: v.string(), test: v.string() }))),
 });
 
 /** Replaces a fingerprint that was not stored. The settings and the results use the same value, so they still match. */
@@ -31,7 +36,7 @@ export const UNKNOWN_PRINT = '';
  * The contents of class.json: who is in the class and how it is graded. Used to resume a run and to check that shards
  * match.
  */
-export interface ClassSettings {
+export interface ClassSettings extends MarkingScheme {
   readonly firstSeed: number;
   /** Number of runs per simulated test; null for each test's default. */
   readonly seeds: number | null;
@@ -62,6 +67,19 @@ export interface ClassSettings {
    * a different fingerprint is out of date.
    */
   readonly entrantPrints: readonly string[];
+}
+
+export interface MarkingScheme {
+  /** From `--weights`. It has every assigned task. */
+  readonly weights?: TaskPoints;
+  /** From `--omit-test`. */
+  readonly omittedTests?: readonly OmittedTest[];
+}
+
+/** A task's id, and a test's name. */
+export interface OmittedTest {
+  readonly task: string;
+  readonly test: string;
 }
 
 /** The file given as `--people`, and the options that say how to use it. */
@@ -132,24 +150,35 @@ export async function readSettings(out: string): Promise<ClassSettings | null> {
     const {
       format: _format,
       version: _version,
+      omittedTests,
       ...settings
     } = stored as typeof stored & Omit<ClassSettings, 'entrantPrints'>;
-    return { entrantPrints: settings.submissions.map(() => UNKNOWN_PRINT), ...settings };
+    return {
+      entrantPrints: settings.submissions.map(() => UNKNOWN_PRINT),
+      ...settings,
+      ...(omittedTests && { omittedTests: omittedTests.map(withCurrentName) }),
+    };
   }
   throw new Error(
     `${join(out, FILE)} can't be read: it isn't a class settings file, or it is from another version of the workbook. Grade into a new folder.`,
   );
 }
 
+function withCurrentName({ task, test }: OmittedTest): OmittedTest {
+  return { task, test: getOwn(getOwn(REWORDED_TESTS, task) ?? {}, test) ?? test };
+}
+
 /** Writes the fields in a fixed order, so that equal settings give equal bytes. Makes git ignore the folder. */
 export async function writeSettings(out: string, settings: ClassSettings): Promise<void> {
   const ordered = {
     format: FORMAT,
-    version: VERSION,
+    version: (settings.weights ?? settings.omittedTests) ? VERSIONS.withScheme : VERSIONS.plain,
     firstSeed: settings.firstSeed,
     seeds: settings.seeds,
     tasks: settings.tasks,
     hasAllTasks: settings.hasAllTasks,
+    weights: settings.weights,
+    omittedTests: settings.omittedTests,
     shard: settings.shard,
     submissions: settings.submissions,
     refused: settings.refused,

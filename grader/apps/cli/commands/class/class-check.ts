@@ -53,7 +53,7 @@ export async function checkClassTests(
           `The marks in ${shownPath(context, out)} are from an earlier run. If it had the same fault, don't upload them.`,
         ]
       : []),
-    'Correct the test or the reference, and run the same command again. After a timeout, first try a quiet machine. For the details, run:',
+    'Correct the test or the reference, or leave the test out with --omit-test, and run the same command again. After a timeout, first try a quiet machine. For the details, run:',
   ];
   context.terminal.note(wrap(escapeText(advice.join(' ')), context.terminal.width).join('\n'));
   context.terminal.note(`  ${referenceCommand(faults, options, true)}`);

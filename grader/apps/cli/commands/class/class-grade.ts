@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { escapeText } from '../../../../base/text/escape.ts';
 import { plural } from '../../../../base/text/grammar.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
@@ -84,6 +85,7 @@ async function gradeIntoFolder(
   if (lacksSandbox) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
   const check = lacksSandbox ? { faults: [] } : await checkClassTests(context, classRun, source, host);
   if ('exitCode' in check) return check.exitCode;
+  const hasOtherTests = !isDeepStrictEqual((await readSettings(source))?.omittedTests, settings.omittedTests);
   await storePlan(plan);
   terminal.note(
     `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${formatSeedOptions(settings)}).`,
@@ -93,7 +95,7 @@ async function gradeIntoFolder(
     terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined) terminal.note('Using the stored roster.');
 
-  await reportOutdatedResults(context, source, toGrade, suiteFingerprints);
+  await reportOutdatedResults(context, source, toGrade, suiteFingerprints, hasOtherTests);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
     graderErrors: await gradeClass(
       withoutFaultyTasks(request, check.faults),
@@ -137,6 +139,7 @@ export async function reportOutdatedResults(
   folder: string,
   submissions: readonly string[],
   suiteFingerprints: ReadonlyMap<string, string>,
+  hasOtherOmittedTests = false,
 ): Promise<void> {
   const graders: string[] = [];
   for (const id of submissions) {
@@ -145,6 +148,8 @@ export async function reportOutdatedResults(
   }
   if (graders.length === 0) return;
   const [earlier, current] = [[...new Set(graders)].join(' and '), describeGrader(currentGrader)];
+  if (hasOtherOmittedTests && earlier === current)
+    return terminal.note('The omitted tests have changed, so their tasks are graded again.');
   const regrading =
     earlier === current ? 'This run grades again' : `They came from ${earlier}. This run grades again with ${current}`;
   const warning = `The tests, the hints, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. ${regrading}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;

@@ -27,6 +27,16 @@ export const classOptions = {
     describe:
       'The tasks that make up a full mark, such as 3,4 or all,membership (first run: the numbered tasks that anybody has begun)',
   },
+  weights: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'The points that each assigned task is worth, such as 3=30,4=10',
+  },
+  'omit-test': {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Leave out a test, given by a part of its name; repeat the option for several',
+  },
   people: {
     type: 'string',
     requiresArg: true,
@@ -131,7 +141,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
             describe: 'Folder of submissions (not modified)',
           })
           .options(classOptions)
-          .group(['out', 'tasks', 'format', 'take-best'], 'The assignment:')
+          .group(['out', 'tasks', 'weights', 'omit-test', 'format', 'take-best'], 'The assignment:')
           .group(['people', 'teams', 'column'], 'The roster:')
           .group(['due', 'zone', 'late-penalty', 'grace', 'all-late'], 'The deadline:')
           .group(['only', 'choose', 'accept-time', 'mark', 'reason', 'settings'], 'One submission, and appeals:')
@@ -139,6 +149,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           .example([
             ['$0 class submissions --out results', 'Grade all submissions; run it again to resume'],
             ['$0 class submissions --out results --tasks 3,4', 'Grade two tasks'],
+            ['$0 class submissions --out results --tasks 3,4 --weights 3=30,4=10', 'Weight the tasks'],
             ['$0 class submissions --out results --people class.csv --due 2026-12-20', 'Apply a roster and a deadline'],
             ['$0 class submissions --out results --late-penalty 10%', 'Grade late work too, for 10% less per day'],
             ['$0 class submissions --out results --only ada --due 2026-12-23', 'Give one student an extension'],
@@ -151,7 +162,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           ])
           .epilogue(
             [
-              'Later runs keep the tasks, seeds, roster, column, deadline, penalty, chosen versions and marks set by hand. To remove a setting, give `none` to --people, --due, --late-penalty, --grace or --choose, or add --no-teams, --no-all-late or --no-take-best.',
+              'Later runs keep the tasks, weights, omitted tests, seeds, roster, column, deadline, penalty, chosen versions and marks set by hand. To remove a setting, give `none` to --weights, --omit-test, --people, --due, --late-penalty, --grace or --choose, or add --no-teams, --no-all-late or --no-take-best.',
               'Exit codes: 0 if every submission has a result or a mark set by hand, even if marks are held; 2 for bad input; 3 if the grader or the disk failed, or a reference solution fails a test; 130 after Ctrl-C.',
             ].join('\n\n'),
           ),
