@@ -13,6 +13,7 @@ const LONG_TESTS: readonly string[] = [
   'grader/apps/web/build/site/cluster-code.slow.test.ts',
   'grader/apps/cli/commands/dev/dev-mistake.slow.test.ts',
   'grader/apps/web/build/site/pages.slow.test.ts',
+  'grader/tools/course/course-commands.slow.test.ts',
   'grader/bin/package-managers.slow.test.ts',
   'grader/teaching/handout/hand-out.slow.test.ts',
   'grader/apps/cli/commands/class/recipes.slow.test.ts',
