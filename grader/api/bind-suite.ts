@@ -11,16 +11,22 @@ import { defineResults } from '../harness/suite/verbs/results.ts';
 import { SuiteRun } from '../harness/suite/suite-run.ts';
 import { defineSimulate, defineSimulateAll, defineTraces } from '../harness/suite/verbs/simulate.ts';
 import { createTrialHost, createReferenceHost, RealmCodeHost } from '../harness/suite/realm-code-host.ts';
-import { defineTable } from '../harness/suite/verbs/table.ts';
+import { defineTable, type Table } from '../harness/suite/verbs/table.ts';
 import { requireOwnPart } from '../protocols/index.ts';
-import { withKnownFields } from './validation/with-known-fields.ts';
+import type { RaftState } from '../protocols/raft/state.ts';
 import { withValidation } from './validation/with-validation.ts';
+
+/** Without a type argument, the state would be inferred from one row's fields. So Raft's is tried first. */
+interface TableVerb {
+  (table: Table<RaftState>): Promise<void>;
+  <State extends object = object>(table: Table<State>): Promise<void>;
+}
 
 /**
  * Creates the functions that a task's hidden test suite imports from `#harness/suite` (its "verbs": `table`,
- * `simulate`, ...), bound to one submission.
+ * `simulate`, ...), bound to one submission. Only tests of the verbs themselves turn off `validates`.
  */
-export function bindSuite(binding: LoggedBinding) {
+export function bindSuite(binding: LoggedBinding, { validates = true } = {}) {
   requireOwnPart(binding.task, binding.part);
   const hosts = {
     submissionHost: binding.submissionHost ?? new RealmCodeHost(binding),
@@ -33,11 +39,12 @@ export function bindSuite(binding: LoggedBinding) {
     hosts,
     (state, reporter) => new FailureExplainer(state, reporter, binding.cases),
   );
+  const tableVerb: TableVerb = defineTable(suiteRun);
   const verbs = {
     /** Registers a test by the name or title under which the task lists it. */
     test: suiteRun.test,
     /** Makes the calls of each row on one node, and checks their outcomes. */
-    table: defineTable(suiteRun),
+    table: tableVerb,
     /** Runs a cluster once per seed, and fails at the first violation. */
     simulate: defineSimulate(suiteRun),
     /** Simulates several scenarios in order, and stops at the first failure. */
@@ -61,9 +68,7 @@ export function bindSuite(binding: LoggedBinding) {
     /** The seed from which a suite must derive any random data of its own. */
     firstSeed: binding.options.firstSeed,
   };
-  const bound = binding.options.validateWith?.includes(binding.submissionFile)
-    ? withValidation(verbs, suiteRun)
-    : { ...verbs, table: withKnownFields(verbs.table) };
+  const bound = validates ? withValidation(verbs, suiteRun, hosts.reference) : verbs;
   return {
     ...bound,
     /** Makes a fuzz target from a generator of rows. */

@@ -1,11 +1,16 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
 import { suggestion, unknownFields } from '../../base/text/typos.ts';
+import type { StateType } from './state-type.ts';
 
 export interface Context {
   /** Where the value is, such as `table.rows[2].calls[0]`. */
   readonly path: string;
-  /** Top-level fields of the task's node state; undefined if they can't be determined. */
-  readonly stateFields?: readonly string[] | undefined;
+  /** Undefined if it can't be determined, or if the states come from the submission. */
+  readonly stateType?: StateType | undefined;
+  /** Set if the values come from the submission or from chance, so that a missing or empty one is not the suite's fault. */
+  readonly isComputed?: boolean;
+  /** Set unless `grade dev check` validates the suite. */
+  readonly isGrading?: boolean;
 }
 
 /** A runtime validator for the arguments that test suites pass to the grader. Returns one message per problem. */
@@ -24,8 +29,13 @@ export type Variants<T extends { readonly do: string }> = {
 
 export const anything: Schema = () => [];
 
-export const required: Schema = (value, { path }) =>
-  value === undefined ? [`${path} is missing or undefined. Give it a value.`] : [];
+export const required: Schema = (value, { path, isComputed }) =>
+  value === undefined && !isComputed ? [`${path} is missing or undefined. Give it a value.`] : [];
+
+/** For a field that a suite should have, but without which its verdicts are still right. A grading doesn't check it. */
+export function advised(schema: Schema = required): Schema {
+  return (value, context) => (context.isGrading ? [] : schema(value, context));
+}
 
 export function optional(schema: Schema = anything): Optional {
   return { optional: schema };
@@ -37,16 +47,16 @@ function childContext(context: Context, step: string): Context {
 
 /** An object with only these fields. `refine` runs once they are valid, so that a typo is not reported twice. */
 export function object<T>(fields: Fields<T>, refine?: (value: T, context: Context) => readonly string[]): Schema {
+  const names = Object.keys(fields);
+  const entries = Object.entries<Schema | Optional>(fields);
   return (value, context) => {
     if (typeof value !== 'object' || value === null) return [`${context.path} must be an object.`];
-    const problems = [
-      ...unknownFields(value, Object.keys(fields), context.path),
-      ...Object.entries<Schema | Optional>(fields).flatMap(([key, field]) => {
-        const item: unknown = Reflect.get(value, key);
-        if (typeof field === 'function') return field(item, childContext(context, `.${key}`));
-        return item === undefined ? [] : field.optional(item, childContext(context, `.${key}`));
-      }),
-    ];
+    const problems = [...unknownFields(value, names, context.path)];
+    for (const [key, field] of entries) {
+      const item: unknown = Reflect.get(value, key);
+      if (typeof field === 'function') problems.push(...field(item, childContext(context, `.${key}`)));
+      else if (item !== undefined) problems.push(...field.optional(item, childContext(context, `.${key}`)));
+    }
     return problems.length > 0 ? problems : (refine?.(value as T, context) ?? []);
   };
 }
@@ -84,7 +94,7 @@ export function list(item: Schema): Schema {
 
 export function nonEmptyList(item: Schema): Schema {
   return (value, context) =>
-    Array.isArray(value) && value.length === 0
+    Array.isArray(value) && value.length === 0 && !context.isComputed
       ? [`${context.path} is empty, so nothing is checked. Add at least one entry.`]
       : list(item)(value, context);
 }

@@ -4,7 +4,7 @@ import type { IdleEnding, Outage, Scenario, ScriptStep, Situation, Workload } fr
 import type { DiskOptions } from '../../harness/disk/disk.ts';
 import type { Allowance, Goal, ForgedMessage, Possibility, SetupStep, Stale } from '../../harness/explore/model.ts';
 import type { FaultKind } from '../../harness/fault-injection/fault-schedule.ts';
-import { nearest, suggestion, unknownFields } from '../../base/text/typos.ts';
+import { suggestion, unknownFields } from '../../base/text/typos.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { NetworkOptions } from '../../harness/network/network.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
@@ -22,7 +22,9 @@ import { metricNames, type ComparisonOptions } from '../../protocols/comparison/
 import { goals, type LoneAttacked } from '../../protocols/byzantine-faults/lone-attack.ts';
 import type { ViolationCase, ToleranceCase } from '../../protocols/byzantine-faults/wrapper-scenarios.ts';
 import type { Attacked, AttackedSizes } from '../../protocols/pbft/threshold/attacks.ts';
+import { rowStateProblems } from './row-state.ts';
 import {
+  advised,
   anything,
   keyOf,
   list,
@@ -38,47 +40,48 @@ import {
   type Variants,
 } from './schema.ts';
 
-const rule: Schema = (value, { path }) =>
+const rule: Schema = advised((value, { path }) =>
   isRecord(value) && ['id', 'name', 'source'].every((key) => typeof value[key] === 'string')
     ? []
     : [
         `${path} is ${value === undefined ? 'undefined' : 'not a rule'}. Use a rule from the protocol's rules.ts in grader/protocols, such as \`raftRules.commitment\`, or write \`{ id, name, source }\`.`,
-      ];
+      ],
+);
 
-const positive: Schema = (value, { path }) =>
-  typeof value === 'number' && value >= 1 ? [] : [`${path} must be a number of at least 1.`];
+const positive: Schema = (value, { path, isComputed }) =>
+  (typeof value === 'number' && value >= 1) || isComputed ? [] : [`${path} must be a number of at least 1.`];
 
 const checkers: Schema = (value, context) => list(keyOf(knownCheckers()))(value, context);
 
-const state: Schema = (value, { path, stateFields }) =>
-  stateFields && isRecord(value) ? unknownFields(value, stateFields, path) : [];
+const state: Schema = (value, { path, stateType }) =>
+  stateType && isRecord(value) ? unknownFields(value, [...stateType.fields.keys()], path) : [];
 
 /** Only the first part of a path such as `matchIndex.S3` is known before the run. */
-const statePath: Schema = (value, { path, stateFields }) => {
+const statePath: Schema = (value, { path, stateType }) => {
   if (typeof value !== 'string') return [`${path} must be the name of a state field.`];
   const [field = ''] = value.split('.');
-  return !stateFields || stateFields.includes(field)
+  return !stateType || stateType.fields.has(field)
     ? []
-    : [`${path} names an unknown state field \`${field}\`. ${suggestion(field, stateFields)}`];
+    : [`${path} names an unknown state field \`${field}\`. ${suggestion(field, [...stateType.fields.keys()])}`];
 };
 
 // Table-driven tests, in which each row is one test case
 
-/**
- * A row's `state` is the first argument of the tested function, and need not be a node state (see task 5). It is
- * validated as one only if some field name resembles a known state field.
- */
-const rowState: Schema = (value, context) =>
-  isRecord(value) && Object.keys(value).some((key) => nearest(key, context.stateFields ?? []) !== null)
-    ? state(value, context)
-    : [];
+/** `rowStateProblems` checks the fields. */
+const stateFields: Schema = (value, { path, isComputed }) =>
+  isRecord(value) || isComputed ? [] : [`${path} must be an object with fields of the state.`];
 
-export const callFields: Fields<Call> = {
+const check: Schema = (value, { path }) =>
+  typeof value === 'function'
+    ? []
+    : [`${path} must be a function that returns undefined to pass, and a message to fail.`];
+
+const call: Schema = object<Call>({
   call: required,
   with: optional(),
   args: optional(),
   resultOf: optional(),
-  sets: optional(state),
+  sets: optional(stateFields),
   on: optional(),
   stateless: optional(),
   atMs: optional(),
@@ -90,9 +93,7 @@ export const callFields: Fields<Call> = {
   catchesError: optional(),
   mutatesResult: optional(),
   hasLargeInput: optional(),
-};
-
-const call: Schema = object<Call>(callFields);
+});
 
 /**
  * Whether an expectation checks any value. Objects are matched field by field and `undefined` matches anything, so `{}`
@@ -103,48 +104,53 @@ function comparesValue(expected: unknown): boolean {
 }
 
 /** A row must check its return value (`returns`) or final state (`leaves`), or have a custom assertion. */
-function expectationProblems(row: Row, { path }: Context): readonly string[] {
+function expectationProblems(row: Row, { path, isComputed }: Context): readonly string[] {
   const steps = listSteps(row.steps ?? []);
   if (row.steps && steps.flatMap(({ calls }) => calls).length !== row.calls.length)
     return [`${path} has \`steps\` that don't match its \`calls\`. Set both with \`...inSteps(steps)\`.`];
   if (row.check || steps.some((step) => step.check !== undefined)) return [];
   if (comparesValue(row.returns) || comparesValue(row.leaves)) return [];
+  if (isComputed && ('returns' in row || 'leaves' in row || row.steps)) return [];
   const advice = row.calls.at(-1)?.catchesError
     ? "`catchesError` only catches the error: add `returns: 'refused'`."
     : 'Add `returns`, `leaves` or `check` (`undefined` matches anything, and `{}` any object). If the calls only have to finish without throwing, write `check: () => undefined`.';
   return [`${path} has no expectation. ${advice}`];
 }
 
-const rowStep: Schema = object<RowStep>({ calls: nonEmptyList(call), label: optional(), check: optional() });
+const rowStep: Schema = object<RowStep>({ calls: nonEmptyList(call), label: optional(), check: optional(check) });
 
 const rowSteps: Schema = (value, context) =>
   list(rowStep)(typeof value === 'function' ? (value as () => unknown)() : value, context);
 
-export const rowFields: Fields<Row> = {
-  name: required,
+const rowFields: Fields<Row> = {
+  name: advised(),
   tags: optional(list(required)),
   inputs: optional(record(anything)),
-  state: optional(rowState),
+  state: optional(stateFields),
+  hasOddState: optional(),
   self: optional(),
   servers: optional(),
   clients: optional(),
   calls: nonEmptyList(call),
   returns: optional(),
-  leaves: optional(rowState),
-  check: optional(),
+  leaves: optional(stateFields),
+  check: optional(check),
   steps: optional(rowSteps),
-  because: required,
+  because: advised(),
   explains: optional(),
   reasons: optional(record(required)),
   shown: optional(),
 };
 
-const row: Schema = object<Row>(rowFields, expectationProblems);
+const row: Schema = object<Row>(rowFields, (value, context) => [
+  ...rowStateProblems(value, context),
+  ...expectationProblems(value, context),
+]);
 
 // Conditions
 
-function comparisonProblems(when: FieldCondition, { path }: Context): readonly string[] {
-  return 'is' in when || when.atLeast !== undefined || when.atMost !== undefined
+function comparisonProblems(when: FieldCondition, { path, isComputed }: Context): readonly string[] {
+  return 'is' in when || when.atLeast !== undefined || when.atMost !== undefined || isComputed
     ? []
     : [`${path} is always true. Add \`is\`, \`atLeast\` or \`atMost\`.`];
 }
@@ -174,7 +180,7 @@ const behaviour: Schema = union<Behaviour>({
 });
 
 const clusterFields: Fields<Pick<Scenario, 'name' | 'servers' | 'clients' | 'adversaries' | 'f' | 'start'>> = {
-  name: required,
+  name: advised(),
   servers: positive,
   clients: optional(),
   adversaries: optional(record(behaviour)),
@@ -211,9 +217,9 @@ const scriptStep: Schema = union<ScriptStep>({
   },
   wait: { ms: required },
   'free-timers': {},
-  until: { all: nonEmptyList(condition), withinMs: required, otherwise: required, rule },
-  expect: { all: nonEmptyList(condition), otherwise: required, rule },
-  note: { text: required },
+  until: { all: nonEmptyList(condition), withinMs: required, otherwise: advised(), rule },
+  expect: { all: nonEmptyList(condition), otherwise: advised(), rule },
+  note: { text: advised() },
 });
 
 const faultKind: Schema = keyOf<FaultKind>({
@@ -250,7 +256,7 @@ const scenario: Schema = object<Scenario>({
   ),
   disk: optional(object<Partial<DiskOptions>>({ writeMsMin: optional(), writeMsMax: optional() })),
   machine: optional(object<Partial<MachineOptions>>({ workMsMin: optional(), workMsMax: optional() })),
-  situations: optional(list(object<Situation>({ text: required, isReached: required }))),
+  situations: optional(list(object<Situation>({ text: advised(), isReached: required }))),
   manualTimers: optional(),
   script: optional(list(scriptStep)),
   faults: optional(
@@ -280,8 +286,9 @@ const scenario: Schema = object<Scenario>({
 
 function simulationProblems(
   { scenario: { name, script = [], faults, reactions, search, settleWithinMs, idle }, checkers }: Simulated,
-  { path }: Context,
+  { path, isComputed }: Context,
 ): readonly string[] {
+  if (isComputed) return [];
   if (idle && settleWithinMs === undefined)
     return [`${path} ends idle in “${name}”, but sets no time limit for converging. Add \`settleWithinMs\`.`];
   if (settleWithinMs !== undefined || script.some((step) => step.do === 'until' || step.do === 'expect')) return [];
@@ -294,7 +301,7 @@ function simulationProblems(
       ];
 }
 
-const measure: Schema = object<Measure>({ label: required, unit: optional(keyOf({ ms: true })), of: required });
+const measure: Schema = object<Measure>({ label: advised(), unit: optional(keyOf({ ms: true })), of: required });
 
 const simulatedFields: Fields<Simulated> = { scenario, checkers, seeds: positive };
 const toleranceFields: Fields<ToleranceCase> = { scenario, rule, seeds: positive };
@@ -334,9 +341,9 @@ const explore: Schema = object<Explored>(
     network: keyOf<Explored['network']>({ reordering: true, immediate: true }),
     may: list(possibility),
     anyTimerBut: optional(),
-    goals: optional(list(object<Goal>({ node: required, when: nonEmptyList(when), otherwise: required, rule }))),
+    goals: optional(list(object<Goal>({ node: required, when: nonEmptyList(when), otherwise: advised(), rule }))),
     stale: optional(list(object<Stale>({ fields: required, unless: when }))),
-    statesMax: positive,
+    statesMax: advised(positive),
     runsMax: optional(positive),
     checkers,
   },
@@ -347,7 +354,7 @@ const explore: Schema = object<Explored>(
 );
 
 const checkedComparison = object<Compared>({
-  name: required,
+  name: advised(),
   rule,
   looksAt: nonEmptyList(
     keyOf<Compared['looksAt'][number]>({
@@ -368,7 +375,7 @@ const checkedComparison = object<Compared>({
 });
 
 const measuredComparison = object<MeasuredComparison>({
-  name: required,
+  name: advised(),
   options: object<ComparisonOptions>({
     n: positive,
     workload: required,
@@ -377,7 +384,7 @@ const measuredComparison = object<MeasuredComparison>({
   }),
   measures: nonEmptyList(
     object<MeasuredComparison['measures'][number]>({
-      label: required,
+      label: advised(),
       unit: optional(keyOf({ ms: true })),
       metric: keyOf(Object.fromEntries(metricNames.map((name) => [name, true]))),
     }),
@@ -387,13 +394,17 @@ const measuredComparison = object<MeasuredComparison>({
 /** The schema of the first argument of each verb (a function exported by `#harness/suite`). */
 export const verbSchemas = {
   table: object<Table>({ rule, rows: nonEmptyList(row), once: optional() }),
-  results: object<ResultsQuery<object>>({
-    rule,
-    state: optional(rowState),
-    self: optional(),
-    servers: optional(),
-    calls: list(call),
-  }),
+  results: object<ResultsQuery<object>>(
+    {
+      rule,
+      state: optional(stateFields),
+      hasOddState: optional(),
+      self: optional(),
+      servers: optional(),
+      calls: list(call),
+    },
+    rowStateProblems,
+  ),
   simulate: object<Measured>({ ...simulatedFields, measures: optional(nonEmptyList(measure)) }, (simulated, context) =>
     simulated.measures ? [] : simulationProblems(simulated, context),
   ),
@@ -417,6 +428,6 @@ export const verbSchemas = {
   expectTolerance: nonEmptyList(object<ToleranceCase>(toleranceFields)),
   attacks: object<Attacked>({
     rule,
-    rows: nonEmptyList(object<AttackedSizes>({ n: required, f: required, quorum: required, because: required })),
+    rows: nonEmptyList(object<AttackedSizes>({ n: required, f: required, quorum: required, because: advised() })),
   }),
 } satisfies Record<string, Schema>;

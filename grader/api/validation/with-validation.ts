@@ -1,16 +1,17 @@
-import type { NodeInit } from '../../harness/cluster/hosted-node.ts';
+import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
-import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { DeclaredCase } from '../../harness/suite/outcome.ts';
 import type { Simulated } from '../../harness/suite/verbs/simulate.ts';
 import type { SuiteRun } from '../../harness/suite/suite-run.ts';
+import { SuiteError } from '../../harness/suite/suite-error.ts';
 import type { Table } from '../../harness/suite/verbs/table.ts';
+import { declaredStateType, hasUndeclaredState, readStateType, type StateType } from './state-type.ts';
 import { verbSchemas } from './verb-schemas.ts';
 
 /*
  * Test suites are compiled without type checking, and the suite functions ("verbs") ignore most unknown fields, so a typo
- * can leave a test that checks nothing. `grade dev check` therefore validates their arguments while it grades the
- * reference solution. Unlike a type check, this also sees empty lists and values that were built by helpers or spreads.
+ * can leave a test that checks nothing, and gives points to any code. Every grading therefore validates their arguments.
+ * Unlike a type check, this also sees empty lists and values that were built by helpers or spreads.
  */
 
 const scenarioCase = ({ name, tags = [] }: Scenario): DeclaredCase => ({ kind: 'scenario', name, tags });
@@ -47,56 +48,90 @@ class TrackedPromise<T> extends Promise<T> {
   }
 }
 
-/** Wraps the verbs (`table`, `simulate`, ...) so that they also report mistakes in the suite. */
-export function withValidation<Bound extends Verbs>(verbs: Bound, suiteRun: SuiteRun): Bound {
+/** The verbs whose results come from the submission. */
+const OBSERVING_VERBS: ReadonlySet<VerbName> = new Set(['results', 'traces']);
+const ROW_VERBS: ReadonlySet<VerbName> = new Set(['table', 'results']);
+
+/**
+ * Wraps the verbs (`table`, `simulate`, ...) so that a mistake in the suite ends its test without a verdict. For a file
+ * in `validateWith`, the test goes on instead, and records all its mistakes and cases.
+ */
+export function withValidation<Bound extends Verbs>(
+  verbs: Bound,
+  suiteRun: SuiteRun,
+  reference: CodeHost | undefined,
+): Bound {
+  const { binding } = suiteRun;
+  const { validateWith, onlyScripts, onlySearches, search } = binding.options;
+  const recordsAll = validateWith?.includes(binding.submissionFile) ?? false;
+  const isReference = recordsAll || binding.isReference;
+  // These options skip samples, and a search may have no seed left for this process.
+  const mayRunNothing = onlyScripts || onlySearches || search !== undefined || binding.fuzzSeeds !== undefined;
   let calls: { readonly verb: VerbName; readonly result: TrackedPromise<unknown> }[] = [];
-  let stateFields: readonly string[] | undefined;
+  let stateType = declaredStateType(binding);
+  let reading: Promise<StateType | undefined> | undefined;
+  /** Whether the rest of the test may be built from a learner's values, which must not count as the suite's mistakes. */
+  let usesLearnerValues = false;
+
+  const report = (problem: string): void => {
+    if (!recordsAll) throw new SuiteError(problem);
+    suiteRun.record.suiteProblems.push(problem);
+  };
+
+  /** This may start a sandbox for the reference, so a grading calls it only if the contract doesn't suffice. */
+  const completeStateType = async (): Promise<void> => {
+    stateType = await (reading ??= readStateType(binding, reference));
+  };
+
+  const findProblems = (verb: VerbName, argument: unknown, isFromLearner: boolean): readonly string[] =>
+    verbSchemas[verb](argument, {
+      path: verb,
+      isGrading: !recordsAll,
+      stateType: !isFromLearner && (recordsAll || ROW_VERBS.has(verb)) ? stateType : undefined,
+      isComputed: isFromLearner || (suiteRun.isInGeneratedCase && !recordsAll),
+    });
+
+  const validateAndRun = async (verb: VerbName, args: never[], isFromLearner: boolean): Promise<unknown> => {
+    let problems = findProblems(verb, args[0], isFromLearner);
+    if (problems.length > 0 && stateType) {
+      await completeStateType();
+      problems = findProblems(verb, args[0], isFromLearner);
+    }
+    for (const problem of problems) report(problem);
+    if (recordsAll && problems.length === 0)
+      for (const declared of casesOf[verb]?.(args[0] as never) ?? []) suiteRun.record.cases.push(declared);
+    return verbs[verb](...args);
+  };
 
   const wrap =
     (verb: VerbName) =>
     (...args: never[]): Promise<unknown> => {
-      const problems = verbSchemas[verb](args[0], { path: verb, stateFields });
-      for (const problem of problems) suiteRun.record.suiteProblems.push(problem);
-      if (problems.length === 0)
-        for (const declared of casesOf[verb]?.(args[0] as never) ?? []) suiteRun.record.cases.push(declared);
-      const result = new TrackedPromise<unknown>((resolve) => resolve(verbs[verb](...args)));
-      calls.push({ verb, result });
+      const isFromLearner = usesLearnerValues;
+      usesLearnerValues ||= !isReference && OBSERVING_VERBS.has(verb);
+      // A generated case's first run is silent, and so counts as a rerun.
+      if (suiteRun.isRerun && !suiteRun.isInGeneratedCase) return verbs[verb](...args);
+      const result = new TrackedPromise<unknown>((resolve) => resolve(validateAndRun(verb, args, isFromLearner)));
+      // A search makes calls without end.
+      if (!search) calls.push({ verb, result });
       return result;
     };
 
+  const checksNothing = (): boolean =>
+    !mayRunNothing && !usesLearnerValues && calls.every(({ verb }) => verb === 'results');
+
   const test: SuiteRun['test'] = (name, body) =>
     verbs.test(name, async () => {
+      if (suiteRun.isRerun) return body();
       calls = [];
-      stateFields ??= await readStateFields(suiteRun);
+      usesLearnerValues = false;
+      if (recordsAll || hasUndeclaredState(binding)) await completeStateType();
       await body();
-      if (calls.every(({ verb }) => verb === 'results'))
-        suiteRun.record.suiteProblems.push(
-          'it checks nothing. Return or await a call of `table`, `simulate` or `explore`.',
-        );
+      if (checksNothing())
+        report('the test checks nothing. Return or await a call of `table`, `simulate` or `explore`.');
       for (const { verb } of calls.filter(({ result }) => !result.isAwaited))
-        suiteRun.record.suiteProblems.push(`${verb}(…) is not awaited, so its failures are lost. Return or await it.`);
+        report(`${verb}(…) is not awaited, so its failures are lost. Return or await it.`);
     });
 
   const names = Object.keys(verbSchemas) as VerbName[];
   return { ...verbs, ...Object.fromEntries(names.map((verb) => [verb, wrap(verb)])), test };
-}
-
-/**
- * Returns the field names in the initial states (`born`) of a table-test fixture, a server and a client, or undefined
- * if the task has no state.
- */
-async function readStateFields(suiteRun: SuiteRun): Promise<readonly string[] | undefined> {
-  const host = await suiteRun.loader.loadSubmission([0]);
-  const init: NodeInit = {
-    node: 'S1',
-    servers: ['S1', 'S2', 'S3', 'S4'],
-    clients: ['C1'],
-    life: 0,
-    seed: 1,
-    contents: frozenCopy({}),
-  };
-  const fixture = await host.openBench(0, init);
-  if (Object.keys(fixture.born).length === 0) return undefined;
-  const nodes = [fixture, await host.openNode(0, init), await host.openNode(0, { ...init, node: 'C1' })];
-  return [...new Set(nodes.flatMap(({ born }) => Object.keys(born)))];
 }

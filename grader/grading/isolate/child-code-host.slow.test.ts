@@ -60,12 +60,15 @@ async function runOnBothHosts(
   const run = async (overrides: Partial<SuiteBinding>): Promise<TestLine[]> => {
     const lines: TestLine[] = [];
     const bodies: (() => Promise<void>)[] = [];
-    const verbs = bindSuite({
-      ...common,
-      register: (_name, one) => bodies.push(one),
-      emit: (line) => void lines.push(line),
-      ...overrides,
-    });
+    const verbs = bindSuite(
+      {
+        ...common,
+        register: (_name, one) => bodies.push(one),
+        emit: (line) => void lines.push(line),
+        ...overrides,
+      },
+      { validates: false },
+    );
     verbs.test('the test', () => body(verbs));
     await bodies[0]?.().catch(() => undefined);
     // Ignore heartbeats, which depend on the batch size.

@@ -134,7 +134,7 @@ export interface SuiteOptions {
   readonly onlySearches?: true;
   /** Counts the failing runs of each scenario, instead of failing the test. See `reach.ts`. */
   readonly countsHits?: true;
-  /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */
+  /** Records all mistakes and cases of the suites while these files are graded. `grade dev check` passes the references. */
   readonly validateWith?: readonly string[];
   /** Reports the scenarios' situations that these files miss. `grade dev check` passes the correct designs. */
   readonly checkSituationsWith?: readonly string[];

@@ -82,6 +82,8 @@ export interface Row<State extends object = object> {
   readonly inputs?: Facts;
   /** Fields of the state that differ from a fresh server's. Absent for pure functions. */
   readonly state?: Partial<State>;
+  /** Allows unknown fields and wrong types in `state`, `sets` and `leaves`. */
+  readonly hasOddState?: true;
   /** This server's id. Defaults to S1; `servers` defaults to S1 to S5. */
   readonly self?: string;
   readonly servers?: readonly string[];

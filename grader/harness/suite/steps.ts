@@ -1,6 +1,7 @@
 import type { Call } from './fixture.ts';
-import type { Problem } from './problem.ts';
+import type { CheckResult, Problem } from './problem.ts';
 import type { CallOutcome, RowStep, Steps } from './row.ts';
+import { SuiteError } from './suite-error.ts';
 
 /**
  * Returns the `calls` and `steps` of a row that is checked step by step. Spread the result into the row:
@@ -18,6 +19,14 @@ export function inSteps<State extends object>(
 
 export function listSteps<State extends object>(steps: Steps<State>): readonly RowStep<State>[] {
   return typeof steps === 'function' ? steps() : steps;
+}
+
+/** Throws if a check is written as a predicate, whose `false` would pass, or is async. */
+export function requireCheckResult(result: CheckResult): void {
+  const value: unknown = result;
+  if (typeof value !== 'boolean' && !(value instanceof Promise)) return;
+  const found = typeof value === 'boolean' ? value : 'a promise';
+  throw new SuiteError(`\`check\` returned ${found}. Return undefined to pass, and a message to fail.`);
 }
 
 /** The first step of a row whose check fails. `number` and `lastCall` count from 1. */
@@ -43,6 +52,7 @@ export function locateWrongStep<State extends object>(
       before: { ...(outcomes[start - 1]?.state ?? initialState), ...first?.sets },
       history,
     });
+    requireCheckResult(result);
     if (result !== undefined) {
       const problem: Problem = typeof result === 'string' ? { kind: '', message: result } : result;
       return {

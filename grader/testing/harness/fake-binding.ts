@@ -23,39 +23,43 @@ interface BoundTestApi extends ReturnType<typeof bindSuite> {
 /**
  * Binds the API that hidden tests use to an in-memory solution, by default of task 3. `makeModule` is called once per
  * module instance, so its closure acts as module-level state. `file` is the calling test's path, for stack traces.
+ * The verbs' arguments are validated only with `validates`, so that a test may run a row without an expectation.
  */
 export function bindTo(
   makeModule: () => LoadedModule,
   file: string,
-  binding: Partial<SuiteBinding> = {},
+  { validates = false, ...binding }: Partial<SuiteBinding> & { readonly validates?: boolean } = {},
 ): BoundTestApi {
   const lines: TestLine[] = [];
   const bodies: (() => Promise<void>)[] = [];
   const loaderFor = (part: unknown) => (): Promise<LoadedModule> => Promise.resolve(part as LoadedModule);
-  const api = bindSuite({
-    task: 'task-03-commitment',
-    part: 'commitment',
-    exports: ['quorumMatch', 'nextCommitIndex'],
-    submissionFile: file,
-    register: (_name, body) => bodies.push(body),
-    emit: (line) => lines.push(line),
-    // Asynchronous, like a real import.
-    submission: () => Promise.resolve().then(makeModule),
-    references: {
-      'task-01-log-replication': loaderFor(allReferenceParts.leader),
-      'task-02-log-matching': loaderFor(allReferenceParts.follower),
-      'task-03-commitment': loaderFor(allReferenceParts.commitment),
-      'task-04-state-machine': loaderFor(allReferenceParts.machine),
-      'task-05-election-restriction': loaderFor(allReferenceParts.election),
-      'task-06-live-commitment': loaderFor(allReferenceParts.live),
-      'task-07-apply-channel': loaderFor(allReferenceParts.channel),
-      'task-08-no-op': loaderFor(allReferenceParts.noop),
-      'task-09-snapshots': loaderFor(allReferenceParts.snapshots),
-      'task-10-linearizable-kv': loaderFor(referenceStore),
+  const api = bindSuite(
+    {
+      task: 'task-03-commitment',
+      part: 'commitment',
+      exports: ['quorumMatch', 'nextCommitIndex'],
+      submissionFile: file,
+      register: (_name, body) => bodies.push(body),
+      emit: (line) => lines.push(line),
+      // Asynchronous, like a real import.
+      submission: () => Promise.resolve().then(makeModule),
+      references: {
+        'task-01-log-replication': loaderFor(allReferenceParts.leader),
+        'task-02-log-matching': loaderFor(allReferenceParts.follower),
+        'task-03-commitment': loaderFor(allReferenceParts.commitment),
+        'task-04-state-machine': loaderFor(allReferenceParts.machine),
+        'task-05-election-restriction': loaderFor(allReferenceParts.election),
+        'task-06-live-commitment': loaderFor(allReferenceParts.live),
+        'task-07-apply-channel': loaderFor(allReferenceParts.channel),
+        'task-08-no-op': loaderFor(allReferenceParts.noop),
+        'task-09-snapshots': loaderFor(allReferenceParts.snapshots),
+        'task-10-linearizable-kv': loaderFor(referenceStore),
+      },
+      options: { seeds: null, firstSeed: 1 },
+      ...binding,
     },
-    options: { seeds: null, firstSeed: 1 },
-    ...binding,
-  });
+    { validates },
+  );
   async function runTest(body: () => Promise<void>): Promise<HiddenTestResult> {
     api.test('the test', body);
     await bodies

@@ -9,6 +9,7 @@ import type { EndLine, Measurement } from '../outcome.ts';
 import { planSeeds } from '../plan-seeds.ts';
 import { matchesScenario } from '../scenario-query.ts';
 import { runBackwards } from '../shared-runs.ts';
+import { SuiteError } from '../suite-error.ts';
 import { TestFailure, HostTerminated, RowCheckError } from '../test-failure.ts';
 import type { CaseRunner } from './case-runner.ts';
 import { isStrict, type Explainer } from './explainer.ts';
@@ -164,10 +165,12 @@ export class TestRunner {
 /** Describes an error that the suite or the harness has thrown. */
 function toGraderError(thrown: unknown): TestOutcome {
   const [error, place] = thrown instanceof RowCheckError ? [thrown.cause, ` in the row “${thrown.row}”`] : [thrown, ''];
+  if (error instanceof SuiteError) return graderError(`The hidden suite has a mistake${place}: ${error.message}`);
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
   const culprit = error instanceof InvariantError ? 'grader' : 'hidden suite';
-  return {
-    verdict: 'grader-error',
-    failure: { kind: 'abort', summary: `The ${culprit} itself failed${place}: ${text}` },
-  };
+  return graderError(`The ${culprit} itself failed${place}: ${text}`);
+}
+
+function graderError(summary: string): TestOutcome {
+  return { verdict: 'grader-error', failure: { kind: 'abort', summary } };
 }

@@ -4,7 +4,10 @@ import type { SuiteRun } from '../suite-run.ts';
 import { runRow } from './table.ts';
 
 /** The calls to make, and the rule to report if one fails. */
-export interface ResultsQuery<State extends object> extends Pick<Row<State>, 'state' | 'self' | 'servers' | 'calls'> {
+export interface ResultsQuery<State extends object> extends Pick<
+  Row<State>,
+  'state' | 'hasOddState' | 'self' | 'servers' | 'calls'
+> {
   readonly rule: Rule;
 }
 

@@ -16,7 +16,7 @@ import type { MonitoredCodeHost } from '../monitored-code-host.ts';
 import type { Pace } from '../pace.ts';
 import { splitProblem, type Mismatch, type Problem } from '../problem.ts';
 import { Placeholder, tagsOf, type CallOutcome, type Row, type RowOutcome } from '../row.ts';
-import { locateWrongStep } from '../steps.ts';
+import { locateWrongStep, requireCheckResult } from '../steps.ts';
 import type { SuiteRun } from '../suite-run.ts';
 import { HostTerminated, RowCheckError, TestFailure, failureOfFault } from '../test-failure.ts';
 import { reasonFor, summarizeUnexplained } from './unexplained.ts';
@@ -395,6 +395,7 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
 function runCustomChecks(row: Row, { initialState, calls }: RowOutcome): Difference | undefined {
   try {
     const problem = row.check?.(calls);
+    requireCheckResult(problem);
     if (typeof problem === 'string') return splitProblem(problem);
     if (problem) return differenceOf(problem, problem);
     const wrongStep = row.steps && locateWrongStep(row.steps, initialState, calls);
