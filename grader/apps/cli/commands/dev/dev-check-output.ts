@@ -53,8 +53,16 @@ export interface DiagnosedMutant extends Pick<MutantCheck, 'mistake' | 'design' 
   readonly diagnoses: readonly Diagnosis[];
 }
 
-/** Formats the report: a table per task, then the problems and totals. `isOneMistake` is set by `--mistake`. */
-export function checkLines(report: CheckReport, options: ReportOptions, isOneMistake: boolean): readonly string[] {
+/**
+ * Formats the report: a table per task, then the problems and totals. `isOneMistake` is set by `--mistake`. The
+ * `printedWarnings` are only counted.
+ */
+export function checkLines(
+  report: CheckReport,
+  options: ReportOptions,
+  isOneMistake: boolean,
+  printedWarnings: readonly string[],
+): readonly string[] {
   if (report.interrupted) return ['Interrupted: the check is incomplete.'];
   const problems = [
     ...(report.graderError === undefined ? [] : [report.graderError]),
@@ -67,9 +75,13 @@ export function checkLines(report: CheckReport, options: ReportOptions, isOneMis
       ...signalLines(`${shortId(task)}: ${mistake} in ${design}${second ? ' (second mutant)' : ''}`, diagnoses),
       '',
     ]),
-    ...(report.warnings ?? []).flatMap((text) => [...wrap(escapeText(`Warning: ${text}`), options.width), '']),
+    ...warningLines(
+      (report.warnings ?? []).filter((text) => !printedWarnings.includes(text)),
+      options,
+    ),
     ...problems.flatMap((text) => problemLines(text, options)),
     ...(problems.length > 0 ? [''] : []),
+    ...(printedWarnings.length > 0 ? [`${plural(printedWarnings.length, 'warning')} at the top.`] : []),
     ...(report.variants > 0 ? totalLines(report) : []),
     ...(isOneMistake && report.tasks.length > 0 ? ['', ...uncheckedLines(report, options)] : []),
   ];
@@ -157,6 +169,10 @@ function cellsOf({ mistake, design, killedBy, recognition, named }: MutantCheck)
 
 function isKilledAndDiagnosed({ killedBy, recognition }: MutantCheck): boolean {
   return killedBy.length > 0 && recognition !== 'missed';
+}
+
+export function warningLines(warnings: readonly string[], { width }: ReportOptions): readonly string[] {
+  return warnings.flatMap((text) => [...wrap(escapeText(`Warning: ${text}`), width), '']);
 }
 
 export function problemLines(text: string, { paint, width }: ReportOptions): readonly string[] {

@@ -17,21 +17,28 @@ const edit = (path: string, find: string, replace: string): void => {
   book.write(path, read(path).replace(find, replace));
 };
 
-test('prints its progress into a pipe, then a table, warnings and totals for a new task', async () => {
+test('prints warnings, its progress into a pipe, and then a table and totals for a new task', async () => {
   const { code, out, err } = await grade('dev', 'check', 'one');
   expect(code).toBe(0);
   expect(err).toMatch(/^(\[[1-4]\/4\] task-41-one: .+\n){4}$/);
+  expect(out).toMatch(/^Warning: /);
   const warnings = /^Warning: [^]*?\n\n/gm;
   expect(out.match(warnings)?.map(unwrapped)).toContainEqual(
     expect.stringContaining(`${task}/interview.md:3 (also line 5) still has example text`),
   );
-  expect(out.replaceAll(warnings, '').replace(/in [\d.]+ s, \d+ ms/, 'in T s, T ms')).toMatchInlineSnapshot(`
+  expect(
+    out
+      .replaceAll(warnings, '')
+      .replace(/^\d+ warnings/m, 'N warnings')
+      .replace(/in [\d.]+ s, \d+ ms/, 'in T s, T ms'),
+  ).toMatchInlineSnapshot(`
     "task-41 One
       1 of 1 correct design has full points: reference
         mutant    design     killed by  diagnosis
       ✓ L41-HALF  reference  U · ·      named
       ✓ L41-HALF  reference  U · ·      named
 
+    N warnings at the top.
     2 mutants: 2 killed, 2 named.
     1 correct design: 0 rejected.
     4 variants in T s, T ms each.
@@ -264,6 +271,23 @@ test('a malformed added test is reported once, with its file and name', async ()
       },
     ],
   });
+});
+
+test('reports a changed starter before it grades anything, and a malformed row before any mutant', async () => {
+  const starter = read(`${task}/one.ts`);
+  onTestFinished(() => book.write(`${task}/one.ts`, starter));
+  book.write(`${task}/one.ts`, `${starter}// Mine.\n`);
+  addSingleServerTest();
+  edit(`${task}/hidden/extra.test.ts`, 'returns: 1, ', '');
+  const { code, out, err } = await grade('dev', 'check', 'one');
+  expect(unwrapped(err)).toMatch(
+    /not the generated starter.*\[1\/4\].*\[2\/4\].*“ours”\] has no expectation.*\[3\/4\].*L41-HALF/,
+  );
+  expect(unwrapped(out)).toMatch(/not the generated starter.*“ours”\] has no expectation/);
+  expect(code).toBe(1);
+  const grading = await grade('one', '--reference');
+  expect(unwrapped(grading.out + grading.err)).toContain('“ours”] has no expectation');
+  expect(grading.code).toBe(3);
 });
 
 test('reports every problem of a broken task', async () => {

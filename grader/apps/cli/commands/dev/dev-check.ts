@@ -28,6 +28,7 @@ import {
   checkJson,
   checkLines,
   problemLines,
+  warningLines,
   type CheckProgress,
   type CheckReport,
   type DiagnosedMutant,
@@ -150,23 +151,33 @@ async function check(
     prepared.tasks.push({ task, variants: host === 'isolated' ? own : await runnableVariants(context, own) });
   }
   const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
+  const { contentWarnings } = await import('../../../../teaching/authoring/content-warnings.ts');
+  const checkedTasks = prepared.tasks.map(({ task }) => task);
+  // `--mistake` checks nothing else.
+  const findWarnings = async (graded: readonly GradedVariant[]): Promise<readonly string[]> =>
+    mistake === undefined ? contentWarnings(root, checkedTasks, graded) : [];
+  const layout = reportOptions(root, terminal);
   // The report repeats these problems, but it may be minutes away.
-  if (variantCount > 0 && !args.json)
-    for (const problem of prepared.problems)
-      terminal.note(problemLines(problem, reportOptions(root, terminal)).join('\n'));
+  const announce = (problems: readonly string[]): void => {
+    if (variantCount > 0 && !args.json)
+      for (const problem of problems) terminal.note(problemLines(problem, layout).join('\n'));
+  };
+  const printedWarnings = args.json ? [] : await findWarnings([]);
+  if (printedWarnings.length > 0) terminal.print(warningLines(printedWarnings, layout));
+  announce(prepared.problems);
   const hosts = new Map<CodeHostKind, HostCommand | undefined>();
   if (host !== 'isolated') hosts.set('realm', undefined);
   if (host !== 'realm') hosts.set('isolated', await resolveIsolation(context, { isolated: true, unsafe: args.unsafe }));
   const progress =
     args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
   const { diagnosed = [], ...findings } = await checkVariants(
-    { context, prepared, options, progress, jobs, checksContent: mistake === undefined },
+    { context, prepared, options, progress, jobs, findWarnings, announce },
     hosts,
   );
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
   if (args.json) terminal.printRaw(checkJson(report, code));
-  else terminal.print(checkLines(report, reportOptions(root, terminal), mistake !== undefined));
+  else terminal.print(checkLines(report, layout, mistake !== undefined, printedWarnings));
   return code;
 }
 
@@ -176,8 +187,9 @@ interface CheckContext {
   readonly options: SuiteOptions;
   readonly progress: CheckProgress | undefined;
   readonly jobs: number | undefined;
-  /** False with `--mistake`, which checks nothing else. */
-  readonly checksContent: boolean;
+  readonly findWarnings: (graded: readonly GradedVariant[]) => Promise<readonly string[]>;
+  /** Prints problems at once. */
+  readonly announce: (problems: readonly string[]) => void;
 }
 
 /** Checks all variants on each host (in-process or isolated), and reports results that differ between hosts. */
@@ -185,31 +197,37 @@ async function checkVariants(
   checkContext: CheckContext,
   hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
 ): Promise<CheckFindings> {
-  const { context, prepared, checksContent } = checkContext;
+  const { prepared, findWarnings, announce } = checkContext;
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
   let first: readonly GradedVariant[] | undefined;
   for (const [kind, isolation] of hosts) {
-    const { graded, ...outcome } = await gradeVariants(checkContext, variants, isolation);
-    if (!graded) return { tasks, problems, variants: variants.length, ...outcome };
-    tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, kind, graded)));
+    const graded: GradedVariant[] = [];
+    const checkTasks = (): readonly TaskCheck[] => prepared.tasks.map(({ task }) => checkOf(task, kind, graded));
+    for (const stage of [variants.filter(isGradedFirst), variants.filter((variant) => !isGradedFirst(variant))]) {
+      if (!first && graded.length > 0 && stage.length > 0) announce(checkTasks().flatMap((task) => task.problems));
+      const outcome = await gradeVariants(checkContext, stage, isolation);
+      if (!outcome.graded) return { tasks, problems, variants: variants.length, ...outcome };
+      graded.push(...outcome.graded);
+    }
+    tasks.push(...checkTasks());
     if (first) problems.push(...findHostDifferences(first, graded));
     first = graded;
   }
-  const { contentWarnings } = await import('../../../../teaching/authoring/content-warnings.ts');
-  const checkedTasks = prepared.tasks.map(({ task }) => task);
   return {
     tasks,
     problems,
-    warnings: [
-      ...(checksContent ? await contentWarnings(context.root, checkedTasks, first ?? []) : []),
-      ...mistakeWarnings(prepared.mistakes, first ?? []),
-    ],
+    warnings: [...(await findWarnings(first ?? [])), ...mistakeWarnings(prepared.mistakes, first ?? [])],
     variants: variants.length * hosts.size,
     interrupted: false,
     diagnosed: listDiagnoses(first ?? []),
   };
+}
+
+/** These two show a malformed suite, a test that the reference fails, and one that needs no code. */
+function isGradedFirst({ kind }: Variant): boolean {
+  return kind === 'reference' || kind === 'starter';
 }
 
 function listDiagnoses(graded: readonly GradedVariant[]): readonly DiagnosedMutant[] {
