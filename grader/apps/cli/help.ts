@@ -8,7 +8,11 @@ import { commands, type CommandWord } from './command-table.ts';
 const USAGE_WIDTH = 24;
 
 /** Grading has no word of its own. It is listed after the first command. */
-const GRADING = { word: '<task>', group: 'Start here', summary: 'Grade a task; without one, show your progress' };
+export const GRADING = {
+  word: '<task>',
+  group: 'Start here',
+  summary: 'Grade a task; without one, show your progress',
+};
 
 /** The beginning of the main help. It lists the commands in groups, which yargs can't do. */
 export function helpHeaderLines(available: readonly CommandWord[], width: number): readonly string[] {
