@@ -52,3 +52,15 @@ export function defineView<Types extends ProtocolTypes, Request = unknown, Reply
 ): ProtocolView {
   return view as ProtocolView;
 }
+
+/** The view of a protocol that has no clients, and whose runs are checked only by invariants. */
+export const safetyOnlyView: ProtocolView = {
+  leader: () => undefined,
+  holds: () => {
+    throw new Error('`settleWithinMs` needs a factory whose `view` can tell progress. Write one with `defineView`.');
+  },
+  isOf: () => false,
+  lastRequest: null,
+  explainLack: () => '',
+  liveness: { id: 'LIVE', name: 'Progress', source: 'Lamport 1977' },
+};

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,20 +7,28 @@ import { gradeIn } from '../../testing/cli/grade-in.ts';
 import { sandboxForTests } from '../../testing/isolate/sandbox-for-tests.ts';
 import { toolkitIn } from '../../grading/runner/toolkit.ts';
 import { emptyWorkbook, realBundle, type FixtureWorkbook } from '../../testing/workbook.ts';
+import { copyTask } from '../../testing/copy-task.ts';
+import { workbookWithProtocol } from '../../testing/workbook-with-protocol.ts';
+import type { RunResult } from '../../grading/results/model.ts';
 import type { TaskCheck } from './check.ts';
 
 const repository = fileURLToPath(new URL('../../..', import.meta.url));
 const task = 'tasks/task-03-commitment';
 
-type TutorialStep = { path: string; text: string } | { args: string[]; failure: string | undefined };
+interface FileStep {
+  path: string;
+  text: string;
+}
+type TutorialStep = FileStep | { args: string[]; failure: string | undefined };
 
 /** A code block with its path in the sentence above it, or an indented command with the failure that it announces. */
 const STEP =
-  /`(?<path>(?:tasks|solutions)\/[^`]+\.\w+|wrong\.ts)`.*\n\n```\w+\n(?<text>[^]*?)^```|^ {4}npx grade (?<command>[^#\n]+)(?:# fails: (?<failure>.+))?/gm;
+  /`(?<path>(?:tasks|solutions|grader)\/[^`]+\.\w+|wrong\.ts)`.*\n\n```\w+\n(?<text>[^]*?)^```|^ {4}npx grade (?<command>[^#\n]+)(?:# fails: (?<failure>.+))?/gm;
 
 const tutorial = readFileSync(join(repository, 'grader/docs/AUTHORING.md'), 'utf8');
 const [, ...sections] = tutorial.split(/^## /m);
-const [hinting = '', extending = '', addingMistake = '', ...creating] = sections;
+const [hinting = '', extending = '', handler = '', addingMistake = '', newTask = '', elective = '', protocol = ''] =
+  sections;
 
 function stepsOf(section: string): readonly TutorialStep[] {
   return [...section.matchAll(STEP)].map(({ groups = {} }) => {
@@ -58,7 +66,48 @@ async function follow(book: FixtureWorkbook, steps: readonly TutorialStep[]): Pr
   }
 }
 
-test('the tutorial creates a task and an elective', () => follow(emptyWorkbook(), creating.flatMap(stepsOf)));
+test('the tutorial creates a task and an elective', () =>
+  follow(emptyWorkbook(), [newTask, elective].flatMap(stepsOf)));
+
+/** Runs the compiler of `npm run types` on the steps' files and what they import. */
+function expectTypesToPass(book: FixtureWorkbook, steps: readonly TutorialStep[]): void {
+  const files = steps.flatMap((step) => ('path' in step && step.path.endsWith('.ts') ? step.path : []));
+  book.write('tutorial.json', JSON.stringify({ extends: './tsconfig.json', include: [], files }));
+  const tsc = join(repository, 'node_modules/typescript/bin/tsc');
+  const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', 'tutorial.json'], {
+    cwd: book.root,
+    encoding: 'utf8',
+  });
+  expect([stdout, status]).toEqual(['', 0]);
+}
+
+test("the tutorial's test of a handler has the right types, and catches the bug that it is about", async () => {
+  const book = emptyWorkbook();
+  copyTask(book, 'task-02-log-matching', /rejects stale leaders/);
+  const steps = stepsOf(handler);
+  await follow(book, steps);
+  expectTypesToPass(book, steps);
+
+  const reference = readFileSync(join(repository, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
+  book.write('tasks/task-02-log-matching/log-matching.ts', reference.replace(', lastVerified)', ')'));
+  const { out } = await gradeIn(book).grade('task-02', '--json');
+  const failed = (JSON.parse(out) as RunResult).tasks[0]?.tests.filter(({ verdict }) => verdict === 'fail');
+  expect(failed).toMatchObject([{ name: 'commits only verified entries' }]);
+}, 300_000);
+
+test('the tutorial adds a protocol', async () => {
+  const steps = stepsOf(protocol);
+  const isInGrader = (step: TutorialStep): step is FileStep => 'path' in step && step.path.startsWith('grader/');
+  // The grader is built once, so its files come first.
+  const [source, registration] = steps.filter(isInGrader) as [FileStep, FileStep];
+  expect(registration.path).toBe('grader/protocols/all.ts');
+  const book = await workbookWithProtocol(registration.text, ({ write }) => write(source.path, source.text));
+  await follow(
+    book,
+    steps.filter((step) => !isInGrader(step)),
+  );
+  expectTypesToPass(book, steps);
+}, 300_000);
 
 /** Adds the entries that the tutorial shows for a `mutants.ts` to those of the shipped file. */
 function withShippedMutants(step: TutorialStep): TutorialStep {
@@ -131,4 +180,18 @@ test.runIf(sandbox)(
     expect((await grade('task-03')).out).toContain('Most likely: the indices are added up');
   },
   600_000,
+);
+
+test.runIf(sandbox)(
+  "the handler's row with a log as screens print it gives no mark, in the sandbox too",
+  async () => {
+    const book = emptyWorkbook();
+    copyTask(book, 'task-02-log-matching', /rejects stale leaders/);
+    for (const step of stepsOf(handler))
+      if ('path' in step) book.write(step.path, step.text.replace('logOf(1, 1, 2, 2, 2)', '[1, 1, 2, 2, 2]'));
+    const { code, out, err } = await gradeIn(book).grade('task-02', '--isolated');
+    expect(out + err).toContain('logOf(');
+    expect(code).toBe(3);
+  },
+  300_000,
 );

@@ -6,7 +6,7 @@ import { fixtureProgram } from '../../../harness/suite/fixture-program.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StateCopy } from '../../../harness/trace/events.ts';
 import type { ProtocolTypes } from '../../../harness/trace/typed-events.ts';
-import { defineFactory } from '../../../harness/protocol/define.ts';
+import { defineFactory, safetyOnlyView } from '../../../harness/protocol/define.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { nodeOf, fresh, type RingPart, type RingState, type Token } from './node.ts';
 
@@ -21,15 +21,7 @@ const ringFactory = defineFactory<{ readonly ring: RingPart }>({
   // Builds the single-node fixture for unit tests.
   benchOf: (module, parts) =>
     fixtureProgram<RingState>(module, parts, { fresh, durable, contextOf: (_state, context) => context }),
-  // How the simulator finds the leader and tracks client requests. The ring has neither, so these are stubs.
-  view: {
-    leader: () => undefined,
-    holds: () => true,
-    isOf: () => false,
-    lastRequest: null,
-    explainLack: () => '',
-    liveness: { id: 'LIVE', name: 'Progress', source: 'Le Lann 1977' },
-  },
+  view: safetyOnlyView,
 });
 
 interface RingTypes extends ProtocolTypes {
