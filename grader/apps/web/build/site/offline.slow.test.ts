@@ -61,6 +61,19 @@ describe.runIf(hasBrowser())('the service worker', () => {
     expect(problems).toEqual([]);
   });
 
+  test("shows its progress during a first visit, also on a phone's task page", async () => {
+    const profile = await newProfile({ serviceWorkers: 'allow', viewport: { width: 375, height: 667 } });
+    const { promise: released, resolve: release } = Promise.withResolvers<null>();
+    await profile.route('**/glossary/', (route) => released.then(() => route.continue()));
+    const { page } = await openSitePage(await serveTestSite(first), `tasks/${TASK}/`, profile);
+    await statusOf(page).toBe('Saving for offline use… 99%');
+    expect(await page.evaluate(`getComputedStyle(document.querySelector('#site-status')).clipPath`)).toBe('none');
+    const bar = await page.locator('.pane-bar').boundingBox();
+    release(null);
+    await statusOf(page).toBe('Available offline');
+    expect(await page.locator('.pane-bar').boundingBox()).toEqual(bar);
+  });
+
   test('caches no wrong answer, replaces one that is already cached, and recovers with the host', async () => {
     const host = scratchFolder();
     cpSync(first, host, { recursive: true });
@@ -86,13 +99,13 @@ describe.runIf(hasBrowser())('the service worker', () => {
     await expect.poll(() => cacheNames(page)).toHaveLength(2);
     // A browser drops the registration if its first installation fails.
     await expect.poll(() => page.evaluate('navigator.serviceWorker.getRegistration().then((one) => !one)')).toBe(true);
-    await statusOf(page).toBe('');
+    await statusOf(page).toBe('Not saved for offline use');
     await repairHost();
 
     breakHost();
     for (const name of await cacheNames(page)) await poison(name);
     await page.evaluate(`dispatchEvent(new Event('online'))`);
-    await statusOf(page).toBe('');
+    await statusOf(page).toBe('Not saved for offline use');
     await repairHost();
     breakHost();
     expect(await page.evaluate(`fetch(${url}).then((response) => response.text())`)).toBe(original);

@@ -17,6 +17,12 @@ export interface OfflineStatus {
 }
 
 /**
+ * What the service worker broadcasts while it downloads the site: the percentage of files that are saved, or null once
+ * it has given up. The channel is named by the address of the assets, so pages of another deployment hear nothing.
+ */
+export type SavingProgress = number | null;
+
+/**
  * Whether a response is the file at `url`. A file's fingerprint is the start of its SHA-256. Hosts minify pages and add
  * scripts to them, so a page only has to contain its fingerprint, which is at its end.
  */

@@ -1,4 +1,4 @@
-import { isIntact, type Deployment, type OfflineStatus } from './deployment.ts';
+import { isIntact, type Deployment, type OfflineStatus, type SavingProgress } from './deployment.ts';
 
 // The assets' folder is named by a hash of their contents, so an open page keeps working after a deployment. An update
 // copies each unchanged asset from the previous cache.
@@ -38,6 +38,7 @@ const files = new Map(
 );
 /** Caches belong to the whole host. Each name starts with the address of its assets, and so with the site's. */
 const cacheName = `${scope}${assetFolder} ${version}`;
+const progressChannel = new BroadcastChannel(scope + assetFolder);
 
 self.addEventListener('install', (event) => event.waitUntil(fillCache().then(() => self.skipWaiting())));
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
@@ -72,15 +73,34 @@ function findCached(url: string, options: MultiCacheQueryOptions = {}): Promise<
 
 /** Stores the files that the cache lacks, so an interrupted installation resumes. Rejects if one is unavailable. */
 async function fillCache(): Promise<void> {
-  const cache = await caches.open(cacheName);
+  try {
+    await storeMissingFiles(await caches.open(cacheName));
+  } catch (error) {
+    reportProgress(null);
+    throw error;
+  }
+}
+
+async function storeMissingFiles(cache: Cache): Promise<void> {
   const queue = [...files];
+  let savedCount = 0;
   const work = async (): Promise<void> => {
     for (let file = queue.pop(); file !== undefined; file = queue.pop()) {
       const [url, fingerprint] = file;
-      if (!(await findVerified(url))) await cache.put(url, await obtain(url, fingerprint));
+      const isMissing = !(await findVerified(url));
+      if (isMissing) await cache.put(url, await obtain(url, fingerprint));
+      savedCount += 1;
+      if (isMissing) reportProgress(Math.floor((100 * savedCount) / files.size));
     }
   };
-  await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, work));
+  const workers = Array.from({ length: PARALLEL_DOWNLOADS }, work);
+  // No progress may be reported after a failure.
+  await Promise.allSettled(workers);
+  await Promise.all(workers);
+}
+
+function reportProgress(progress: SavingProgress): void {
+  progressChannel.postMessage(progress);
 }
 
 /** Returns the first intact copy of a file. Any cache may have kept a wrong answer, also the browser's own. */
