@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import type { default as Markdown, MarkdownIt, Token } from 'markdown-it';
 import { checkoutUrl } from '../system/checkout-url.ts';
 import { escapeText } from '../text/escape.ts';
+import { isShortExpression, splitAtFormulas } from '../text/formulas.ts';
 
 /** A block-level element, such as a paragraph, a list item or a table cell. */
 export interface Block {
@@ -25,7 +26,19 @@ export interface MarkdownDocument {
 export function createParser(): MarkdownIt {
   const load = createRequire(checkoutUrl());
   const Parser = load('markdown-it') as typeof Markdown;
-  return new Parser({ html: false, linkify: false });
+  return new Parser({ html: false, linkify: false }).use(markFormulas);
+}
+
+/** Gives short formulas the class `formula`, so that a page can keep each on one line. */
+function markFormulas({ renderer: { rules }, utils: { escapeHtml } }: MarkdownIt): void {
+  rules['text'] = (tokens, i) =>
+    splitAtFormulas(tokens[i]?.content ?? '')
+      .map((part, j) => (j % 2 === 1 ? `<span class="formula">${escapeHtml(part)}</span>` : escapeHtml(part)))
+      .join('');
+  rules['code_inline'] = (tokens, i) => {
+    const code = tokens[i]?.content ?? '';
+    return `<code${isShortExpression(code) ? ' class="formula"' : ''}>${escapeHtml(code)}</code>`;
+  };
 }
 
 let sharedParser: MarkdownIt | undefined;

@@ -26,7 +26,9 @@ test('rewrites links, and keeps only the text of those that lead nowhere', () =>
 });
 
 test('gives a figure a button if it has a run and is not a link', () => {
-  expect(render('![a](run.svg)').html).toMatch(/<img src="run.svg" alt="a"><button [^>]*data-figure-run="run.json"/);
+  expect(render('![a](run.svg)').html).toMatch(
+    /<img src="run.svg" alt="a"><\/span><button [^>]*data-figure-run="run.json"/,
+  );
   expect(render('![a](still.svg) [![b](run.svg)](b.md)').html).not.toContain('<button');
 });
 
@@ -82,6 +84,13 @@ test('puts one note before the first block with a terminal command', () => {
   );
   expect(render('`npx grade 3`').html).toMatch(/^<p>NOTE/);
   expect(render('No `command`').html).not.toContain('NOTE');
+});
+
+test('marks short formulas in prose and code, and leaves anchors and titles plain', () => {
+  const { html, headings } = render('## Why 3f + 1\n\n<b> f < n & `n - f`, `ctx`');
+  expect(headings).toEqual([{ level: 2, id: 'why-3f--1', text: 'Why 3f + 1' }]);
+  expect(html).toContain('Why <span class="formula">3f + 1</span></h2>');
+  expect(html).toContain('<span class="formula">f &lt; n</span> &amp; <code class="formula">n - f</code>, <code>ctx');
 });
 
 test('highlights TypeScript and escapes it', () => {

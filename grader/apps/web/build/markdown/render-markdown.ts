@@ -64,7 +64,9 @@ function createSiteParser(): MarkdownIt {
   const { rules } = markdown.renderer;
   const renderImage = rules['image'];
   rules['image'] = (tokens, i, ...rest) => {
-    const image = renderImage?.(tokens, i, ...rest) ?? '';
+    const tag = renderImage?.(tokens, i, ...rest) ?? '';
+    // A wide figure scrolls in this frame. A link must stay one stop of the keyboard.
+    const image = tokens[i]?.level === 0 ? `<span class="figure-frame">${tag}</span>` : tag;
     const { runAsset } = (tokens[i]?.meta ?? {}) as { readonly runAsset?: string };
     if (runAsset === undefined) return image;
     const button = `<button type="button" data-figure-run="${markdown.utils.escapeHtml(runAsset)}" aria-haspopup="dialog">`;

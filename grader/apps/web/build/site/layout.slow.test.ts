@@ -55,6 +55,21 @@ describe.runIf(hasBrowser())('the layout of the site', () => {
     expect(await accessibilityProblems(page)).toEqual([]);
   });
 
+  test('a phone keeps formulas on one line, and lets a wide figure scroll instead of shrinking it', async () => {
+    const viewport = { width: 375, height: 667 };
+    const { page } = await openSitePage(site, 'tasks/task-19-fault-threshold/', { viewport });
+    await page.evaluate(`for (const fold of document.querySelectorAll('.lesson details')) fold.open = true`);
+    const lineCounts = `[...document.querySelectorAll('.lesson .formula')].map((one) => one.getClientRects().length)`;
+    expect(new Set(await page.evaluate<number[]>(lineCounts))).toEqual(new Set([1]));
+    const scales = await page.evaluate<number[]>('[...document.images].map((one) => one.width / one.naturalWidth)');
+    expect(Math.min(...scales)).toBeCloseTo(0.85);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(viewport.width);
+    await page.locator('.figure-frame[tabindex]').press('ArrowRight');
+    await expect.poll(() => page.evaluate('document.activeElement.scrollLeft')).toBeGreaterThan(0);
+    await page.setViewportSize({ width: 900, height: 667 });
+    await expect.poll(() => page.locator('.figure-frame[tabindex]').count()).toBe(0);
+  });
+
   test('a page names itself for link previews', async () => {
     const { page } = await openSitePage(site, '', { javaScriptEnabled: false });
     expect(await page.locator('[property="og:title"]').getAttribute('content')).toBe(await page.title());

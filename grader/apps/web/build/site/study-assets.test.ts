@@ -16,7 +16,7 @@ test("an answer's links lead from the interview page to the site's pages", async
   const files = await interviewAsset({ root, workbook: root, tasks, hasSolutions: true });
   expect((JSON.parse(String(files['interview.json'])) as unknown[]).slice(0, 1)).toMatchObject([
     {
-      questionHtml: 'Is <code>a &lt; b</code>?',
+      questionHtml: 'Is <code class="formula">a &lt; b</code>?',
       answerHtml:
         '<p><a href="../tasks/task-01-log-replication/">lesson</a>, <a href="../glossary/#term">term</a>, code</p>\n',
     },

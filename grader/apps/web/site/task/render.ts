@@ -16,6 +16,7 @@ import result from '../../../../../templates/site/result.html.hbs';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { drawHistories } from '../../viewer/history.ts';
 import { withCodeSpans } from '../code-spans.ts';
+import { keepFormulasWhole } from '../layout/keep-formulas-whole.ts';
 
 const TEMPLATES = { result, noResult, explanation };
 const PARTIALS = {
@@ -40,4 +41,5 @@ export function render(parent: HTMLElement, template: keyof typeof TEMPLATES, vi
   drawHistories(parent);
   for (const message of parent.querySelectorAll('.type-error'))
     message.replaceChildren(...withCodeSpans(message.textContent));
+  keepFormulasWhole(parent);
 }
