@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { openStoreWithLoader, toSaveFailure } from './task-store.ts';
-import { loadHintRecords, nextLevel, type HintRecord } from './hint-level.ts';
+import { loadHintRecords, withNextLevel, type HintRecord } from './hint-level.ts';
 import type { ByTask } from './task-records.ts';
 
 export interface HintAdvance {
@@ -24,12 +24,13 @@ export async function advanceHintLevel(root: string, task: string, mistake: stri
   let step = 1;
   try {
     await store.update((records) => {
-      step = nextLevel(records[task], mistake);
-      return { ...records, [task]: { mistake, step } };
+      const record = withNextLevel(records[task], mistake);
+      step = record.step;
+      return { ...records, [task]: record };
     });
     return { step, saveWarning: null };
   } catch (error) {
-    step = nextLevel((await store.read())[task], mistake);
+    step = withNextLevel((await store.read())[task], mistake).step;
     return {
       step,
       saveWarning: toSaveFailure('The next call repeats this hint (--all shows them all)', file, error).sentence,

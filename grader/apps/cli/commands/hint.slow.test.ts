@@ -133,16 +133,20 @@ test('gives the hints for the most likely mistake, then repeats the last with th
   expect(await hint('2')).toBe(last);
 });
 
-test('keeps the hint level for the same mistake and resets it for a different one', async () => {
+test('keeps a hint level for each mistake', async () => {
+  book.write('.grade/hints.json', '{"version":1,"tasks":{}}');
   await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-TWO');
   expect(await hint('2')).toContain('The rule of X-TWO.');
   await saveFailingRun({ failure: fakeFailure({ summary: 'wrong in another way' }) }, 'X-TWO', 'X-ONE');
   expect(await hint('2')).toContain('Fix X-TWO.');
   await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-ONE');
   expect(await hint('2')).toContain('The rule of X-ONE.');
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-TWO');
+  expect(await hint('2')).toContain('Fix X-TWO.');
 });
 
 test('--all shows every hint without advancing the hint level', async () => {
+  await saveFailingRun({ failure: fakeFailure({ summary: 'wrong' }) }, 'X-ONE');
   expect(await hint('2', '--all')).toMatchInlineSnapshot(`
     "task-02 A fixture: all hints
 

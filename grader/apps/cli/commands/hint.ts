@@ -1,4 +1,5 @@
 import { adviceFor } from '../../../grading/diagnosis/advice.ts';
+import { unwrittenStepSequenceId } from '../../../learning/progress/hint-level.ts';
 import { advanceHintLevel } from '../../../learning/progress/hint-store.ts';
 import { readLastRunOf, type SavedRun } from '../../../learning/progress/last-run.ts';
 import { hasFuzzTest } from '../../../grading/results/fuzz-test.ts';
@@ -93,8 +94,7 @@ async function nextHintForRun(
   const fold = readWalkthrough(task, result);
   const walkthrough = fold && { ...fold, hasSolution: task.manifest.checkpoints === true && !hasArchive(root) };
   if (advice.kind === 'not-written' && walkthrough) {
-    // A type error in the written functions starts a new sequence, so that it is shown before the walkthrough.
-    const sequenceId = JSON.stringify([advice.kind, walkthrough.step.number, typeErrorsOf(result).length]);
+    const sequenceId = unwrittenStepSequenceId(walkthrough.step.number, typeErrorsOf(result).length);
     const level = all ? 'all' : await advance(sequenceId);
     return (options) => unwrittenStepLines(result, walkthrough, level, options, inWatchMode);
   }

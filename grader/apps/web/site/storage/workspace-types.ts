@@ -39,6 +39,8 @@ export interface Workspace {
   /** Ids of the tasks whose text has changed since it was graded, for `taskStatuses`. */
   readonly changedTasks: () => readonly string[];
 
+  /** Whether any failure of the task has a hint level. */
+  readonly hasTakenHints: (taskId: string) => boolean;
   /** The hint level shown last for this mistake, from 1, or 0 if none was shown. */
   readonly hintLevel: (taskId: string, mistake: string) => number;
   /** Returns the new level, which is `HINT_LEVELS + 1` after the last hint. */
@@ -89,6 +91,8 @@ export type Durability = 'durable' | 'pending' | 'failed';
 export type WorkspaceChange =
   /** Another tab, a reset, a restore, an import or a recovery replaced the text. An editor must show `sources()[taskId] ?? starter`. */
   | { readonly kind: 'source'; readonly taskId: string }
+  /** This page's editor changed the text. */
+  | { readonly kind: 'edit'; readonly taskId: string }
   /** Two tabs edited the task at once, and the overwritten text became a version. */
   | { readonly kind: 'conflict'; readonly taskId: string }
   | { readonly kind: 'versions'; readonly taskId: string }

@@ -5,7 +5,7 @@ import {
 } from '../../../../grading/results/other-version.ts';
 import { isConclusive } from '../../../../grading/results/verdicts.ts';
 import { digestOf } from '../../../../harness/trace/trace.ts';
-import { nextLevel, shownLevel } from '../../../../learning/progress/hint-level.ts';
+import { shownLevel, withNextLevel } from '../../../../learning/progress/hint-level.ts';
 import { mergedProgress, type CurrentFile } from '../../../../learning/progress/merge-progress.ts';
 import { withSolved } from '../../../../learning/progress/puzzle-scores.ts';
 import { progressAfterRun } from '../../../../learning/progress/scores.ts';
@@ -123,7 +123,10 @@ function createWorkspace(site: string): Workspace {
   return {
     recovered: mirror.opened,
     sources: () => Object.fromEntries(sources.files().map(({ task, text }) => [task, text])),
-    saveSource: ({ id, manifest }, source) => sources.save(id, manifest.file, source),
+    saveSource: ({ id, manifest }, source) => {
+      sources.save(id, manifest.file, source);
+      emit({ kind: 'edit', taskId: id });
+    },
     resetSource: ({ id, manifest }) => sources.replace(id, manifest.file, null, 'reset'),
     restoreVersion: ({ task, file, text, score }) => {
       sources.replace(task, file, text, 'restore');
@@ -168,12 +171,13 @@ function createWorkspace(site: string): Workspace {
       });
     },
 
+    hasTakenHints: (taskId) => read('hints')[taskId] !== undefined,
     hintLevel: (taskId, mistake) => shownLevel(read('hints')[taskId], mistake),
     advanceHintLevel: (taskId, mistake) => {
       const hints = read('hints');
-      const step = nextLevel(hints[taskId], mistake);
-      write('hints', { ...hints, [taskId]: { mistake, step } });
-      return step;
+      const record = withNextLevel(hints[taskId], mistake);
+      write('hints', { ...hints, [taskId]: record });
+      return record.step;
     },
     reviewOf: (taskId, slug) => getOwn(read('interview')[taskId], slug),
     saveReview: (taskId, slug, review) => {

@@ -14,11 +14,15 @@ import { siteUrl } from '../assets.ts';
 import { catalogueOf } from '../language/client.ts';
 import type { Workspace } from '../storage/workspace.ts';
 import { retryNotice } from './retry-notice.ts';
+import { noteVisitToSolution } from './solution-visit.ts';
+import { typeErrorsOf } from '../../../../grading/results/type-errors.ts';
+import { unwrittenStepSequenceId } from '../../../../learning/progress/hint-level.ts';
 import { sitePointers } from './site-pointers.ts';
 import { walkthroughId } from '../../../../grading/workbook/lesson-links.ts';
 import { messageOf } from '../../../../base/text/message-of.ts';
 import { pointToStep, walkthroughTitle } from '../../../../learning/report/views/shared-texts.ts';
 import { withCodeSpans } from '../code-spans.ts';
+import { keepFormulasWhole } from '../layout/keep-formulas-whole.ts';
 
 /** Returns the step that the result's hints are about, if the lesson on this page has its walkthrough. */
 export function stepWithWalkthrough(result: TaskResult, task: Task): HintedStep | undefined {
@@ -26,33 +30,87 @@ export function stepWithWalkthrough(result: TaskResult, task: Task): HintedStep 
   return step && document.getElementById(walkthroughId(step.number)) ? step : undefined;
 }
 
-/** Shows the hints that the learner has already taken for this failure, or else the first one. */
-export async function showHints(
-  parent: HTMLElement,
-  result: TaskResult,
-  task: Task,
-  workspace: Workspace,
-  allowsReveal: boolean,
-): Promise<void> {
-  const step = stepWithWalkthrough(result, task);
-  try {
+/** The hints of a task's page. */
+export class HintPanel {
+  readonly #task: Task;
+  readonly #workspace: Workspace;
+  readonly #allowsReveal: boolean;
+
+  constructor(task: Task, workspace: Workspace, allowsReveal: boolean) {
+    this.#task = task;
+    this.#workspace = workspace;
+    this.#allowsReveal = allowsReveal;
+  }
+
+  /** Goes to the hints that the learner has already taken for this failure, or else takes the first one. */
+  async open(parent: HTMLElement, result: TaskResult): Promise<void> {
+    try {
+      const help = await this.#helpFor(result);
+      if (!help) return;
+      this.#fill(parent, help, this.#levelOf(help) || this.#advance(help));
+      goToLastHint(parent);
+    } catch (error) {
+      parent.replaceChildren(retryNotice(messageOf(error), () => void this.open(parent, result)));
+      parent.hidden = false;
+    }
+  }
+
+  /** Shows the hints already taken for this failure, if any. It takes no hint, and leaves the focus where it is. */
+  async showTaken(parent: HTMLElement, result: TaskResult): Promise<void> {
+    if (!this.#workspace.hasTakenHints(this.#task.id)) return;
+    // The Hint button tries again, and reports the error.
+    const help = await this.#helpFor(result).catch(() => undefined);
+    const level = help ? this.#levelOf(help) : 0;
+    if (help && level > 0 && parent.hidden) this.#fill(parent, help, level);
+  }
+
+  #levelOf({ id }: Help): number {
+    return this.#workspace.hintLevel(this.#task.id, id);
+  }
+
+  #advance({ id }: Help): number {
+    return this.#workspace.advanceHintLevel(this.#task.id, id);
+  }
+
+  async #helpFor(result: TaskResult): Promise<Help | undefined> {
+    const task = this.#task;
+    const step = stepWithWalkthrough(result, task);
     const sequence = await loadHints(result, task);
-    const needsLink = step && !sequence?.hints.at(-1)?.hasWalkthrough;
-    const furtherHelp = [
-      ...(needsLink ? [walkthroughLink(step)] : []),
-      ...(allowsReveal ? [solutionLink(task, step)] : []),
-    ];
-    if (!sequence)
-      return step && showUnwrittenStep(parent, step, task.manifest.checkpoints ? furtherHelp : [walkthroughLink(step)]);
-    const advance = (): number => workspace.advanceHintLevel(result.task, sequence.id);
-    const level = workspace.hintLevel(result.task, sequence.id) || advance();
-    showUpTo(level, parent, sequence, step, advance, furtherHelp);
-  } catch (error) {
+    const solution = this.#allowsReveal ? [solutionLink(task, step)] : [];
+    if (!sequence) return step && helpForUnwrittenStep(result, step, task.manifest.checkpoints ? solution : []);
+    const needsLink = step && !sequence.hints.at(-1)?.hasWalkthrough;
+    return {
+      id: sequence.id,
+      hints: sequence.hints.map((hint, i) => {
+        const element = hintElement({ ...hint, title: hintHeading(sequence, i) });
+        if (step && hint.hasWalkthrough) element.append(copyWalkthrough(step));
+        return { title: hint.title, element };
+      }),
+      links: [...(needsLink ? [walkthroughLink(step)] : []), ...solution],
+    };
+  }
+
+  #fill(parent: HTMLElement, help: Help, level: number): void {
+    const next = help.hints[level];
+    const showNext = (): void => {
+      this.#fill(parent, help, this.#advance(help));
+      goToLastHint(parent);
+    };
     parent.replaceChildren(
-      retryNotice(messageOf(error), () => void showHints(parent, result, task, workspace, allowsReveal)),
+      ...help.hints.slice(0, level).map(({ element }) => element),
+      ...(next ? [htmlButton(`Next hint: ${next.title}`, showNext)] : help.links),
     );
     parent.hidden = false;
   }
+}
+
+/** All that can be shown for one failure. */
+interface Help {
+  /** The id under which its level is stored. */
+  readonly id: string;
+  readonly hints: readonly { readonly title: string; readonly element: HTMLElement }[];
+  /** Offered after the last hint. */
+  readonly links: readonly HTMLElement[];
 }
 
 async function loadHints(result: TaskResult, task: Task): Promise<HintSequence | undefined> {
@@ -67,25 +125,6 @@ async function loadHints(result: TaskResult, task: Task): Promise<HintSequence |
   return hints ?? loadHints({ ...result, diagnoses: [] }, task);
 }
 
-function showUpTo(
-  level: number,
-  parent: HTMLElement,
-  sequence: HintSequence,
-  step: HintedStep | undefined,
-  advance: () => number,
-  furtherHelp: readonly HTMLElement[],
-): void {
-  const shown = sequence.hints.slice(0, level).map((hint, i) => {
-    const element = hintElement({ ...hint, title: hintHeading(sequence, i) });
-    if (step && hint.hasWalkthrough) element.append(copyWalkthrough(step));
-    return element;
-  });
-  const next = sequence.hints[level];
-  if (!next) return show(parent, shown, furtherHelp);
-  const showNext = (): void => showUpTo(advance(), parent, sequence, step, advance, furtherHelp);
-  show(parent, shown, [htmlButton(`Next hint: ${next.title}`, showNext)]);
-}
-
 function copyWalkthrough({ number }: HintedStep): HTMLElement {
   const summary = document.getElementById(walkthroughId(number));
   const body = [...(summary?.parentElement?.children ?? [])].filter((child) => child !== summary);
@@ -96,9 +135,14 @@ function copyWalkthrough({ number }: HintedStep): HTMLElement {
   );
 }
 
-function showUnwrittenStep(parent: HTMLElement, step: HintedStep, furtherHelp: readonly HTMLElement[]): void {
+function helpForUnwrittenStep(result: TaskResult, step: HintedStep, solution: readonly HTMLElement[]): Help {
+  const title = `Step ${step.number} is not written yet`;
   const text = `${pointToStep(step)}. If that is not enough, its walkthrough tells you how to write the code.`;
-  show(parent, [hintElement({ title: `Step ${step.number} is not written yet`, paragraphs: [text] })], furtherHelp);
+  return {
+    id: unwrittenStepSequenceId(step.number, typeErrorsOf(result).length),
+    hints: [{ title, element: hintElement({ title, paragraphs: [text] }) }],
+    links: [walkthroughLink(step), ...solution],
+  };
 }
 
 /** Following the link opens the fold in the lesson. */
@@ -108,24 +152,28 @@ function walkthroughLink({ number }: HintedStep): HTMLElement {
 
 function solutionLink({ id, manifest }: Task, step: HintedStep | undefined): HTMLElement {
   const [query, label] = step && manifest.checkpoints ? [`&step=${step.number}`, ` of step ${step.number}`] : ['', ''];
-  return html('a', { href: siteUrl(`solutions/?task=${id}${query}`).href }, `Still stuck? See the solution${label}`);
+  const href = siteUrl(`solutions/?task=${id}${query}`).href;
+  const link = html('a', { href }, `Still stuck? See the solution${label}`);
+  link.addEventListener('click', noteVisitToSolution);
+  return link;
 }
 
-function show(parent: HTMLElement, hints: readonly HTMLElement[], controls: readonly HTMLElement[]): void {
-  parent.replaceChildren(...hints, ...controls);
-  parent.hidden = false;
-  hints.at(-1)?.focus({ preventScroll: true });
+function goToLastHint(parent: HTMLElement): void {
+  const last = [...parent.querySelectorAll<HTMLElement>(':scope > div')].at(-1);
+  last?.focus({ preventScroll: true });
   parent.lastElementChild?.scrollIntoView({ block: 'nearest' });
   // A walkthrough may be taller than the pane.
-  hints.at(-1)?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  last?.firstElementChild?.scrollIntoView({ block: 'nearest' });
 }
 
 function hintElement({ title, paragraphs, items = [] }: Hint): HTMLElement {
   const contentOf = (text: string): readonly (string | Node)[] => withCodeSpans(escapeText(text.trim()));
   const list = items.map((item) => html('li', {}, contentOf(item)));
-  return html('div', { tabindex: -1 }, [
+  const element = html('div', { tabindex: -1 }, [
     html('h3', {}, title),
     ...paragraphs.map((text) => html('p', { class: 'text' }, contentOf(text))),
     ...(list.length > 0 ? [html('ul', {}, list)] : []),
   ]);
+  keepFormulasWhole(element);
+  return element;
 }

@@ -16,7 +16,8 @@ export interface ResultActions {
   readonly goToLine: (line: number) => void;
   readonly showExcerpt: (excerpt: Excerpt) => void;
   readonly showPath: (path: PathView) => void;
-  readonly showHints: (parent: HTMLElement, result: TaskResult) => void;
+  readonly openHints: (parent: HTMLElement, result: TaskResult) => void;
+  readonly showTakenHints: (parent: HTMLElement, result: TaskResult) => void;
   readonly watchFailure: (testIndex: number) => void;
   readonly watchCode: () => void;
 }
@@ -34,6 +35,8 @@ export class ResultPanel {
   readonly #outdated = html('p', { class: 'outdated', hidden: '' }, OUTDATED);
   readonly #content = html('div');
   readonly #tabs = new Tabs(this.#content);
+  /** Marks the place of the hints above the failure. */
+  readonly #hintsAnchor = new Comment();
   #shown: { readonly result: TaskResult; readonly view: ResultView } | undefined;
 
   constructor(element: HTMLElement, task: Task, actions: ResultActions) {
@@ -71,6 +74,24 @@ export class ResultPanel {
     render(this.#content, 'result', view);
     if (view.stepMarks) showStepMarks(view.stepMarks);
     this.#tabs.select(staysOnPrints ? 'tab-printed' : 'tab-summary');
+    if (!view.hasHints) return;
+    // Hints that the learner didn't just ask for must not push the failure out of sight.
+    this.#hints.before(this.#hintsAnchor);
+    this.#hints.parentElement?.append(this.#hints);
+    this.#actions.showTakenHints(this.#hints, result);
+  }
+
+  /** Does what the Hint button does, if the result has one. */
+  openHints(): void {
+    if (!this.#shown?.view.hasHints) return;
+    this.#tabs.select('tab-summary');
+    this.element.scrollTop = 0;
+    this.#hintsAnchor.after(this.#hints);
+    this.#actions.openHints(this.#hints, this.#shown.result);
+  }
+
+  get #hints(): HTMLElement {
+    return this.#content.querySelector('.hints') as HTMLElement;
   }
 
   setOutdated(isOutdated: boolean): void {
@@ -145,10 +166,6 @@ export class ResultPanel {
     if (run !== undefined)
       this.#actions.watchFailure(result.tests.findIndex((_, i) => anchorOf(result.task, i) === run));
     if (watchCode !== undefined) this.#actions.watchCode();
-    if (hint !== undefined) {
-      this.#tabs.select('tab-summary');
-      this.element.scrollTop = 0;
-      this.#actions.showHints(this.#content.querySelector('.hints') as HTMLElement, result);
-    }
+    if (hint !== undefined) this.openHints();
   }
 }

@@ -13,11 +13,12 @@ import { openWorkspace, type Workspace } from '../storage/workspace.ts';
 import { createClusterPane, type ClusterPane } from './cluster-pane.ts';
 import { createDialog } from './dialog.ts';
 import { gradeAndDiagnose } from './grade-and-diagnose.ts';
-import { showHints, stepWithWalkthrough } from './hints.ts';
+import { HintPanel, stepWithWalkthrough } from './hints.ts';
 import type { Panes } from './panes.ts';
 import { ResultPanel } from './result-panel.ts';
 import { resultView, storedGradeOf, type ResultView, type StoredGrade } from './result-view.ts';
 import { retryNotice } from './retry-notice.ts';
+import { takeVisitToSolution } from './solution-visit.ts';
 import { solvedLinks } from './solved-links.ts';
 import { stepLinks } from './step-marks.ts';
 import { Toolbar } from './toolbar.ts';
@@ -36,6 +37,7 @@ const PATH_OUTDATED = 'You have changed the code since it ran. Run it again to s
 export async function openWorkbench(panes: Panes, book: Book, taskId: string): Promise<void> {
   const workbench = new Workbench(panes, book, taskOf(book, taskId), await openWorkspace());
   await workbench.showLastGrading();
+  if (takeVisitToSolution()) workbench.returnToHints();
   await workbench.reportCrash();
 }
 
@@ -75,6 +77,7 @@ class Workbench {
       panes.show('code');
       this.#editor.goToLine(line);
     };
+    const hints = new HintPanel(task, workspace, book.allowsReveal === true);
     this.#panel = new ResultPanel(panes.element('result'), task, {
       goToLine,
       showExcerpt: (excerpt) => {
@@ -84,7 +87,8 @@ class Workbench {
         panes.show('code');
         this.#showPath(path, this.#shown?.source);
       },
-      showHints: (element, result) => void showHints(element, result, task, workspace, book.allowsReveal === true),
+      openHints: (element, result) => void hints.open(element, result),
+      showTakenHints: (element, result) => void hints.showTaken(element, result),
       watchFailure: (testIndex) => {
         panes.show('cluster');
         if (this.#shown) this.#cluster.showFailure(this.#shown, testIndex);
@@ -140,6 +144,12 @@ class Workbench {
       // The stored result is damaged. The next grading replaces it.
     }
     if (!this.#panel.isRunning) this.#showPoints();
+  }
+
+  returnToHints(): void {
+    if (this.#currentRun) return;
+    this.#panes.show('result');
+    this.#panel.openHints();
   }
 
   async reportCrash(): Promise<void> {
