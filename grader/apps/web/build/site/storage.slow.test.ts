@@ -185,6 +185,26 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     expect(await editorText(page)).toBe('// <b>graded</b>');
   });
 
+  test('a graded version stays as it is when replaced, and is said to be in the editor only while it is', async () => {
+    const page = await open(`one/${PAGE}`);
+    const row = page.locator('.history-panel summary', { hasText: 'points' });
+    const status = () => page.locator('.versions-status').textContent();
+    await write(page, CODE);
+    await grade(page);
+    const graded = await row.innerHTML();
+    await click(page, 'Reset');
+    await click(page, 'Versions');
+    await row.click();
+    await click(page, 'Restore this version');
+    expect(await status()).toContain('is now in the editor');
+    await page.keyboard.press('Escape');
+    await write(page, '// replaced');
+    expect(await status()).toBe('');
+    await page.reload();
+    await click(page, 'Versions');
+    expect(await row.innerHTML()).toBe(graded);
+  });
+
   test('a tab follows another, and simultaneous edits keep both texts', async () => {
     const profile = await newProfile();
     await profile.addInitScript(

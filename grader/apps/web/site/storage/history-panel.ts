@@ -27,9 +27,14 @@ export function createHistoryPanel(workspace: Workspace, task: Task): HTMLElemen
   /** By text. Rows are reused, so that an update keeps the open previews and the focus. */
   const rows = new Map<string, VersionRow>();
 
+  let restored: Version | undefined;
+  const showRestored = (version: Version | undefined): void => {
+    restored = version;
+    status.textContent = version ? `The version of ${timeOf(version)} is now in the editor.` : '';
+  };
   const restore = (version: Version): void => {
     workspace.restoreVersion({ ...version, file: task.manifest.file });
-    status.textContent = `The version of ${timeOf(version)} is now in the editor.`;
+    showRestored(version);
   };
 
   let latestUpdate = 0;
@@ -37,6 +42,9 @@ export function createHistoryPanel(workspace: Workspace, task: Task): HTMLElemen
     const thisUpdate = (latestUpdate += 1);
     const versions = await workspace.versions(task.id);
     if (thisUpdate !== latestUpdate) return;
+    // Grading the restored text gives it a new time.
+    if (!versions.some(({ text, savedAt }) => text === restored?.text && savedAt === restored.savedAt))
+      showRestored(undefined);
     help.textContent =
       versions.length === 0
         ? 'There are no versions yet. Your code is kept here when you grade it, every two minutes while you type, and before a large deletion, reset, restore or import.'
@@ -55,7 +63,9 @@ export function createHistoryPanel(workspace: Workspace, task: Task): HTMLElemen
   };
 
   workspace.subscribe((change) => {
-    if (change.kind === 'versions' && change.taskId === task.id) void update();
+    if (!('taskId' in change) || change.taskId !== task.id) return;
+    if (change.kind === 'versions') void update();
+    if (change.kind === 'edit' || change.kind === 'source') showRestored(undefined);
   });
   void update();
   return html('div', { class: 'history-panel' }, [help, status, list]);

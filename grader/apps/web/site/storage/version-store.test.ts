@@ -45,8 +45,18 @@ test.each(['graded', 'deletion', 'backup'] as const)('a %s version never becomes
   expect(mergeVersions(versionAt(5), versionAt(0, reason)).reason).toBe(reason);
 });
 
-test('a later deletion keeps the score of the same text', () => {
-  const score = { points: 7, maxPoints: 20 };
-  const merged = mergeVersions({ ...versionAt(0, 'graded'), score }, versionAt(5, 'deletion'));
-  expect(merged).toEqual({ ...versionAt(5, 'deletion'), score });
+const score = { points: 7, maxPoints: 20 };
+
+test.each(['deletion', 'reset', 'restore', 'import', 'conflict'] as const)(
+  'a graded version keeps its label, time and score after a later %s',
+  (reason) => {
+    const graded = { ...versionAt(0, 'graded'), score };
+    expect(mergeVersions(graded, versionAt(5, reason))).toEqual(graded);
+    expect(mergeVersions(versionAt(5, reason), graded)).toEqual(graded);
+  },
+);
+
+test('grading a text again gives it the new time, and keeps its score if there is no new one', () => {
+  const merged = mergeVersions({ ...versionAt(0, 'graded'), score }, versionAt(5, 'graded'));
+  expect(merged).toEqual({ ...versionAt(5, 'graded'), score });
 });

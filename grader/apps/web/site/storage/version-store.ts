@@ -120,17 +120,20 @@ const RETENTION = [
   { intervalMs: 24 * HOUR_MS, count: 10 },
 ] as const;
 
-/** A reason never replaces one of a higher rank, so a text that was kept for good can't become one that expires. */
+/**
+ * A reason never replaces one of a higher rank. So a text that was kept for good can't become one that expires, and a
+ * graded text keeps the time of its grading.
+ */
 const RANKS: Readonly<Record<Version['reason'], number>> = {
   periodic: 0,
   backup: 1,
   recovered: 1,
-  graded: 2,
   reset: 2,
   restore: 2,
   import: 2,
   conflict: 2,
   deletion: 2,
+  graded: 3,
 };
 
 /** Merges two versions of one text. The higher rank counts, and then the later time. A score is never forgotten. */
