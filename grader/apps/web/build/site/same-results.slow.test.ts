@@ -85,7 +85,10 @@ async function terminalResult(task: string, sources: Record<string, string>, see
 async function expectSameResult(inBrowser: Grade, task: string, sources: Record<string, string>, seeds?: number) {
   const expected = await terminalResult(task, sources, seeds);
   const result = await inBrowser(task, sources, seeds);
-  expect(result).toEqual(expected);
+  // The site's messages name the file without its folder.
+  const { problem } = expected;
+  const message = problem?.message.replace(`tasks/${task}/`, '');
+  expect(result).toEqual({ ...expected, ...(problem && { problem: { ...problem, message } }) });
   return result;
 }
 

@@ -125,6 +125,45 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(problems).toEqual([]);
   });
 
+  test("keeps each failure's hints, through another mistake and a visit to the solution", async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    const taken = () => expect.poll(() => page.locator('.hints h3:visible').count());
+    const faulty = edited('  void ctx.persist();\n}', '}');
+    await grade(page, faulty);
+    await click(page, 'Hint');
+    await click(page, 'Next hint');
+    await grade(page, startingWith('throw new Error("another mistake");'));
+    await click(page, 'Hint');
+    await taken().toBe(1);
+    await grade(page, faulty);
+    await taken().toBe(2);
+    await expectHeadlineInView(page);
+
+    for (const goBack of [() => page.goBack(), () => page.getByRole('link', { name: /^Back to/ }).click()]) {
+      await page.getByRole('link', { name: 'See the solution' }).click();
+      await page.waitForURL(/solutions/);
+      await goBack();
+      await taken().toBe(2);
+    }
+    await page.reload();
+    await page.locator('.hints h3').first().waitFor({ state: 'attached' });
+    expect(await visiblePanes(page)).toEqual(['Lesson', 'Code']);
+    expect(problems).toEqual([]);
+  });
+
+  test('names the file without folders, in a compile error, a type error and a printed stack', async () => {
+    const { page } = await openSitePage(site, PATH, { viewport });
+    await grade(page, startingWith('if ('));
+    expect(await text(page, '.result .notice.bad')).toMatch(/^log-replication\.ts:\d+(:\d+)? does not compile/);
+    const statement = `console.log(new Error().stack); (null as unknown as typeof import('#harness')).absent();`;
+    const source = startingWith(statement);
+    const line = source.split('\n').findIndex((one) => one.includes(statement)) + 1;
+    await grade(page, source);
+    const shown = await page.locator('.result').textContent();
+    expect(shown).toContain(`becomeLeader (log-replication.ts:${line}:`);
+    expect(shown).not.toMatch(/blob:|tasks\/|workbook\//);
+  });
+
   test('says that a stored result is of an earlier version, and points at no line', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     await grade(page, edited('  void ctx.persist();\n}', '}'));

@@ -5,7 +5,7 @@ import { tooDeepResult } from '../../../../grading/runner/compile/too-deep.ts';
 import type { PartCompiler } from '../../../../grading/runner/parent/prepare-job.ts';
 import { missingFeatureError } from '../../features/browser-support.ts';
 import { assetUrl, fetchPackedJson } from '../assets.ts';
-import { WORKBOOK_ROOT, starterOf, type Sources, type Book } from '../book.ts';
+import { starterOf, type Sources, type Book } from '../book.ts';
 import { hasStubs } from '../language/client.ts';
 import { ReplaceableWorker } from '../replaceable-worker.ts';
 import { COMPILER_WORKER, HARNESS_FILE, SHARED_MODULES, moduleUrl, type SharedModules } from './asset-names.ts';
@@ -40,13 +40,15 @@ export function abandonOtherSources(sources: Sources): void {
 async function compileInWorker(task: Task, source: string, form: CompiledForm): Promise<CompiledSource> {
   const [{ harnessNames }] = await Promise.all([loadSharedModules(), startCompiler()]);
   const harness = { file: HARNESS_FILE, names: harnessNames };
-  const target = { root: WORKBOOK_ROOT, task, form, harness, isForBrowser: true } as const;
+  // Messages name the file relative to `root`, and the site has no folders.
+  const root = task.folder;
+  const target = { root, task, form, harness, isForBrowser: true } as const;
   try {
     return await compiler.ask(source, (api) => api.compileSource(target, source));
   } catch (error) {
     compiler.restart();
     if (!isStackOverflow(error)) throw error;
-    return tooDeepResult(WORKBOOK_ROOT, task);
+    return tooDeepResult(root, task);
   }
 }
 

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import type { LoadedModule } from '../../../../harness/protocol/node-factory.ts';
 import {
   parseSourceMap,
@@ -68,6 +69,14 @@ export class ModuleLoader {
         const found = this.#sourcePosition(blobUrl, line, column);
         return found ? `${decodeURI(found.source)}:${found.line}:${found.column + 1}` : position;
       });
+  }
+
+  /** Rewrites the positions of any stack trace in a text for the learner, such as an `error.stack` that was printed. */
+  withReadablePositions(text: string): string {
+    return text.replace(BLOB_POSITION, (_, blobUrl: string, line: string, column: string) => {
+      const found = this.#sourcePosition(blobUrl, line, column);
+      return found ? `${basename(decodeURI(found.source))}:${found.line}:${found.column + 1}` : 'the grader';
+    });
   }
 
   /** Returns the innermost position of a stack trace that lies in a learner's file. Only those have source maps. */

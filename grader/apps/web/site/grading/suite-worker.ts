@@ -21,8 +21,6 @@ import { messageOf } from '../../../../base/text/message-of.ts';
 /** Entry point of the web worker that runs one job's suites. */
 
 const post = self.postMessage.bind(self);
-/** JSON, as in a pipe: a line may hold values that can't be cloned. */
-const send = (line: ChildLine): void => post(JSON.stringify(line));
 const loader = new ModuleLoader();
 const commandListeners = new Set<(command: string) => void>();
 /** Commands that arrived while the suites were loading. */
@@ -37,6 +35,14 @@ const commands: CommandSource = {
   poll: () => [],
 };
 const gate = new StartGate(commands, () => send({ kind: 'preloaded' }));
+
+/** Sends JSON, as in a pipe: a line may hold values that can't be cloned. */
+function send(line: ChildLine): void {
+  const json = JSON.stringify(line);
+  const rewrite = (_: string, value: unknown): unknown =>
+    typeof value === 'string' ? loader.withReadablePositions(value) : value;
+  post(json.includes('blob:') ? JSON.stringify(line, rewrite) : json);
+}
 
 async function runJob(job: Job): Promise<void> {
   const tests: CollectedTest[] = [];

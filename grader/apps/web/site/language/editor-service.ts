@@ -4,6 +4,7 @@ import { findLintWarnings } from '../../../../grading/diagnosis/syntax/lint/find
 import { ADDITIONS_FILE, LIBRARY } from '../../../../grading/diagnosis/syntax/type-errors.ts';
 import { nodesIn } from '../../../../grading/diagnosis/syntax/value-sources.ts';
 import { findMissingBrace } from '../../../../base/source/find-missing-brace.ts';
+import { withoutFolders } from '../without-folders.ts';
 import type { SourceText, WorkbookTypes } from './language-data.ts';
 
 /** Positions are offsets in the source. */
@@ -64,7 +65,7 @@ export function createEditorService(types: WorkbookTypes): EditorService {
       const warnings = syntactic.length > 0 ? braceErrors(file.source) : lintErrors(service, file.path, semantic);
       const errors = [...syntactic, ...semantic].map(({ start = 0, length = 0, messageText }) => ({
         ...spanOf({ start, length }),
-        message: ts.flattenDiagnosticMessageText(messageText, '\n'),
+        message: withoutFolders(ts.flattenDiagnosticMessageText(messageText, '\n')),
       }));
       return [...warnings, ...errors].slice(0, ERRORS_MAX);
     },
@@ -182,7 +183,10 @@ function describe({
     ...tags.map(({ name, text }) => `@${name} ${ts.displayPartsToString(text)}`),
   ];
   return {
-    signature: ts.displayPartsToString(displayParts).replace(/^\(alias\) |\n(import|export) [\w$]+$/g, ''),
+    signature: withoutFolders(ts.displayPartsToString(displayParts)).replace(
+      /^\(alias\) |\n(import|export) [\w$]+$/g,
+      '',
+    ),
     documentation: paragraphs.join('\n\n').trim(),
   };
 }

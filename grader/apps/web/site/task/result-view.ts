@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { escapeText } from '../../../../base/text/escape.ts';
 import { counterexampleOf, failedTestsOf } from '../../../../grading/results/counterexample.ts';
 import { explainingSlipOf } from '../../../../grading/results/likely-mistake.ts';
@@ -20,6 +21,7 @@ import { relevantTypeErrorViews, type TypeErrorView } from '../../../../learning
 import { failuresFirst, taskView, type TaskView, type TestView } from '../../../../learning/report/views/view.ts';
 import type { Excerpt } from '../editor/shown-values.ts';
 import type { LineMark } from '../editor/suspect-lines.ts';
+import { withoutFolders } from '../without-folders.ts';
 import { sitePointers } from './site-pointers.ts';
 import { stepMarksOf, type StepMark } from './step-marks.ts';
 
@@ -77,8 +79,7 @@ export interface ResultContext {
 
 export function resultView(graded: TaskResult, context: ResultContext): ResultView {
   const { task, solved = null, graderError, hasWalkthrough = false } = context;
-  // The page shows one file, so its name needs no folder.
-  const result = { ...withWithheldPoints(graded, task), file: task.manifest.file };
+  const result = withFileNames(withWithheldPoints(graded, task), task);
   const view = drawnTask(taskView(result, task.folder, sitePointers));
   const isPlayable = playableTasks().includes(task.id);
   const results = listTests(view, result, isPlayable);
@@ -107,6 +108,18 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     excerpt: excerptOf(view),
   };
   return { ...page, announcement: announcementOf(page) };
+}
+
+/** The site has no folders. So every file, also a capstone's earlier part, counts as lying in the task's folder. */
+function withFileNames(result: TaskResult, { folder, manifest }: Task): TaskResult {
+  const tests = result.tests.map((test) => {
+    if (!test.failure?.location) return test;
+    const { location } = test.failure;
+    const file = `${folder}/${basename(location.file)}`;
+    return { ...test, failure: { ...test.failure, location: { ...location, file } } };
+  });
+  const typeErrors = result.typeErrors?.map((error) => ({ ...error, message: withoutFolders(error.message) }));
+  return { ...result, file: manifest.file, tests, ...(typeErrors && { typeErrors }) };
 }
 
 function unwrittenRemark(result: TaskResult): string {
