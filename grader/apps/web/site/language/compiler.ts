@@ -2,3 +2,4 @@
 export { createEditorService } from './editor-service.ts';
 export { typeCheck } from './type-check.ts';
 export { inspectSource } from '../../../../grading/workbook/inspect-source.ts';
+export { compareFunctions } from '../../../../learning/study/compare-functions.ts';

@@ -36,6 +36,8 @@ const worker = {
   typeCheck: async (file: SourceText) => (await compiler()).typeCheck(file),
   isStarter: async (source: string) => (await import('./compiler.ts')).inspectSource(source).isStarter,
   hasStubs: async (source: string) => (await import('./compiler.ts')).inspectSource(source).hasStubs,
+  compareFunctions: async (solution: string, source: string) =>
+    (await import('./compiler.ts')).compareFunctions(solution, source),
 
   /** Without a source, this uses only the evidence from the run and doesn't need TypeScript. */
   diagnose: async (result: TaskResult, source?: string): Promise<TaskResult> => {
