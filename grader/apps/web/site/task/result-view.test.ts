@@ -39,7 +39,7 @@ test("names an earlier part's file and a module's type without folders", () => {
   const location = { file: '/workbook/tasks/task-03-commitment/commitment.ts', line: 19, column: 3 };
   const message = 'Property `x` does not exist on type `typeof import("/workbook/grader/api/harness")`.';
   const result = failingWith({ summary: 'The code threw', location });
-  const shown = JSON.stringify(viewOf({ ...result, typeErrors: [{ line: 1, column: 1, message }] }));
+  const shown = JSON.stringify(viewOf({ ...result, typeErrors: [{ line: 1, message }] }));
   expect(shown).toContain('"commitment.ts:19:3"');
   expect(shown).toContain(String.raw`import(\"harness\")`);
   expect(shown).not.toContain('task-03-commitment/');
