@@ -127,6 +127,14 @@ describe('a trap that fails as the simple version does', () => {
     expect(standingOfResult(attempted).steps[3]).toMatchObject({ mark: '!', status: 'failing, perhaps as planned' });
   });
 
+  test.each([{}, { mayBeAttempted: true } as const])('leaves the mistake to the hints, with %o', async (fields) => {
+    const diagnoses = [{ mistake: 'TRAP', title: 'the answer', signals: [] }];
+    const result: TaskResult = { ...planned, ...fields, diagnoses };
+    for (const text of await reportsOf(result)) expect(text).not.toContain('the answer');
+    // The site's Result panel renders this view.
+    expect(taskView(result, '/book').diagnoses).toEqual([]);
+  });
+
   test('still shows a type error whose code ran', () => {
     const typeErrors = [{ line: 22, message: 'No such field.', hasRun: true }];
     expect(screenOf({ ...planned, typeErrors })).toMatch(

@@ -88,6 +88,11 @@ test('only a planned failure, whose screen has no rule, gets the rule in its hin
   expect(JSON.stringify(sequenceFor(compared, { isPlannedFailure: true, mayBeAttempted: true }))).not.toContain('§5.2');
 });
 
+test('names the mistake of a failure that is only perhaps planned, because no report does', () => {
+  const { hints } = sequenceFor(compared, { ...named, isPlannedFailure: true, mayBeAttempted: true });
+  expect(hints[0]?.paragraphs[0]).toMatch(/^Most likely: /);
+});
+
 test('a named mistake has the rule and one fix, and no question, which its name has answered', () => {
   const sequence = sequenceFor(compared, named);
   expect(sequence.hints.map(({ paragraphs }) => paragraphs)).toEqual([

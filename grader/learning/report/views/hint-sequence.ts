@@ -78,7 +78,7 @@ function hintsForMistake(
   // An example's screen has the mistake's name, the rule, and the reason for the expected value.
   const isExplained = !isWithheld && test?.failure.kind === 'row' && citationOf(test) !== undefined;
   const explanation = [
-    isWithheld && `${TEXT.mostLikely}: ${title}.`,
+    result.isPlannedFailure && `${TEXT.mostLikely}: ${title}.`,
     test && describeComparison(test.failure, result.isPlannedFailure),
     !isExplained && rule,
   ].filter((text) => typeof text === 'string');

@@ -212,7 +212,8 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     cause: hasResults && cause ? causeView(cause) : null,
     counterexample: counterexample && planned ? { ...counterexample, rule: '' } : counterexample,
     featuredRun: hasResults ? indexOfFeaturedRun(task) : null,
-    diagnoses: hasResults ? namedMistakes(task).map(diagnosisView) : [],
+    // The mistake's name would answer the lesson's question, even if the step may have been attempted.
+    diagnoses: hasResults && !planned ? namedMistakes(task).map(diagnosisView) : [],
     scorecard: scorecardView(task),
     next: planned ? plannedNextView(task, planned) : hasResults ? nextView(task, root) : null,
   };
