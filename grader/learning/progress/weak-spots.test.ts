@@ -45,8 +45,9 @@ test('records only the most likely mistake, and only once', () => {
   expect(withDiagnosedMistakes(records, diagnosed, new Date(1))).toBe(records);
 });
 
-test('keeps only the latest answers', () => {
-  expect(answered('+-'.repeat(50))).toEqual(answered('+-+-+-', 94));
+test('keeps the latest 300 answers of a lesson', () => {
+  expect(answered(`++${'+-'.repeat(150)}`)).toEqual(answered('+-'.repeat(150), 2));
+  expect(Object.values(answered('+-'.repeat(150)))[0]?.answers).toHaveLength(300);
 });
 
 test('merges two histories into the same one in either order, and only once', () => {

@@ -7,8 +7,11 @@ import { likelyMistakeId } from '../../grading/results/likely-mistake.ts';
 import { hasPlannedMistake } from '../../grading/results/planned-failure.ts';
 import { recordOf, typeGuard } from '../../base/schema.ts';
 
-/** How many right and how many wrong quiz answers are kept for each card. */
-const ANSWERS_KEPT = 3;
+/** For each lesson. It keeps `practice.json` within the size that an import accepts. */
+export const ANSWERS_KEPT = 300;
+
+/** Only this many right and this many wrong answers on a card count towards a weak spot. */
+const RECENT_ANSWERS = 3;
 
 export interface QuizOutcome {
   /** A task's full id, or `production`. */
@@ -34,7 +37,7 @@ export interface LessonPractice {
   readonly mistakes: Times;
   /** Every mistake and slip that a report has called most likely. Unlike `mistakes`, these are kept. */
   readonly named?: Readonly<Record<string, NamedRecord>>;
-  /** When each card was last rated "again". */
+  /** When each card was last rated "again", from before a review stored its ratings. */
   readonly forgotten: Times;
 }
 
@@ -140,18 +143,19 @@ export function mergePractice(own: PracticeRecords, added: PracticeRecords): Pra
 }
 
 function latestAnswers(answers: readonly QuizAnswer[]): readonly QuizAnswer[] {
-  const unique = new Map(answers.map((one) => [`${one.at} ${one.card} ${one.isCorrect}`, one]));
-  const counts = new Map<string, number>();
-  return [...unique.values()]
-    .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
-    .reverse()
-    .filter(({ card, isCorrect }) => {
-      const key = `${card} ${isCorrect}`;
-      const count = (counts.get(key) ?? 0) + 1;
-      counts.set(key, count);
-      return count <= ANSWERS_KEPT;
-    })
-    .reverse();
+  const unique = new Map(answers.map((one) => [answerKey(one), one]));
+  return [...unique.values()].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).slice(-ANSWERS_KEPT);
+}
+
+/** Identifies an answer within its lesson. */
+export function answerKey({ at, card, isCorrect }: QuizAnswer): string {
+  return `${at} ${card} ${isCorrect}`;
+}
+
+function recentAnswers(answers: readonly QuizAnswer[]): readonly QuizAnswer[] {
+  const alike = Map.groupBy(answers, ({ card, isCorrect }) => `${card} ${isCorrect}`);
+  const recent = new Set([...alike.values()].flatMap((group) => group.slice(-RECENT_ANSWERS)));
+  return answers.filter((answer) => recent.has(answer));
 }
 
 function mergeTimes(known: Times, added: Times, replaces: (time: string, knownTime: string) => boolean): Times {
@@ -162,10 +166,10 @@ function mergeTimes(known: Times, added: Times, replaces: (time: string, knownTi
   return { ...known, ...Object.fromEntries(changes) };
 }
 
-/** Returns the wrong answers that remain when each right answer cancels the oldest earlier one on its card. */
+/** Returns the recent wrong answers that remain when each right answer cancels the oldest earlier one on its card. */
 export function openWrongAnswers({ answers }: LessonPractice): readonly QuizAnswer[] {
   const open: QuizAnswer[] = [];
-  for (const answer of answers) {
+  for (const answer of recentAnswers(answers)) {
     const oldest = open.findIndex(({ card }) => card === answer.card);
     if (!answer.isCorrect) open.push(answer);
     else if (oldest >= 0) open.splice(oldest, 1);

@@ -5,12 +5,12 @@ import {
   schedulerMonotonicIntervalMiddleware,
 } from 'ts-fsrs/middlewares';
 import { FSRS6_DEFAULT_WEIGHTS, FSRS6Model } from 'ts-fsrs/models/fsrs-6';
-import type { Review, ReviewScheduler } from './review.ts';
+import { RATINGS_KEPT, ratingsOf, type Review, type ReviewScheduler } from './review.ts';
 
 const ratings = { again: Rating.Again, hard: Rating.Hard, good: Rating.Good, easy: Rating.Easy } as const;
 const states = { learning: State.Learning, review: State.Review, relearning: State.Relearning } as const;
 
-// Stored reviews hold FSRS-6's memory state. Another model would need each question's past answers, which aren't stored.
+// Stored reviews hold FSRS-6's memory state. Another model would need each question's past answers, and older reviews lack them.
 // The library's `DefaultScheduler` would add all its models to the site's bundle.
 const definition = defineScheduler({ model: FSRS6Model, chrono: dateChrono }).use(
   schedulerDesiredRetentionMiddleware,
@@ -50,6 +50,7 @@ export function createFsrsScheduler(): ReviewScheduler {
       difficulty: card.difficulty,
       times: (review?.times ?? 0) + 1,
       lapses: (review?.lapses ?? 0) + (isLapse ? 1 : 0),
+      ratings: [...ratingsOf(review), { at: now.toISOString(), grade }].slice(-RATINGS_KEPT),
     };
   };
 }

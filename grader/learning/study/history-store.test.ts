@@ -115,7 +115,7 @@ test('opens a file of version 1.4.0 unchanged, and continues its schedules as th
 
   const schedule = createFsrsScheduler();
   const asked = '2027-01-08T10:00:00.000Z';
-  expect(reviews.map((each) => schedule(each, 'good', new Date(asked)))).toEqual([
+  expect(reviews.map((each) => schedule(each, 'good', new Date(asked)))).toMatchObject([
     {
       asked,
       'due': '2027-01-08T10:10:00.000Z',

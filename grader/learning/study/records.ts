@@ -5,7 +5,7 @@ import { isTaskProgress } from '../progress/scores.ts';
 import { getOwn, parseTaskRecords, type ByTask } from '../progress/task-records.ts';
 import { isLessonPractice, mergePractice, type LessonPractice } from '../progress/weak-spots.ts';
 import type { TaskProgress } from '../../grading/results/model.ts';
-import { isReviewsOfTask, type ReviewsOfTask } from './review.ts';
+import { isReviewsOfTask, mergeReview, type ReviewsOfTask } from './review.ts';
 
 /** The type of a task's entry in each `.grade/<name>.json`. */
 export interface RecordEntries {
@@ -22,10 +22,19 @@ export type Records = { readonly [Name in RecordName]: ByTask<RecordEntries[Name
 const LOADERS: { readonly [Name in RecordName]: (text: string) => ByTask<RecordEntries[Name]> | null } = {
   progress: (text) => parseTaskRecords(text, isTaskProgress),
   hints: loadHintRecords,
-  interview: (text) => parseTaskRecords(text, isReviewsOfTask),
+  // A page looks up the questions' reviews one by one, and each lookup loads them all.
+  interview: rememberLast((text) => parseTaskRecords(text, isReviewsOfTask)),
   puzzles: (text) => parseTaskRecords(text, isPuzzleScores),
   practice: (text) => parseTaskRecords(text, isLessonPractice),
 };
+
+function rememberLast<T>(load: (text: string) => T): (text: string) => T {
+  let last: { readonly text: string; readonly value: T } | undefined;
+  return (text) => {
+    if (last?.text !== text) last = { text, value: load(text) };
+    return last.value;
+  };
+}
 
 export const RECORD_NAMES = Object.keys(LOADERS) as readonly RecordName[];
 
@@ -46,7 +55,7 @@ export function collectRecords(read: <Name extends RecordName>(name: Name) => By
 
 type Merge<Entry> = (own: ByTask<Entry>, imported: ByTask<Entry>, files: ByTask<CurrentFile>) => ByTask<Entry>;
 
-/** An import keeps the best scores, the latest review of each question, both practice histories and the own hint levels. */
+/** An import keeps the best scores, each question's latest schedule, both practice histories and the own hint levels. */
 export const RECORD_MERGES: { readonly [Name in RecordName]: Merge<RecordEntries[Name]> } = {
   progress: mergedProgress,
   hints: (own, imported) => ({ ...imported, ...own }),
@@ -63,8 +72,10 @@ function mergeReviews(own: ByTask<ReviewsOfTask>, imported: ByTask<ReviewsOfTask
   let merged = own;
   for (const [task, reviews] of Object.entries(imported)) {
     const known = getOwn(own, task);
-    const later = Object.entries(reviews).filter(([slug, { asked }]) => asked > (getOwn(known, slug)?.asked ?? ''));
-    merged = { ...merged, [task]: { ...known, ...Object.fromEntries(later) } };
+    const added = Object.entries(reviews).map(
+      ([slug, review]) => [slug, mergeReview(getOwn(known, slug) ?? review, review)] as const,
+    );
+    merged = { ...merged, [task]: { ...known, ...Object.fromEntries(added) } };
   }
   return merged;
 }

@@ -21,6 +21,36 @@ export interface Review {
   /** How often the question was asked (`times`) and forgotten (`lapses`). */
   readonly times: number;
   readonly lapses: number;
+  /** Oldest first. Read them with `ratingsOf`, because releases up to 1.4.0 stored none. */
+  readonly ratings?: readonly Rating[];
+}
+
+export interface Rating {
+  readonly at: string;
+  /** Unknown for a rating from a release that stored only its time. */
+  readonly grade?: Grade;
+}
+
+/** Keeps `interview.json` within the size that an import accepts. */
+export const RATINGS_KEPT = 30;
+
+export function ratingsOf(review: Review | undefined): readonly Rating[] {
+  return review ? (review.ratings ?? [{ at: review.asked }]) : [];
+}
+
+/** Keeps the later schedule and the ratings of both. Merging the same review again changes nothing. */
+export function mergeReview(own: Review, imported: Review): Review {
+  const later = imported.asked > own.asked ? imported : own;
+  if (!own.ratings && !imported.ratings) return later;
+  const byTime = Map.groupBy([...ratingsOf(own), ...ratingsOf(imported)], ({ at }) => Date.parse(at));
+  const ratings = [...byTime]
+    .sort(([a], [b]) => a - b)
+    .flatMap(([, copies]) => copies.find(({ grade }) => grade) ?? copies.slice(0, 1));
+  return {
+    ...later,
+    times: Math.max(own.times, imported.times, ratings.length),
+    ratings: ratings.slice(-RATINGS_KEPT),
+  };
 }
 
 /** Keyed by question slug. */
@@ -53,6 +83,7 @@ const storedReview = v.object({
   difficulty: v.pipe(v.number(), v.minValue(1), v.maxValue(10)),
   times: integerFrom(0),
   lapses: integerFrom(0),
+  ratings: v.exactOptional(v.array(v.object({ at: date, grade: v.exactOptional(v.picklist(grades)) }))),
 });
 
 export const isReviewsOfTask = typeGuard<ReviewsOfTask>(recordOf(storedReview));

@@ -1,10 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  withDiagnosedMistakes,
-  withForgottenCard,
-  withQuizOutcome,
-  type PracticeRecords,
-} from '../progress/weak-spots.ts';
+import { withDiagnosedMistakes, withQuizOutcome, type PracticeRecords } from '../progress/weak-spots.ts';
 import { fakeQuestion } from '../../testing/fake-question.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { createFsrsScheduler } from './fsrs-schedule.ts';
@@ -28,7 +23,6 @@ function historyAfter(events: string): StudyHistory {
     const now = new Date(minutes * 60_000);
     const grade = grades.find((one) => one === kind);
     if (grade) reviews.set(id, schedule(reviews.get(id), grade, now));
-    if (kind === 'again') practice = withForgottenCard(practice, id, id, now);
     if (kind === 'right' || kind === 'wrong')
       practice = withQuizOutcome(practice, { lesson: id, card: id, isCorrect: kind === 'right' }, now);
     if (kind === 'bug') practice = withDiagnosedMistakes(practice, [{ ...steppedResult('-', mistake), task: id }], now);
@@ -70,8 +64,25 @@ test('names the three weakest lessons with their evidence', () => {
   );
 });
 
+function withoutRatings({ reviewOf }: StudyHistory, practice: PracticeRecords): StudyHistory {
+  return {
+    practice,
+    reviewOf: (question) => {
+      const review = reviewOf(question);
+      if (!review) return undefined;
+      const { ratings: _ratings, ...older } = review;
+      return older;
+    },
+  };
+}
+
+test('finds a forgotten question in a practice history that predates the ratings', () => {
+  const practice = { a: { answers: [], mistakes: {}, forgotten: { a: new Date(60_000).toISOString() } } };
+  expect(describeWeakestTopics(questions, withoutRatings(historyAfter('again a, good a'), practice))).toContain('“a”');
+});
+
 test('finds a forgotten question in a schedule that predates the practice history', () => {
-  const history = { ...historyAfter('easy a, sleep, again a'), practice: {} };
+  const history = withoutRatings(historyAfter('easy a, sleep, again a'), {});
   expect(describeWeakestTopics(questions, history)).toBe('Your weakest topic is “a” (a forgotten answer).');
 });
 

@@ -7,6 +7,7 @@ import { explainsMistake } from './explains-mistake.ts';
 import { isReviewedSince, type StudyHistory } from './history.ts';
 import { listLessons, type Lesson } from './lesson.ts';
 import type { Question } from './questions.ts';
+import { ratingsOf } from './review.ts';
 
 const TOPICS_NAMED = 3;
 
@@ -14,7 +15,7 @@ const TOPICS_NAMED = 3;
 const RELEARNING_MS = 60 * 60 * 1000;
 
 /** The evidence against a lesson that no later right answer has cleared. */
-interface Weakness {
+export interface Weakness {
   readonly lesson: Lesson;
   readonly wrongAnswers: number;
   readonly mistakes: number;
@@ -23,17 +24,23 @@ interface Weakness {
 
 /** Returns a sentence that names the weakest lessons, or null if none is weak. Pass all of the workbook's questions. */
 export function describeWeakestTopics(questions: readonly Question[], history: StudyHistory): string | null {
-  const weightOf = ({ wrongAnswers, mistakes, forgotten }: Weakness): number => wrongAnswers + mistakes + forgotten;
-  const weakest = listLessons(questions)
-    .map((lesson) => weaknessOf(lesson, questions, history))
-    .filter((weakness) => weightOf(weakness) > 0)
-    .sort((a, b) => weightOf(b) - weightOf(a))
-    .slice(0, TOPICS_NAMED);
+  const weakest = rankWeaknesses(questions, history).slice(0, TOPICS_NAMED);
+  const describeWeakness = (one: Weakness): string => `“${escapeText(one.lesson.title)}” (${describeEvidence(one)})`;
   if (weakest.length === 0) return null;
   return `Your weakest ${weakest.length === 1 ? 'topic is' : 'topics are'} ${formatList(weakest.map(describeWeakness))}.`;
 }
 
-function describeWeakness({ lesson, wrongAnswers, mistakes, forgotten }: Weakness): string {
+/** Returns the weak lessons, the weakest first. Pass all of the workbook's questions. */
+export function rankWeaknesses(questions: readonly Question[], history: StudyHistory): readonly Weakness[] {
+  const weightOf = ({ wrongAnswers, mistakes, forgotten }: Weakness): number => wrongAnswers + mistakes + forgotten;
+  return listLessons(questions)
+    .map((lesson) => weaknessOf(lesson, questions, history))
+    .filter((weakness) => weightOf(weakness) > 0)
+    .sort((a, b) => weightOf(b) - weightOf(a));
+}
+
+/** Such as `wrong quiz answers, a forgotten answer`. */
+export function describeEvidence({ wrongAnswers, mistakes, forgotten }: Weakness): string {
   const phrase = (count: number, one: string, many: string): string[] =>
     count === 0 ? [] : [count === 1 ? one : many];
   const evidence = [
@@ -41,7 +48,7 @@ function describeWeakness({ lesson, wrongAnswers, mistakes, forgotten }: Weaknes
     ...phrase(mistakes, 'a mistake in your code', 'mistakes in your code'),
     ...phrase(forgotten, 'a forgotten answer', 'forgotten answers'),
   ];
-  return `“${escapeText(lesson.title)}” (${evidence.join(', ')})`;
+  return evidence.join(', ');
 }
 
 function weaknessOf(lesson: Lesson, questions: readonly Question[], history: StudyHistory): Weakness {
@@ -83,6 +90,12 @@ function isRecalledSince(question: Question, time: string, history: StudyHistory
 
 function isForgotten(question: Question, { reviewOf, practice }: StudyHistory): boolean {
   const review = reviewOf(question);
-  const at = getOwn(practiceOf(practice, question.lesson.id).forgotten, question.slug);
+  const at = [
+    ratingsOf(review).findLast(({ grade }) => grade === 'again')?.at,
+    getOwn(practiceOf(practice, question.lesson.id).forgotten, question.slug),
+  ]
+    .filter((time) => time !== undefined)
+    .sort()
+    .at(-1);
   return at === undefined ? review?.phase === 'relearning' : !isReviewedSince(review, at, RELEARNING_MS);
 }
