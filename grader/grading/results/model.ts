@@ -11,7 +11,7 @@ export interface TaskManifest {
   readonly title: string;
   /** What a learner has built by solving the task, as a noun phrase. A finished workbook's report lists these. */
   readonly product?: string;
-  /** The protocol or family under which the report and the site's home list this task. Defaults to `subtrack`. */
+  /** The protocol or family under which this task is listed. Defaults to `subtrack`. */
   readonly track?: string;
   /** The group of related tasks under which the terminal lists this one. */
   readonly subtrack: string;

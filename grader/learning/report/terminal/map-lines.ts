@@ -9,6 +9,7 @@ import {
 } from '../../progress/task-status.ts';
 import { formatTasksDone, completionText, formatScore, scoreNotes, totalScore } from '../views/progress-text.ts';
 import type { StandingSummary } from '../views/standing.ts';
+import { groupTasks } from '../views/task-groups.ts';
 import { changedLines, electiveLines } from './notice-lines.ts';
 import type { Paint, ReportOptions } from './layout/paint.ts';
 import { padTo, widthOf, wrap, wrapAfter } from './layout/wrap.ts';
@@ -44,18 +45,10 @@ export function taskMap(
   const lines = [
     `${paint.strong('The Consensus')}: ${formatTasksDone(rows, 'task')}, ${formatScore(totalScore(rows))}`,
   ];
-  for (const subtrack of new Set(rows.map(({ task }) => task.manifest.subtrack))) {
-    lines.push('', paint.strong(subtrack));
-    lines.push(
-      ...rows.filter(({ task }) => task.manifest.subtrack === subtrack).flatMap((row) => taskLines(row, rows)),
-    );
+  for (const { title, note, rows: members } of groupTasks(statuses)) {
+    lines.push('', paint.strong(title) + (note && ` (${note})`));
+    lines.push(...members.flatMap((row) => taskLines(row, rows.includes(row) ? rows : electives)));
   }
-  if (electives.length > 0)
-    lines.push(
-      '',
-      `${paint.strong('Electives')} (${TEXT.notCounted})`,
-      ...electives.flatMap((row) => taskLines(row, electives)),
-    );
   for (const { message } of broken) lines.push('', ...wrap(message, width).map(paint.bad));
   const advice = [
     ...nextLines(rows, standings, options),

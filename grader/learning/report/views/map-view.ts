@@ -12,7 +12,6 @@ import type { Task, TaskResult } from '../../../grading/results/model.ts';
 import { predatesTests } from '../../../grading/results/outdated-result.ts';
 import { escapeText } from '../../../base/text/escape.ts';
 import { formatList } from '../../../base/text/grammar.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { taskFolder, taskSubpath } from '../../../grading/workbook/task-folders.ts';
 import { isElective, shortId, taskWord } from '../../../grading/workbook/task-names.ts';
 import { headlineOf } from './failure/headline.ts';
@@ -26,8 +25,8 @@ import {
   scoreNotes,
   totalScore,
 } from './progress-text.ts';
-import { TEXT } from './shared-texts.ts';
 import { currentResult, standingOf, standingOfResult, type Standing } from './standing.ts';
+import { groupTasks, type TaskGroup } from './task-groups.ts';
 
 /** The view model of a learner's progress, for the reports and the site's home. */
 export interface MapView {
@@ -35,11 +34,11 @@ export interface MapView {
   readonly tasksDone: string;
   readonly points: string;
   /** The `groups` that count towards the total. */
-  readonly tracks: readonly TaskGroup[];
+  readonly tracks: readonly TaskGroup<TaskRow>[];
   /** How many of them are in each state, without the states that none is in. */
   readonly markCounts: readonly MarkCount[];
-  readonly groups: readonly TaskGroup[];
-  /** The current elective, or else the suggested task. */
+  readonly groups: readonly TaskGroup<TaskRow>[];
+  /** The task to work on, which the lists highlight. */
   readonly next: TaskRow | null;
   /** Shown if there is no next task. */
   readonly completion: string;
@@ -53,14 +52,6 @@ export interface MarkCount {
   readonly state: Standing['state'];
   /** Such as `3 failing`. */
   readonly text: string;
-}
-
-export interface TaskGroup<Row = TaskRow> {
-  /** A track's name. Empty in a list that has only results. */
-  readonly title: string;
-  /** Such as `not counted in the total`, or empty. */
-  readonly note: string;
-  readonly rows: readonly Row[];
 }
 
 export interface TaskRow extends Standing {
@@ -99,22 +90,19 @@ const STATUS_TEXTS: Readonly<Record<Standing['state'], string>> = {
 
 const STATES: readonly Standing['state'][] = ['solved', 'failing', 'planned', 'begun', 'not-begun'];
 
-/** `results` has the last result of any number of the tasks. */
-export function mapView(statuses: readonly TaskStatus[], results: readonly TaskResult[] = []): MapView {
+/** `results` has the last result of any number of the tasks. `chosen` replaces the suggestion of a next task. */
+export function mapView(
+  statuses: readonly TaskStatus[],
+  results: readonly TaskResult[] = [],
+  chosen?: TaskStatus,
+): MapView {
   const counted = countedStatuses(statuses);
-  const next = currentElective(statuses) ?? nextTask(statuses);
+  const next = chosen ?? currentElective(statuses) ?? nextTask(statuses);
   const rowOf = (status: TaskStatus): TaskRow => ({
     ...taskRow(status, statuses, currentResult(status, results)),
     isNext: status === next,
   });
-  const byTrack = groupBy(statuses, ({ task: { id, manifest } }) => [
-    isElective(id) ? 'Electives' : (manifest.track ?? manifest.subtrack),
-  ]);
-  const groups = Array.from(byTrack, ([track, members]) => ({
-    title: escapeText(track),
-    note: members.some((status) => counted.includes(status)) ? '' : TEXT.notCounted,
-    rows: members.map(rowOf),
-  }));
+  const groups = groupTasks(statuses).map((group) => ({ ...group, rows: group.rows.map(rowOf) }));
   const tracks = groups.filter(({ note }) => note === '');
   const changed = changedTasks(statuses);
   const outdated = groups.flatMap(({ rows }) => rows.flatMap(({ id, isOutdated }) => (isOutdated ? id : [])));

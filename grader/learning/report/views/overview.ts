@@ -7,11 +7,12 @@ import { escapeText } from '../../../base/text/escape.ts';
 import { findGuide } from '../../../grading/workbook/guides.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
 import { endingView, type EndingView } from './ending-view.ts';
-import { mapView, resultRow, type MapView, type TaskGroup, type TaskRow } from './map-view.ts';
+import { mapView, resultRow, type MapView, type TaskRow } from './map-view.ts';
 import type { NextView, SuggestedCommand } from './next-view.ts';
 import { ownMistakesView, type OwnMistakesView } from './own-mistakes.ts';
 import { regradeCommand } from './progress-text.ts';
 import { currentResult } from './standing.ts';
+import type { TaskGroup } from './task-groups.ts';
 import { taskView } from './view.ts';
 
 /** The start of the HTML and Markdown reports: how far the learner is, what is wrong, and what to do next. */
@@ -19,7 +20,7 @@ export interface Overview {
   /** Null if the report has only results. */
   readonly map: MapView | null;
   /** The workbook's tasks, and then any other results. */
-  readonly groups: readonly TaskGroup[];
+  readonly groups: readonly TaskGroup<TaskRow>[];
   /** False for a single result without progress, which needs no summary. */
   readonly hasList: boolean;
   readonly focus: Focus | null;
@@ -41,15 +42,17 @@ export function overviewOf(graded: readonly TaskResult[], workbook: Workbook, ro
   const conclusive = graded.filter(isConclusive);
   const statuses = taskStatuses(tasks, withGraded(workbook.progress, conclusive), changed);
   const results = [...conclusive, ...lastResults];
-  const map = tasks.length > 0 ? mapView(statuses, results) : null;
+  // A report on one unsolved task is about that task.
+  const onlyTask = graded.length === 1 ? graded[0]?.task : undefined;
+  const chosen = statuses.find(({ task, isDone }) => task.id === onlyTask && !isDone);
+  const map = tasks.length > 0 ? mapView(statuses, results, chosen) : null;
   const others = graded.filter(({ task }) => !tasks.some(({ id }) => id === task)).map(resultRow);
   const otherGroup = { title: map ? 'Other results' : '', note: '', rows: others };
   const groups = [...(map?.groups ?? []), ...(others.length > 0 ? [otherGroup] : [])];
   const rows = groups.flatMap((group) => group.rows);
   const failing = rows.filter(({ state }) => state === 'failing' || state === 'planned');
-  // A report on one unsolved task is about that task.
-  const only = rows.find(({ id }) => graded.length === 1 && id === shortId(graded[0]?.task ?? ''));
-  const row = only && only.state !== 'solved' ? only : map ? map.next : failing[0];
+  const unlisted = others.find(({ state }) => onlyTask !== undefined && state !== 'solved');
+  const row = unlisted ?? (map ? map.next : failing[0]);
   const status = statuses.find(({ task }) => shortId(task.id) === row?.id);
   const result = status ? currentResult(status, results) : graded.find(({ task }) => shortId(task) === row?.id);
   const hasList = map !== null || graded.length > 1;
