@@ -1,4 +1,4 @@
-// Lists the parts of the report that have all the words in the search box, best first, and opens the targets of links.
+// Lists the parts of the report that have all the words in the search box, best first. It needs folds.js.
 // Without JavaScript, the box stays hidden and everything opens by a click.
 const PARTS = '.focus, .ending, .task-list > li, .own-mistakes > li, .entry, .comparison, .term';
 const BLOCKS =
@@ -134,10 +134,6 @@ function clearSearch() {
   search();
 }
 
-function unfold(element) {
-  for (let fold = element.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true;
-}
-
 function goTo(element, unfolded) {
   unfold(unfolded);
   // An open task hides the lines of its row that its result repeats.
@@ -161,14 +157,7 @@ if (searchBox) {
   if (searchBox.value !== '') search();
 }
 
-function reveal(hash) {
-  const target = document.getElementById(hash.slice(1));
-  if (!target) return;
-  // The results hide the rest of the page.
-  clearSearch();
-  unfold(target);
-}
-
-// The browser scrolls after this handler has run.
-for (const link of document.querySelectorAll('a[href^="#"]')) link.addEventListener('click', () => reveal(link.hash));
-reveal(location.hash);
+// The results hide the rest of the page, and so the target of a link.
+for (const link of document.querySelectorAll('a[href^="#"]')) link.addEventListener('click', clearSearch);
+addEventListener('hashchange', clearSearch, { capture: true });
+if (location.hash !== '') clearSearch();

@@ -170,3 +170,18 @@ test.runIf(hasBrowser())("an example's log stays on one line at any width", asyn
   }`);
   expect(new Set(lineCounts)).toEqual(new Set([1]));
 });
+
+test.runIf(hasBrowser())("a link or an address opens its task's fold", async () => {
+  const file = join(scratchFolder(), 'small.html');
+  writeFileSync(file, await renderReport('html', { tasks: [] }, smallWorkbook, workbook));
+  const { page, problems } = await openPage(file);
+  await page.fill('nav input', 'quorum');
+  await page.goto(`${page.url()}#task-11`);
+  await page.locator('#task-11[open]').waitFor();
+  await page.click('#task-11 > summary');
+  await page.click('.strip [href="#task-11"]');
+  await page.locator('#task-11[open]').waitFor();
+  await page.reload();
+  await page.locator('#task-11[open]').waitFor();
+  expect(problems).toEqual([]);
+});

@@ -21,7 +21,7 @@ import { version } from '../../../../package.json';
 
 const workbook = fileURLToPath(new URL('../../../..', import.meta.url));
 const css = readFileSync(`${workbook}/templates/report/report.css`, 'utf8');
-const scripts = ['find.js', 'copy.js', 'strip.js'].map((name) =>
+const scripts = ['folds.js', 'find.js', 'copy.js', 'strip.js'].map((name) =>
   readFileSync(`${workbook}/templates/report/${name}`, 'utf8'),
 );
 const withoutScripts = (page: string): string =>

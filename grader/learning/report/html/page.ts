@@ -27,7 +27,7 @@ import { TEXT } from '../views/shared-texts.ts';
 
 export type PageFormat = 'html' | 'markdown';
 
-const SCRIPTS = ['find.js', 'copy.js', 'strip.js'];
+const SCRIPTS = ['folds.js', 'find.js', 'copy.js', 'strip.js'];
 
 /** The student that a report is for, and notes to show above the results. Strings have passed through `escapeText`. */
 export interface Addressee {
@@ -55,7 +55,7 @@ export interface PageOptions {
   readonly isStandalone?: boolean | undefined;
   /** The hints that the learner has taken in the terminal. */
   readonly hintRecords?: ByTask<HintRecord> | undefined;
-  /** The date to show. A class's feedback has none, so that it is reproducible. */
+  /** The date to show, and on which to count the due cards. A class's feedback has none, so that it is reproducible. */
   readonly date?: Date | undefined;
 }
 
@@ -111,7 +111,6 @@ async function htmlPage(
     linkTo: hasLinks ? createFileLinker(root, file, lessonPages ?? new Map()) : () => null,
     playPages: new Map([...(playPages ?? [])].map(([anchor, path]) => [anchor, `${linkFrom(file, path)}#${anchor}`])),
   };
-  const scripts = await Promise.all(SCRIPTS.map((name) => readFile(join(root, 'templates', 'report', name), 'utf8')));
   return {
     template: 'report/report.html.hbs',
     partials: {
@@ -141,10 +140,19 @@ async function htmlPage(
     },
     view: {
       ...pageView(result, workbook, root, context),
-      scripts: scripts.map((text) => ({ text, hash: policyHash(text) })),
+      scripts: await readScripts(root, SCRIPTS),
       viewer: await viewerFor(result, root),
     },
   };
+}
+
+/** Reads scripts of `templates/report` for inlining, with the hashes that a page's security policy must list. */
+export async function readScripts(
+  root: string,
+  names: readonly string[],
+): Promise<readonly { readonly text: string; readonly hash: string }[]> {
+  const texts = await Promise.all(names.map((name) => readFile(join(root, 'templates', 'report', name), 'utf8')));
+  return texts.map((text) => ({ text, hash: policyHash(text) }));
 }
 
 function markdownPage(result: Results, workbook: Workbook, root: string): Page {
