@@ -23,16 +23,20 @@ export async function readFailingSeeds(root: string, task: string): Promise<read
   return latestSeeds((await openStore(root).read())[task] ?? []);
 }
 
-/** Adds an older workbook's seeds after this one's. Throws if saving fails. */
-export async function importFailingSeeds(root: string, oldRoot: string): Promise<void> {
+/** Adds an older workbook's seeds after this one's. Returns how many were new. Throws if saving fails. */
+export async function importFailingSeeds(root: string, oldRoot: string): Promise<number> {
   const imported = Object.entries(await openStore(oldRoot).read());
-  if (imported.length === 0) return;
+  if (imported.length === 0) return 0;
+  const countSeeds = async (): Promise<number> =>
+    Object.values(await openStore(root).read()).flatMap(latestSeeds).length;
+  const countBefore = await countSeeds();
   await openStore(root).update((own) => ({
     ...own,
     ...Object.fromEntries(
       imported.map(([task, seeds]) => [task, latestSeeds([...(getOwn(own, task) ?? []), ...seeds])]),
     ),
   }));
+  return (await countSeeds()) - countBefore;
 }
 
 export async function saveFailingSeed(root: string, task: string, seed: number): Promise<SaveFailure | null> {

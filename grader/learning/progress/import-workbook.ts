@@ -59,15 +59,19 @@ export async function removeReplacedResults(root: string, before: Progress, file
   }
 }
 
-/** Imports a task's backups from an older workbook. The file's current work, or its lost work, stays the newest. */
-export async function importBackups(file: WorkFile, oldRoot: string): Promise<void> {
+/** Imports a task's backups, and returns how many were new. The file's current or lost work stays the newest. */
+export async function importBackups(file: WorkFile, oldRoot: string): Promise<number> {
   const { root, task } = file;
   const latest = (await findLostWork(file))?.bytes ?? (await readContents(task.submission));
   const existing = await Promise.all((await listBackups(root, task.id)).map(({ path }) => readContents(path)));
+  let count = 0;
   for (const { path, file: name, reason } of (await listBackups(oldRoot, task.id)).toReversed()) {
     const bytes = await readFile(path);
-    if (!existing.some((one) => one.equals(bytes))) await backUp(root, task.id, name, bytes, reason);
+    if (existing.some((one) => one.equals(bytes))) continue;
+    await backUp(root, task.id, name, bytes, reason);
+    count += 1;
   }
   const [grade, sourceHash] = [(await readProgress(root))[task.id], hash('sha256', latest)];
   await keepWork(file, latest, grade?.sourceHash === sourceHash ? grade.last : undefined);
+  return count;
 }

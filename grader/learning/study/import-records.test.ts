@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readFailingSeeds, saveFailingSeed } from '../progress/fuzz-seeds.ts';
+import { importFailingSeeds, readFailingSeeds, saveFailingSeed } from '../progress/fuzz-seeds.ts';
 import { readPractice, saveQuizOutcome } from '../progress/practice-store.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { importRecords } from './import-records.ts';
@@ -24,7 +24,6 @@ test("adds the old copy's fuzz seeds once, also those in the long form", async (
   await saveFailingSeed(root, 'task-01-a', 7);
   mkdirSync(join(old, '.grade'));
   writeFileSync(join(old, '.grade/fuzz.json'), '{"version":1,"tasks":{"task-01-a":[3,10000000007],"task-02-b":[5]}}');
-  await importRecords(root, old);
-  await importRecords(root, old);
+  expect([await importFailingSeeds(root, old), await importFailingSeeds(root, old)]).toEqual([2, 0]);
   expect([await readFailingSeeds(root, 'task-01-a'), await readFailingSeeds(root, 'task-02-b')]).toEqual([[7, 3], [5]]);
 });

@@ -1,14 +1,21 @@
 import { existsSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
+import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { importFailingSeeds } from '../progress/fuzz-seeds.ts';
 import type { CurrentFile } from '../progress/merge-progress.ts';
 import type { ByTask } from '../progress/task-records.ts';
 import { openStoreWithLoader } from '../progress/task-store.ts';
-import { loadRecords, RECORD_MERGES, RECORD_NAMES, type RecordName } from './records.ts';
+import { collectRecords, loadRecords, RECORD_MERGES, RECORD_NAMES, type RecordName, type Records } from './records.ts';
 
-/** The files in `.grade/` that `importRecords` reads. */
+/** The files in `.grade/` that an import reads. */
 export const RECORD_FILES: readonly string[] = [...RECORD_NAMES, 'fuzz'].map((name) => `${name}.json`);
+
+/** A missing or damaged file has no entries. */
+export async function readRecords(root: string): Promise<Records> {
+  const texts = await Promise.all(
+    RECORD_NAMES.map((name) => readFile(join(root, `.grade/${name}.json`), 'utf8').catch(() => '')),
+  );
+  return collectRecords((name) => loadRecords(name, texts[RECORD_NAMES.indexOf(name)] ?? '') ?? {});
+}
 
 /** Merges an older workbook's records into this one's. Returns a warning for each damaged file. Throws if saving fails. */
 export async function importRecords(
@@ -18,7 +25,6 @@ export async function importRecords(
 ): Promise<readonly string[]> {
   const warnings: (string | null)[] = [];
   for (const name of RECORD_NAMES) warnings.push(await importRecord(root, oldRoot, name, RECORD_MERGES[name], files));
-  await importFailingSeeds(root, oldRoot);
   return warnings.filter((warning) => warning !== null);
 }
 

@@ -44,6 +44,7 @@ test('imports files, points and backups without changing the old copy', async ()
   const { code, out, err } = await grade('import', old.root);
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toContain('tasks/task-41-one/one.ts was imported.');
+  expect(out).toContain('Imported 1 file, 1 backup and points.');
   expect(out).not.toContain('task-42-two');
   expect(read(one)).toBe('mine\n');
   expect(read(two)).toBe(read(two, pristine));
@@ -55,7 +56,7 @@ test('imports files, points and backups without changing the old copy', async ()
   expect(read(one, old.root)).toBe('mine\n');
   // A second import does nothing.
   const again = await grade('import', old.root);
-  expect(again.out).toContain('Your points were imported, but no files.');
+  expect(again.out).toContain('Nothing new was imported.');
   expect(readdirSync(join(book.root, '.grade/backup/task-41-one'))).toHaveLength(2);
 });
 

@@ -13,14 +13,15 @@ import {
   type ImportOutcome,
 } from '../../../learning/progress/import-workbook.ts';
 import type { CurrentFile } from '../../../learning/progress/merge-progress.ts';
-import { readProgress } from '../../../learning/progress/progress.ts';
+import { importFailingSeeds } from '../../../learning/progress/fuzz-seeds.ts';
+import { summarizeImport } from '../../../learning/report/views/import-summary.ts';
 import { UsageError } from '../../../base/usage-error.ts';
 import type { Discovery } from '../../../grading/results/model.ts';
 import { offerLostWork, workFileOf } from '../actions/work-backups.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { shownPath } from '../terminal/shown-path.ts';
-import { importRecords } from '../../../learning/study/import-records.ts';
+import { importRecords, readRecords } from '../../../learning/study/import-records.ts';
 
 export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
@@ -108,16 +109,17 @@ async function importWorkbook(
   }
   for (const { id } of previous.broken)
     printMessage(context, `The old task.json of ${id} can't be read. Copy your file for that task manually.`);
-  const progressBefore = await readProgress(root);
+  const before = await readRecords(root);
   for (const warning of await importRecords(root, oldRoot, files)) printMessage(context, warning);
-  await removeReplacedResults(root, progressBefore, files);
-  for (const task of current.tasks) await importBackups(workFileOf(root, task), oldRoot);
-  printMessage(
-    context,
-    Object.values(files).every(({ origin }) => origin !== 'imported')
-      ? 'Your points were imported, but no files.'
-      : 'Your points were imported too. Grade again, because there may be new tests: npx grade all',
-  );
+  const counts = {
+    'file': Object.values(files).filter(({ origin }) => origin === 'imported').length,
+    'backup': 0,
+    'fuzz seed': await importFailingSeeds(root, oldRoot),
+  };
+  await removeReplacedResults(root, before.progress, files);
+  for (const task of current.tasks) counts.backup += await importBackups(workFileOf(root, task), oldRoot);
+  printMessage(context, summarizeImport({ counts, before, after: await readRecords(root) }));
+  if (counts.file > 0) printMessage(context, 'Grade again, because there may be new tests: npx grade all');
   await offerLostWork(context);
   return code;
 }

@@ -1,24 +1,16 @@
-import { formatList, plural } from '../../../../../base/text/grammar.ts';
+import { plural } from '../../../../../base/text/grammar.ts';
 import { hunksOf, lineDiff, type DiffLine } from '../../../../../base/text/line-diff.ts';
 import { messageOf } from '../../../../../base/text/message-of.ts';
 import { shortId } from '../../../../../grading/workbook/task-names.ts';
-import { RECORD_NAMES, type RecordName } from '../../../../../learning/study/records.ts';
+import { summarizeImport } from '../../../../../learning/report/views/import-summary.ts';
 import { DIFF_SIGNS } from '../../../play/diff-signs.ts';
 import { html, htmlButton } from '../../../viewer/elements.ts';
 import { loadBook, taskPageUrl } from '../../assets.ts';
 import type { Book } from '../../book.ts';
 import { readImport, type Import } from '../transfer/read-import.ts';
 import { findReplacements, type Replacement } from '../transfer/replacements.ts';
-import type { TaskFile } from '../work.ts';
+import type { TaskFile, Work } from '../work.ts';
 import type { Workspace } from '../workspace-types.ts';
-
-const RECORD_LABELS: Readonly<Record<RecordName, string>> = {
-  progress: 'points',
-  hints: 'hint levels',
-  interview: 'the interview schedule',
-  puzzles: 'puzzle scores',
-  practice: 'the practice history',
-};
 
 export function createImportSection(workspace: Workspace): HTMLElement {
   const input = html('input', { type: 'file', accept: '.zip,.ts', multiple: '', hidden: '' });
@@ -39,8 +31,7 @@ export function createImportSection(workspace: Workspace): HTMLElement {
       const found = await readImport(files, book.tasks, workspace.sources());
       if (!(await mayReplace(found, book, workspace)))
         return outcome.replaceChildren('The import was cancelled, and nothing was changed.');
-      await workspace.importWork(found.work);
-      outcome.replaceChildren(...describeImport(found, book));
+      outcome.replaceChildren(...describeImport(await importAndSummarize(found.work, workspace), found, book));
     } catch (error) {
       const name = files.length === 1 ? `${first.name} was` : 'The files were';
       outcome.replaceChildren();
@@ -89,12 +80,19 @@ async function mayReplace({ work }: Import, { tasks }: Book, workspace: Workspac
   }
 }
 
-function describeImport({ work: { files, versions, records }, skipped }: Import, { tasks }: Book): readonly Node[] {
-  const parts = [
-    ...(files.length > 0 ? [plural(files.length, 'file')] : []),
-    ...(versions.length > 0 ? [plural(versions.length, 'version')] : []),
-    ...RECORD_NAMES.filter((name) => Object.keys(records[name]).length > 0).map((name) => RECORD_LABELS[name]),
-  ];
+async function importAndSummarize(work: Work, workspace: Workspace): Promise<string> {
+  const before = await workspace.exportWork();
+  await workspace.importWork(work);
+  const countNew = (imported: readonly TaskFile[], known: readonly TaskFile[]): number =>
+    imported.filter(({ task, text }) => !known.some((one) => one.task === task && one.text === text)).length;
+  return summarizeImport({
+    counts: { file: countNew(work.files, before.files), version: countNew(work.versions, before.versions) },
+    before: before.records,
+    after: (await workspace.exportWork()).records,
+  });
+}
+
+function describeImport(summary: string, { work: { files }, skipped }: Import, { tasks }: Book): readonly Node[] {
   const imported = files.map(({ task, file }) =>
     tasks.some(({ id }) => id === task)
       ? html('li', {}, html('a', { href: taskPageUrl(task).href }, file))
@@ -108,7 +106,7 @@ function describeImport({ work: { files, versions, records }, skipped }: Import,
     ]);
   });
   return [
-    html('p', {}, html('strong', {}, parts.length > 0 ? `Imported ${formatList(parts)}.` : 'Nothing was imported.')),
+    html('p', {}, html('strong', {}, summary)),
     ...(imported.length > 0 ? [html('ul', {}, imported)] : []),
     ...files.flatMap(describeUnreadableText),
     ...reasons,
