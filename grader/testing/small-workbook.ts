@@ -21,7 +21,7 @@ export const smallWorkbook: Workbook = {
   tasks: [first, commitment, paxos],
   broken: [{ id: 'task-04-x', message: "tasks/task-04-x/task.json can't be used: title." }],
   changed: [],
-  weakestTopics: 'Your weakest topic is “Paxos <1>” (a wrong quiz answer).',
+  reviewOf: () => undefined,
   progress: { [first.id]: { best: 20, last: 20 }, [commitment.id]: { best: 5, last: 2 } },
   lastResults: [],
   practice: { [first.id]: { answers: [], mistakes: {}, named: { 'default-sort': { step: 1 } }, forgotten: {} } },

@@ -3,28 +3,24 @@ import type { Discovery, Progress, TaskResult } from '../../grading/results/mode
 import { findChangedTasks } from '../progress/changed-files.ts';
 import { readProgress } from '../progress/progress.ts';
 import { readLastResults } from '../progress/last-run.ts';
-import type { PracticeRecords } from '../progress/weak-spots.ts';
 import { readComparisons, type Comparison } from './comparison.ts';
 import { readGlossary, type GlossaryEntry } from './glossary.ts';
 import { readLesson } from './read-lesson.ts';
 import { readAllQuestions, type Question } from './questions.ts';
 import { readHistory } from './history-store.ts';
-import { describeWeakestTopics } from './weakest-topics.ts';
+import type { StudyHistory } from './history.ts';
 
 /** A workbook's tasks and study material, and the learner's progress. */
-export interface Workbook extends Discovery, Catalogue {
+export interface Workbook extends Discovery, Catalogue, StudyHistory {
   readonly progress: Progress;
   /** Ids of the tasks whose file has changed since it was graded. */
   readonly changed: readonly string[];
   readonly lastResults: readonly TaskResult[];
-  readonly practice: PracticeRecords;
   /** Each task's lesson as Markdown, by its id. */
   readonly lessons: ReadonlyMap<string, string>;
   readonly questions: readonly Question[];
   readonly comparisons: readonly Comparison[];
   readonly glossary: readonly GlossaryEntry[];
-  /** A sentence, or null if no topic is weak. */
-  readonly weakestTopics: string | null;
 }
 
 export const emptyWorkbook: Workbook = {
@@ -34,13 +30,13 @@ export const emptyWorkbook: Workbook = {
   changed: [],
   lastResults: [],
   practice: {},
+  reviewOf: () => undefined,
   lessons: new Map(),
   questions: [],
   comparisons: [],
   glossary: [],
   mistakes: [],
   checklist: [],
-  weakestTopics: null,
 };
 
 /** Reads the workbook, omitting content that fails to load. `grade dev check` reports such problems to authors. */
@@ -62,11 +58,11 @@ export async function readWorkbook(root: string, { tasks, broken }: Discovery): 
     changed,
     lastResults,
     practice: history.practice,
+    reviewOf: history.reviewOf,
     lessons: new Map(tasks.map((task) => [task.id, readLesson(task)])),
     questions,
     comparisons,
     glossary,
     ...catalogue,
-    weakestTopics: describeWeakestTopics(questions, history),
   };
 }

@@ -10,6 +10,7 @@ import { hunkLines } from '../../../learning/report/terminal/layout/code-lines.t
 import type { ReportOptions } from '../../../learning/report/terminal/layout/paint.ts';
 import { feedbackLines, quizParagraph, quizQuestionLines } from '../../../learning/report/terminal/study/quiz-lines.ts';
 import { describeScore, quizCommand, spoilerWarning } from '../../../learning/report/views/quiz-texts.ts';
+import { TEXT } from '../../../learning/report/views/shared-texts.ts';
 import { readWeakestTopics } from '../../../learning/study/history-store.ts';
 import { lessonOf, PRODUCTION_LESSON } from '../../../learning/study/lesson.ts';
 import { checkAnswer, describeForm, parseAnswer } from '../../../learning/study/quiz/answer.ts';
@@ -53,6 +54,7 @@ export async function practiseQuiz(
     printMessage(context, weakest);
     terminal.print(['To practise: npx grade interview, or npx grade play --puzzle']);
   }
+  if (results.length > 0) terminal.print([`${TEXT.seeRecord}: npx grade report`]);
   terminal.print([`To repeat this quiz: ${quizCommand(quiz)}`]);
   return isInterrupted ? exitCodes.interrupted : exitCodes.passed;
 }

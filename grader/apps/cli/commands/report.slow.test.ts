@@ -46,12 +46,17 @@ test('reports the stored results in any format without running tests', async () 
   expect(page()).toContain('1 of 3 tasks done, 1 of 3 points');
 });
 
-test('--html and --markdown write pages that name the weakest topic', async () => {
+test('prints the practice record, and writes pages that have it', async () => {
   book.write('tasks/production/interview.md', '## Zones?\n\nThree.\n');
   await saveQuizOutcome(book.root, { lesson: 'production', card: 'zones', isCorrect: false }, new Date(0));
-  expect(await grade('report', '--html')).toEqual({ code: 0, out: 'Report: .grade/report.html\n', err: '' });
-  for (const text of [page(), (await grade('report', '--markdown=-')).out])
-    expect(text).toContain('Your weakest topic is “Consensus in production”');
+  const { code, out, err } = await grade('report', '--html');
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  const markdown = (await grade('report', '--markdown=-')).out;
+  for (const text of [page(), markdown]) expect(text).toContain('Your weakest topic is “Consensus in production”');
+  for (const text of [out, page(), markdown])
+    expect(text).toMatch(/Quiz: 0 of 1 right. Cards: 0 of 1 seen, 1 due[^]*npx grade interview production[^]*Before /);
+  expect(markdown).toMatch(/^## The Consensus/);
+  expect((await grade('report', '--format', 'csv')).out).not.toContain('Quiz');
 });
 
 test('warns about outdated and missing results', async () => {

@@ -15,6 +15,11 @@ import { hasChanged } from '../../../learning/progress/changed-files.ts';
 import { readProgress } from '../../../learning/progress/progress.ts';
 import type { AddCommand, CommandContext } from '../command-context.ts';
 import { writeDocuments } from '../actions/write-documents.ts';
+import { recordLines } from '../../../learning/report/terminal/study/record-lines.ts';
+import { practiceRecord, type PracticeRecord } from '../../../learning/report/views/practice-record.ts';
+import { readHistory } from '../../../learning/study/history-store.ts';
+import { readAllQuestions } from '../../../learning/study/questions.ts';
+import { reportOptions } from '../terminal/terminal.ts';
 
 export const addCommand: AddCommand = (yargs, context, finish) =>
   yargs.command(
@@ -62,7 +67,9 @@ async function report(
   const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRunOf(root, task) })));
   const graded = stored.flatMap(({ task, last }) => (last.result ? [withWithheldPoints(last.result, task)] : []));
   const problems = describeProblems(context, stored, selectors.length > 0 && graded.length > 0);
-  if (graded.length === 0 && !isWorkbook)
+  const hasRecord = selectors.length === 0 && documents.every(({ format }) => format.kind === 'page');
+  const record = hasRecord ? await readRecord(root, discovery.tasks) : null;
+  if (graded.length === 0 && !isWorkbook && !record)
     throw new UsageError(
       problems.join('\n') ||
         `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,
@@ -77,11 +84,18 @@ async function report(
   const outdated = stored.flatMap(({ task, last }) => (last.result && predatesTests(last.result, task) ? task.id : []));
   if (outdated.length > 0) terminal.note(changedNotice([], outdated));
   for (const line of problems) terminal.note(line);
+  if (record && documents.every(({ file }) => file !== null))
+    terminal.print([...recordLines(record, reportOptions(root, terminal)), '']);
   const contents = { result: { tasks: graded }, ...(selectors.length === 0 && { discovery }) };
   if (!(await writeDocuments(context, documents, contents))) return exitCodes.graderError;
   if (open && page !== null && !(await openPage(page, process.env)))
     terminal.note(`No browser could be opened. Open this file in a browser: ${page}`);
   return exitCodes.passed;
+}
+
+async function readRecord(root: string, tasks: readonly Task[]): Promise<PracticeRecord | null> {
+  const [questions, history] = await Promise.all([readAllQuestions(root, tasks), readHistory(root)]);
+  return practiceRecord(questions, history, new Date());
 }
 
 /** Explains the results that are missing or of another version. Many tasks may share a reason, so it is given once. */

@@ -21,6 +21,7 @@ import { TEMPLATE_OPTIONS } from './template-options.ts';
 import { notesOf } from '../views/failure/origin-view.ts';
 import type { PathRow } from '../views/failure/path-view.ts';
 import { overviewOf } from '../views/overview.ts';
+import { practiceRecord } from '../views/practice-record.ts';
 import { runView } from '../views/view.ts';
 import { version } from '../../../../package.json';
 import { TEXT } from '../views/shared-texts.ts';
@@ -75,7 +76,8 @@ export async function renderReport(
 ): Promise<string> {
   const page = await reportPage(format, result, workbook, root, options);
   const date = options.date?.toLocaleDateString('en-GB', { dateStyle: 'long' }) ?? '';
-  return renderTemplate({ ...page, view: { ...page.view, date } }, root);
+  const record = options.date && practiceRecord(workbook.questions, workbook, options.date);
+  return renderTemplate({ ...page, view: { ...page.view, date, record } }, root);
 }
 
 /** Renders the report for one student of a class. */
@@ -123,6 +125,7 @@ async function htmlPage(
       standing: 'report/standing.html.hbs',
       commands: 'report/commands.html.hbs',
       ownMistakes: 'report/own-mistakes.html.hbs',
+      practiceRecord: 'report/practice-record.html.hbs',
       study: 'report/study.html.hbs',
       hint: 'report/hint.html.hbs',
       outcome: 'report/outcome.html.hbs',

@@ -30,7 +30,6 @@ export interface Overview {
   readonly ending: EndingView | null;
   readonly otherFailures: readonly TaskRow[];
   readonly ownMistakes: OwnMistakesView;
-  readonly weakestTopics: string | null;
 }
 
 /** The task to work on. */
@@ -38,7 +37,7 @@ export interface Focus extends TaskRow, NextView {}
 
 /** `graded` are the report's results. They replace the stored ones. */
 export function overviewOf(graded: readonly TaskResult[], workbook: Workbook, root: string): Overview {
-  const { tasks, lastResults, changed, weakestTopics } = workbook;
+  const { tasks, lastResults, changed } = workbook;
   const conclusive = graded.filter(isConclusive);
   const statuses = taskStatuses(tasks, withGraded(workbook.progress, conclusive), changed);
   const results = [...conclusive, ...lastResults];
@@ -68,7 +67,6 @@ export function overviewOf(graded: readonly TaskResult[], workbook: Workbook, ro
     ending: map && !row ? endingView(statuses, ownMistakes, root) : null,
     otherFailures: failing.filter(({ id }) => id !== row?.id),
     ownMistakes,
-    weakestTopics,
   };
 }
 

@@ -39,6 +39,8 @@ export const TEXT = {
   ctxReference: 'What your code can call',
   partialMatches: 'These match only in part',
   practiseInterview: 'Practise interview questions',
+  yourPractice: 'Your practice',
+  seeRecord: 'See your record',
   askAll: 'Ask all, due or not',
   drillFinished: 'That is all for now',
   howDidItGo: 'How did it go?',

@@ -25,7 +25,14 @@ async function showProgress(): Promise<void> {
   await (await import('../home/show-progress.ts')).showProgress(workspace);
 }
 
-workspace.subscribe(() => void showProgress());
+async function showRecord(): Promise<void> {
+  // The record needs all questions, which only a learner who has practised should have to load.
+  const { interview, practice } = (await workspace.exportWork()).records;
+  if (Object.keys({ ...interview, ...practice }).length === 0) return;
+  await (await import('../home/show-record.ts')).showRecord(workspace);
+}
+
+workspace.subscribe(({ kind }) => void Promise.all([showProgress(), kind === 'records' && showRecord()]));
 // The Back button can restore the page as it was before a grading.
 addEventListener('pageshow', ({ persisted }) => persisted && void showProgress());
-await showProgress();
+await Promise.all([showProgress(), showRecord()]);

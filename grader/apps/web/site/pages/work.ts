@@ -1,16 +1,13 @@
-import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { createStorageNotice } from '../storage/storage-status.ts';
 import { createDownloadButton } from '../storage/transfer/download-work.ts';
 import { createImportSection } from '../storage/work-page/import-section.ts';
 import { createPersistenceStatus } from '../storage/work-page/persistence-status.ts';
+import { createRecordSection } from '../storage/work-page/record-section.ts';
 import { createWorkList } from '../storage/work-page/work-list.ts';
 import { openWorkspace } from '../storage/workspace.ts';
-import { link, pageUrl } from '../study/app-page.ts';
-import { loadWeakestTopics } from '../study/load-questions.ts';
 
 const workspace = await openWorkspace();
-const practice = html('section', { class: 'work-practice', 'aria-labelledby': 'practice', 'hidden': '' });
 
 document
   .querySelector('#app')
@@ -35,18 +32,6 @@ document
       ]),
       createImportSection(workspace),
     ]),
-    practice,
+    createRecordSection(workspace),
     createWorkList(workspace),
   );
-
-async function showWeakestTopics(): Promise<void> {
-  const sentence = await loadWeakestTopics(workspace);
-  practice.hidden = sentence === null;
-  practice.replaceChildren(
-    html('h2', { id: 'practice' }, 'What to practise'),
-    html('p', {}, [sentence ?? '', ' ', link(TEXT.practiseInterview, pageUrl('interview'))]),
-  );
-}
-
-workspace.subscribe(({ kind }) => kind === 'records' && void showWeakestTopics());
-await showWeakestTopics();

@@ -45,6 +45,10 @@ export function pageUrl(page: string, query: Readonly<Record<string, string>> = 
   return url;
 }
 
+export function recordUrl(): URL {
+  return siteUrl('work/#practice');
+}
+
 /** Sets a query parameter without loading the page again. An empty value removes it. */
 export function keepInUrl(name: string, value: string): void {
   const url = new URL(location.href);

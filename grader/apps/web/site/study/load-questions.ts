@@ -21,7 +21,7 @@ async function fetchQuestions(): Promise<readonly SiteQuestion[]> {
   return rendered.map((one) => ({ ...one, question: textOf(one.questionHtml), answer: textOf(one.answerHtml) }));
 }
 
-/** Only for the workbook's own HTML, which is rendered when the site is built. */
+/** Only for the workbook's own HTML, and the output of its templates. */
 export function withMarkup<E extends Element>(element: E, markup: string): E {
   element.innerHTML = markup;
   return element;

@@ -40,7 +40,7 @@ async function renderList(workspace: Workspace, book: Book): Promise<HTMLElement
   const ids = new Set([...[...files, ...versions].map(({ task }) => task), ...Object.keys(records.progress)]);
   if (ids.size === 0)
     return html('p', {}, [
-      'There is no work in this browser yet. ',
+      'You have written no code in this browser yet. ',
       html('a', { href: siteUrl().href }, 'Choose a task'),
       ', or import your work.',
     ]);
