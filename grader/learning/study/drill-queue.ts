@@ -52,13 +52,12 @@ export interface DrillSummary {
 /** Chooses the questions of one drill: the required ones, those brought forward, the due ones, then some new ones. */
 export class DrillQueue<Q extends Question> {
   readonly #questions: readonly Q[];
-  /** The required questions that have no answer yet. */
-  #required: readonly Q[];
+  readonly #required: readonly Q[];
   readonly #deferredCount: number;
   readonly #storedReviewOf: ReviewLookup;
-  readonly #answered = new Map<Question, RatedAnswer>();
   readonly #reasons = new Map<Question, ForwardReason>();
-  readonly #ratings: Grade[] = [];
+  /** Oldest first. */
+  readonly #answers: (RatedAnswer & { readonly question: Question })[] = [];
 
   constructor({ questions, required = [] }: DrillPlan<Q>, history: StudyHistory) {
     this.#required = required;
@@ -78,17 +77,16 @@ export class DrillQueue<Q extends Question> {
 
   /** Why the question is brought forward; null if it isn't, or once it has been answered. */
   reasonOf(question: Question): ForwardReason | null {
-    return this.#reasons.get(question) ?? null;
+    return this.#answerTo(question) ? null : (this.#reasons.get(question) ?? null);
   }
 
-  readonly reviewOf: ReviewLookup = (question) =>
-    this.#answered.get(question)?.review ?? this.#storedReviewOf(question);
+  readonly reviewOf: ReviewLookup = (question) => this.#answerTo(question)?.review ?? this.#storedReviewOf(question);
 
   /** Returns the question to ask, or null if the drill is over. */
   next(now: Date): Q | null {
     return (
-      this.#required[0] ??
-      this.#questions.find((one) => this.#reasons.has(one)) ??
+      this.#required.find((one) => !this.#answerTo(one)) ??
+      this.#questions.find((one) => this.reasonOf(one) !== null) ??
       nextQuestion(this.#questions, this.reviewOf, now) ??
       this.#questions.find((one) => this.#isForgotten(one)) ??
       null
@@ -96,21 +94,23 @@ export class DrillQueue<Q extends Question> {
   }
 
   record(question: Question, answer: RatedAnswer): void {
-    this.#required = this.#required.filter((one) => one !== question);
-    this.#reasons.delete(question);
-    this.#ratings.push(answer.grade);
-    this.#answered.set(question, answer);
+    this.#answers.push({ ...answer, question });
+  }
+
+  /** Forgets the last answer. The caller restores the stored review. */
+  undo(): void {
+    this.#answers.pop();
   }
 
   summary(now: Date): DrillSummary {
     const isLeft = (one: Q): boolean =>
-      this.#required.includes(one) ||
-      this.#reasons.has(one) ||
+      (this.#required.includes(one) && !this.#answerTo(one)) ||
+      this.reasonOf(one) !== null ||
       !this.reviewOf(one) ||
       isDue(this.reviewOf(one), now) ||
       this.#isForgotten(one);
     return {
-      answers: this.#ratings,
+      answers: this.#answers.map(({ grade }) => grade),
       left: this.#questions.filter(isLeft).length,
       deferred: this.#deferredCount,
       next: nextDue(this.#questions, this.reviewOf),
@@ -119,6 +119,10 @@ export class DrillQueue<Q extends Question> {
 
   /** A question rated "again" is repeated before the drill ends, even if it is not due yet. */
   #isForgotten(question: Question): boolean {
-    return this.#answered.get(question)?.grade === 'again';
+    return this.#answerTo(question)?.grade === 'again';
+  }
+
+  #answerTo(question: Question): RatedAnswer | undefined {
+    return this.#answers.findLast((answer) => answer.question === question);
   }
 }

@@ -1,5 +1,6 @@
 import { describeCounts } from '../../../../learning/report/views/review-texts.ts';
 import { planDrill } from '../../../../learning/study/drill-queue.ts';
+import type { Review } from '../../../../learning/study/review.ts';
 import type { GlossaryNames } from '../../../../learning/study/search/search-entry.ts';
 import { describeWeakestTopics } from '../../../../learning/study/weakest-topics.ts';
 import { plural } from '../../../../base/text/grammar.ts';
@@ -23,10 +24,8 @@ startPage(async ({ app, tasks, workspace, query }) => {
   if (questions.length === 0) return app.replaceChildren(notice('This workbook has no interview questions.'));
   const store: ReviewStore = {
     history: () => historyOf(workspace),
-    save: ({ lesson, slug }, { grade, review }) => {
-      workspace.saveReview(lesson.id, slug, review);
-      if (grade === 'again') workspace.saveForgottenCard(lesson.id, slug);
-    },
+    // The stored JSON leaves out an undefined review.
+    save: ({ lesson, slug }, review) => workspace.saveReview(lesson.id, slug, review as Review),
     weakestTopics: () => describeWeakestTopics(questions, historyOf(workspace)),
   };
   const counts = html('p', { class: 'question-counts aside', role: 'status' });
@@ -70,12 +69,13 @@ startPage(async ({ app, tasks, workspace, query }) => {
   show();
   workspace.subscribe(({ kind }) => kind === 'records' && showCounts());
   document.addEventListener('keydown', (event) => {
-    if (isShortcut(event) && drill?.press(event.key === ' ' ? 'Space' : event.key)) event.preventDefault();
+    if (isShortcut(event) && drill?.press(event.key === ' ' ? 'Space' : event.key.replace(/^U$/, 'u')))
+      event.preventDefault();
   });
 });
 
 /** A focused control keeps the keys that it uses itself. */
 function isShortcut({ key, target, repeat, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  const controls = /^\d$/.test(key) ? 'input[type=search], select' : 'input, select, a, button';
+  const controls = /^\w$/.test(key) ? 'input[type=search], select' : 'input, select, a, button';
   return !(repeat || ctrlKey || metaKey || altKey || (target instanceof Element && target.matches(controls)));
 }

@@ -11,6 +11,7 @@ import { readQuizRequest } from '../quiz/quiz-address.ts';
 import { QuizView } from '../quiz/quiz-view.tsx';
 import { createStorageNotice } from '../storage/storage-status.ts';
 import { keepInUrl, labelledSelect, link, notice, pageUrl, startPage } from '../study/app-page.ts';
+import { ignoreRepeatedInput } from '../study/repeat-guard.ts';
 
 startPage(async (page) => {
   const changes = await fetchPackedJson<readonly CodeChange[]>(CODE_CHANGES_ASSET);
@@ -25,6 +26,7 @@ startPage(async (page) => {
     const quiz = createQuiz({ ...request, seed }, changes);
     if (!query.has('seed')) keepInUrl('seed', String(quiz.seed));
     const onNewQuiz = (): void => {
+      ignoreRepeatedInput();
       startOver();
       content.querySelector('h2')?.focus();
     };

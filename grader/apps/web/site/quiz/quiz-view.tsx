@@ -8,6 +8,7 @@ import {
   spoilerWarning,
   type SettingBlock,
 } from '../../../../learning/report/views/quiz-texts.ts';
+import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { PRODUCTION_LESSON } from '../../../../learning/study/lesson.ts';
 import { checkAnswer } from '../../../../learning/study/quiz/answer.ts';
 import type { Answer, NumberedQuestion } from '../../../../learning/study/quiz/question.ts';
@@ -17,8 +18,9 @@ import type { CodeChange } from '../../../../grading/workbook/code-change.ts';
 import { shortId } from '../../../../grading/workbook/task-names.ts';
 import { DiffListing } from '../../play/diff-listing.tsx';
 import { assetUrl, taskPageUrl } from '../assets.ts';
-import { findTask, pageUrl, solvedTaskIds, type AppPage } from '../study/app-page.ts';
+import { findTask, pageUrl, recordUrl, solvedTaskIds, type AppPage } from '../study/app-page.ts';
 import { loadWeakestTopics } from '../study/load-questions.ts';
+import { ignoreRepeatedInput } from '../study/repeat-guard.ts';
 import { AnswerForm } from './answer-form.tsx';
 import { FeedbackPanel } from './feedback-panel.tsx';
 import { renderFigure } from './quiz-figure.tsx';
@@ -54,7 +56,11 @@ function usePosition(): readonly [Position, (position: Position) => void] {
     addEventListener('hashchange', save);
     return () => removeEventListener('hashchange', save);
   }, [position]);
-  return [position, setPosition];
+  const moveTo = (next: Position): void => {
+    ignoreRepeatedInput();
+    setPosition(next);
+  };
+  return [position, moveTo];
 }
 
 export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX.Element {
@@ -180,6 +186,7 @@ function Summary({
         </button>
         <a href={pageUrl('interview').href}>Practise the cards</a>
         <a href={pageUrl('puzzles').href}>Play a puzzle</a>
+        <a href={recordUrl().href}>{TEXT.seeRecord}</a>
       </p>
       <p class="aside">To give someone the same questions, send them this page's address.</p>
     </>

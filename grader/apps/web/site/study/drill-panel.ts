@@ -1,27 +1,31 @@
 import { describeAnswers, describeReason, formatTimeUntil } from '../../../../learning/report/views/review-texts.ts';
-import {
-  DrillQueue,
-  NEW_QUESTIONS_MAX,
-  type RatedAnswer,
-  type DrillPlan,
-} from '../../../../learning/study/drill-queue.ts';
+import { DrillQueue, NEW_QUESTIONS_MAX, type DrillPlan } from '../../../../learning/study/drill-queue.ts';
 import { createFsrsScheduler } from '../../../../learning/study/fsrs-schedule.ts';
 import type { StudyHistory } from '../../../../learning/study/history.ts';
 import { lessonTitle, type Lesson } from '../../../../learning/study/lesson.ts';
-import { grades, reviewsByGrade, type Grade } from '../../../../learning/study/review.ts';
+import { grades, reviewsByGrade, type Grade, type Review } from '../../../../learning/study/review.ts';
 import { plural } from '../../../../base/text/grammar.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { taskPageUrl } from '../assets.ts';
-import { button, link, pageUrl } from './app-page.ts';
+import { button, link, pageUrl, recordUrl } from './app-page.ts';
 import { withMarkup, type SiteQuestion } from './load-questions.ts';
+import { ignoreRepeatedInput } from './repeat-guard.ts';
 
 const schedule = createFsrsScheduler();
 
 export interface ReviewStore {
   readonly history: () => StudyHistory;
-  readonly save: (question: SiteQuestion, answer: RatedAnswer) => void;
+  /** Without a review, the question becomes new again. */
+  readonly save: (question: SiteQuestion, review: Review | undefined) => void;
   readonly weakestTopics: () => string | null;
+}
+
+interface UndoableRating {
+  readonly question: SiteQuestion;
+  readonly grade: Grade;
+  readonly before: Review | undefined;
+  readonly after: Review;
 }
 
 /** Runs a drill: shows a question, then its answer, and asks for a rating. */
@@ -30,6 +34,8 @@ export class DrillPanel {
   readonly #questions: readonly SiteQuestion[];
   readonly #store: ReviewStore;
   #queue: DrillQueue<SiteQuestion>;
+  /** The ratings of `#queue`, oldest first. */
+  #ratings: UndoableRating[] = [];
 
   constructor(plan: DrillPlan<SiteQuestion>, store: ReviewStore) {
     this.#questions = plan.questions;
@@ -50,15 +56,16 @@ export class DrillPanel {
   /** Returns the new heading. */
   #showNext(): HTMLElement {
     const question = this.#queue.next(new Date());
-    return question ? this.#showQuestion(question) : this.#showSummary();
+    return question ? this.#showQuestion(question).heading : this.#showSummary();
   }
 
   #moveTo(target: HTMLElement): void {
+    ignoreRepeatedInput();
     target.focus({ preventScroll: true });
     this.element.scrollIntoView({ block: 'nearest' });
   }
 
-  #showQuestion(question: SiteQuestion): HTMLElement {
+  #showQuestion(question: SiteQuestion): { readonly heading: HTMLElement; readonly prompt: HTMLElement } {
     const review = this.#queue.reviewOf(question);
     const reason = this.#queue.reasonOf(question);
     const state = review ? `Asked ${plural(review.times, 'time')} before` : 'New';
@@ -70,6 +77,7 @@ export class DrillPanel {
       reveal,
     ]);
     this.element.replaceChildren(
+      ...this.#renderUndo(),
       html('p', { class: 'drill-state eyebrow' }, [
         html('span', {}, lessonTitle(question.lesson)),
         html('span', {}, `${question.isCore ? 'Core · ' : ''}${state} · ${this.#queue.summary(new Date()).left} to go`),
@@ -78,7 +86,7 @@ export class DrillPanel {
       heading,
       prompt,
     );
-    return heading;
+    return { heading, prompt };
   }
 
   #showAnswer(question: SiteQuestion, prompt: HTMLElement): void {
@@ -107,10 +115,35 @@ export class DrillPanel {
   }
 
   #rate(question: SiteQuestion, grade: Grade): void {
-    const review = schedule(this.#queue.reviewOf(question), grade, new Date());
-    this.#queue.record(question, { grade, review });
-    this.#store.save(question, { grade, review });
+    // The store also has the ratings of other tabs.
+    const before = this.#store.history().reviewOf(question);
+    const after = schedule(before, grade, new Date());
+    this.#queue.record(question, { grade, review: after });
+    this.#ratings.push({ question, grade, before, after });
+    this.#store.save(question, after);
     this.#moveTo(this.#showNext());
+  }
+
+  #renderUndo(): readonly HTMLElement[] {
+    const last = this.#ratings.at(-1);
+    if (!last) return [];
+    const undo = button([html('kbd', { 'aria-hidden': 'true' }, 'U'), 'Undo'], () => this.#undo(last));
+    undo.setAttribute('aria-keyshortcuts', 'u');
+    return [
+      html('p', { class: 'drill-undo aside' }, [
+        html('span', {}, `You rated the last question “${last.grade}”.`),
+        undo,
+      ]),
+    ];
+  }
+
+  /** Takes the last rating back, and offers the ratings of its question again. */
+  #undo({ question, before, after }: UndoableRating): void {
+    this.#ratings.pop();
+    this.#queue.undo();
+    // Another tab may have rated the question since.
+    if (this.#store.history().reviewOf(question)?.asked === after.asked) this.#store.save(question, before);
+    this.#showAnswer(question, this.#showQuestion(question).prompt);
   }
 
   #showSummary(): HTMLElement {
@@ -127,12 +160,15 @@ export class DrillPanel {
     const weakestTopics = this.#store.weakestTopics();
     const restart = (): void => {
       this.#queue = new DrillQueue({ questions: this.#questions }, this.#store.history());
+      this.#ratings = [];
       this.#moveTo(this.#showNext());
     };
     this.element.replaceChildren(
+      ...this.#renderUndo(),
       heading,
       html('p', {}, sentences.filter(Boolean).join(' ')),
       ...(weakestTopics === null ? [] : [html('p', {}, weakestTopics)]),
+      html('p', {}, link(TEXT.seeRecord, recordUrl())),
       ...(deferred > 0
         ? [button(`Practise ${Math.min(deferred, NEW_QUESTIONS_MAX)} more now`, restart, 'primary')]
         : []),
