@@ -50,6 +50,7 @@ export function createComparer(result: TaskResult, shown: FailedTestResult): Com
   const shownKey = shownRow && shownRow === shown.failure.rows?.[0] ? rowKey(keyOf(shown), keyOf(shownRow)) : undefined;
   const shownRun = runEntryOf(shown).split('=');
   const isUnjudged = createUnjudgedRowFilter(tests);
+  const listed = new Set(result.tests.map(keyOf));
   // An early report must not name a mistake that an unfinished test then rules out.
   const awaitsTests =
     result.isPartial && tests.some((test) => test.verdict === 'not-run' && (rows.size === 0 || hasFixedRows(test)));
@@ -63,9 +64,11 @@ export function createComparer(result: TaskResult, shown: FailedTestResult): Com
       ? [...mutantRows].filter(([key, [value]]) => rows.get(key)?.[0] === value)
       : [...mutantRuns].filter(([key, run]) => isAlike(run, ownRuns.get(key)));
     const sameFailures = same.map(([key]) => key);
+    // An assignment or an edition may leave out some of the tests that the mutant fails.
+    const listedRuns = listed.intersection(mutantRuns);
     const isExact = hasRows
       ? same.length > 0 && same.length === mutantRows.size
-      : same.length === mutantRuns.size && isEqual(mutantRuns.get(keyOf(shown)), shownRun);
+      : same.length === listedRuns.size && isEqual(mutantRuns.get(keyOf(shown)), shownRun);
     // Which of a step's runs meets a bug depends on the design's timing.
     const fitsRun = mutantRuns.values().some((run) => isAlike(run, shownRun));
     return {

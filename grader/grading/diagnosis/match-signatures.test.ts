@@ -126,3 +126,8 @@ test.each([
   const recorded = mistake('A', [run('one', 'ES', 'crash'), run('two', 'LC', 'partition')]);
   expect(named(resultOf(tests), { ...recorded, affects: ['vote'] })).toBe(expected);
 });
+
+test("a mistake is named although one of its mutant's failing tests is left out", () => {
+  const recorded = mistake('A', [run('one', 'ES', 'crash'), run('two', 'LC', 'partition')]);
+  expect(named(resultOf([run('one', 'ES', 'crash', 'vote')]), { ...recorded, affects: ['vote'] })).toBe('A');
+});

@@ -82,6 +82,9 @@ export function standingOfResult(result: TaskResult): Standing {
   const steps = progress.map(({ number, title, status }) => {
     const stepState = number === result.failingLaterStep ? 'failing' : STEP_STATES[status];
     const step = standingStep(number, title, stepState, number === current?.number);
+    // An assignment or an edition may leave out all of a step's tests.
+    if (status === 'untested' && !result.tests.some((test) => test.step === number))
+      return { ...step, mark: '–', status: 'has no tests here' };
     return stepState === 'planned' ? { ...step, status: plannedStatus(result) } : step;
   });
   const mistake = state === 'failing' && !result.isPlannedFailure ? namedMistakes(result)[0] : undefined;
