@@ -510,7 +510,7 @@ describe.runIf(hasBrowser())('work in the browser', () => {
       'book.zip',
       zipSync(Object.fromEntries(paths.map((name) => [`book/${name}`, strToU8(read(name))]))),
     );
-    await page.getByText('Imported 1 file, 2 versions and points.').waitFor();
+    await page.getByText('Imported 1 file and 2 versions.').waitFor();
     const { files } = await download(page);
     expect(files[FILE]).toBe(solution);
     expect(backupsIn(files)).toContain('// first try');
