@@ -40,6 +40,8 @@ export interface TaskManifest {
   readonly publicSuites?: readonly string[];
   /** In such an edition, the points of the tests that it leaves out. Absent if there are none. */
   readonly withheldPoints?: number;
+  /** The names of the tests that a class's marking scheme has taken out of `tests`. The suites still register them. */
+  readonly omittedTests?: readonly string[];
   /** The order in which the lesson has the learner write the file. */
   readonly steps?: readonly TaskStep[];
   /** Set if no step's tests need a later step, which `grade dev check` then proves with a checkpoint for each. */

@@ -92,7 +92,7 @@ export function createLedger(
 
   const find = (suite: string, name: string): Entry | null => {
     const entry = entries.find(({ test }) => test.suite === suite && test.name === name);
-    if (!entry) {
+    if (!entry && !manifest.omittedTests?.includes(name)) {
       suiteErrors.add(
         `The suite ${suite} of ${task} has a test “${name}” that task.json does not list: add it there, or remove the test.`,
       );

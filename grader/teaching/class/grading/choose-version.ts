@@ -1,6 +1,6 @@
 import { dirname } from 'node:path/posix';
 import { plural } from '../../../base/text/grammar.ts';
-import { maxPointsOf } from '../../../grading/results/points.ts';
+import { maxPointsOf, roundPoints } from '../../../grading/results/points.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
 import { holds, type Hold } from '../marking/holds.ts';
 import { penalize } from '../marking/marks.ts';
@@ -48,7 +48,8 @@ export function chooseVersion(
   const markOf = ({ points, timing }: GradedVersion): number => penalize(points, timing);
   // The maximum is stated, because a weight can give the task another one in the mark.
   const outOf = plural(maxPointsOf([task]), 'point');
-  const describe = (one: GradedVersion): string => `${showPath(one.copy.path)} (${markOf(one)} of ${outOf})`;
+  const describe = (one: GradedVersion): string =>
+    `${showPath(one.copy.path)} (${roundPoints(markOf(one))} of ${outOf})`;
   const list = (versions: readonly GradedVersion[]): string => versions.map(describe).join(', ');
   const latest = graded.filter(({ isLatest }) => isLatest);
   const best = latest.reduce((a, b) => (markOf(b) > markOf(a) ? b : a));

@@ -69,8 +69,9 @@ test.each([
   expect(() => resolve(args)).toThrow(message);
 });
 
-test('a stored scheme that no longer fits is refused, and one for other tasks is dropped', () => {
+test('a stored scheme that no longer fits is refused, and a task that is not assigned keeps its omitted tests', () => {
   expect(() => resolve({}, { weights: { 'task-03-one': 30 } })).toThrow('no points for task-04');
   expect(() => resolve({}, { omittedTests: [{ task: 'task-03-one', test: 'gone' }] })).toThrow('no longer has');
-  expect(resolve({}, { weights: { 'task-01-x': 30 }, omittedTests: [{ task: 'task-01-x', test: 'a' }] })).toEqual({});
+  const omittedTests = [{ task: 'task-01-x', test: 'a' }];
+  expect(resolve({}, { weights: { 'task-01-x': 30 }, omittedTests })).toEqual({ omittedTests });
 });

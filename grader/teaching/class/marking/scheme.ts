@@ -3,7 +3,7 @@ import { plural } from '../../../base/text/grammar.ts';
 import type { Task, TaskResult } from '../../../grading/results/model.ts';
 import { addPoints } from '../../../grading/results/points.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
-import type { MarkingScheme } from '../storage/settings.ts';
+import type { ClassSettings, MarkingScheme } from '../storage/settings.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 
 /*
@@ -15,11 +15,11 @@ import type { StoredSubmission } from '../storage/stored.ts';
 export function withoutOmittedTests(tasks: readonly Task[], { omittedTests = [] }: MarkingScheme): readonly Task[] {
   return tasks.map((task) => {
     const { id, manifest } = task;
-    const tests = manifest.tests.filter(
-      ({ name }) => !omittedTests.some((one) => one.task === id && one.test === name),
-    );
+    const omitted = omittedTests.flatMap((one) => (one.task === id ? one.test : []));
+    const tests = manifest.tests.filter(({ name }) => !omitted.includes(name));
     if (tests.length === manifest.tests.length) return task;
-    return { ...task, manifest: { ...manifest, tests }, selectedTests: tests.map(({ name }) => name) };
+    const selectedTests = tests.map(({ name }) => name);
+    return { ...task, manifest: { ...manifest, tests, omittedTests: omitted }, selectedTests };
   });
 }
 
@@ -58,12 +58,14 @@ function shareOut<Test extends { readonly points: number }>(weight: number, test
 }
 
 /** Sentences for both the instructor and the students. */
-export function describeScheme({ weights = {}, omittedTests = [] }: MarkingScheme): readonly string[] {
+export function describeScheme({ tasks, weights = {}, omittedTests = [] }: ClassSettings): readonly string[] {
   const worths = Object.entries(weights).map(
     ([task, weight]) => `${shortId(task)} is worth ${plural(weight, 'point')}`,
   );
   return [
     ...(worths.length > 0 ? [`In this assignment, ${worths.join(', ')}.`] : []),
-    ...omittedTests.map(({ task, test }) => `This assignment leaves out the test “${test}” of ${shortId(task)}.`),
+    ...omittedTests
+      .filter(({ task }) => tasks.includes(task))
+      .map(({ task, test }) => `This assignment leaves out the test “${test}” of ${shortId(task)}.`),
   ];
 }

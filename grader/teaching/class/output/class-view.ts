@@ -111,7 +111,7 @@ interface TaskView {
   readonly none: number;
   readonly fullPercent: number;
   readonly somePercent: number;
-  /** Whether any submission lost points, so that the task has details to show. */
+  /** Whether any submission didn't pass a test. */
   readonly hasDetails: boolean;
   /** Those whose file can't be run. They count in no test's row. */
   readonly unloaded: readonly Link[];
@@ -261,7 +261,7 @@ function taskView(task: Task, { submissions }: ClassResults): TaskView {
     some: points.length - full - none,
     fullPercent: percentOf(full, points.length),
     somePercent: percentOf(points.length - full - none, points.length),
-    hasDetails: full < points.length,
+    hasDetails: attempted.some(({ tests }) => tests.some(({ verdict }) => verdict !== 'pass')),
     unloaded: submissions.filter((one) => resultOf(one, id)?.problem).map(linkTo),
     failed: failed
       .filter(({ count, unfinished }) => count + unfinished > 0)

@@ -140,7 +140,7 @@ test.runIf(hasBrowser())(
       const { page, problems } = await openPage(file, options);
       await page.getByRole('link', { name: 'task-02 Two' }).click();
       expect(await page.locator('details.tests[open] summary').allTextContents()).toEqual([
-        'task-02 Two: where points were lost',
+        'task-02 Two: the tests that were not passed',
       ]);
       await page.evaluate("document.querySelectorAll('details').forEach((one) => one.setAttribute('open', ''))");
       expect(await accessibilityProblems(page)).toEqual([]);

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { assignedPoints } from '../marking/class-results.ts';
 import { followRenames, type Deadline } from '../deadlines/deadline.ts';
 import { hasTaskSelection } from '../output/describe-settings.ts';
@@ -137,6 +138,11 @@ export async function makePlan(
     ...plan,
   };
   const isAppeal = isCopy && only !== null;
+  // The folder's gradebook also has the marks of earlier appeals.
+  if (isAppeal && !isDeepStrictEqual([copied?.weights, copied?.omittedTests], [scheme.weights, scheme.omittedTests]))
+    throw new UsageError(
+      `An appeal uses the class's weights and omitted tests. To change them for everybody, grade ${args.settings} again.`,
+    );
   const requireSameAs = (results: string): Promise<void> =>
     requireSameAssignment(context, results, {
       settings,

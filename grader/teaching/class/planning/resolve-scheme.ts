@@ -5,6 +5,7 @@ import { addPoints, maxPointsOf } from '../../../grading/results/points.ts';
 import { findTests, titleOf } from '../../../grading/results/test-title.ts';
 import { selectTasks } from '../../../grading/workbook/select.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
+import { compareTexts } from '../compare-texts.ts';
 import { sortAndTruncate } from '../list-names.ts';
 import { withoutOmittedTests } from '../marking/scheme.ts';
 import type { MarkingScheme, OmittedTest, TaskPoints } from '../storage/settings.ts';
@@ -84,7 +85,7 @@ function parseWeights(argument: string, assignment: Assignment): TaskPoints {
   return weights;
 }
 
-/** The queries add to the stored tests, unless one is `none`. The result is in the workbook's order. */
+/** The queries add to the stored tests, unless one is `none`. The result is sorted, so that equal schemes compare equal. */
 function resolveOmittedTests(
   queries: readonly string[],
   stored: readonly OmittedTest[] = [],
@@ -92,9 +93,9 @@ function resolveOmittedTests(
 ): readonly OmittedTest[] {
   const { tasks } = assignment;
   const all = tasks.flatMap(({ id, manifest }) => manifest.tests.map(({ name }) => ({ task: id, test: name })));
-  const kept = queries.includes(NONE) ? [] : stored.filter(({ task }) => tasks.some(({ id }) => id === task));
+  const kept = queries.includes(NONE) ? [] : stored;
   const isSame = (a: OmittedTest, b: OmittedTest): boolean => a.task === b.task && a.test === b.test;
-  const lost = kept.find((one) => !all.some((test) => isSame(test, one)));
+  const lost = kept.find((one) => tasks.some(({ id }) => id === one.task) && !all.some((test) => isSame(test, one)));
   if (lost)
     throw new UsageError(
       escapeText(
@@ -102,7 +103,9 @@ function resolveOmittedTests(
       ),
     );
   const omitted = [...kept, ...queries.filter((query) => query !== NONE).map((query) => findTest(query, assignment))];
-  return all.filter((test) => omitted.some((one) => isSame(test, one)));
+  return omitted
+    .filter((test, i) => omitted.findIndex((one) => isSame(test, one)) === i)
+    .sort((a, b) => compareTexts(a.task, b.task) || compareTexts(a.test, b.test));
 }
 
 /** Resolves a unique part of a test's name, which may follow its task and a colon. */

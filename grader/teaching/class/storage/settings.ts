@@ -72,7 +72,7 @@ export interface ClassSettings extends MarkingScheme {
 export interface MarkingScheme {
   /** From `--weights`. It has every assigned task. */
   readonly weights?: TaskPoints;
-  /** From `--omit-test`. */
+  /** From `--omit-test`. A task that is no longer assigned keeps its own, in case it returns. */
   readonly omittedTests?: readonly OmittedTest[];
 }
 

@@ -1,5 +1,4 @@
 import { resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { escapeText } from '../../../../base/text/escape.ts';
 import { plural } from '../../../../base/text/grammar.ts';
 import { UsageError } from '../../../../base/usage-error.ts';
@@ -22,7 +21,7 @@ import {
 import { resolveFolders, type ClassFolders } from '../../../../teaching/class/planning/folders.ts';
 import { makePlan } from '../../../../teaching/class/planning/make-plan.ts';
 import { currentGrader, describeGrader } from '../../../../teaching/class/storage/grader-version.ts';
-import { readSettings, formatSeedOptions } from '../../../../teaching/class/storage/settings.ts';
+import { readSettings, formatSeedOptions, type OmittedTest } from '../../../../teaching/class/storage/settings.ts';
 import { findChangedTasks, isTestedBy, readStored } from '../../../../teaching/class/storage/stored.ts';
 import type { Entrant } from '../../../../teaching/class/uploads/download.ts';
 import { requireIsolation } from '../../actions/isolation.ts';
@@ -85,7 +84,6 @@ async function gradeIntoFolder(
   if (lacksSandbox) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
   const check = lacksSandbox ? { faults: [] } : await checkClassTests(context, classRun, source, host);
   if ('exitCode' in check) return check.exitCode;
-  const hasOtherTests = !isDeepStrictEqual((await readSettings(source))?.omittedTests, settings.omittedTests);
   await storePlan(plan);
   terminal.note(
     `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${formatSeedOptions(settings)}).`,
@@ -95,7 +93,7 @@ async function gradeIntoFolder(
     terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined) terminal.note('Using the stored roster.');
 
-  await reportOutdatedResults(context, source, toGrade, suiteFingerprints, hasOtherTests);
+  await reportOutdatedResults(context, source, toGrade, suiteFingerprints, settings.omittedTests);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
     graderErrors: await gradeClass(
       withoutFaultyTasks(request, check.faults),
@@ -114,7 +112,9 @@ async function gradeIntoFolder(
   const output = { out, settings, tasks, mistakes, formats };
   if (isAppeal && args.settings !== undefined) {
     // The folder may have outdated results of earlier appeals.
-    await reportAppeal(context, { ...output, ...(!lacksSandbox && { suiteFingerprints }) }, ids, args.settings);
+    const own = await readStored(out, ids[0] ?? '');
+    const current = (own && (await request.keptFingerprints?.(own))) ?? suiteFingerprints;
+    await reportAppeal(context, { ...output, suiteFingerprints: current }, ids, args.settings);
     await reportChangedCode(context, args.settings, out, entrants);
   } else await reportClassResults(context, output, args.only === undefined ? [] : ids);
   const isSettled = (id: string): boolean => lacksSandbox || manualMarksOf(settings, id).every(Boolean);
@@ -139,17 +139,20 @@ export async function reportOutdatedResults(
   folder: string,
   submissions: readonly string[],
   suiteFingerprints: ReadonlyMap<string, string>,
-  hasOtherOmittedTests = false,
+  omittedTests: readonly OmittedTest[] = [],
 ): Promise<void> {
   const graders: string[] = [];
   for (const id of submissions) {
     const stored = await readStored(folder, id);
-    if (stored && !isTestedBy(suiteFingerprints, stored)) graders.push(describeGrader(stored.gradedBy));
+    // The instructor expects a task to be graded again after omitting one of its tests.
+    const tasks = (stored?.tasks ?? []).filter(
+      ({ result }) =>
+        !omittedTests.some(({ task, test }) => task === result.task && result.tests.some(({ name }) => name === test)),
+    );
+    if (stored && !isTestedBy(suiteFingerprints, { ...stored, tasks })) graders.push(describeGrader(stored.gradedBy));
   }
   if (graders.length === 0) return;
   const [earlier, current] = [[...new Set(graders)].join(' and '), describeGrader(currentGrader)];
-  if (hasOtherOmittedTests && earlier === current)
-    return terminal.note('The omitted tests have changed, so their tasks are graded again.');
   const regrading =
     earlier === current ? 'This run grades again' : `They came from ${earlier}. This run grades again with ${current}`;
   const warning = `The tests, the hints, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. ${regrading}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;

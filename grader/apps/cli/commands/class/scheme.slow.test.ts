@@ -78,6 +78,18 @@ test('weights change without running code, but not for one student alone', async
   expect((await run(out, '--weights', '21=10,22=10')).out).toContain('Marks lowered: Ben Okri 85.29 → 75.');
 });
 
+test("an appeal can't change the scheme, or revive an earlier appeal that had other tests", async () => {
+  const [out, appeal] = [copyOfResults(), scratchFolder()];
+  const appealOf = (id: string, ...args: string[]) => run(appeal, '--only', id, '--settings', out, ...args);
+  expect((await appealOf('ben', '--weights', '21=10,22=10')).err).toContain("An appeal uses the class's weights");
+  await appealOf('ben', '--unsafe');
+  await run(out, '--unsafe', '--omit-test', '22: even');
+  await appealOf('ada', '--unsafe');
+  vi.stubEnv('PATH', scratchFolder());
+  expect((await appealOf('ada')).code).toBe(0);
+  expect(pointsIn(appeal)).toEqual(['42.5', '']);
+});
+
 test('a test that is taken back in counts again', async () => {
   const out = copyOfResults();
   await run(out, '--unsafe', '--omit-test', 'none');
