@@ -1,7 +1,10 @@
+import { join } from 'node:path';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { discover } from '../../grading/workbook/discover.ts';
 import type { TaskResult } from '../../grading/results/model.ts';
-import { progressAfterRun } from './scores.ts';
-import { currentElective, unmetPrerequisites, nextTask, taskStatuses } from './task-status.ts';
+import { progressAfterRun, withCurrentTask } from './scores.ts';
+import { countedStatuses, currentElective, unmetPrerequisites, nextTask, taskStatuses } from './task-status.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 
 const tasks = [
@@ -9,22 +12,55 @@ const tasks = [
   fakeTask('task-02-b', { needs: ['task-03-c'] }),
   fakeTask('task-03-c', { needs: ['task-01-a'] }),
 ];
+const { tasks: shipped } = await discover(join(import.meta.dirname, '../../..'));
 const done = { best: 20, last: 20 };
 
 function next(progress: Parameters<typeof taskStatuses>[1]): string | undefined {
   return nextTask(taskStatuses(tasks, progress))?.task.id;
 }
 
-test('suggests tasks in numeric order, regardless of prerequisites', () => {
+test('suggests tasks in numeric order, each after its prerequisites', () => {
   expect(next({})).toBe('task-01-a');
-  expect(next({ 'task-01-a': done })).toBe('task-02-b');
-  expect(next({ 'task-01-a': done, 'task-02-b': done })).toBe('task-03-c');
+  expect(next({ 'task-01-a': done })).toBe('task-03-c');
+  expect(next({ 'task-01-a': done, 'task-03-c': done })).toBe('task-02-b');
   expect(next({ 'task-01-a': done, 'task-02-b': done, 'task-03-c': done })).toBeUndefined();
 });
 
-test('prefers a started task', () => {
-  expect(next({ 'task-01-a': done, 'task-03-c': { best: 4, last: 0 } })).toBe('task-03-c');
-  expect(next({ 'task-01-a': { best: 0, last: 0 }, 'task-03-c': { best: 4, last: 0 } })).toBe('task-03-c');
+test('prefers a started task, unless it waits for another', () => {
+  const progress = { 'task-03-c': { best: 4, last: 0 } };
+  expect(nextTask(taskStatuses([fakeTask('task-01-a'), fakeTask('task-03-c')], progress))?.task.id).toBe('task-03-c');
+  expect(next(progress)).toBe('task-01-a');
+});
+
+test('after tasks 2 and 13, leads to what task 14 waits for, unless the learner chooses task 14', () => {
+  const solved = { 'task-02-log-matching': done, 'task-13-paxos-safety': { ...done, here: true } } as const;
+  expect(nextTask(taskStatuses(shipped, solved))?.task.id).toBe('task-11-paxos-prepare');
+  const chosen = withCurrentTask(solved, 'task-14-multi-paxos');
+  expect(nextTask(taskStatuses(shipped, chosen))?.task.id).toBe('task-14-multi-paxos');
+});
+
+test('in any edition, suggests a task that waits only if the learner chose it or none is ready', async () => {
+  const some = fc.subarray([...shipped]);
+  const one = fc.option(fc.constantFrom(...shipped), { nil: undefined });
+  const property = fc.property(some, some, some, one, one, (edition, solved, begun, current, left) => {
+    const scores = Object.fromEntries([
+      ...begun.map(({ id }) => [id, { best: 4, last: 4 }] as const),
+      ...solved.map(({ id }) => [id, done] as const),
+    ]);
+    const statuses = taskStatuses(edition, current ? withCurrentTask(scores, current.id) : scores);
+    const open = countedStatuses(statuses).filter(({ task, isDone }) => !isDone && task !== left);
+    const ready = open.filter((status) => unmetPrerequisites(status, statuses).length === 0);
+    const found = nextTask(statuses, left);
+    if (open.length === 0) expect(found).toBeNull();
+    else expect(ready.length === 0 || found?.isCurrent ? open : ready).toContain(found);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
+});
+
+test('suggests a task even if the prerequisites form a cycle', () => {
+  const cycle = [fakeTask('task-01-a', { needs: ['task-02-b'] }), fakeTask('task-02-b', { needs: ['task-01-a'] })];
+  expect(nextTask(taskStatuses(cycle, {}))?.task.id).toBe('task-01-a');
+  expect(nextTask(taskStatuses([...cycle, fakeTask('task-03-c')], {}))?.task.id).toBe('task-03-c');
 });
 
 test('continues after skipped tasks and returns to them last', () => {
@@ -58,12 +94,12 @@ test("caps a stored score at the task's current maximum", () => {
   ]);
 });
 
-test('leaving an unfinished task suggests the next unfinished one', () => {
+test('leaving an unfinished task suggests the next ready one, or else the next unfinished one', () => {
   const leaving = (index: number, progress: Parameters<typeof taskStatuses>[1]): string | undefined =>
     nextTask(taskStatuses(tasks, progress), tasks[index])?.task.id;
   const begun = { 'task-01-a': { best: 4, last: 4, here: true } } as const;
-  expect([0, 1, 2].map((index) => leaving(index, begun))).toEqual(['task-02-b', 'task-03-c', 'task-01-a']);
-  expect(leaving(0, { 'task-01-a': done })).toBe('task-02-b');
+  expect([0, 1, 2].map((index) => leaving(index, begun))).toEqual(['task-02-b', 'task-01-a', 'task-01-a']);
+  expect(leaving(0, { 'task-01-a': done })).toBe('task-03-c');
   expect(leaving(1, { 'task-01-a': done, 'task-03-c': done })).toBeUndefined();
 });
 

@@ -67,26 +67,49 @@ export function currentElective(statuses: readonly TaskStatus[]): TaskStatus | n
 }
 
 /**
- * Suggests the next counted task, or null if none is left. The current task comes first, then started tasks, then
- * the others in numeric order. Tasks that the learner skipped come last. If `taskToSkip` is unfinished, returns the
- * next unfinished task after it.
+ * Suggests the next counted task, or null if none is left. The current task comes first, because the learner chose it.
+ * Any other is ready, unless none is: started tasks, then the others in numeric order, and last those that the learner
+ * skipped. A task that waits gives its turn to a prerequisite. If `taskToSkip` is unfinished, returns the next ready
+ * task after it.
  */
 export function nextTask(all: readonly TaskStatus[], taskToSkip?: Task): TaskStatus | null {
   const statuses = countedStatuses(all);
+  const isReady = (status: TaskStatus): boolean => unmetPrerequisites(status, statuses).length === 0;
   const skipIndex = statuses.findIndex(({ task, isDone }) => task.id === taskToSkip?.id && !isDone);
-  if (skipIndex >= 0)
-    return [...statuses.slice(skipIndex + 1), ...statuses.slice(0, skipIndex)].find(({ isDone }) => !isDone) ?? null;
+  if (skipIndex >= 0) {
+    const others = unfinished([...statuses.slice(skipIndex + 1), ...statuses.slice(0, skipIndex)]);
+    return others.find(isReady) ?? others[0] ?? null;
+  }
   const currentIndex = statuses.findIndex(({ isCurrent }) => isCurrent);
   // The last unstarted task before the current one counts as skipped, as does everything before it.
   const from = statuses.findLastIndex(({ started }, i) => i < currentIndex && !started) + 1;
-  const [ahead = [], skipped = []] = [statuses.slice(from), statuses.slice(0, from)].map((part) =>
-    part.filter(({ isDone }) => !isDone),
-  );
-  return ahead.find(({ isCurrent }) => isCurrent) ?? preferStarted(ahead) ?? preferStarted(skipped);
+  const [ahead, skipped] = [unfinished(statuses.slice(from)), unfinished(statuses.slice(0, from))];
+  const current = ahead.find(({ isCurrent }) => isCurrent);
+  if (current) return current;
+  const candidates = ahead.length > 0 ? ahead : skipped;
+  const wanted = candidates.find((one) => one.started && isReady(one)) ?? candidates[0];
+  if (!wanted) return null;
+  return withUnmetPrerequisites(wanted, statuses).find(isReady) ?? [...ahead, ...skipped].find(isReady) ?? wanted;
 }
 
-function preferStarted(unfinished: readonly TaskStatus[]): TaskStatus | null {
-  return unfinished.find(({ started }) => started) ?? unfinished[0] ?? null;
+function unfinished(statuses: readonly TaskStatus[]): readonly TaskStatus[] {
+  return statuses.filter(({ isDone }) => !isDone);
+}
+
+/** Returns the task and all that it waits for, directly or not, in numeric order. */
+function withUnmetPrerequisites(status: TaskStatus, statuses: readonly TaskStatus[]): readonly TaskStatus[] {
+  const found = new Set([status]);
+  // A set's iterator also visits the members that are added meanwhile.
+  for (const member of found) {
+    const ids = unmetPrerequisites(member, statuses);
+    for (const other of statuses) if (ids.includes(other.task.id)) found.add(other);
+  }
+  return statuses.filter((one) => found.has(one));
+}
+
+/** Ids of the task's prerequisites that an edition with these tasks leaves out. */
+export function omittedPrerequisites({ manifest }: Task, tasks: readonly Task[]): readonly string[] {
+  return manifest.needs.filter((id) => !tasks.some((task) => task.id === id));
 }
 
 /** Ids of the task's prerequisites that are in this edition and not done. */

@@ -193,7 +193,7 @@ test('the map shows what is done and what comes next', () => {
     task('task-02-two', ['task-03-three'], 'A'),
     task('task-03-three', [], 'B'),
   ];
-  const progress = { 'task-01-one': { best: 9, last: 5 }, 'task-02-two': { best: 2, last: 1 } };
+  const progress = { 'task-01-one': { best: 9, last: 5 }, 'task-02-two': { best: 2, last: 1, here: true } } as const;
   expect(taskMap({ tasks, broken: [] }, progress, options).lines.join('\n')).toMatchInlineSnapshot(`
     "The Consensus: 1 of 3 tasks done, 6 of 15 points (best 7)
 

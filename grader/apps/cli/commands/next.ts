@@ -14,6 +14,7 @@ import {
   electiveStatuses,
   unmetPrerequisites,
   nextTask,
+  omittedPrerequisites,
   taskStatuses,
 } from '../../../learning/progress/task-status.ts';
 import { UsageError } from '../../../base/usage-error.ts';
@@ -35,7 +36,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
         .option('json', { type: 'boolean', default: false, describe: 'Print the result as JSON' })
         .example([
           ['$0 next', 'Show the next task, its prerequisites and the number of questions due'],
-          ['$0 next task-11', 'Continue from this task; skipped tasks come last'],
+          ['$0 next task-11', 'Continue from this task, even before its prerequisites'],
           ['$0 next --json', 'Print the next task as JSON'],
         ]),
     async ({ task, json }) => {
@@ -72,6 +73,7 @@ async function showNext(
     completion: completionText(statuses),
     changed,
     missing: next ? unmetPrerequisites(next, statuses) : [],
+    omitted: next ? omittedPrerequisites(next.task, tasks) : [],
     goal: next ? readTaskGoal(next.task) : '',
     due: questions.filter((one) => stateOf(one, history, now) === 'due').length,
   };

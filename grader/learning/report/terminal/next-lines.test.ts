@@ -43,6 +43,13 @@ test('shows the next task with its prerequisites, goal and files', () => {
   `);
 });
 
+test('does not send the learner to a prerequisite that the edition leaves out', () => {
+  const advice = { completion, next: standing, missing: [], omitted: ['task-02-b'], goal: '', changed: [], due: 0 };
+  expect(nextLines(advice, options).join(' ').replaceAll(/\s+/g, ' ')).toContain(
+    'It builds on task-01. This edition leaves out task-02: the grader supplies',
+  );
+});
+
 test('handles no prerequisites, unsolved prerequisites and a missing statement', () => {
   const first = { ...standing, last: 0, best: 0, started: false, task: fakeTask('task-01-a') };
   expect(nextLines({ completion, next: first, missing: [], goal: '', changed: [], due: 0 }, options).join('\n'))

@@ -17,6 +17,8 @@ export interface NextTaskAdvice {
   readonly completion: string;
   /** Folder names of the next task's unsolved prerequisites. */
   readonly missing: readonly string[];
+  /** Those of its prerequisites that the edition leaves out. */
+  readonly omitted?: readonly string[];
   /** Ids of the tasks whose file has changed since it was graded. */
   readonly changed: readonly string[];
   /** The opening of the next task's statement, as Markdown. */
@@ -29,30 +31,26 @@ const LABEL_WIDTH = 13;
 
 /** Formats the next task with its prerequisites and goal, and the number of interview questions due. */
 export function nextLines(
-  { next, completion, missing, changed, goal, due }: NextTaskAdvice,
+  { next, completion, missing, omitted = [], changed, goal, due }: NextTaskAdvice,
   options: ReportOptions,
 ): readonly string[] {
   const { paint, width } = options;
   const availableWidth = readingWidth(width);
   const questions = `${plural(due, 'interview question')} ${due === 1 ? 'is' : 'are'} due: npx grade interview`;
   return [
-    ...(next ? taskLines(next, missing, goal, options) : wrap(completion, availableWidth).map(paint.good)),
+    ...(next
+      ? taskLines(next, reasonFor(next, missing, omitted), goal, options)
+      : wrap(completion, availableWidth).map(paint.good)),
     ...changedLines(changed, options),
     ...(due > 0 ? ['', ...wrap(questions, availableWidth)] : []),
   ];
 }
 
-function taskLines(
-  next: TaskStatus,
-  missing: readonly string[],
-  goal: string,
-  options: ReportOptions,
-): readonly string[] {
+function taskLines(next: TaskStatus, reason: string, goal: string, options: ReportOptions): readonly string[] {
   const { task, max } = next;
   const availableWidth = readingWidth(options.width);
   const left = `Next: ${shortId(task.id)} ${escapeText(task.manifest.title)}`;
   const right = next.started ? formatScore(next) : plural(max, 'point');
-  const reason = reasonFor(next, missing);
   const beginning = proseLines(goal, options);
   const pointers = [
     ['Lesson', `${taskFolder(task.id)}/README.md`],
@@ -68,13 +66,18 @@ function taskLines(
   ];
 }
 
-function reasonFor({ task, started }: TaskStatus, missing: readonly string[]): string {
-  const { needs } = task.manifest;
+function reasonFor({ task, started }: TaskStatus, missing: readonly string[], omitted: readonly string[]): string {
+  const needs = task.manifest.needs.filter((id) => !omitted.includes(id));
   return [
     ...(started ? [`For a hint about its last failure, run npx grade hint ${shortId(task.id)}.`] : []),
     ...(needs.length > 0 ? [`It builds on ${formatTaskList(needs)}.`] : []),
     ...(missing.length > 0
       ? [`You can start before you solve ${formatTaskList(missing)}: the grader supplies any code that it needs.`]
+      : []),
+    ...(omitted.length > 0
+      ? [
+          `This edition leaves out ${formatTaskList(omitted)}: the grader supplies any code that this task needs from there.`,
+        ]
       : []),
   ].join(' ');
 }

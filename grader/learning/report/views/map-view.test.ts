@@ -27,8 +27,8 @@ test("shows a task's points, or the latest prerequisite that it waits for", () =
   ]);
   expect(standings({ 'task-01-one': 20, 'task-03-three': 5 })).toEqual([
     'solved: 20 of 20',
-    'not-begun: ready',
-    'begun: 5 of 20, next',
+    'not-begun: ready, next',
+    'begun: 5 of 20',
     'not-begun: after 3',
   ]);
 });
