@@ -1,6 +1,6 @@
 import type { Argv } from 'yargs';
 import { wrapAfter, wrap } from '../../learning/report/terminal/layout/wrap.ts';
-import type { CommandAdapter } from '../../teaching/handout/adapt-commands.ts';
+import type { CommandAdapter } from '../../teaching/handout/adapt-directions.ts';
 import { loadCommandAdapter } from './actions/edition-examples.ts';
 import type { CommandContext } from './command-context.ts';
 import { commands, type CommandWord } from './command-table.ts';

@@ -1,6 +1,6 @@
 import { playableTasks } from '../../protocols/index.ts';
 import type { Task } from '../../grading/results/model.ts';
-import { readAllQuestions, type Question } from '../../learning/study/questions.ts';
+import { readAllQuestions, readQuestions, type Question } from '../../learning/study/questions.ts';
 import { searchQuestions } from '../../learning/study/search-questions.ts';
 import type { WorkbookArchive } from '../../grading/workbook/archive.ts';
 import { FUZZ_FILE } from '../../grading/workbook/fuzz-targets.ts';
@@ -8,7 +8,7 @@ import { hasKeyValueNode } from '../../grading/workbook/manifest.ts';
 import type { Puzzle } from '../../grading/workbook/puzzle.ts';
 import { referencesIn } from '../../grading/workbook/solutions.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
-import { isElective, shortId } from '../../grading/workbook/task-names.ts';
+import { isElective, shortId, taskWord } from '../../grading/workbook/task-names.ts';
 
 /** The parts of the workbook that a hand-out or a site may leave out. */
 export interface EditionFeatures {
@@ -27,6 +27,8 @@ export interface EditionContents extends EditionFeatures {
   /** The ids of all electives, included or not. */
   readonly electives: readonly string[];
   readonly questions: readonly Question[];
+  /** The workbook's other tasks and their questions. Inside a hand-out, they are unknown. */
+  readonly omitted: { readonly tasks: readonly Task[]; readonly questions: readonly Question[] };
 }
 
 /** An example with one of these options doesn't carry over to another task. */
@@ -44,18 +46,22 @@ export function featuresOfArchive(archive: WorkbookArchive): EditionFeatures {
   };
 }
 
+/** `workbookTasks` are those from which `tasks` were chosen. */
 export async function readEditionContents(
   root: string,
   tasks: readonly Task[],
   features: EditionFeatures,
+  workbookTasks: readonly Task[] = tasks,
 ): Promise<EditionContents> {
   const electives = [...referencesIn(root).keys()].filter(isElective);
-  return { ...features, tasks, electives, questions: await readAllQuestions(root, tasks) };
+  const others = workbookTasks.filter(({ id }) => !tasks.some((task) => task.id === id));
+  const omitted = { tasks: others, questions: await readQuestions(others) };
+  return { ...features, tasks, electives, questions: await readAllQuestions(root, tasks), omitted };
 }
 
 /** Whether the edition has what a command needs. `command` starts with `npx grade`, `grade` or yargs' `$0`. */
-export function canRun(command: string, edition: EditionContents): boolean {
-  const { tasks, questions, hasCodeChanges } = edition;
+function canRun(command: string, edition: EditionContents): boolean {
+  const { tasks, hasCodeChanges } = edition;
   const words = argumentsOf(command);
   const [name] = words;
   if (name === 'concepts' || name === 'compare') return true;
@@ -65,11 +71,34 @@ export function canRun(command: string, edition: EditionContents): boolean {
       .slice(1)
       .filter((word) => !word.startsWith('--'))
       .join(' ');
-    return typeof searchQuestions(topic, tasks, questions, '') !== 'string';
+    return hasCards(topic, edition);
   }
   const capable = tasks.filter((task) => supports(task, words, edition));
   const named = words.filter((word) => isTaskName(word, edition));
   return capable.length > 0 && named.every((word) => capable.some(({ id }) => shortId(id) === word));
+}
+
+/** A search by words finds something in most editions, so it must find a card that it finds in the whole workbook. */
+function hasCards(topic: string, { tasks, questions, omitted }: EditionContents): boolean {
+  const found = searchQuestions(topic, tasks, questions, '');
+  if (typeof found === 'string') return false;
+  if (omitted.tasks.length === 0) return true;
+  const meant = searchQuestions(topic, [...tasks, ...omitted.tasks], [...questions, ...omitted.questions], '');
+  if (typeof meant === 'string') return false;
+  const [best] = meant.best;
+  return (best ? [best] : meant.questions).some((card) => found.questions.includes(card));
+}
+
+/** Returns a lesson's command, or null if the edition can't run it. A quiz on several tasks keeps those that it has. */
+export function adaptLessonCommand(command: string, edition: EditionContents): string | null {
+  if (!canRun(command, edition)) return null;
+  const [name, ...words] = argumentsOf(command);
+  if (name !== 'quiz') return command;
+  const firstOption = words.findIndex((word) => word.startsWith('--'));
+  const topics = firstOption < 0 ? words : words.slice(0, firstOption);
+  const kept = topics.filter((word) => !/^\d+$/.test(word) || edition.tasks.some(({ id }) => taskWord(id) === word));
+  if (kept.length === topics.length) return command;
+  return kept.length === 0 ? null : ['npx grade quiz', ...kept, ...words.slice(topics.length)].join(' ');
 }
 
 /** Returns the example, with another task if necessary, or null if no task of the edition can run it. */

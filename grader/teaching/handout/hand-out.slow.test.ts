@@ -235,7 +235,12 @@ test("hands out chosen tasks, and withdraws the others without touching the lear
   const chosen = join(scratchFolder(), 'chosen');
   for (const list of [['3,,4'], ['3', '--tasks', '4'], ['77']])
     expect(await instructor.grade('handout', chosen, '--tasks', ...list)).toMatchObject({ code: 2, out: '' });
-  expect((await instructor.grade('handout', chosen, '--tasks', '10,whole-raft', '--public-only')).code).toBe(0);
+  expect(await instructor.grade('handout', chosen, '--tasks', '10,whole-raft', '--public-only')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining(
+      'prerequisites:\n  task-10 builds on task-06, task-07 and task-08\nLearners',
+    ) as string,
+  });
   expect((await glob('**/contract.ts', { cwd: join(chosen, 'tasks') })).sort()).toEqual([
     'electives/whole-raft/contract.ts',
     'task-10-linearizable-kv/contract.ts',

@@ -11,23 +11,16 @@ import { discover } from '../../grading/workbook/discover.ts';
 import { publicSuitesOf } from '../../grading/workbook/manifest.ts';
 import { REWORDED_TESTS_PATH, rewordedTestsOf } from '../../grading/workbook/reworded-tests.ts';
 import { referencesIn } from '../../grading/workbook/solutions.ts';
-import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../../grading/workbook/task-folders.ts';
+import { TASK_FOLDERS, taskFolder } from '../../grading/workbook/task-folders.ts';
 import { countedTasks, shortId } from '../../grading/workbook/task-names.ts';
-import { adaptCommands, type CommandAdapter } from './adapt-commands.ts';
 import { buildArchive } from './build-archive.ts';
-import {
-  adaptExample,
-  canRun,
-  featuresOfArchive,
-  readEditionContents,
-  type EditionContents,
-} from './edition-commands.ts';
+import { featuresOfArchive, readEditionContents, type EditionContents } from './edition-commands.ts';
+import { adaptToEdition, isPublished } from './edition-pages.ts';
 import type { Edition } from './edition.ts';
 import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
 import {
   createPageAdapter,
   createStatementAdapter,
-  withoutDeadLinks,
   withoutWalkthroughs,
   withTaskList,
   type HandoutPoints,
@@ -132,10 +125,11 @@ export async function buildHandout(
   { publicOnly, solutions, walkthroughs = true }: HandoutOptions,
 ): Promise<Edition & HandoutPoints> {
   const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
+  const { tasks: workbookTasks } = await discover(root);
   // A shared mistake may name a test of a task that is left out.
-  const withheldNames = withheldNamesOf((await discover(root)).tasks, publishedTasks);
+  const withheldNames = withheldNamesOf(workbookTasks, publishedTasks);
   const archive = await buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly, withheldNames });
-  const edition = await readEditionContents(root, publishedTasks, featuresOfArchive(archive));
+  const edition = await readEditionContents(root, publishedTasks, featuresOfArchive(archive), workbookTasks);
   return {
     workbook: '.',
     archive: { ...archive, ...(!walkthroughs && { omitsWalkthroughs: true }) },
@@ -180,8 +174,7 @@ async function collectPlainFiles(
   const isPackage = isInstalledPackage(root);
   // Throws if an excluded folder was renamed, since it would otherwise be shipped to learners.
   if (!isPackage) await findFiles(root, { required: OMITTED_FILES });
-  const isPublished = (path: string): boolean => !isInTaskFolder(path) || tasks.some(({ id }) => id === taskIdOf(path));
-  const paths = (await findFiles(root, LEARNER_FILES)).filter(isPublished);
+  const paths = (await findFiles(root, LEARNER_FILES)).filter((path) => isPublished(path, tasks));
   const files = new Map<string, string | Buffer>(
     await Promise.all(paths.map(async (path) => [path, await readFile(join(root, path))] as const)),
   );
@@ -224,11 +217,7 @@ async function collectPlainFiles(
   for (const [path, contents] of files) {
     if (!path.endsWith('.md')) continue;
     const text = walkthroughs ? contents.toString() : withoutWalkthroughs(contents.toString());
-    // In a manual, any task serves as an example. A lesson means the task that it names.
-    const adapt: CommandAdapter = path.startsWith('tasks/')
-      ? (command) => (canRun(command, edition) ? command : null)
-      : (command) => adaptExample(command, edition);
-    files.set(path, withoutDeadLinks(withoutCitations(adaptCommands(text, adapt)), path, isPublished));
+    files.set(path, withoutCitations(adaptToEdition(text, path, edition)));
   }
   const pageTexts = [...files].flatMap(([path, contents]) => (path.endsWith('.md') ? [contents.toString()] : []));
   return new Map([...files].filter(([path]) => !isUnusedFigureFile(path, pageTexts)));

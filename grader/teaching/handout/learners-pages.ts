@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { posix } from 'node:path';
 import type { Task } from '../../grading/results/model.ts';
 import { isWalkthrough, withoutFolds } from '../../learning/study/folds.ts';
 import { formatList } from '../../base/text/grammar.ts';
@@ -44,7 +43,7 @@ export async function createPageAdapter(
       .replace(/^<!-- with walkthroughs -->\n([^]*?)^<!-- end -->\n(\n?)/gm, walkthroughs ? '$1$2' : '')
       .replace(/^<!-- with sources -->\n[^]*?^<!-- end -->\n\n?/gm, '')
       .replace('<!-- edition -->\n', edition)
-      .replace('npm ci && npx grade task-01', (command) => command.replace('task-01', tasks[0] ?? ''));
+      .replaceAll(/(?<=\bgrade (?:-- )?)task-01\b/g, tasks[0] ?? '');
 }
 
 /** Replaces the README's tables of all tasks by a list of the given ones. */
@@ -58,13 +57,6 @@ export function withTaskList(readme: string, tasks: readonly Task[]): string {
 /** Removes a page's walkthroughs, and the paragraph that introduces them. */
 export function withoutWalkthroughs(markdown: string): string {
   return withoutFolds(markdown, isWalkthrough).replace(/^\*\*Walkthroughs\.\*\*(?:.+\n?)*\n?/gm, '');
-}
-
-/** Replaces each link to a file that the hand-out lacks by its text. Paths are relative to the workbook. */
-export function withoutDeadLinks(markdown: string, page: string, isPublished: (path: string) => boolean): string {
-  return markdown.replaceAll(/\[([^[\]]*)\]\(([^()\s:#]+)(?:#[^()\s]*)?\)/g, (link, text: string, target: string) =>
-    isPublished(posix.join(posix.dirname(page), target)) ? link : text,
-  );
 }
 
 /** Returns a function that rewrites a task statement to show the points available in the handout. */

@@ -1,4 +1,4 @@
-import type { CommandAdapter } from '../../../teaching/handout/adapt-commands.ts';
+import type { CommandAdapter } from '../../../teaching/handout/adapt-directions.ts';
 import { loadArchive } from '../../../grading/workbook/archive.ts';
 import type { CommandContext } from '../command-context.ts';
 

@@ -1,6 +1,8 @@
 import { escapeText } from '../../../base/text/escape.ts';
-import { plural } from '../../../base/text/grammar.ts';
+import { formatList, plural } from '../../../base/text/grammar.ts';
 import type { Task } from '../../../grading/results/model.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
+import { omittedPrerequisites } from '../../../learning/progress/task-status.ts';
 import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { describeLeftover, findLeftovers } from '../../../teaching/authoring/leftover-examples.ts';
 import type { CommandContext } from '../command-context.ts';
@@ -9,6 +11,18 @@ import type { CommandContext } from '../command-context.ts';
 export async function warnOfLeftovers({ root, terminal }: CommandContext, tasks: readonly Task[]): Promise<void> {
   for (const leftover of await findLeftovers(root, tasks))
     terminal.note(wrap(`Warning: ${describeLeftover(leftover)}`, terminal.width).join('\n'));
+}
+
+/** Says which of the published tasks build on others that are left out. */
+export function reportOmittedPrerequisites({ terminal }: CommandContext, tasks: readonly Task[]): void {
+  const lines = tasks.flatMap((task) => {
+    const omitted = omittedPrerequisites(task, tasks).map(shortId);
+    return omitted.length === 0 ? [] : escapeText(`  ${shortId(task.id)} builds on ${formatList(omitted)}`);
+  });
+  if (lines.length === 0) return;
+  const advice =
+    'Learners can go on: each such lesson says what is missing, and the reference code stands in. Teach those ideas yourself, or add the tasks to --tasks.';
+  terminal.print(['This edition leaves out prerequisites:', ...lines, ...wrap(advice, terminal.width)]);
 }
 
 const FILES_MAX = 10;

@@ -3,7 +3,7 @@ import type { Edition } from '../../../teaching/handout/edition.ts';
 import { exitCodes } from '../../../grading/results/exit-code.ts';
 import { wrap } from '../../../learning/report/terminal/layout/wrap.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { describeLostWork, warnOfLeftovers } from '../actions/publishing-notices.ts';
+import { describeLostWork, reportOmittedPrerequisites, warnOfLeftovers } from '../actions/publishing-notices.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
 import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
@@ -75,6 +75,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
         ),
       );
       if (copies !== null) terminal.print([`Replaced files that may have held work were copied to ${copies}`]);
+      reportOmittedPrerequisites(context, tasks);
       finish(exitCodes.passed);
     },
   );

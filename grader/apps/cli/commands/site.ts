@@ -4,7 +4,7 @@ import { exitCodes } from '../../../grading/results/exit-code.ts';
 import type { SiteSource } from '../../web/build/site/site-source.ts';
 import { formatList, plural } from '../../../base/text/grammar.ts';
 import { UsageError } from '../../../base/usage-error.ts';
-import { describeLostWork, warnOfLeftovers } from '../actions/publishing-notices.ts';
+import { describeLostWork, reportOmittedPrerequisites, warnOfLeftovers } from '../actions/publishing-notices.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
 import { warnOfUnlistedSuites } from '../actions/warn-of-unlisted-suites.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
@@ -97,6 +97,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
         if (outcome.kind === 'has-work') throw new UsageError(describeLostWork(folder, outcome));
         say(`The site is in ${folder}: ${plural(outcome.files, 'file')}, with ${describeContents(source)}.`);
         if (!source.hasSolutions) say(REFERENCES_WARNING);
+        reportOmittedPrerequisites(context, source.tasks);
         if (!server) say('Copy the folder to any static web host, or add --serve to preview it.');
         else await waitForShutdown(() => terminal.print([`Open ${server.url}`, 'Press Ctrl-C to stop.']));
       } finally {

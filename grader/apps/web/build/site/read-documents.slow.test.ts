@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { discover } from '../../../../grading/workbook/discover.ts';
 import { loadPuzzles } from '../../../../teaching/authoring/puzzles.ts';
 import { sourceOfWorkbook } from './choose-source.ts';
-import { createCommandFilter, readDocuments } from './read-documents.ts';
+import { createEditionAdapter, readDocuments } from './read-documents.ts';
 
 const root = join(import.meta.dirname, '../../../../..');
 const { tasks } = await discover(root);
@@ -26,12 +26,12 @@ test.each([true, false])('a site recommends fuzzing only with all tests (public 
   expect((await htmlOfSite('whole-raft', publicOnly)).includes('grade fuzz')).toBe(!publicOnly);
 });
 
-test('the full site keeps every command', async () => {
+test('the full site keeps every command and link', async () => {
   const ids = tasks.map(({ id }) => id);
   const source = sourceOfWorkbook(root, tasks, { publicOnly: false, solutions: true });
-  const filter = await createCommandFilter(source, await loadPuzzles(root, ids));
+  const filter = await createEditionAdapter(source, await loadPuzzles(root, ids));
   for (const page of await glob('tasks/**/*.md', { cwd: root })) {
     const text = readFileSync(join(root, page), 'utf8');
-    expect(filter(text), page).toBe(text);
+    expect(filter(text, page), page).toBe(text);
   }
 });

@@ -1,13 +1,14 @@
 import glob from 'fast-glob';
 import { readFile } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
+import { discover } from '../../../../grading/workbook/discover.ts';
 import { hasFuzzTargets } from '../../../../grading/workbook/fuzz-targets.ts';
 import { loadCodeChanges } from '../../../../grading/workbook/load-code-changes.ts';
 import type { Puzzle } from '../../../../grading/workbook/puzzle.ts';
 import { taskFolder } from '../../../../grading/workbook/task-folders.ts';
 import { loadPuzzles } from '../../../../teaching/authoring/puzzles.ts';
-import { adaptCommands } from '../../../../teaching/handout/adapt-commands.ts';
-import { canRun, readEditionContents } from '../../../../teaching/handout/edition-commands.ts';
+import { readEditionContents, type EditionFeatures } from '../../../../teaching/handout/edition-commands.ts';
+import { adaptToEdition } from '../../../../teaching/handout/edition-pages.ts';
 import { FIGURE_FILES, isUnusedFigureFile, runFileOf } from '../../../../teaching/handout/figure-files.ts';
 import { withoutWalkthroughs } from '../../../../teaching/handout/learners-pages.ts';
 import { createCitationFilter } from '../../../../teaching/handout/withheld-names.ts';
@@ -50,7 +51,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
     workbook,
     tasks.map(({ id }) => id),
   );
-  const filterCommands = await createCommandFilter(source, puzzles);
+  const adaptPage = await createEditionAdapter(source, puzzles);
   const withoutCitations = createCitationFilter(source.withheldNames);
   const pages = new Map<string, RenderedMarkdown>();
   const sources: PageSource[] = [];
@@ -64,7 +65,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
     if (!file.endsWith('.md')) continue;
     const task = tasks.find(({ id }) => taskPage(id) === path);
     const fullText = withoutCitations(await readFile(join(workbook, file), 'utf8'));
-    const text = filterCommands(omitsWalkthroughs ? withoutWalkthroughs(fullText) : fullText);
+    const text = adaptPage(omitsWalkthroughs ? withoutWalkthroughs(fullText) : fullText, file);
     pageTexts.push(text);
     const markdown = task ? editLesson(task.id, text) : text;
     sources.push({ file, path, markdown });
@@ -125,19 +126,20 @@ export function resolveLink(target: string, file: string, paths: ReadonlyMap<str
   return linkBetween(paths.get(file) ?? '', path) + (fragment === undefined ? '' : `#${fragment}`);
 }
 
-/** Returns a function that removes from a page the commands that need something the site leaves out. */
-export async function createCommandFilter(
-  { workbook, tasks, hasSolutions, allowsReveal = false, omitsWalkthroughs, omitsFuzzTargets }: SiteSource,
+/** Returns a function that adapts a page, given with its file, to what the site leaves out. */
+export async function createEditionAdapter(
+  { root, workbook, tasks, hasSolutions, allowsReveal = false, omitsWalkthroughs, omitsFuzzTargets }: SiteSource,
   puzzles: readonly Puzzle[],
-): Promise<(markdown: string) => string> {
+): Promise<(markdown: string, file: string) => string> {
   const ids = tasks.map(({ id }) => id);
-  const edition = await readEditionContents(workbook, tasks, {
+  const features: EditionFeatures = {
     canFuzz: (taskId) => !omitsFuzzTargets && hasFuzzTargets(workbook, taskId),
     puzzles,
     hasCodeChanges: (await loadCodeChanges(workbook, ids)).length > 0,
     hasSolutions,
     hasCheckpoints: hasSolutions && !omitsWalkthroughs,
     allowsReveal,
-  });
-  return (markdown) => adaptCommands(markdown, (command) => (canRun(command, edition) ? command : null));
+  };
+  const edition = await readEditionContents(workbook, tasks, features, (await discover(root)).tasks);
+  return (markdown, file) => adaptToEdition(markdown, file, edition);
 }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { adaptCommands } from './adapt-commands.ts';
+import { adaptDirections } from './adapt-directions.ts';
 
 const adapt = (command: string) => (command.includes('fuzz') ? null : command.replace('task-11', 'task-01'));
+const rules = { adaptCommand: adapt, isMissing: (target: string) => target === 'gone', isPlan: false };
 
 test.each([
   ['changes an example', 'Run `npx grade task-11`.\n', 'Run `npx grade task-01`.\n'],
@@ -14,5 +15,20 @@ test.each([
   ["removes a command's section", '## grade fuzz\n\nA\n\n### Options\n\nB\n\n## C\n', '## C\n'],
   ['leaves other pages alone', 'Run `npx grade`.\r\n\r\n\r\nEnd', 'Run `npx grade`.\r\n\r\n\r\nEnd'],
 ])('%s', (_, page, expected) => {
-  expect(adaptCommands(page, adapt)).toBe(expected);
+  expect(adaptDirections(page, rules)).toBe(expected);
+});
+
+test.each([
+  ['removes a direction', 'Hi. Do [task 4](gone) first. Bye.\n', 'Hi. Bye.\n'],
+  ['shortens a list', 'Read [a](here), [b](gone) and [c](here) first.\n', 'Read [a](here) and [c](here) first.\n'],
+  ['corrects the plural', 'Finish tasks [1](gone) and [5](here).\n', 'Finish task [5](here).\n'],
+  ["removes the glossary's pointer", '- Source: Raft\n- Tasks: [4](gone), [9](gone)\n', '- Source: Raft\n'],
+  [
+    'removes what describes a pointer',
+    '## Go further\n\n- Try [it](gone). It is fun.\n- B\n',
+    '## Go further\n\n- B\n',
+  ],
+  ['keeps a requirement', 'Add the sessions of [task 7](gone).\n', 'Add the sessions of [task 7](gone).\n'],
+])('%s with a missing link', (_, page, expected) => {
+  expect(adaptDirections(page, rules)).toBe(expected);
 });
