@@ -1,5 +1,9 @@
-import { join, relative } from 'node:path';
-import { build } from 'esbuild';
+import { realpathSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { basename, join, relative } from 'node:path';
+import { build, type Plugin } from 'esbuild';
+import type { LoadedMistake } from '../../grading/diagnosis/load-mistakes.ts';
+import type { MutantOutcomes } from '../../grading/results/mutant-outcome.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { designsIn, designText, referencesIn } from '../../grading/workbook/solutions.ts';
 import { FUZZ_FILE } from '../../grading/workbook/fuzz-targets.ts';
@@ -11,7 +15,7 @@ import { loadPuzzles } from '../authoring/puzzles.ts';
 import { loadStarter } from '../authoring/starter-of.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
 import { checkpointSources } from '../authoring/checkpoints/checkpoint-sources.ts';
-import { distinctiveNames, withoutNamesInCode } from './withheld-names.ts';
+import { createOutcomeFilter, distinctiveNames, withoutNamesInCode } from './withheld-names.ts';
 import { NODE_TARGET } from '../../base/node-version.js';
 
 interface ArchiveOptions {
@@ -20,6 +24,8 @@ interface ArchiveOptions {
   readonly publicOnly: boolean;
   /** The names of tests that the archive must not contain. */
   readonly withheldNames?: ReadonlySet<string>;
+  /** They replace the workbook's mistakes with the same ids. */
+  readonly adaptedMistakes?: readonly LoadedMistake[];
 }
 
 /**
@@ -31,7 +37,7 @@ interface ArchiveOptions {
 export async function buildArchive(
   root: string,
   tasks: readonly Task[],
-  { solutions, walkthroughs = true, publicOnly, withheldNames = new Set() }: ArchiveOptions,
+  { solutions, walkthroughs = true, publicOnly, withheldNames = new Set(), adaptedMistakes = [] }: ArchiveOptions,
 ): Promise<WorkbookArchive> {
   const suites = tasks.flatMap(({ id, manifest }) =>
     manifest.tests.map(({ suite }) => `${taskFolder(id)}/hidden/${suite}.test.ts`),
@@ -54,6 +60,14 @@ export async function buildArchive(
     task.id,
     await checkpointSources(root, task),
   ];
+  const withoutWithheld = createOutcomeFilter(withheldNames);
+  const outcomesOf = (task: string): MutantOutcomes => {
+    const adapted = adaptedMistakes
+      .filter((one) => one.task === task)
+      .map(({ id, outcomes = [] }) => [id, outcomes] as const);
+    const all = [...Object.entries(loadMutantOutcomes(root, task)), ...adapted];
+    return Object.fromEntries(all.map(([id, outcomes]) => [id, outcomes.map(withoutWithheld)]));
+  };
   return {
     ...(solutions && walkthroughs && { checkpoints: Object.fromEntries(await Promise.all(tasks.map(checkpointsOf))) }),
     designs: Object.fromEntries(designs.map((file) => [archiveKey(root, file), designText(root, file) ?? ''])),
@@ -63,12 +77,26 @@ export async function buildArchive(
         [...new Set([...references, ...suites, ...targets])],
         distinctiveNames(withheldNames),
       )),
-      ...(await minifyFiles(root, mistakes, withheldNames)),
+      ...(await minifyFiles(root, mistakes, withheldNames, [markAsAdded(root, adaptedMistakes)])),
     },
     starters: Object.fromEntries(await Promise.all(starters)),
-    mutantOutcomes: Object.fromEntries(ids.map((id) => [id, loadMutantOutcomes(root, id)])),
+    mutantOutcomes: Object.fromEntries(ids.map((id) => [id, outcomesOf(id)])),
     puzzles: solutions ? puzzles : puzzles.map(withoutDiff),
     codeChanges: solutions ? codeChanges : codeChanges.map(withoutDiff),
+  };
+}
+
+/** Sets `added` in the mistakes' modules. Each imports itself, because its own name for the export is unknown. */
+function markAsAdded(root: string, mistakes: readonly LoadedMistake[]): Plugin {
+  const paths = new Set(mistakes.map(({ file }) => realpathSync(join(root, file))));
+  return {
+    name: 'mark-as-added',
+    setup: (setup) =>
+      setup.onLoad({ filter: /[/\\]mistakes[/\\]/ }, async ({ path }) => {
+        if (!paths.has(path)) return undefined;
+        const self = `import { mistake as $mistake } from ${JSON.stringify(`./${basename(path)}`)};`;
+        return { contents: `${await readFile(path, 'utf8')}\n${self}\n$mistake.added = true;`, loader: 'ts' };
+      }),
   };
 }
 
@@ -77,6 +105,7 @@ async function minifyFiles(
   root: string,
   files: readonly string[],
   withheldNames: ReadonlySet<string>,
+  plugins: Plugin[] = [],
 ): Promise<Readonly<Record<string, string>>> {
   const { outputFiles } = await build({
     absWorkingDir: root,
@@ -94,6 +123,7 @@ async function minifyFiles(
     target: NODE_TARGET,
     logLevel: 'silent',
     external: ['#harness', '#harness/suite'],
+    plugins,
   });
   return Object.fromEntries(
     outputFiles.map(({ path, text }) => [

@@ -5,6 +5,7 @@ import { NODE_TARGET } from '../../base/node-version.js';
 import { findFiles, type FilePatterns } from '../../base/system/find-files.ts';
 import { isInstalledPackage } from '../../bin/locate.js';
 import { PACKED_SOURCES, withPackedCode } from '../../bin/packed-sources.js';
+import type { LoadedMistake } from '../../grading/diagnosis/load-mistakes.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { maxPointsOf } from '../../grading/results/points.ts';
 import { discover } from '../../grading/workbook/discover.ts';
@@ -116,19 +117,27 @@ export interface HandoutOptions {
   readonly solutions: boolean;
   /** Include the lessons' walkthroughs. The default is true. */
   readonly walkthroughs?: boolean;
+  /** The course's mistakes, as adapted to the public tests. */
+  readonly adaptedMistakes?: readonly LoadedMistake[];
 }
 
 /** Builds a hand-out in memory. Solutions and hidden tests are packed into an archive to prevent spoilers. */
 export async function buildHandout(
   root: string,
   tasks: readonly Task[],
-  { publicOnly, solutions, walkthroughs = true }: HandoutOptions,
+  { publicOnly, solutions, walkthroughs = true, adaptedMistakes = [] }: HandoutOptions,
 ): Promise<Edition & HandoutPoints> {
   const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
   const { tasks: workbookTasks } = await discover(root);
   // A shared mistake may name a test of a task that is left out.
   const withheldNames = withheldNamesOf(workbookTasks, publishedTasks);
-  const archive = await buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly, withheldNames });
+  const archive = await buildArchive(root, publishedTasks, {
+    solutions,
+    walkthroughs,
+    publicOnly,
+    withheldNames,
+    adaptedMistakes,
+  });
   const edition = await readEditionContents(root, publishedTasks, featuresOfArchive(archive), workbookTasks);
   return {
     workbook: '.',

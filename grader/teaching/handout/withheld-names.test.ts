@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { keyOf } from '../../grading/results/mutant-outcome.ts';
 import { titleOf } from '../../grading/results/test-title.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { publicSuitesOf } from '../../grading/workbook/manifest.ts';
@@ -51,5 +52,11 @@ test("the shipped tasks' archive loses every withheld name, and keeps every publ
   };
   expect(namesIn(before, false)).not.toEqual([]);
   expect(namesIn(after, false)).toEqual([]);
+  const digestsIn = ({ mutantOutcomes }: typeof before): readonly string[] => {
+    const text = JSON.stringify(mutantOutcomes);
+    return [...withheldNames].filter((name) => text.includes(`"${keyOf({ name })}":`));
+  };
+  expect(digestsIn(before)).not.toEqual([]);
+  expect(digestsIn(after)).toEqual([]);
   expect(namesIn(after, true)).toEqual(namesIn(before, true));
 });

@@ -2,6 +2,7 @@ import { parse, type AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
 import type { Task } from '../../grading/results/model.ts';
+import { createTestRenamer, type MutantOutcome } from '../../grading/results/mutant-outcome.ts';
 import { titleOf } from '../../grading/results/test-title.ts';
 import { publicSuitesOf } from '../../grading/workbook/manifest.ts';
 
@@ -66,6 +67,11 @@ export function createCitationFilter(names?: ReadonlySet<string>): (text: string
   if (alternatives.length === 0) return (text) => text;
   const citation = new RegExp(`(["'\`“‘])(?:${alternatives.join('|')})(?=[.,]?["'\`”’])`, 'g');
   return (text) => text.replaceAll(citation, `$1${PLACEHOLDER}`);
+}
+
+/** Returns a function that removes the digests of the names from a mistake's signature. The tests stay distinct. */
+export function createOutcomeFilter(names: ReadonlySet<string> = new Set()): (outcome: MutantOutcome) => MutantOutcome {
+  return createTestRenamer(Object.fromEntries([...names].map((name, i) => [name, `${PLACEHOLDER} ${i}`])));
 }
 
 function textOf(node: AnyNode): string | undefined {

@@ -53,7 +53,9 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
       // Imported on demand because the starter generator takes half a second to load.
       const { buildHandout } = await import('../../../teaching/handout/hand-out.ts');
       const { asPackage } = await import('../../../teaching/handout/create-package.ts');
-      const handout = await buildHandout(root, tasks, { publicOnly, solutions, walkthroughs });
+      const { mistakesForPublicTests } = await import('../actions/course-mistakes.ts');
+      const adaptedMistakes = publicOnly ? await mistakesForPublicTests(context, tasks) : [];
+      const handout = await buildHandout(root, tasks, { publicOnly, solutions, walkthroughs, adaptedMistakes });
       const { files, copies } = await write(context, isPackage ? await asPackage(root, handout) : handout, folder);
       await warnOfLeftovers(context, tasks);
       await warnOfUnlistedSuites(

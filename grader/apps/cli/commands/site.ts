@@ -115,10 +115,12 @@ async function chooseSource(
   const wantsSolutions = solutions ?? publicSource;
   if (from === undefined) {
     const tasks = await resolveTaskList(context, list);
+    const { mistakesForPublicTests } = await import('../actions/course-mistakes.ts');
     return sourceOfWorkbook(context.root, tasks, {
       publicOnly: publicOnly ?? false,
       solutions: wantsSolutions,
       walkthroughs: walkthroughs ?? true,
+      adaptedMistakes: publicOnly ? await mistakesForPublicTests(context, tasks) : [],
     });
   }
   if (typeof from !== 'string') throw new UsageError('Give --from only once.');

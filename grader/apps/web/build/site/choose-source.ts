@@ -16,7 +16,7 @@ import type { SiteSource } from './site-source.ts';
 export function sourceOfWorkbook(
   root: string,
   allTasks: readonly Task[],
-  { publicOnly, solutions, walkthroughs = true }: HandoutOptions,
+  { publicOnly, solutions, walkthroughs = true, adaptedMistakes = [] }: HandoutOptions,
 ): SiteSource {
   const tasks = publicOnly ? allTasks.map(withPublicTests) : allTasks;
   const editLesson = (taskId: string, text: string): string => {
@@ -33,6 +33,7 @@ export function sourceOfWorkbook(
     allowsReveal,
     omitsWalkthroughs: !walkthroughs,
     omitsFuzzTargets: publicOnly,
+    adaptedMistakes,
     editLesson,
   };
 }

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
-import { withoutNamesInCode } from '../../../../teaching/handout/withheld-names.ts';
+import { createOutcomeFilter, withoutNamesInCode } from '../../../../teaching/handout/withheld-names.ts';
 import {
   loadCatalogue,
   type Catalogue,
@@ -53,7 +53,9 @@ export async function mistakeAssets(source: SiteSource): Promise<SiteFiles> {
   const assets = source.tasks.map(async ({ id, manifest }) => {
     const isForTask = ({ task }: { readonly task: string | null }): boolean => task === null || task === id;
     const catalogue = {
-      mistakes: all.mistakes.filter(isForTask),
+      mistakes: all.mistakes
+        .filter(isForTask)
+        .map((one) => source.adaptedMistakes?.find(({ id }) => id === one.id) ?? one),
       checklist: checklistForTests(all.checklist.filter(isForTask), manifest.tests),
     };
     return [mistakesAsset(id), await bundleCatalogue(source, catalogue)] as const;
@@ -74,8 +76,10 @@ function checklistForTests(
 
 /** Returns a module that exports the catalogue's fields. */
 async function bundleCatalogue(source: SiteSource, { mistakes, checklist }: Catalogue): Promise<string> {
+  const withoutWithheld = createOutcomeFilter(source.withheldNames);
   const entries = mistakes.map(
-    ({ task, file, outcomes }, i) => `{ ...m${i}, ...${JSON.stringify({ task, file, outcomes })} }`,
+    ({ task, file, added, outcomes }, i) =>
+      `{ ...m${i}, ...${JSON.stringify({ task, file, added, outcomes: outcomes?.map(withoutWithheld) })} }`,
   );
   const contents = [
     ...mistakes.map(({ file }, i) => `import { mistake as m${i} } from ${JSON.stringify(`./${file}`)};`),

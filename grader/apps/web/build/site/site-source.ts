@@ -1,3 +1,4 @@
+import type { LoadedMistake } from '../../../../grading/diagnosis/load-mistakes.ts';
 import type { Task } from '../../../../grading/results/model.ts';
 import { renderTemplate } from '../../../../learning/report/html/page.ts';
 
@@ -16,6 +17,8 @@ export interface SiteSource {
   readonly omitsFuzzTargets?: boolean;
   /** The names of tests that the site must not contain. */
   readonly withheldNames?: ReadonlySet<string>;
+  /** They replace the workbook's mistakes with the same ids. */
+  readonly adaptedMistakes?: readonly LoadedMistake[];
   /** Adapts a task's lesson to the tests that the site includes. */
   readonly editLesson?: (taskId: string, text: string) => string;
 }
