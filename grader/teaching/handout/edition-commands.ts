@@ -8,7 +8,7 @@ import { hasKeyValueNode } from '../../grading/workbook/manifest.ts';
 import type { Puzzle } from '../../grading/workbook/puzzle.ts';
 import { referencesIn } from '../../grading/workbook/solutions.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
-import { isElective, shortId, taskWord } from '../../grading/workbook/task-names.ts';
+import { isElective, shortId, taskNumber, taskWord } from '../../grading/workbook/task-names.ts';
 
 /** The parts of the workbook that a hand-out or a site may leave out. */
 export interface EditionFeatures {
@@ -89,16 +89,25 @@ function hasCards(topic: string, { tasks, questions, omitted }: EditionContents)
   return (best ? [best] : meant.questions).some((card) => found.questions.includes(card));
 }
 
-/** Returns a lesson's command, or null if the edition can't run it. A quiz on several tasks keeps those that it has. */
+/** Returns a lesson's command, or null if the edition can't run it. A list or range of tasks keeps those that it has. */
 export function adaptLessonCommand(command: string, edition: EditionContents): string | null {
   if (!canRun(command, edition)) return null;
   const [name, ...words] = argumentsOf(command);
+  if (name === 'interview')
+    return command.replaceAll(/(?<=\s)\d+-\d+\b/g, (range) => narrowRange(range, edition.tasks));
   if (name !== 'quiz') return command;
   const firstOption = words.findIndex((word) => word.startsWith('--'));
   const topics = firstOption < 0 ? words : words.slice(0, firstOption);
   const kept = topics.filter((word) => !/^\d+$/.test(word) || edition.tasks.some(({ id }) => taskWord(id) === word));
   if (kept.length === topics.length) return command;
   return kept.length === 0 ? null : ['npx grade quiz', ...kept, ...words.slice(topics.length)].join(' ');
+}
+
+/** Makes a range such as `16-19` start and end at tasks of the edition. */
+function narrowRange(range: string, tasks: readonly Task[]): string {
+  const [from = 0, to = 0] = range.split('-').map(Number);
+  const numbers = tasks.flatMap(({ id }) => taskNumber(id) ?? []).filter((number) => from <= number && number <= to);
+  return numbers.length === 0 ? range : [...new Set([Math.min(...numbers), Math.max(...numbers)])].join('-');
 }
 
 /** Returns the example, with another task if necessary, or null if no task of the edition can run it. */

@@ -94,6 +94,7 @@ function deadDirections(page: string, markdown: string, tasks: readonly Task[]):
     ),
     ...matching(/--puzzle ([\w-]+)/g, (name) => !puzzles.some((puzzle) => puzzle.name === name)),
     ...matching(/npx grade interview ([\w -]+?)(?: --all)?`/g, lacksCards),
+    ...matching(/npx grade interview core (\d+-\d+)/g, (range) => isLesson && range.split('-').some(isOmitted)),
     ...matching(/npx grade quiz ([\d ]+)/g, (list) => isLesson && hasOmitted(list)),
     ...matching(/\b(?:read|do|start|finish)(?: with| the idea of| the Raft tasks up to)? tasks? (\d+)/gi, isOmitted),
     ...matching(/- Tasks: (\d+)/g, isOmitted),
