@@ -20,8 +20,8 @@ function press(tab: Page, step: string): Promise<void> {
   const [, server = '', label = ''] = /^S(\d): (.*)$/.exec(step) ?? [];
   return makeMove(tab, async () => {
     await tab.keyboard.press(server);
-    await tab.locator('.inspector-actions button:focus').waitFor();
-    for (let count = 0; !(await tab.locator(':focus').textContent())?.includes(label); count++) {
+    await tab.locator('.inspector[aria-busy="false"]:focus').waitFor();
+    for (let count = 0; (await tab.locator('button:focus', { hasText: label }).count()) === 0; count++) {
       expect(count).toBeLessThan(20);
       await tab.keyboard.press('Tab');
     }

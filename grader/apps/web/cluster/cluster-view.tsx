@@ -6,7 +6,7 @@ import { frameAt } from './frame.ts';
 import { gridInputsAt } from '../../../explain/diagram/grid-model.ts';
 import { prefersReducedMotion, useChanges, usePrinting } from './hooks.ts';
 import { Inspector, type Selection, type SelectionMenu } from './inspector.tsx';
-import { isReservedKey, timeActionFor } from './keys.ts';
+import { isReservedKey, noteFocus, PRESSABLE, timeActionFor } from './keys.ts';
 import { LogGrid } from './log-grid.tsx';
 import { PictureKey } from './picture-key.tsx';
 import type { Playback } from './playback.ts';
@@ -104,7 +104,12 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     if (key === 'Escape' && selection) select(undefined);
     else if (node >= 0) select({ kind: 'node', node });
     else if (marks && (key === '[' || key === ']')) jumpToCode(key === '[' ? -1 : 1);
-    else if (timeAction) {
+    else if (timeAction && key === ' ') {
+      if (!playback.isRunning) select(undefined);
+      timeAction();
+      // This key has given the button a focus ring, so the next Space would press it.
+      if (document.activeElement?.matches(PRESSABLE)) element.current?.focus({ preventScroll: true });
+    } else if (timeAction) {
       closeMenu();
       timeAction();
     } else if (props.keys?.[key]) props.keys[key]();
@@ -117,7 +122,11 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     const target = props.ownsPageKeys ? document.documentElement : element.current;
     const listener = (event: KeyboardEvent): void => latestKeyHandler.current(event);
     target?.addEventListener('keydown', listener);
-    return () => target?.removeEventListener('keydown', listener);
+    target?.addEventListener('focusin', noteFocus);
+    return () => {
+      target?.removeEventListener('keydown', listener);
+      target?.removeEventListener('focusin', noteFocus);
+    };
   }, [props.ownsPageKeys]);
 
   const [fraction, timeMs] = isMotionReduced ? [0, diagram.rows[row]?.at ?? 0] : [cursor.fraction, playback.timeMs];
@@ -208,6 +217,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
           {!selection && recentEvents}
           {selection && (
             <Inspector
+              key={selection}
               index={index}
               row={row}
               frame={frame}

@@ -33,8 +33,8 @@ interface InspectorProps {
 export function Inspector({ index, row, frame, selection, menu, pausesRun, onClose }: InspectorProps): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const first = element.current?.querySelector<HTMLElement>('.inspector-actions button');
-    (first ?? element.current)?.focus({ preventScroll: true });
+    // No button gets the focus, because Space or a repeated Enter would press it, and the first one is Crash.
+    if (!element.current?.contains(document.activeElement)) element.current?.focus({ preventScroll: true });
     // A moving message is selected before the tap ends, and scrolling could put a button under the finger.
     if (selection.kind !== 'message') element.current?.scrollIntoView({ block: 'nearest' });
   }, [selection, menu === undefined]);

@@ -1,17 +1,28 @@
 import type { Playback } from './playback.ts';
 
+/** The elements that Space presses. */
+export const PRESSABLE = 'button, summary, [type=checkbox]';
+
+/** The focused element, if a click focused it. It has no focus ring, so the user doesn't expect Space to press it. */
+let clickedElement: EventTarget | null = null;
+
+/** Call it for each `focusin`. When a key is down, it is too late to ask, because that makes any focus visible. */
+export function noteFocus({ target }: FocusEvent): void {
+  clickedElement = (target as Element).matches(':focus-visible') ? null : target;
+}
+
 /** Returns what a key does to the time, or undefined if it does nothing there. */
 export function timeActionFor(
   { key, target }: KeyboardEvent,
   playback: Playback,
   hasClock: boolean,
 ): (() => void) | undefined {
-  const { cursor, index, isPaused } = playback;
+  const { cursor, index, isRunning } = playback;
   const { fault } = index.diagram;
   switch (key) {
     case ' ':
-      if (!hasClock || (target as Element).matches('button, summary, a, [type=checkbox]')) return undefined;
-      return () => (isPaused ? playback.run() : playback.pause());
+      if (!hasClock || (target !== clickedElement && (target as Element).matches(PRESSABLE))) return undefined;
+      return () => (isRunning ? playback.pause() : playback.run());
     case 'ArrowLeft':
     case 'Backspace':
     case 'k':

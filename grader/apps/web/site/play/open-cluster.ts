@@ -132,7 +132,6 @@ function askToRun(app: HTMLElement, task: Task, files: readonly string[]): Promi
     const run = button('Run this code', () => resolve(), 'primary');
     const message = `You haven't graded this version of ${files.join(', ')} in this browser. If you imported it from someone else, read it before you run it.`;
     app.replaceChildren(notice(message, [run, backToTask(task)]));
-    run.focus();
   });
 }
 
