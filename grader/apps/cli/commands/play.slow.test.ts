@@ -21,14 +21,15 @@ const capstone = 'task-10-linearizable-kv';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
 for (const id of [task, capstone, 'task-13-paxos-safety']) copyTask(book, id);
-const page = join(book.root, '.grade/play.html');
+const pageNamed = (name: string): string => join(book.root, `.grade/play/${name}.html`);
 const reference = readFileSync(join(book.root, 'solutions', task, 'election.ts'), 'utf8');
 const write = (text: string): void => book.write(`tasks/${task}/election.ts`, text);
 /** A faulty solution that ignores its earlier vote. */
 const forgetful = reference.replace(/const canVote = .*;/, 'const canVote = true;');
 
 /** With reduced motion, the cluster waits for the test's steps. */
-const openPaused = (options: BrowserContextOptions = {}) => openPage(page, { reducedMotion: 'reduce', ...options });
+const openPaused = (options: BrowserContextOptions = {}, name = 'task-05-cluster') =>
+  openPage(pageNamed(name), { reducedMotion: 'reduce', ...options });
 
 async function replayInTerminal(tab: Page) {
   const [saved] = await Promise.all([tab.waitForEvent('download'), tab.keyboard.press('Control+s')]);
@@ -88,7 +89,7 @@ describe.runIf(hasBrowser())('the play page', () => {
   test('runs by itself, takes faults while it runs, and replays with the same trace', async () => {
     write(reference);
     await grade('play', '5');
-    const { page: tab, problems } = await openPage(page);
+    const { page: tab, problems } = await openPage(pageNamed('task-05-cluster'));
     await tab.getByLabel('Speed').selectOption('4');
     await tab.locator('td .log-entry.is-committed').first().waitFor();
     await tab.getByRole('button', { name: 'Crash the leader' }).click();
@@ -183,7 +184,7 @@ describe.runIf(hasBrowser())('the play page', () => {
       );
     await gradeAndSave();
     expect(await grade('play', '5', '--failure')).toMatchObject({ code: 0, err: '' });
-    const { page: tab, problems } = await openPage(page);
+    const { page: tab, problems } = await openPage(pageNamed('task-05-failure'));
     await readTraceHash(tab);
     await tab.locator('.cluster-notice', { hasText: 'failed in your last grading' }).waitFor();
     expect(await tab.locator('main').textContent()).not.toContain('Broken');
@@ -221,7 +222,7 @@ describe.runIf(hasBrowser())('the play page', () => {
       join(book.root, 'tasks', capstone, 'linearizable-kv.ts'),
     );
     await grade('play', '10');
-    const { page: tab, problems } = await openPaused();
+    const { page: tab, problems } = await openPaused({}, 'task-10-cluster');
     await choose(tab, 'S1 election', 'S1 disk write', 'S3 election', 'S3 disk write');
     await choose(tab, 'S2 RequestVote', 'S2 disk write', 'S2 RequestVote', 'S2 disk write');
     expect(await tab.locator('.cluster-caption').textContent()).toContain('at most one candidate');
@@ -229,12 +230,16 @@ describe.runIf(hasBrowser())('the play page', () => {
   });
 
   test.each(['light', 'dark'] as const)('is accessible on a phone in the %s colour scheme', async (colorScheme) => {
-    const { page: tab } = await openPaused({
-      colorScheme,
-      viewport: { width: 390, height: 844 },
-      hasTouch: true,
-      isMobile: true,
-    });
+    await grade('play', '10');
+    const { page: tab } = await openPaused(
+      {
+        colorScheme,
+        viewport: { width: 390, height: 844 },
+        hasTouch: true,
+        isMobile: true,
+      },
+      'task-10-cluster',
+    );
     await choose(tab, 'S1 election', 'S1 disk write');
     expect(await accessibilityProblems(tab)).toEqual([]);
     await tab.locator('[data-node="S2"]').tap();
@@ -255,7 +260,7 @@ describe.runIf(hasBrowser())('the play page', () => {
 test('--servers sets the cluster size', async () => {
   write(reference);
   expect(await grade('play', '5', '--servers', '5')).toMatchObject({ code: 0, err: '' });
-  expect(readFileSync(page, 'utf8')).toContain('nodes:["S1","S2","S3","S4","S5"]');
+  expect(readFileSync(pageNamed('task-05-cluster-of-5'), 'utf8')).toContain('nodes:["S1","S2","S3","S4","S5"]');
   expect(await grade('play', '5', '--servers', '10')).toEqual({
     code: 2,
     out: '',

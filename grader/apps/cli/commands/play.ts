@@ -3,6 +3,7 @@ import { toSaveFailure } from '../../../learning/progress/task-store.ts';
 import type { LoadProblem, Task } from '../../../grading/results/model.ts';
 import type { PlayOptions } from '../../../learning/play/play-setup.ts';
 import { parOf } from '../../../grading/workbook/puzzle.ts';
+import { shortId } from '../../../grading/workbook/task-names.ts';
 import { withPuzzle } from '../../../learning/play/temporary-task.ts';
 import { writeFileWithParents } from '../../../base/system/replace-file.ts';
 import { escapeText } from '../../../base/text/escape.ts';
@@ -110,7 +111,7 @@ async function play(context: CommandContext, task: Task, start: PlayOptions = {}
   const { renderPlay } = await import('../../web/build/play/play-page.ts');
   const page: string | LoadProblem = await renderPlay(root, task, toolkit, start);
   if (typeof page !== 'string') return reportLoadError(context, page);
-  const file = join(root, '.grade', 'play.html');
+  const file = join(root, '.grade', 'play', `${pageName(task, start)}.html`);
   const relativePath = escapeText(shownPath(context, file));
   try {
     await writeFileWithParents(file, page);
@@ -132,4 +133,19 @@ async function play(context: CommandContext, task: Task, start: PlayOptions = {}
       : `${subject} is ready, but no browser could be opened. Open this file in a browser: ${relativePath}`,
   ]);
   return exitCodes.passed;
+}
+
+/**
+ * Each puzzle and cluster has its own page, so that a reload of its tab finds it again. The task's id alone names the
+ * page that the report links to.
+ */
+function pageName(task: Task, { puzzle, failed, runSetup }: PlayOptions): string {
+  if (puzzle) return `puzzle-${puzzle.name.replaceAll(/[^\p{L}\p{N}-]/gu, '_')}`;
+  const { servers, adversaries = {} } = runSetup ?? {};
+  return [
+    shortId(task.id),
+    failed ? 'failure' : 'cluster',
+    ...(servers === undefined ? [] : [`of-${servers}`]),
+    ...Object.keys(adversaries).map((server) => `byzantine-${server}`),
+  ].join('-');
 }

@@ -13,7 +13,7 @@ const task = 'task-05-election-restriction';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
 copyTask(book, task);
-const page = join(book.root, '.grade/play.html');
+const pageOf = (puzzle: string): string => join(book.root, `.grade/play/puzzle-${puzzle}.html`);
 
 /** Takes a step by keyboard: a server's number selects it, and Tab leads to the button. `step` looks like `S2: Crash`. */
 function press(tab: Page, step: string): Promise<void> {
@@ -50,8 +50,13 @@ describe.runIf(hasBrowser())('a puzzle on the play page', () => {
       err: '',
       out: expect.stringContaining('par 11') as unknown,
     });
-    const { page: tab, problems } = await openPage(page, { viewport: { width: 390, height: 844 } });
+    const { page: tab, problems } = await openPage(pageOf('two-leaders'), { viewport: { width: 390, height: 844 } });
     for (const choice of solutionSteps.slice(0, 2)) await press(tab, choice);
+    // Another page must not replace this tab's.
+    await tab.waitForURL(({ hash }) => hash !== '');
+    await grade('play', '5');
+    await tab.reload();
+    await readTraceHash(tab);
     for (const hint of [
       /Election Safety \(Raft §5\.2/,
       /votes for another candidate in the same term.* S2 crashes/,
@@ -80,7 +85,7 @@ describe.runIf(hasBrowser())('a puzzle on the play page', () => {
 test.runIf(hasBrowser())('following the hints solves a puzzle, even when two messages look alike', async () => {
   copyTask(book, 'task-06-live-commitment');
   expect(await grade('play', '--puzzle', 'wrong-client')).toMatchObject({ code: 0, err: '' });
-  const { page: tab } = await openPage(page);
+  const { page: tab } = await openPage(pageOf('wrong-client'));
   const hints = tab.locator('.puzzle li');
   await readTraceHash(tab);
   while (await tab.getByRole('button', { name: 'Hint' }).isEnabled()) {

@@ -145,7 +145,7 @@ test("a hand-out compiles and plays without the site's sources and packages", ()
   expect(node(handout, launcher(handout), 'site', 'out')).toEqual(outcome(2, `--from "${handout}"`));
   expect(node(handout, 'node_modules/typescript/bin/tsc')).toEqual({ code: 0, text: '' });
   cpSync(join(repository, `solutions/${TASK}/log-replication.ts`), join(handout, LEARNER_FILE));
-  expect(node(handout, launcher(handout), 'play', TASK)).toEqual(outcome(0, 'play.html'));
+  expect(node(handout, launcher(handout), 'play', TASK)).toEqual(outcome(0, '-cluster.html'));
 });
 
 test('builds and previews the site of a hand-out, from inside it, until Ctrl-C', async () => {

@@ -20,8 +20,9 @@ test.runIf(hasBrowser())('the page of `grade play` names a feature that the brow
   const reference = readFileSync(referenceIn(book.root, TASK) ?? '', 'utf8');
   writeFileSync(join(book.root, 'tasks', TASK, 'commitment.ts'), `${reference}\n${NEWEST_FEATURES}\n`);
   await grade('play', '3');
+  const file = join(book.root, '.grade/play/task-03-cluster.html');
   // A browser without `using` can parse the script only if that has become a call.
-  expect(readFileSync(join(book.root, '.grade/play.html'), 'utf8').includes('const stack = __using(')).toBe(true);
+  expect(readFileSync(file, 'utf8').includes('const stack = __using(')).toBe(true);
   for (const [name, user] of [
     ['Temporal', 'your code uses'],
     ['RegExp.escape', 'the grader needs'],
@@ -29,7 +30,7 @@ test.runIf(hasBrowser())('the page of `grade play` names a feature that the brow
     const profile = await newProfile();
     await removeBuiltIns(profile, [name]);
     const page = await profile.newPage();
-    await page.goto(pathToFileURL(join(book.root, '.grade/play.html')).href);
+    await page.goto(pathToFileURL(file).href);
     expect(await page.locator('main').getByText('This browser lacks').innerText()).toContain(`${name}, which ${user}.`);
   }
 });

@@ -54,7 +54,9 @@ test.for([
     server.on('request', (request, response) => {
       if (request.url === '/result') return resolve(json(request).finally(() => response.end()));
       response.setHeader('content-type', 'text/html; charset=utf-8');
-      response.end(request.url === '/play.html' ? readFileSync(join(book.root, '.grade/play.html')) : DRIVER);
+      response.end(
+        request.url === '/play.html' ? readFileSync(join(book.root, '.grade/play/task-05-cluster.html')) : DRIVER,
+      );
     }),
   );
   await once(server.listen(0, '127.0.0.1'), 'listening');
