@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { decodeText } from '../../../base/text/decode-text.ts';
@@ -7,13 +8,15 @@ import { UsageError } from '../../../base/usage-error.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import { hasStubs, readSource } from '../../../grading/runner/source/read-source.ts';
 import type { Puzzle } from '../../../grading/workbook/puzzle.ts';
-import { shortId } from '../../../grading/workbook/task-names.ts';
 import { manualRunNodeIds } from '../../../harness/protocol/manual-run.ts';
 import type { RunToReplay } from '../../../learning/play/temporary-task.ts';
 import { readRunSetup, readPlayedRun } from '../../../learning/progress/played-run.ts';
 import type { CommandContext } from '../command-context.ts';
 import { requirePuzzle } from '../commands/puzzle.ts';
 import { requirePlayable } from './playable.ts';
+
+/** An argument of this shape is an encoded run rather than a file's name. */
+const FRAGMENT_PATTERN = /^[\w-]{80,}$/;
 
 interface SavedRun extends RunToReplay {
   /** Set if the run used a puzzle's deliberately buggy code instead of the learner's. */
@@ -41,7 +44,7 @@ export async function readSavedRun(
     throw new UsageError(
       "--schedule can't be combined with --seed or --test. The saved run already determines every step.",
     );
-  const [text, label] = await readRunText(context, pathOrFragment, task);
+  const [text, label] = await readRunText(context, pathOrFragment);
   const { puzzle: name, runSetup } = readRunSetup(text);
   const puzzle = name === undefined ? undefined : await requirePuzzle(context, name, task);
   const schedule = readPlayedRun(text, label, {
@@ -58,15 +61,20 @@ export async function readSavedRun(
 async function readRunText(
   context: CommandContext,
   pathOrFragment: string,
-  task: Task,
 ): Promise<readonly [text: string, called: string]> {
+  // The page's command has a path that begins with `~`, which no shell expands after `--schedule=`.
+  const path = pathOrFragment.replace(/^~(?=[/\\])/, () => homedir());
   try {
-    return [decodeText(await readFile(resolve(context.cwd, pathOrFragment))), pathOrFragment];
+    return [decodeText(await readFile(resolve(context.cwd, path))), pathOrFragment];
   } catch (error) {
     const text = decodeFragment(pathOrFragment);
     if (text !== null) return [text, 'This run'];
+    if (FRAGMENT_PATTERN.test(pathOrFragment))
+      throw new UsageError('The run after --schedule is incomplete. Copy the whole command from the play page again.');
+    const { code = String(error) } = error as NodeJS.ErrnoException;
+    const problem = code === 'ENOENT' ? `There is no file ${path}` : `${path} can't be read (${code})`;
     throw new UsageError(
-      `${pathOrFragment} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)}). Pass a file saved from the play page: npx grade replay ${shortId(task.id)} --schedule run.json`,
+      `${problem}. Give --schedule the path of the file that the play page saved. Your browser's list of downloads shows where it is.`,
     );
   }
 }

@@ -328,7 +328,13 @@ test('rejects an invalid or missing run file', async () => {
   expect(await grade('replay', '5', '--schedule', 'none.json')).toEqual({
     code: 2,
     out: '',
-    err: matching(/^none.json can't be read \(ENOENT\)/),
+    err: matching(/^There is no file none.json\./),
+  });
+  const cutOff = deflateRawSync(JSON.stringify(savedRun)).toString('base64url').slice(0, 100);
+  expect(await grade('replay', '5', `--schedule=${cutOff}`)).toEqual({
+    code: 2,
+    out: '',
+    err: matching(/^The run after --schedule is incomplete/),
   });
 });
 

@@ -64,6 +64,11 @@ export class Playback {
     return this.#cursor;
   }
 
+  /** Changes whenever the run changes, or the cursor moves to another row. */
+  get position(): string {
+    return `${this.index.version} ${this.#cursor.row}`;
+  }
+
   get speed(): number {
     return this.#speed;
   }

@@ -2,7 +2,6 @@ import type { Schedule } from '../../../harness/cluster/schedule.ts';
 import type { PlaySetup, StartingPoint } from '../../../learning/play/play-setup.ts';
 import type { PlayedRun } from '../../../learning/progress/played-run.ts';
 import { prefersReducedMotion } from '../cluster/hooks.ts';
-import { html } from '../viewer/elements.ts';
 import type { PlaySession } from './play-session.ts';
 
 type Setup = Pick<PlaySetup, 'task' | 'puzzle'>;
@@ -34,10 +33,4 @@ export async function startRun(session: PlaySession, setup: Setup, point: Starti
 /** Omits the cluster settings (`runSetup`) for a puzzle, whose name implies them. */
 export function savedRunOf({ task, puzzle }: Setup, { runSetup }: StartingPoint, schedule: Schedule): PlayedRun {
   return { task, ...(puzzle ? { puzzle: puzzle.name } : runSetup && { runSetup }), schedule };
-}
-
-export function downloadRun(run: PlayedRun): void {
-  const url = URL.createObjectURL(new Blob([`${JSON.stringify(run)}\n`], { type: 'application/json' }));
-  html('a', { href: url, download: 'run.json' }).click();
-  URL.revokeObjectURL(url);
 }

@@ -4,8 +4,8 @@ import type { ComponentChildren } from 'preact';
 export interface PlayHost {
   /** Replaces the default advice for a run in the URL that can't be read. */
   readonly adviceForDamagedRun?: string;
-  /** Follows the notice that the run was saved. */
-  readonly afterSaving: ComponentChildren;
+  /** Introduces the command that replays a saved run. */
+  readonly replayLead: string;
   /** Renders a sentence that leads to an elective's cluster. */
   readonly linkToElective: (id: string) => ComponentChildren;
   /** Whether a solved puzzle shows where its bug is. The engine then needs the task's reference solution. */

@@ -1,16 +1,16 @@
-import { render, type ComponentChildren, type JSX } from 'preact';
+import { render, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { PlaySetup } from '../../../learning/play/play-setup.ts';
 import { useChanges } from '../cluster/hooks.ts';
 import { EngineThread } from './engine-thread.ts';
-import { downloadRun, savedRunOf } from './open-run.ts';
+import { savedRunOf } from './open-run.ts';
 import { PlayAddress } from './play-address.ts';
 import type { PlayHost } from './play-host.ts';
 import { PlaySession } from './play-session.ts';
 import { PlayView } from './play-view.tsx';
 import { PuzzlePanel } from './puzzle-panel.tsx';
+import { useRunSaver } from './save-run.tsx';
 
-const HASH_PREFIX_LENGTH = 12;
 const STORE_INTERVAL_MS = 10_000;
 
 /** Fills `container` with a cluster or a puzzle that has the whole page: its keys, and its address. */
@@ -32,25 +32,14 @@ interface PlayPageProps {
 function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element {
   const { playback } = session;
   useChanges(playback);
-  const position = (): string => `${playback.index.version} ${playback.cursor.row}`;
-  const [notice, setNotice] = useState<{ readonly position: string; readonly content: ComponentChildren }>();
+  const [notice, setNotice] = useState<{ readonly position: string; readonly message: string }>();
   const [hintCount, setHintCount] = useState(0);
-  const notify = (content: ComponentChildren): void => setNotice({ position: position(), content });
-  const save = (): void => {
-    playback.pause();
-    downloadRun(savedRunOf(setup, address.startingPoint, session.schedule));
-    notify(
-      <p>
-        Saved as run.json, with the trace hash <code>{session.status?.hash.slice(0, HASH_PREFIX_LENGTH)}</code>.{' '}
-        {host.afterSaving}
-      </p>,
-    );
-  };
+  const saver = useRunSaver(session, () => savedRunOf(setup, address.startingPoint, session.schedule), host.replayLead);
 
   useEffect(() => {
     const load = async (): Promise<void> => {
       const message = await address.load(host.adviceForDamagedRun);
-      if (message !== undefined) notify(<p>{message}</p>);
+      if (message !== undefined) setNotice({ position: playback.position, message });
     };
     session.onAction = () => void address.store();
     addEventListener('hashchange', () =>
@@ -59,7 +48,7 @@ function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element
     addEventListener('keydown', (event) => {
       if (!(event.ctrlKey || event.metaKey) || event.key !== 's') return;
       event.preventDefault();
-      save();
+      void saver.save();
     });
     // Encoding a long run takes too long for every frame.
     playback.subscribe(() => {
@@ -91,10 +80,11 @@ function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element
         linkToElective={host.linkToElective}
         ownsPageKeys
         keys={puzzle ? { '?': hint } : {}}
-        notice={notice?.position === position() ? notice.content : undefined}
+        notice={notice?.position === playback.position ? <p>{notice.message}</p> : undefined}
+        saveNotice={saver.notice}
         onStartOver={() => void address.startOver()}
       >
-        <button type="button" class="cluster-link" aria-keyshortcuts="Control+S" onClick={save}>
+        <button type="button" class="cluster-link" aria-keyshortcuts="Control+S" onClick={() => void saver.save()}>
           Save run
         </button>
       </PlayView>

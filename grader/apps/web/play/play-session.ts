@@ -198,6 +198,11 @@ export class PlaySession implements LiveSource, CodeSource {
     return this.#sendAside({ do: 'label', steps }, before);
   }
 
+  /** Waits for the steps that were under way when the run was paused, unless one is known to hang. */
+  async settle(): Promise<void> {
+    if (!this.problem) await this.#queue;
+  }
+
   /** Gives up a step that hangs. The run stays as it was before that step. */
   skipHungStep(): void {
     if (this.problem?.kind === 'hang') this.#engine.abort();

@@ -33,6 +33,8 @@ export interface PlayViewProps {
   readonly hasDivider?: boolean;
   /** A message that stays until the cursor moves. */
   readonly notice?: ComponentChildren;
+  /** Shown above any other message. */
+  readonly saveNotice?: ComponentChildren;
   readonly keys?: Readonly<Record<string, () => void>>;
   /** Shows an event's path in the page's editor. Without it, the view lists the lines itself. */
   readonly onPath?: (path: PathView | null) => void;
@@ -47,6 +49,7 @@ export function PlayView({
   setup,
   failed,
   notice,
+  saveNotice,
   keys,
   linkToElective,
   onPath,
@@ -57,8 +60,7 @@ export function PlayView({
   const { playback, cause, hasClock } = session;
   useChanges(playback);
   const { runsLearnerCode, isComparableWithReference, standIns, puzzle } = setup;
-  const { index, cursor } = playback;
-  const position = `${index.version} ${cursor.row}`;
+  const { index, cursor, position } = playback;
   const [comparison, setComparison] = useState<{ readonly position: string; readonly text: string }>();
   // While the code is `opening`, the event to show is not known yet.
   const [code, setCode] = useState<'hidden' | 'opening' | 'shown'>('hidden');
@@ -80,9 +82,11 @@ export function PlayView({
   const canCompare = runsLearnerCode && isComparableWithReference === true;
   const compare = async (): Promise<void> => {
     playback.goTo(cursor.row);
-    setComparison({ position, text: 'Comparing with the reference…' });
+    await session.settle();
+    const compared = playback.position;
+    setComparison({ position: compared, text: 'Comparing with the reference…' });
     const text = describeComparison(await session.compare(session.stepCount));
-    setComparison((shown) => (shown?.position === position ? { position, text } : shown));
+    setComparison((shown) => (shown?.position === compared ? { position: compared, text } : shown));
   };
   const isAtEndOfFailure =
     failed && !index.diagram.ending && cursor.row === index.last && cursor.row < playback.stepwiseUntil;
@@ -121,6 +125,7 @@ export function PlayView({
         keys={{ ...keys, ...(canCompare && { '=': () => void compare() }) }}
         notice={
           <div class="cluster-notice" role="status">
+            {saveNotice}
             {shownNotice}
           </div>
         }

@@ -11,7 +11,7 @@ import { failedRuns } from '../../../../learning/play/failed-runs.ts';
 import { describeCode, playSetupOf, startingPointsOf, type LearnerCode } from '../../../../learning/play/play-setup.ts';
 import { readRunSetup, NODES_MAX } from '../../../../learning/progress/played-run.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
-import { decodeFragment } from '../../play/play-address.ts';
+import { decodeFragment } from '../../play/fragment.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchPackedJson, describeLoadFailure } from '../assets.ts';
 import { createStorageNotice } from '../storage/storage-status.ts';

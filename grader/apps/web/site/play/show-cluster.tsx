@@ -1,12 +1,12 @@
 import type { LearnerCode, PlaySetup } from '../../../../learning/play/play-setup.ts';
 import type { Task } from '../../../../grading/results/model.ts';
-import { shortId } from '../../../../grading/workbook/task-names.ts';
 import type { PlayHost } from '../../play/play-host.ts';
 import { showPlayPage } from '../../play/play-page.tsx';
 import { html } from '../../viewer/elements.ts';
 import { pageUrl, type AppPage } from '../study/app-page.ts';
 import { engineScriptFor } from './engine-script.ts';
 import { electiveLink } from './elective-link.tsx';
+import { REPLAY_LEAD } from './replay-lead.ts';
 
 /** Starts the engine on the code, and fills the page with the cluster below a bar of `barItems`. */
 export async function showCluster(
@@ -25,12 +25,7 @@ export async function showCluster(
 function siteHost({ book, workspace }: AppPage, { id: task }: Task): PlayHost {
   return {
     adviceForDamagedRun: 'Check that you copied the whole address, or play from the start.',
-    afterSaving: (
-      <>
-        To return to this run, bookmark this page. If you have installed the workbook, you can also replay the file in a
-        terminal: <code>npx grade replay {shortId(task)} --schedule run.json</code>
-      </>
-    ),
+    replayLead: `To return to this run, bookmark this page. ${REPLAY_LEAD}`,
     linkToElective: (id) => electiveLink(book, id),
     explainsPuzzles: true,
     bestStepCount: (name) => workspace.bestSteps({ task, name }),

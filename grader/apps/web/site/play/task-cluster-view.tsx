@@ -7,12 +7,14 @@ import { lineOfFunction } from '../../../../base/source/line-of-function.ts';
 import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { useChanges } from '../../cluster/hooks.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';
-import { downloadRun, savedRunOf } from '../../play/open-run.ts';
+import { savedRunOf } from '../../play/open-run.ts';
 import { PlayView } from '../../play/play-view.tsx';
+import { useRunSaver } from '../../play/save-run.tsx';
 import { useCodeMarks, useEventPath } from '../../play/code-hooks.ts';
 import { renderHistory } from '../../viewer/history.ts';
 import { TaskCluster, type LiveCluster, type RecordedFailure, type TaskClusterOptions } from './task-cluster.ts';
 import { electiveLink } from './elective-link.tsx';
+import { REPLAY_LEAD } from './replay-lead.ts';
 
 export function showTaskCluster(element: HTMLElement, options: TaskClusterOptions): TaskCluster {
   const cluster = new TaskCluster(options);
@@ -34,7 +36,7 @@ function TaskClusterView({ cluster }: { readonly cluster: TaskCluster }): JSX.El
       {content.kind === 'recorded' ? (
         <Failure key={content} cluster={cluster} failure={content} />
       ) : content.kind === 'live' ? (
-        <Live cluster={cluster} live={content} />
+        <Live key={content} cluster={cluster} live={content} />
       ) : (
         <div class="task-cluster-start" role="status">
           {content.kind === 'compiling' && <p>{TEXT.compilingCode}</p>}
@@ -154,6 +156,7 @@ function Live({ cluster, live }: { readonly cluster: TaskCluster; readonly live:
   const { session, setup, options, source, description } = live;
   const [point] = setup.startingPoints;
   const { failed } = point;
+  const saver = useRunSaver(session, () => savedRunOf(setup, point, session.schedule), REPLAY_LEAD);
   // The steps of a failure are worth taking again. Any other run just starts anew.
   const runNewCode = (): Promise<void> =>
     failed || session.playback.index.diagram.ending
@@ -173,10 +176,10 @@ function Live({ cluster, live }: { readonly cluster: TaskCluster; readonly live:
       </p>
       <div class="task-cluster-view">
         <PlayView
-          key={session}
           session={session}
           setup={setup}
           failed={failed}
+          saveNotice={saver.notice}
           hasDivider
           linkToElective={(id) => electiveLink(cluster.options.book, id)}
           codeLinks={{
@@ -186,7 +189,7 @@ function Live({ cluster, live }: { readonly cluster: TaskCluster; readonly live:
           onPath={(path) => cluster.options.showPath(path, source)}
           onStartOver={() => void cluster.watchCode()}
         >
-          <Link onClick={() => downloadRun(savedRunOf(setup, point, session.schedule))}>Save run</Link>
+          <Link onClick={saver.save}>Save run</Link>
         </PlayView>
       </div>
     </>
