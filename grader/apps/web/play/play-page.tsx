@@ -8,8 +8,9 @@ import { PlayAddress } from './play-address.ts';
 import type { PlayHost } from './play-host.ts';
 import { PlaySession } from './play-session.ts';
 import { PlayView } from './play-view.tsx';
-import { PuzzlePanel } from './puzzle-panel.tsx';
+import { hintCountOf, PuzzlePanel } from './puzzle-panel.tsx';
 import { useRunSaver } from './save-run.tsx';
+import { readHintCount, rememberSettings, writeHintCount } from './tab-memory.ts';
 
 const STORE_INTERVAL_MS = 10_000;
 
@@ -17,6 +18,7 @@ const STORE_INTERVAL_MS = 10_000;
 export function showPlayPage(container: Element, setup: PlaySetup, engineScript: string, host: PlayHost): void {
   const findsCauses = setup.puzzle ? host.explainsPuzzles : setup.runsLearnerCode;
   const session = new PlaySession(new EngineThread(engineScript), findsCauses);
+  if (!setup.puzzle) rememberSettings(session, setup.task);
   container.classList.add('play-page');
   container.replaceChildren();
   render(<PlayPage setup={setup} session={session} address={new PlayAddress(setup, session)} host={host} />, container);
@@ -31,9 +33,10 @@ interface PlayPageProps {
 
 function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element {
   const { playback } = session;
+  const { puzzle } = setup;
   useChanges(playback);
   const [notice, setNotice] = useState<{ readonly position: string; readonly message: string }>();
-  const [hintCount, setHintCount] = useState(0);
+  const [hintCount, setHintCount] = useState(() => (puzzle ? readHintCount(puzzle.name) : 0));
   const saver = useRunSaver(session, () => savedRunOf(setup, address.startingPoint, session.schedule), host.replayLead);
 
   useEffect(() => {
@@ -59,8 +62,11 @@ function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element
     void load();
   }, []);
 
-  const { puzzle } = setup;
-  const hint = (): void => setHintCount((count) => count + 1);
+  const hint = (): void => {
+    if (!puzzle || hintCount >= hintCountOf(puzzle)) return;
+    setHintCount(hintCount + 1);
+    writeHintCount(puzzle.name, hintCount + 1);
+  };
   return (
     <>
       {puzzle && (

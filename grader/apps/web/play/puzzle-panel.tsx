@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { plural } from '../../../base/text/grammar.ts';
 import { parOf, type PuzzleView } from '../../../grading/workbook/puzzle.ts';
 import { introduceFixDiff } from '../../../learning/report/views/shared-texts.ts';
@@ -32,6 +32,8 @@ export function PuzzlePanel({ puzzle, session, host, encodedRun, hintCount, onHi
     if (isSolved) host.saveBest(name, Math.min(steps, best ?? steps));
   }, [isSolved, steps]);
   const hints = useHints(puzzle, session, hintCount);
+  const list = useRef<HTMLOListElement>(null);
+  useLayoutEffect(() => void list.current?.lastElementChild?.scrollIntoView({ block: 'nearest' }), [hints.length]);
   return (
     <section class="puzzle" aria-label="Puzzle">
       <p>
@@ -43,7 +45,7 @@ export function PuzzlePanel({ puzzle, session, host, encodedRun, hintCount, onHi
           {best !== undefined && ` · solved in ${best}`}
         </p>
         {!isSolved && (
-          <button type="button" aria-keyshortcuts="?" disabled={hintCount >= hintCountOf(puzzle)} onClick={onHint}>
+          <button type="button" aria-keyshortcuts="?" aria-disabled={hintCount >= hintCountOf(puzzle)} onClick={onHint}>
             Hint
           </button>
         )}
@@ -62,7 +64,7 @@ export function PuzzlePanel({ puzzle, session, host, encodedRun, hintCount, onHi
         )}
       </div>
       {isSolved && <PuzzleFix puzzle={puzzle} />}
-      <ol aria-live="polite" hidden={isSolved} tabIndex={hints.length > 0 ? 0 : undefined}>
+      <ol ref={list} aria-live="polite" hidden={isSolved} tabIndex={hints.length > 0 ? 0 : undefined}>
         {hints.map((hint) => (
           <li>{hint}</li>
         ))}
@@ -71,7 +73,7 @@ export function PuzzlePanel({ puzzle, session, host, encodedRun, hintCount, onHi
   );
 }
 
-function hintCountOf(puzzle: PuzzleView): number {
+export function hintCountOf(puzzle: PuzzleView): number {
   return TEXT_HINT_COUNT + Math.ceil(parOf(puzzle) / STEPS_PER_HINT);
 }
 
@@ -79,7 +81,8 @@ function hintCountOf(puzzle: PuzzleView): number {
 function useHints(puzzle: PuzzleView, session: PlaySession, count: number): readonly string[] {
   const { rule, symptom, schedule, opening } = puzzle;
   const [labels, setLabels] = useState<readonly string[]>([]);
-  const needsSolution = count > TEXT_HINT_COUNT;
+  // After a reload, the hints are due before the run is open.
+  const needsSolution = count > TEXT_HINT_COUNT && session.status !== undefined;
   useEffect(() => {
     if (needsSolution)
       void session.labelSteps(schedule.slice(0, opening), schedule.slice(opening)).then((all = []) => setLabels(all));

@@ -12,6 +12,7 @@ import { playbackOf } from '../../cluster/recorded-run.tsx';
 import { EngineThread } from '../../play/engine-thread.ts';
 import { openRun, startRun } from '../../play/open-run.ts';
 import { PlaySession } from '../../play/play-session.ts';
+import { rememberSettings } from '../../play/tab-memory.ts';
 import { starterOf, type Book, type Sources } from '../book.ts';
 import type { Grading, Workspace } from '../storage/workspace.ts';
 import { engineScriptFor, compileLearnerCode } from './engine-script.ts';
@@ -173,6 +174,7 @@ export class TaskCluster {
         const setup = playSetupOf(task, code, options);
         const engine = new EngineThread(await engineScriptFor(task, code));
         const session = new PlaySession(engine, setup.runsLearnerCode && findsCauses);
+        rememberSettings(session, task.id);
         content = { kind: 'live', source, session, setup, options, description: describeCode(task, code, {}) };
       }
     } catch (error) {
