@@ -3,7 +3,8 @@ import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { PlaySetup, StartingPoint } from '../../../learning/play/play-setup.ts';
 import { readPlayedRun, readRunSetup } from '../../../learning/progress/played-run.ts';
 import { decodeFragment, encodeFragment } from './fragment.ts';
-import { openRun, savedRunOf, startRun } from './open-run.ts';
+import { LeftRuns } from './left-runs.ts';
+import { openRun, openSnapshot, savedRunOf, snapshotOf, startRun, type RunSnapshot } from './open-run.ts';
 import type { PlaySession } from './play-session.ts';
 
 const BEFORE_FAILURE =
@@ -14,6 +15,7 @@ export class PlayAddress {
   startingPoint: StartingPoint;
   readonly #setup: PlaySetup;
   readonly #session: PlaySession;
+  readonly #leftRuns = new LeftRuns<RunSnapshot>();
   #fragment = location.hash;
   /** The run that the fragment encodes, and the version of its diagram. */
   #stored: { readonly version: number; readonly encoded: string } | undefined;
@@ -31,17 +33,25 @@ export class PlayAddress {
     return this.#stored?.version === this.#session.playback.index.version ? this.#stored.encoded : undefined;
   }
 
+  get hasPreviousRun(): boolean {
+    return !this.#leftRuns.isEmpty;
+  }
+
+  get #isOpening(): boolean {
+    return this.#storedVersion === undefined;
+  }
+
   /** Opens the run that the address names. Returns what to tell the user about it, if anything. */
   load(adviceForDamagedRun: string | undefined): Promise<string | undefined> {
     return this.#whileOpening(() => this.#openFragment(adviceForDamagedRun));
   }
 
-  async #whileOpening(open: () => Promise<string | undefined>): Promise<string | undefined> {
+  async #whileOpening<T>(open: () => Promise<T>): Promise<T> {
     [this.#stored, this.#storedVersion] = [undefined, undefined];
-    const message = await open();
+    const result = await open();
     this.#storedVersion = this.#session.playback.index.version;
     this.#session.playback.refresh();
-    return message;
+    return result;
   }
 
   async #openFragment(adviceForDamagedRun: string | undefined): Promise<string | undefined> {
@@ -70,15 +80,27 @@ export class PlayAddress {
   }
 
   async startOver(): Promise<void> {
+    if (!this.#isOpening) this.#leftRuns.add(snapshotOf(this.#session, this.startingPoint));
     const startingPoint = this.startingPoint.successor ?? this.startingPoint;
     this.#replace(startingPoint.failed ? `#${startingPoint.name}` : '#');
     await this.#whileOpening(() => this.#begin(startingPoint));
   }
 
+  async returnToPreviousRun(): Promise<void> {
+    const previous = !this.#isOpening && this.#leftRuns.exchange(snapshotOf(this.#session, this.startingPoint));
+    if (!previous) return;
+    this.startingPoint = previous.point;
+    await this.#whileOpening(() => openSnapshot(this.#session, this.#setup, previous));
+    await this.#write();
+  }
+
   /** Writes the run to the address, if it has changed. */
   async store(): Promise<void> {
+    if (!this.#isOpening && this.#storedVersion !== this.#session.playback.index.version) await this.#write();
+  }
+
+  async #write(): Promise<void> {
     const { schedule, playback } = this.#session;
-    if (this.#storedVersion === undefined || this.#storedVersion === playback.index.version) return;
     const version = (this.#storedVersion = playback.index.version);
     const encoded = await encodeFragment(JSON.stringify(savedRunOf(this.#setup, this.startingPoint, schedule)));
     if (version !== this.#storedVersion) return;

@@ -89,6 +89,7 @@ function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element
         notice={notice?.position === playback.position ? <p>{notice.message}</p> : undefined}
         saveNotice={saver.notice}
         onStartOver={() => void address.startOver()}
+        onPreviousRun={address.hasPreviousRun ? () => void address.returnToPreviousRun() : undefined}
       >
         <button type="button" class="cluster-link" aria-keyshortcuts="Control+S" onClick={() => void saver.save()}>
           Save run

@@ -22,6 +22,8 @@ import { sessionNotice, standstillNotice } from './session-notice.tsx';
 const STAND_IN_CAVEAT =
   "The reference stands in for the functions that you haven't written. Two correct designs need not fit together, so this may be no mistake of yours.";
 
+export const PREVIOUS_RUN = 'Previous run';
+
 export interface PlayViewProps {
   readonly session: PlaySession;
   readonly setup: Pick<PlaySetup, 'runsLearnerCode' | 'isComparableWithReference' | 'standIns' | 'puzzle'>;
@@ -39,6 +41,8 @@ export interface PlayViewProps {
   /** Shows an event's path in the page's editor. Without it, the view lists the lines itself. */
   readonly onPath?: (path: PathView | null) => void;
   readonly onStartOver: () => void;
+  /** Set if the player has left a run by starting over. */
+  readonly onPreviousRun?: (() => void) | undefined;
   /** Further links in the last line. */
   readonly children?: ComponentChildren;
 }
@@ -54,6 +58,7 @@ export function PlayView({
   linkToElective,
   onPath,
   onStartOver,
+  onPreviousRun,
   children,
   ...view
 }: PlayViewProps): JSX.Element {
@@ -144,6 +149,11 @@ export function PlayView({
             </button>
           )}
           <span>Click a server, link or message.</span>
+          {onPreviousRun && (
+            <button type="button" class="cluster-link" onClick={onPreviousRun}>
+              {PREVIOUS_RUN}
+            </button>
+          )}
           <button type="button" class="cluster-link" onClick={onStartOver}>
             {TEXT.startOver}
           </button>

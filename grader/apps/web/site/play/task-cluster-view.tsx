@@ -8,7 +8,7 @@ import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import { useChanges } from '../../cluster/hooks.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';
 import { savedRunOf } from '../../play/open-run.ts';
-import { PlayView } from '../../play/play-view.tsx';
+import { PlayView, PREVIOUS_RUN } from '../../play/play-view.tsx';
 import { useRunSaver } from '../../play/save-run.tsx';
 import { useCodeMarks, useEventPath } from '../../play/code-hooks.ts';
 import { renderHistory } from '../../viewer/history.ts';
@@ -61,6 +61,9 @@ function TaskClusterView({ cluster }: { readonly cluster: TaskCluster }): JSX.El
             <button type="button" onClick={() => void cluster.watchCode()}>
               Run your code
             </button>
+          )}
+          {content.kind === 'problem' && cluster.hasPreviousRun && (
+            <Link onClick={() => cluster.returnToPreviousRun()}>{PREVIOUS_RUN}</Link>
           )}
         </div>
       )}
@@ -188,6 +191,7 @@ function Live({ cluster, live }: { readonly cluster: TaskCluster; readonly live:
           }}
           onPath={(path) => cluster.options.showPath(path, source)}
           onStartOver={() => void cluster.watchCode()}
+          onPreviousRun={cluster.hasPreviousRun ? () => void cluster.returnToPreviousRun() : undefined}
         >
           <Link onClick={saver.save}>Save run</Link>
         </PlayView>

@@ -10,7 +10,8 @@ import { messageOf } from '../../../../base/text/message-of.ts';
 import type { Playback } from '../../cluster/playback.ts';
 import { playbackOf } from '../../cluster/recorded-run.tsx';
 import { EngineThread } from '../../play/engine-thread.ts';
-import { openRun, startRun } from '../../play/open-run.ts';
+import { LeftRuns } from '../../play/left-runs.ts';
+import { openRun, openSnapshot, snapshotOf, startRun, type RunSnapshot } from '../../play/open-run.ts';
 import { PlaySession } from '../../play/play-session.ts';
 import { rememberSettings } from '../../play/tab-memory.ts';
 import { starterOf, type Book, type Sources } from '../book.ts';
@@ -46,8 +47,13 @@ export interface LiveCluster {
   readonly session: PlaySession;
   readonly setup: PlaySetup;
   readonly options: PlayOptions;
+  readonly findsCauses: boolean;
   /** Says which code runs. */
   readonly description: string;
+}
+
+interface LeftRun extends Pick<LiveCluster, 'source' | 'options' | 'findsCauses'> {
+  readonly snapshot: RunSnapshot;
 }
 
 export type ClusterContent =
@@ -61,6 +67,7 @@ export class TaskCluster {
   readonly options: TaskClusterOptions;
   #content: ClusterContent = { kind: 'waiting' };
   #isVisible = true;
+  readonly #leftRuns = new LeftRuns<LeftRun>();
   readonly #listeners = new Set<() => void>();
 
   constructor(options: TaskClusterOptions) {
@@ -73,6 +80,10 @@ export class TaskCluster {
 
   get isPlayable(): boolean {
     return playableTasks().includes(this.options.task.id);
+  }
+
+  get hasPreviousRun(): boolean {
+    return !this.#leftRuns.isEmpty;
   }
 
   get currentSource(): string {
@@ -114,8 +125,26 @@ export class TaskCluster {
   }
 
   async watchCode(): Promise<void> {
+    const left = this.#liveRun();
+    if (left) this.#leftRuns.add(left);
     const live = await this.#start(this.currentSource, {});
     if (live) await startRun(live.session, live.setup, live.setup.startingPoints[0]);
+  }
+
+  /** Opens the run that a new cluster has replaced, with the code that it had. */
+  async returnToPreviousRun(): Promise<void> {
+    const previous = this.#leftRuns.exchange(this.#liveRun());
+    if (!previous) return;
+    const { source, options, findsCauses, snapshot } = previous;
+    const live = await this.#start(source, options, { findsCauses });
+    if (live) await openSnapshot(live.session, live.setup, snapshot);
+    else this.#leftRuns.add(previous);
+  }
+
+  #liveRun(): LeftRun | undefined {
+    if (this.#content.kind !== 'live' || !this.#content.session.status) return undefined;
+    const { source, options, findsCauses, session, setup } = this.#content;
+    return { source, options, findsCauses, snapshot: snapshotOf(session, setup.startingPoints[0]) };
   }
 
   /** Takes the steps of the shown run again, with the editor's code. */
@@ -175,7 +204,8 @@ export class TaskCluster {
         const engine = new EngineThread(await engineScriptFor(task, code));
         const session = new PlaySession(engine, setup.runsLearnerCode && findsCauses);
         rememberSettings(session, task.id);
-        content = { kind: 'live', source, session, setup, options, description: describeCode(task, code, {}) };
+        const description = describeCode(task, code, {});
+        content = { kind: 'live', source, session, setup, options, findsCauses, description };
       }
     } catch (error) {
       content = { kind: 'problem', problem: { message: messageOf(error) } };
