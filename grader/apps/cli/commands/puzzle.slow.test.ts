@@ -76,6 +76,12 @@ describe.runIf(hasBrowser())('a puzzle on the play page', () => {
     const replay = await grade(...line.split(' ').slice(2));
     expect(replay).toMatchObject({ code: 0, err: expect.stringMatching(/^Solved: par 11, you took 11\./) as unknown });
     expect(replay.out).toMatch(/: onRequestVote.* S\d\n/);
+    expect(replay.out).toContain('The buggy code:');
+    const compared = await grade(...line.split(' ').slice(2), '--against', 'reference', '--html');
+    expect(`${replay.out}${compared.out}`).not.toMatch(/your code/i);
+    const { page: diagrams } = await openPage(join(book.root, '.grade/replay.html'));
+    await diagrams.locator('.cluster-place').waitFor();
+    expect(await diagrams.locator('main').textContent()).not.toMatch(/your code/i);
     expect(replay.out).toContain('The fix: Persist the vote');
     expect(replay.out).not.toMatch(/\(line \d|before\.vote/);
     expect((await grade('play', '5', '--list')).out).toMatch(/1 solved.*two-leaders {2}par 11, solved in 11/s);

@@ -19,6 +19,7 @@ import { jsonReport } from '../../../learning/report/json.ts';
 import { puzzleFixLines } from '../../../learning/report/terminal/study/puzzle-lines.ts';
 import { replayLines, type ReplayOptions } from '../../../learning/report/terminal/replay-lines.ts';
 import { renderReplay } from '../../../learning/report/html/replay-page.ts';
+import { CODE_NAMES } from '../../../learning/report/views/code-names.ts';
 import { isComparableWithReference } from '../../../protocols/index.ts';
 import { readSource } from '../../../grading/runner/source/read-source.ts';
 import { UsageError, requireInteger } from '../../../base/usage-error.ts';
@@ -251,6 +252,7 @@ async function replay(
   const withCauses = await presentCauses(result, run, last);
   const reference = args.against ? await replayed(withReference(context.root, task)) : null;
   const { terminal, root } = context;
+  const codeName = CODE_NAMES[args.reference ? 'reference' : args.isPuzzle ? 'puzzle' : 'learner'];
   if (args.json) terminal.printRaw(jsonReport(result, root));
   else
     terminal.print(
@@ -259,11 +261,12 @@ async function replay(
         isFull: args.all,
         showsAllRuns: args.whole,
         event: args.event,
+        codeName,
       }),
     );
   if (page)
     terminal.note(
-      (await writeDocument(context, page, () => renderReplay(withCauses, reference, root))) ??
+      (await writeDocument(context, page, () => renderReplay(withCauses, reference, root, codeName))) ??
         `Diagrams: ${escapeText(shownPath(context, page.file ?? ''))}`,
     );
   return result;

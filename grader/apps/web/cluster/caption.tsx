@@ -29,8 +29,7 @@ interface CaptionProps {
   /** The learner's functions that ran in the described row. */
   readonly calls: readonly string[];
   readonly codeLinks: CodeLinks | undefined;
-  /** The cause of the failure that ends a live run. A recorded run has its cause in the diagram. */
-  readonly endingCause: ShownCause | undefined;
+  readonly cause: ShownCause | undefined;
   /** Shown below the failure that ends the run. */
   readonly afterEnding: ComponentChildren;
 }
@@ -46,14 +45,13 @@ export function Caption({
   isMoving,
   calls,
   codeLinks,
-  endingCause,
+  cause,
   afterEnding,
 }: CaptionProps): JSX.Element {
   const { rows, ending } = index.diagram;
   const { lines = [], prints = [], number, at = 0 } = rows[describedRow] ?? {};
   const sentence = sentenceOf(index, describedRow);
   const shownEnding = row === index.last ? ending : null;
-  const cause = (shownEnding && endingCause) ?? causeAt(index, row);
   const facts: readonly Fact[] = [
     ['Rule', shownEnding?.rule],
     ['Expected', shownEnding?.expected],
@@ -122,17 +120,6 @@ export function Caption({
 
 function revealContent({ currentTarget }: { readonly currentTarget: HTMLDetailsElement }): void {
   if (currentTarget.open) currentTarget.querySelector('summary + *')?.scrollIntoView({ block: 'nearest' });
-}
-
-function causeAt({ diagram: { fault } }: DiagramIndex, row: number): ShownCause | undefined {
-  if (fault?.row !== row || fault.place === undefined) return undefined;
-  return {
-    place: fault.place,
-    facts: [
-      ['Your code', fault.did],
-      ['Correct code', fault.should],
-    ],
-  };
 }
 
 function Call({ name, codeLinks }: { readonly name: string; readonly codeLinks: CodeLinks | undefined }): JSX.Element {

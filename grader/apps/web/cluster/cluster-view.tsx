@@ -45,8 +45,8 @@ export interface ClusterViewProps {
   readonly keys?: Readonly<Record<string, () => void>>;
   /** Shown above the caption. */
   readonly notice?: ComponentChildren;
-  /** The cause of the failure that ends a live run. */
-  readonly endingCause?: ShownCause | undefined;
+  /** The faulty call to show at the cursor. */
+  readonly cause?: ShownCause | undefined;
   /** Shown below the failure that ends the run. */
   readonly afterEnding?: ComponentChildren;
   /** The buttons below the time controls. */
@@ -211,7 +211,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
             isMoving={isMoving}
             calls={(!isAfterFault && marks?.functionsAt(describedRow)) || []}
             codeLinks={codeLinks}
-            endingCause={props.endingCause}
+            cause={props.cause}
             afterEnding={afterEnding}
           />
           {!selection && recentEvents}

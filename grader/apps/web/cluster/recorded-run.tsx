@@ -1,5 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { Diagram } from '../../../explain/diagram/diagram.ts';
+import { CODE_NAMES } from '../../../learning/report/views/code-names.ts';
+import type { ShownCause } from './caption.tsx';
 import { ClusterView, type ClusterViewProps } from './cluster-view.tsx';
 import { DiagramIndex } from '../../../explain/diagram/diagram-index.ts';
 import { useChanges } from './hooks.ts';
@@ -12,7 +14,9 @@ export function playbackOf(diagram: Diagram): Playback {
   return playback;
 }
 
-interface RecordedRunProps extends Omit<ClusterViewProps, 'menuOf' | 'hasClock' | 'children'> {
+interface RecordedRunProps extends Omit<ClusterViewProps, 'menuOf' | 'hasClock' | 'cause' | 'keys' | 'children'> {
+  /** What to call the code that ran. By default, it is the learner's. */
+  readonly codeName?: string | undefined;
   /** Continues the run from the cursor with the learner's code, if that is possible. */
   readonly onTakeOver?: (() => void) | undefined;
   /** Called when the viewer asks for the run's violation or end. */
@@ -21,7 +25,7 @@ interface RecordedRunProps extends Omit<ClusterViewProps, 'menuOf' | 'hasClock' 
 }
 
 /** Shows a run that needs no simulator: a failure from a result, or a lesson's figure. */
-export function RecordedRun({ onTakeOver, onGoToEnding, children, ...view }: RecordedRunProps): JSX.Element {
+export function RecordedRun({ codeName, onTakeOver, onGoToEnding, children, ...view }: RecordedRunProps): JSX.Element {
   const { playback } = view;
   useChanges(playback);
   const { index, cursor } = playback;
@@ -32,7 +36,7 @@ export function RecordedRun({ onTakeOver, onGoToEnding, children, ...view }: Rec
     onGoToEnding?.();
   };
   return (
-    <ClusterView {...view} menuOf={menu && (() => Promise.resolve(menu))}>
+    <ClusterView {...view} cause={causeAtCursor(playback, codeName)} menuOf={menu && (() => Promise.resolve(menu))}>
       {fault && fault.row !== index.last && (
         <button type="button" aria-pressed={cursor.row === fault.row} onClick={() => playback.goTo(fault.row)}>
           Go to the cause
@@ -51,6 +55,18 @@ export function RecordedRun({ onTakeOver, onGoToEnding, children, ...view }: Rec
       {children}
     </ClusterView>
   );
+}
+
+function causeAtCursor({ index, cursor }: Playback, codeName: string = CODE_NAMES.learner): ShownCause | undefined {
+  const { fault } = index.diagram;
+  if (fault?.row !== cursor.row || fault.place === undefined) return undefined;
+  return {
+    place: fault.place,
+    facts: [
+      [codeName, fault.did],
+      ['Correct code', fault.should],
+    ],
+  };
 }
 
 const TAKE_OVER = 'Take over from here';

@@ -6,6 +6,7 @@ import type { Choice } from '../../../harness/cluster/schedule.ts';
 import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { Action } from '../../../learning/play/offered-actions.ts';
 import type { PlaySetup, StartingPoint } from '../../../learning/play/play-setup.ts';
+import { CODE_NAMES } from '../../../learning/report/views/code-names.ts';
 import { causeView } from '../../../learning/report/views/failure/cause-view.ts';
 import type { PathView } from '../../../learning/report/views/failure/path-view.ts';
 import { TEXT } from '../../../learning/report/views/shared-texts.ts';
@@ -134,7 +135,11 @@ export function PlayView({
             {shownNotice}
           </div>
         }
-        endingCause={cause ? shownCauseOf(cause, puzzle !== undefined) : undefined}
+        cause={
+          cause && index.diagram.ending && cursor.row === index.last
+            ? shownCauseOf(cause, puzzle !== undefined)
+            : undefined
+        }
         afterEnding={standIns && <p>{STAND_IN_CAVEAT}</p>}
       >
         {hasClock && <QuickActions session={session} />}
@@ -178,7 +183,7 @@ export function PlayView({
 
 /** A puzzle's code is not the learner's. */
 function shownCauseOf(cause: Cause, isPuzzle: boolean): ShownCause {
-  const { place, facts } = causeView(cause, isPuzzle ? 'The bug' : undefined);
+  const { place, facts } = causeView(cause, isPuzzle ? CODE_NAMES.puzzle : undefined);
   return { place, facts: facts.map(({ label, text }) => [label, text]) };
 }
 

@@ -45,7 +45,7 @@ function DrawnRun({ first, second, frame }: Runs & { readonly frame: RefObject<E
   return (
     <>
       {second && <RunComparison playback={playback} first={first} second={second} />}
-      <RecordedRun playback={playback} label="Recorded run" />
+      <RecordedRun playback={playback} label="Recorded run" codeName={first.name || undefined} />
     </>
   );
 }

@@ -2,6 +2,7 @@ import { diagramOfTranscript } from '../diagram/diagram-of.ts';
 import type { RunResult, TaskResult } from '../../../grading/results/model.ts';
 import { shortId } from '../../../grading/workbook/task-names.ts';
 import { escapeText } from '../../../base/text/escape.ts';
+import { CODE_NAMES } from '../views/code-names.ts';
 import { renderTemplate } from './page.ts';
 import { diagramDataElement, loadViewer } from './pictures.ts';
 import { plural } from '../../../base/text/grammar.ts';
@@ -18,7 +19,12 @@ import { titleOf } from '../../../grading/results/test-title.ts';
  * Renders a page with a diagram of each replayed run, next to the reference solution's run with the same seed if there
  * is one.
  */
-export async function renderReplay(result: RunResult, reference: RunResult | null, root: string): Promise<string> {
+export async function renderReplay(
+  result: RunResult,
+  reference: RunResult | null,
+  root: string,
+  codeName: string = CODE_NAMES.learner,
+): Promise<string> {
   const [task] = result.tasks;
   const runs = task ? replayedRuns(task, reference?.tasks[0]) : [];
   return renderTemplate(
@@ -26,7 +32,11 @@ export async function renderReplay(result: RunResult, reference: RunResult | nul
       template: 'replay.html.hbs',
       partials: { style: 'report/report.css' },
       helpers: {},
-      view: { title: headingOf(result, task), viewer: await loadViewer(root), runs: runs.map(runView) },
+      view: {
+        title: headingOf(result, task),
+        viewer: await loadViewer(root),
+        runs: runs.map((run) => runView(run, codeName)),
+      },
     },
     root,
   );
@@ -37,8 +47,8 @@ function headingOf({ firstSeed }: RunResult, task: TaskResult | undefined): stri
 }
 
 /** Builds the template data for one run. `own` is the run's transcript, and `during` names its scenario. */
-function runView({ test, own, reference }: ReplayedRun): object {
-  const sides = [{ name: 'Your code', run: own }, ...(reference ? [{ name: 'The reference', run: reference }] : [])];
+function runView({ test, own, reference }: ReplayedRun, codeName: string): object {
+  const sides = [{ name: codeName, run: own }, ...(reference ? [{ name: CODE_NAMES.reference, run: reference }] : [])];
   const fault = isRunOfFailure(own, test.failure) ? test.failure : undefined;
   const diagrams = sides.flatMap(({ name, run }) => {
     const diagram = diagramOfTranscript(run, run === own ? fault : undefined);

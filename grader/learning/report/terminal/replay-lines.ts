@@ -14,7 +14,7 @@ import { failureView, DURING_LABEL } from '../views/failure/failure-view.ts';
 import { plural } from '../../../base/text/grammar.ts';
 import type { ReportOptions } from './layout/paint.ts';
 import { countRunEvents, isRunOfFailure } from '../views/failure/transcripts.ts';
-import { markerOf, runTranscriptLines } from './transcript-lines.ts';
+import { markerOf, runTranscriptLines, type CodeNameOption } from './transcript-lines.ts';
 import { taskLines } from './task-lines.ts';
 import { wrap } from './layout/wrap.ts';
 import { faultMarkOf } from '../views/failure/fault-place.ts';
@@ -23,7 +23,7 @@ import { titleOf } from '../../../grading/results/test-title.ts';
 
 const INDENT = '  ';
 
-export interface ReplayOptions extends ReportOptions {
+export interface ReplayOptions extends ReportOptions, CodeNameOption {
   /** Show every failing test, with every effect, write and field of its run. */
   readonly isFull: boolean;
   /** Show all runs, including passing ones, without minimizing them. */
@@ -78,7 +78,7 @@ function featuredTestName(task: TaskResult): string | undefined {
 /** Formats a test's transcripts, followed by its failure. */
 function replayedLines(test: TestResult, options: ReplayOptions): readonly string[] {
   const { failure, transcripts = [] } = test;
-  const { width, paint, isFull, root } = options;
+  const { width, paint, isFull, root, codeName } = options;
   if (transcripts.length === 0) return testLines(test, options);
   const cause = failure?.cause;
   const failed = transcripts.find((run) => isRunOfFailure(run, failure));
@@ -91,6 +91,7 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
       width,
       paint,
       isFull,
+      codeName,
       shortensLongRun: failure !== undefined,
       ...(run === failed && { mark }),
     }),
@@ -100,7 +101,7 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
   const details = failureView(failure, root);
   const facts = details.facts.filter(({ label }) => label !== DURING_LABEL);
   const ending = failureLines({ ...details, facts, schedule: [] }, width - INDENT.length);
-  const view = cause && causeView(mark?.cause ? withoutTriggerEvent(cause) : cause);
+  const view = cause && causeView(mark?.cause ? withoutTriggerEvent(cause) : cause, codeName);
   const fault = view ? causeLines(view, { width, paint }) : [];
   return [
     ...titleLines(test, options),
@@ -159,11 +160,11 @@ function stuckLines(run: RunTranscript | undefined, options: ReportOptions): rea
 }
 
 /** Formats a test that has no transcript. */
-export function testLines(test: TestResult, options: ReportOptions): readonly string[] {
-  const { root, width, paint } = options;
+export function testLines(test: TestResult, options: ReportOptions & CodeNameOption): readonly string[] {
+  const { root, width, paint, codeName } = options;
   const { failure } = test;
   if (!failure) return titleLines(test, options);
-  const cause = failure.cause ? causeLines(causeView(failure.cause), { width, paint }) : [];
+  const cause = failure.cause ? causeLines(causeView(failure.cause, codeName), { width, paint }) : [];
   return [
     ...titleLines(test, options),
     ...[...failureLines(failureView(failure, root), width - INDENT.length), ...cause].map((line) => INDENT + line),

@@ -5,6 +5,7 @@ import type { TranscriptEntry } from '../../../explain/transcript/transcript.ts'
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { titleOf } from '../../../grading/results/test-title.ts';
 import { isEqual } from '../../../harness/kernel/plain.ts';
+import { CODE_NAMES } from '../views/code-names.ts';
 import { withoutTriggerEvent, causeView } from '../views/failure/cause-view.ts';
 import type { FaultMark } from '../views/failure/fault-place.ts';
 import { replayedRuns, linesByEvent, type TranscriptLine } from '../views/failure/transcripts.ts';
@@ -19,7 +20,12 @@ const CONTEXT_EVENTS = 4;
 /** Minimum number of consecutive events worth collapsing into one line. */
 const GAP_MIN = 4;
 
-export interface TranscriptLineOptions extends Layout {
+export interface CodeNameOption {
+  /** One of `CODE_NAMES`, by default the learner's. */
+  readonly codeName?: string | undefined;
+}
+
+export interface TranscriptLineOptions extends Layout, CodeNameOption {
   /** Show every effect, write and field. */
   readonly isFull: boolean;
   /** Shorten a long run to the events relevant to its failure. */
@@ -30,7 +36,7 @@ export interface TranscriptLineOptions extends Layout {
 /** Formats a run event by event, marking the faulty step with ▶ and the violation with ✗. */
 export function runTranscriptLines(
   run: RunTranscript,
-  { width, paint, isFull, shortensLongRun, mark }: TranscriptLineOptions,
+  { width, paint, isFull, shortensLongRun, mark, codeName }: TranscriptLineOptions,
 ): readonly string[] {
   const { story, ending } = run;
   const rows = entriesOf(run, isFull);
@@ -42,7 +48,7 @@ export function runTranscriptLines(
   const timeWidth = widest(rows.map(timeText));
   const margin = ' '.repeat(2 + numberWidth + 2 + timeWidth + 2);
   const availableWidth = width - margin.length;
-  const fault = mark?.cause && causeView(withoutTriggerEvent(mark.cause));
+  const fault = mark?.cause && causeView(withoutTriggerEvent(mark.cause), codeName);
 
   const formatEvent = (row: TranscriptEntry): readonly string[] => {
     const isFaulty = mark !== undefined && row.number === mark.event;
@@ -154,7 +160,7 @@ const INDENT = '  ';
 export function divergenceLines(
   task: TaskResult,
   reference: TaskResult,
-  { paint, width }: ReportOptions,
+  { paint, width, codeName = CODE_NAMES.learner }: ReportOptions & CodeNameOption,
 ): readonly string[] {
   return replayedRuns(task, reference).flatMap(({ test, own, reference: referenceRun }, i) => {
     const during = escapeText(`${own.during}${own.seed === undefined ? '' : `, seed ${own.seed}`}`);
@@ -168,7 +174,7 @@ export function divergenceLines(
     const from = (actual.length > expected.length ? actual : expected).findIndex(
       (_, n) => !isEqual(actual[n], expected[n]),
     );
-    if (from < 0) return [...head, `${INDENT}${paint.good('Your code does the same as the reference solution.')}`];
+    if (from < 0) return [...head, `${INDENT}${paint.good(`${codeName} does the same as the reference solution.`)}`];
     const excerpt = (events: readonly (readonly TranscriptLine[])[]): readonly string[] => {
       const rest = events
         .slice(from)
@@ -179,7 +185,7 @@ export function divergenceLines(
     };
     return [
       ...head,
-      `${INDENT}The runs are identical up to this point. Then ${paint.bad('your code')}:`,
+      `${INDENT}The runs are identical up to this point. Then ${paint.bad(codeName.toLowerCase())}:`,
       ...excerpt(actual),
       `${INDENT}and ${paint.good('the reference')}:`,
       ...excerpt(expected),
