@@ -1,4 +1,4 @@
-import type { ComponentChildren, JSX } from 'preact';
+import type { ComponentChildren, JSX, RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Caption, type CodeLinks, type ShownCause } from './caption.tsx';
 import type { CodeMarks } from './code-marks.tsx';
@@ -41,7 +41,9 @@ export interface ClusterViewProps {
   /** Whether a divider resizes the picture. Only one view of a page may have it. */
   readonly hasDivider?: boolean;
   readonly client?: OutsideClient | undefined;
-  /** Further actions by key. */
+  /** Receives the view's element. */
+  readonly elementRef?: RefObject<HTMLDivElement | null>;
+  /** Further actions by key, which take precedence over the keys for time. */
   readonly keys?: Readonly<Record<string, () => void>>;
   /** Shown above the caption. */
   readonly notice?: ComponentChildren;
@@ -57,7 +59,8 @@ export interface ClusterViewProps {
 export function ClusterView(props: ClusterViewProps): JSX.Element {
   const { playback, label, hasClock = true, menuOf, marks, codeLinks, notice, afterEnding, children } = props;
   useChanges(playback);
-  const element = useRef<HTMLDivElement>(null);
+  const ownRef = useRef<HTMLDivElement>(null);
+  const element = props.elementRef ?? ownRef;
   const [tab, setTab] = useState<(typeof TABS)[number]>('Ring');
   const { selection, menu, select } = useSelection(playback, element, menuOf);
   const isPrinting = usePrinting();
@@ -104,6 +107,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     if (key === 'Escape' && selection) select(undefined);
     else if (node >= 0) select({ kind: 'node', node });
     else if (marks && (key === '[' || key === ']')) jumpToCode(key === '[' ? -1 : 1);
+    else if (props.keys?.[key]) props.keys[key]();
     else if (timeAction && key === ' ') {
       if (!playback.isRunning) select(undefined);
       timeAction();
@@ -112,8 +116,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     } else if (timeAction) {
       closeMenu();
       timeAction();
-    } else if (props.keys?.[key]) props.keys[key]();
-    else return;
+    } else return;
     event.preventDefault();
   };
   const latestKeyHandler = useRef(handleKey);

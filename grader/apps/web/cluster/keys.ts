@@ -18,7 +18,6 @@ export function timeActionFor(
   hasClock: boolean,
 ): (() => void) | undefined {
   const { cursor, index, isRunning } = playback;
-  const { fault } = index.diagram;
   switch (key) {
     case ' ':
       if (!hasClock || (target !== clickedElement && (target as Element).matches(PRESSABLE))) return undefined;
@@ -35,10 +34,15 @@ export function timeActionFor(
     case 'End':
       return () => playback.goTo(index.last);
     case 'v':
-      return () => playback.goTo(fault && cursor.row !== fault.row ? fault.row : index.last);
+      return () => playback.goTo(rowForViolationKey(playback));
     default:
       return undefined;
   }
+}
+
+/** The key `v` goes to the violation, and from there to its cause. */
+export function rowForViolationKey({ cursor, index: { last, diagram } }: Playback): number {
+  return cursor.row === last ? (diagram.fault?.row ?? last) : last;
 }
 
 /** Whether the key belongs to the browser, or to the form field or the scrolling grid that has the focus. */

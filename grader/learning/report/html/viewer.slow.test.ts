@@ -204,7 +204,7 @@ describe.runIf(report)('a run in a report', () => {
       const { y = -1, height: size = 0 } = (await page.locator(part).boundingBox()) ?? {};
       return y >= top && y + size <= bottom + 1;
     };
-    for (const key of ['v', 'ArrowLeft', 'Home', 'v']) {
+    for (const key of ['v', 'ArrowLeft', 'Home', 'v', 'v']) {
       await page.keyboard.press(key);
       expect([key, await isWithin('.cluster-layout', 0, height)]).toEqual([key, true]);
       const { y = 0, height: size = 0 } = (await page.locator('.timeline-scroller').boundingBox()) ?? {};
@@ -215,6 +215,26 @@ describe.runIf(report)('a run in a report', () => {
     await page.evaluate('document.querySelector(".timeline-scroller").scrollTop = 1e6');
     await expect.poll(() => drawnRows.last().textContent()).toContain('79 ms');
     expect(await rowsIn(page)).toEqual([2]);
+  });
+
+  test('`v` goes to the violation from anywhere, and from there to the cause', async () => {
+    const { page } = await watchRun(withCause);
+    await page.locator('.viewer').scrollIntoViewIfNeeded();
+    await click(page, 'Go to the violation');
+    const violation = await rowsIn(page);
+    for (const hasFocus of [true, false]) {
+      if (!hasFocus) await page.evaluate('document.activeElement.blur()');
+      await page.keyboard.press('Home');
+      for (const [button, rows] of [
+        ['Go to the violation', violation],
+        ['Go to the cause', [2]],
+        ['Go to the violation', violation],
+      ] as const) {
+        expect(await page.locator('[aria-keyshortcuts=v]').textContent()).toBe(button);
+        await page.keyboard.press('v');
+        expect(await rowsIn(page)).toEqual(rows);
+      }
+    }
   });
 
   test('sends keys to the focused or most visible run and ignores them in text inputs', async () => {

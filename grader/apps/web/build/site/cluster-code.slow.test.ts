@@ -143,6 +143,22 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     await notesOf(page, 'What your code did on S1');
     await click(page, 'Go to the violation');
     await notesOf(page, 'What onInstallSnapshot');
+
+    // The key does what the button does, and both bring the sentence into sight.
+    for (const width of [375, 660]) {
+      await page.setViewportSize({ width, height: 667 });
+      await page.getByRole('tab', { name: 'Cluster' }).click();
+      for (const jump of [() => click(page, 'Go to the violation'), () => page.keyboard.press('v')]) {
+        await page.locator('.cluster-caption').press('Home');
+        await page.evaluate("document.querySelector('.task-cluster').scrollTop = 0");
+        await jump();
+        await expectWholeCaption(page);
+        const { y, height } = (await page.locator('.cluster-wrong').boundingBox()) ?? expect.fail();
+        expect(y + height).toBeLessThan(667);
+      }
+    }
+    await page.setViewportSize(viewport);
+    await notesOf(page, 'What onInstallSnapshot');
     expect(problems).toEqual([]);
   });
 
