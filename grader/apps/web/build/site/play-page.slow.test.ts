@@ -7,6 +7,7 @@ import { accessibilityProblems, hasBrowser } from '../../../../testing/browser.t
 import { FAULT_LABEL } from '../../../../learning/report/views/shared-texts.ts';
 import { addLearner, type SiteLearner } from '../../../../testing/site-learner.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../../../../testing/site.ts';
+import { write } from '../../../../testing/site/workbench.ts';
 import type { SiteServer } from './serve-site.ts';
 
 const task = 'task-05-election-restriction';
@@ -30,7 +31,8 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     await learner.save(page, task, source);
     await page.getByRole('link', { name: 'Task 5' }).click();
     expect(await noticeOf(page)).toContain("You haven't graded this version of election.ts");
-    expect(await page.locator('.play-page').count()).toBe(0);
+    await page.keyboard.press('Space');
+    expect(await page.locator('.play-page, button:focus').count()).toBe(0);
     await page.getByRole('button', { name: 'Run this code' }).click();
     await choose(page, 'S1 election');
     expect(await page.locator('.cluster-print').textContent()).toContain('<b>mine</b> undefined undefined undefined');
@@ -58,6 +60,31 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     await page.waitForURL(({ hash }) => hash !== '#content');
     await page.reload();
     expect(await readTraceHash(page)).toBe(hash);
+    expect(problems).toEqual([]);
+  });
+
+  test('the Cluster tab keeps its switches, returns to a run with its old code, and says how to replay it', async () => {
+    const { page, problems } = await openSitePage(site, `tasks/${task}/`, { reducedMotion: 'reduce' });
+    const click = (name: string): Promise<void> => page.getByRole('button', { name }).click();
+    await write(page, reference.replace('state.currentTerm += 1;', 'state.currentTerm += 7;'));
+    await page.getByRole('tab', { name: 'Cluster' }).click();
+    await click('Run your code');
+    await page.getByLabel('Random faults').check();
+    await choose(page, 'S1 election');
+    const hash = await readTraceHash(page);
+    for (const [source, outcome] of [
+      [reference, '.play-view'],
+      ['export const = ;', '.task-cluster-start pre'],
+    ] as const) {
+      await write(page, source);
+      await click('Start over');
+      await page.locator(`${outcome}:not([data-hash="${hash}"])`).waitFor();
+      await click('Previous run');
+      await page.locator(`.play-view[data-hash="${hash}"]`).waitFor();
+    }
+    expect(await page.getByLabel('Random faults').isChecked()).toBe(true);
+    await click('Save run');
+    expect(await page.locator('.save-notice').innerText()).toContain('npx grade replay task-05 --schedule=');
     expect(problems).toEqual([]);
   });
 
