@@ -98,7 +98,9 @@ describe.runIf(hasBrowser())('the controls of the play page', () => {
     const schedule = [...saved.schedule, { id: 12, at: 400, choice: { do: 'note', text } }];
     const page = await open('task-05-cluster', PAUSED);
     const fragment = deflateRawSync(JSON.stringify({ ...saved, schedule })).toString('base64url');
-    await makeMove(page, async () => void (await page.goto(`${page.url()}#${fragment}`)));
+    await makeMove(page, async () => {
+      await page.goto(`${page.url()}#${fragment}`);
+    });
     const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Save run')]);
     await download.saveAs(join(book.root, 'home/Downloads', download.suggestedFilename()));
     vi.stubEnv('HOME', join(book.root, 'home'));

@@ -33,7 +33,9 @@ export function PuzzlePanel({ puzzle, session, host, encodedRun, hintCount, onHi
   }, [isSolved, steps]);
   const hints = useHints(puzzle, session, hintCount);
   const list = useRef<HTMLOListElement>(null);
-  useLayoutEffect(() => void list.current?.lastElementChild?.scrollIntoView({ block: 'nearest' }), [hints.length]);
+  useLayoutEffect(() => {
+    list.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+  }, [hints.length]);
   return (
     <section class="puzzle" aria-label="Puzzle">
       <p>

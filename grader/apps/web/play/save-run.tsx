@@ -50,7 +50,9 @@ export function useRunSaver(session: PlaySession, currentRun: () => PlayedRun, r
 function SaveNotice({ saved, replayLead }: { readonly saved: SavedRun; readonly replayLead: string }): JSX.Element {
   const { task, file, encoded } = saved;
   const element = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => void element.current?.scrollIntoView({ block: 'nearest' }), []);
+  useLayoutEffect(() => {
+    element.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
   const needsFile = encoded.length > ENCODED_LENGTH_MAX;
   return (
     <div ref={element} class="save-notice">
