@@ -113,6 +113,7 @@ async function htmlPage(
     linkTo: hasLinks ? createFileLinker(root, file, lessonPages ?? new Map()) : () => null,
     playPages: new Map([...(playPages ?? [])].map(([anchor, path]) => [anchor, `${linkFrom(file, path)}#${anchor}`])),
   };
+  const scripts = await Promise.all(SCRIPTS.map((name) => readFile(join(root, 'templates', 'report', name), 'utf8')));
   return {
     template: 'report/report.html.hbs',
     partials: {
@@ -143,19 +144,10 @@ async function htmlPage(
     },
     view: {
       ...pageView(result, workbook, root, context),
-      scripts: await readScripts(root, SCRIPTS),
+      scripts: scripts.map((text) => ({ text, hash: policyHash(text) })),
       viewer: await viewerFor(result, root),
     },
   };
-}
-
-/** Reads scripts of `templates/report` for inlining, with the hashes that a page's security policy must list. */
-export async function readScripts(
-  root: string,
-  names: readonly string[],
-): Promise<readonly { readonly text: string; readonly hash: string }[]> {
-  const texts = await Promise.all(names.map((name) => readFile(join(root, 'templates', 'report', name), 'utf8')));
-  return texts.map((text) => ({ text, hash: policyHash(text) }));
 }
 
 function markdownPage(result: Results, workbook: Workbook, root: string): Page {

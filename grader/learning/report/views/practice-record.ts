@@ -110,7 +110,7 @@ function topicRows(questions: readonly Question[], history: StudyHistory, now: D
     if (quiz.total + seen + due === 0 && !weakness) return [];
     const exercises = [...(cards.length > 0 ? [cardsExercise(id)] : []), ...quizExercise(id)];
     const row: TopicRow = {
-      title: escapeText(titles.get(id) ?? id),
+      title: escapeText(titles.get(id) ?? shortId(id)),
       weakness: weakness ? describeEvidence(weakness) : '',
       quiz,
       seen: shareOf(seen, cards.length).text,

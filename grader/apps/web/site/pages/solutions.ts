@@ -4,6 +4,7 @@ import { plural } from '../../../../base/text/grammar.ts';
 import { describeUnsolved } from '../../../../learning/report/views/shared-texts.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson, siteUrl } from '../assets.ts';
+import { ignoreRepeatedInput } from '../study/repeat-guard.ts';
 import {
   backToTask,
   button,
@@ -77,6 +78,7 @@ function waitUntilUnlocked({ app, book, workspace }: AppPage, task: Task, subjec
       app.replaceChildren(question);
       question.tabIndex = -1;
       question.focus();
+      ignoreRepeatedInput();
     };
     const check = (): void => {
       const [status] = taskStatuses([task], workspace.progress());

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { describeForm, parseAnswer } from '../../../../learning/study/quiz/answer.ts';
 import type { Answer, QuizQuestion } from '../../../../learning/study/quiz/question.ts';
+import { withFormulas } from './with-formulas.tsx';
 
 /** An option of its own, so that an untouched form is not taken for an answer. */
 const NONE = 'none';
@@ -32,7 +33,7 @@ export function AnswerForm({ question: { prompt, form }, answer, onAnswer }: Ans
     <form class="quiz-form" onSubmit={submit}>
       <fieldset disabled={answer !== undefined}>
         <legend>
-          <strong>{prompt}</strong> {isSeveral && <span class="aside">Choose all that apply.</span>}
+          <strong>{withFormulas(prompt)}</strong> {isSeveral && <span class="aside">Choose all that apply.</span>}
         </legend>
         {form.kind === 'number' ? (
           <label class="quiz-number">

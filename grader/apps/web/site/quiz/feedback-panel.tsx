@@ -4,6 +4,7 @@ import { TEXT } from '../../../../learning/report/views/shared-texts.ts';
 import type { Feedback } from '../../../../learning/study/quiz/answer.ts';
 import type { Witness } from '../../../../learning/study/quiz/question.ts';
 import { LOAD_FAILED } from '../figures/watch-figures.ts';
+import { withFormulas } from './with-formulas.tsx';
 
 interface FeedbackPanelProps {
   readonly feedback: Feedback;
@@ -16,11 +17,12 @@ export function FeedbackPanel({ feedback, change }: FeedbackPanelProps): JSX.Ele
   return (
     <div class={`quiz-feedback ${isCorrect ? 'is-correct' : ''}`}>
       <h3 tabIndex={-1}>{verdict}</h3>
-      {misconception && <p>{misconception}</p>}
+      {misconception && <p>{withFormulas(misconception)}</p>}
       <ul>
         {witnesses.map((witness) => (
           <li>
-            {witness.text} {(witness.script ?? witness.events) && <WatchButton witness={witness} change={change} />}
+            {withFormulas(witness.text)}{' '}
+            {(witness.script ?? witness.events) && <WatchButton witness={witness} change={change} />}
             {witness.events && (
               <ol>
                 {witness.events.map((event) => (

@@ -24,6 +24,7 @@ import { ignoreRepeatedInput } from '../study/repeat-guard.ts';
 import { AnswerForm } from './answer-form.tsx';
 import { FeedbackPanel } from './feedback-panel.tsx';
 import { renderFigure } from './quiz-figure.tsx';
+import { withFormulas } from './with-formulas.tsx';
 
 interface QuizViewProps {
   readonly page: AppPage;
@@ -141,11 +142,11 @@ export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX
 
 function renderBlock(block: SettingBlock): JSX.Element {
   if (block.kind !== 'list')
-    return <p class={block.kind === 'emphasized' ? 'quiz-subject' : undefined}>{block.text}</p>;
+    return <p class={block.kind === 'emphasized' ? 'quiz-subject' : undefined}>{withFormulas(block.text)}</p>;
   return (
     <ul class="quiz-definitions">
       {block.items.map((item) => (
-        <li>{item}</li>
+        <li>{withFormulas(item)}</li>
       ))}
     </ul>
   );
