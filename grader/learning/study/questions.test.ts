@@ -126,3 +126,10 @@ test.each([
     best: [],
   });
 });
+
+test('every design question lists what a good answer covers', async () => {
+  const questions = await readAllQuestions(root, (await discover(root)).tasks);
+  const designs = questions.filter(({ question }) => question.startsWith('Design '));
+  expect(designs.length).toBeGreaterThanOrEqual(10);
+  for (const { question, answer } of designs) expect(answer, question).toMatch(/A good answer covers:\n\n- /);
+});

@@ -37,7 +37,9 @@ export function findCards<Q extends Question>(
   const complete = cards.filter((card) => hits.some(({ entry, hasAllWords }) => hasAllWords && entry.card === card));
   const isTopic = cards.some(({ lesson }) => lesson.topics.map(keyOf).includes(key));
   if (isTopic && complete.length > NARROW_TOPIC_CARDS_MAX) return { questions: complete, best: [] };
-  const close = hits.filter(({ hasAllWords, isAnswer }) => hasAllWords || isAnswer);
+  // Scattered over a card, the words of `consistent hashing` don't make it a card on that subject.
+  const close = hits.filter(({ hasAllWords, isAnswer }) => isAnswer || (hasAllWords && isTopic));
+  if (close.length === 0) return { questions: [], best: [] };
   const isKeywords = isTopic || (!isQuestion(query) && wordsOf(query).length <= TOPIC_WORDS_MAX);
   const isGuess = close.length > 0 && !(isKeywords && complete.length > 0);
   const candidates = isGuess

@@ -1,11 +1,21 @@
 import { sum } from '../../../base/arithmetic.ts';
-import { asksForDefinition, asksWhatNameMeans, isQuestion } from './is-question.ts';
-import { parseQuery, type Keyword, type Expansion } from './parse-query.ts';
+import { createAnswerTest, coverageOf } from './answer-test.ts';
+import { asksForDefinition } from './is-question.ts';
+import { EXPANSION_WEIGHTS, matchKeyword, weightOf, type KeywordMatches, type Match } from './keyword-matches.ts';
+import { createNameRanking } from './name-ranking.ts';
+import { parseQuery } from './parse-query.ts';
 import { PhraseIndex } from './phrase-index.ts';
-import { hasPhrase, partsOf, type EntryParts, type GlossaryNames, type SearchEntry } from './search-entry.ts';
+import { questionKindOf, type QuestionKind } from './question-kind.ts';
+import {
+  hasPhrase,
+  partsOf,
+  type EntryParts,
+  type GlossaryNames,
+  type Heading,
+  type SearchEntry,
+} from './search-entry.ts';
 import { listSynonyms } from './synonyms.ts';
-import { isVague, termsOf, isProtocol } from './terms.ts';
-import { keyOf, wordsOf } from './words.ts';
+import { isComparing, isProtocol, isVague, stemOf } from './terms.ts';
 
 export interface SearchHit<Entry> {
   readonly entry: Entry;
@@ -30,33 +40,21 @@ export interface SearchResult<Entry> {
 /** Takes a name, some words or a whole question. */
 export type Search<Entry> = (query: string) => SearchResult<Entry>;
 
-const EXPANSION_WEIGHTS: Readonly<Record<Expansion['kind'], number>> = {
-  word: 1,
-  correction: 0.8,
-  synonym: 0.7,
-  completion: 0.5,
-};
-const VAGUE_WEIGHT = 0.4;
 /** For a passage that has the whole query. The same words say less if they are scattered over the entry. */
 const PASSAGE_BONUS = 1;
 /** For a heading that has the whole query, and no other words. */
 const HEADING_BONUS = 1.5;
+/** For a heading that has the whole query, and is the same kind of question. */
+const SAME_KIND_BONUS = 0.8;
 /** For a definition, if the query asks for something else. Definitions are short and full of the book's names. */
 const DEFINITION_WEIGHT = 0.85;
-const RARE_WORD_ENTRIES_MAX = 12;
-/** The start of a title names its entry only if it has this many words. */
-const TITLE_START_WORDS_MIN = 5;
+/** For a design, if the query asks for something else. A design touches on many subjects. */
+const DESIGN_WEIGHT = 0.8;
+/** For an entry that names protocols, but none that the query names. */
+const OTHER_PROTOCOL_WEIGHT = 0.6;
 const LEVEL_WEIGHTS = { overview: 1.1, detail: 0.7 };
-
-interface Match extends Expansion {
-  readonly score: number;
-}
-
-interface KeywordMatches {
-  readonly keyword: Keyword;
-  readonly importance: number;
-  readonly byEntry: ReadonlyMap<SearchEntry, readonly Match[]>;
-}
+/** With this share of the best score, an answer comes before the hits that match only in part. */
+const ANSWER_SCORE_SHARE_MIN = 0.65;
 
 export function createSearch<Entry extends SearchEntry>(
   entries: readonly Entry[],
@@ -64,89 +62,74 @@ export function createSearch<Entry extends SearchEntry>(
 ): Search<Entry> {
   const index = new PhraseIndex(entries);
   const synonyms = listSynonyms(glossary);
-  const parts = new Map(entries.map((entry) => [entry, partsOf(entry)]));
+  const indexed = entries.map((entry) => ({ entry, parts: partsOf(entry) }));
   return (query) => {
-    const keywords = parseQuery(query, index, synonyms);
+    const { text, keywords } = parseQuery(query, index, synonyms);
     const matches = keywords.map((keyword) => matchKeyword(keyword, index));
-    const wantsDefinition = asksForDefinition(query);
-    const nameRankOf = createNameRanking(query, wantsDefinition ? keywords : undefined);
+    const kind = questionKindOf(text);
+    const nameRankOf = createNameRanking(text, matches);
+    const entryWeightOf = createEntryWeights(text, matches);
     const subject = subjectAmong(matches);
-    const unknownWords = subject.flatMap(({ keyword }) => (keyword.isUnknown ? keyword.word : []));
-    const answersQuery = createAnswerTest(query);
-    const hits = entries
-      .filter((entry) => matches.some(({ byEntry }) => byEntry.has(entry)))
-      .map((entry) => {
-        const entryParts = parts.get(entry) ?? partsOf(entry);
-        const hit = hitOf(entry, entryParts, matches, index);
-        const words = subjectWordsIn(entry, entryParts, subject);
-        const isAnswer = unknownWords.length === 0 && answersQuery(words);
-        const score = hit.score * kindWeightOf(entry, wantsDefinition);
-        return { hit: { ...hit, score, coverage: coverageOf(words), isAnswer }, rank: nameRankOf(entry) };
+    const { answers, unknownWords } = createAnswerTest(text, subject, index.properNames);
+    const ranked = indexed
+      .filter(({ entry }) => matches.some(({ byEntry }) => byEntry.has(entry)))
+      .map(({ entry, parts }) => {
+        const hit = hitOf(entry, parts, matches, index, kind);
+        const score = hit.score * entryWeightOf(entry, parts);
+        return {
+          hit: { ...hit, score, coverage: coverageOf(entry, subject), isAnswer: answers(entry, parts) },
+          rank: nameRankOf(entry),
+        };
       })
       .sort((a, b) => a.rank - b.rank || b.hit.score - a.hit.score)
       .map(({ hit }) => hit);
-    return { hits, unknownWords: [...new Set(unknownWords)] };
+    return { hits: withAnswerFirst(ranked), unknownWords };
   };
 }
 
-/** Leaves out the vague words, unless the query has no others. */
+function withAnswerFirst<Entry>(hits: readonly SearchHit<Entry>[]): readonly SearchHit<Entry>[] {
+  const scoreMin = ANSWER_SCORE_SHARE_MIN * (hits[0]?.score ?? 0);
+  const answer = hits.find(({ isAnswer, score }) => isAnswer && score >= scoreMin);
+  return answer ? [answer, ...hits.filter((hit) => hit !== answer)] : hits;
+}
+
+/** Leaves out the vague words, unless the query has no others. A word that only resembles one may be the subject. */
 function subjectAmong(matches: readonly KeywordMatches[]): readonly KeywordMatches[] {
-  const specific = matches.filter(({ keyword }) => !isVague(keyword.term));
+  const specific = matches.filter(({ keyword: { term, isMisspelt, isUnknown } }) =>
+    isComparing(term) ? isMisspelt && isUnknown : isMisspelt || !isVague(term),
+  );
   return specific.length > 0 ? specific : matches;
 }
 
-function subjectWordsIn(
-  entry: SearchEntry,
-  { topics }: EntryParts,
-  subject: readonly KeywordMatches[],
-): readonly SubjectWord[] {
-  return subject.map(({ keyword, importance, byEntry }) => {
-    const matches = byEntry.get(entry) ?? [];
-    const isTopic = matches.some(({ phrase }) => topics.some((topic) => hasPhrase(topic, phrase)));
-    return {
-      term: keyword.term,
-      importance,
-      isRare: byEntry.size <= RARE_WORD_ENTRIES_MAX,
-      isMatched: matches.length > 0,
-      isMisspelt: matches.some(({ kind }) => kind === 'correction'),
-      isTopic,
-    };
-  });
-}
-
-function matchKeyword(keyword: Keyword, index: PhraseIndex): KeywordMatches {
-  const { term, weight: keywordWeight, expansions } = keyword;
-  const rarity = index.rarityOfTerm(term);
-  const singleWords = expansions.filter(({ span }) => span === 1);
-  const sharedRarity = index.rarityOf(
-    new Set(singleWords.flatMap(({ phrase }) => [...index.find(phrase).keys()])).size,
-  );
-  const byEntry = new Map<SearchEntry, readonly Match[]>();
-  for (const expansion of expansions) {
-    const found = index.find(expansion.phrase);
-    // Neither a rare synonym nor a rare word for a common thing, such as “computer”, may outweigh the other keywords.
-    const rarityMax = expansion.span === 1 ? (Math.min(rarity, index.rarityOf(found.size)) + sharedRarity) / 2 : rarity;
-    const cappedRarity = Math.min(rarityMax, index.rarityOf(found.size) / Math.sqrt(expansion.span));
-    const weight = keywordWeight * EXPANSION_WEIGHTS[expansion.kind] * cappedRarity * weightOf(expansion.phrase);
-    for (const [entry, strength] of found)
-      byEntry.set(entry, [...(byEntry.get(entry) ?? []), { score: weight * strength, ...expansion }]);
-  }
-  return { keyword, importance: keywordWeight * ((rarity + sharedRarity) / 2) * weightOf([term]), byEntry };
-}
-
-function weightOf(phrase: readonly string[]): number {
-  return phrase.every(isVague) ? VAGUE_WEIGHT : 1;
-}
-
-function kindWeightOf({ level, names }: SearchEntry, wantsDefinition: boolean): number {
-  return (level ? LEVEL_WEIGHTS[level] : 1) * (names && !wantsDefinition ? DEFINITION_WEIGHT : 1);
+/** Returns how well an entry suits the query, whatever words they share. */
+function createEntryWeights(
+  query: string,
+  matches: readonly KeywordMatches[],
+): (entry: SearchEntry, parts: EntryParts) => number {
+  const wantsDefinition = asksForDefinition(query);
+  const wantsDesign = matches.some(({ keyword }) => keyword.term === stemOf('design'));
+  const isOneProtocol = (term: string): boolean => isProtocol(term) && term !== stemOf('consensus');
+  const protocols = matches.filter(({ keyword }) => isOneProtocol(keyword.term));
+  return (entry, { title, body }) => {
+    const isOtherProtocol =
+      protocols.length > 0 &&
+      !protocols.some(({ byEntry }) => byEntry.has(entry)) &&
+      [...title.terms, ...body].some(isOneProtocol);
+    return (
+      (entry.level ? LEVEL_WEIGHTS[entry.level] : 1) *
+      (entry.names && !wantsDefinition ? DEFINITION_WEIGHT : 1) *
+      (title.kind === 'design' && !wantsDesign ? DESIGN_WEIGHT : 1) *
+      (isOtherProtocol ? OTHER_PROTOCOL_WEIGHT : 1)
+    );
+  };
 }
 
 function hitOf<Entry extends SearchEntry>(
   entry: Entry,
-  { headings, passages }: EntryParts,
+  { title, questions, passages }: EntryParts,
   allMatches: readonly KeywordMatches[],
   index: PhraseIndex,
+  questionKind: QuestionKind,
 ): Omit<SearchHit<Entry>, 'coverage' | 'isAnswer'> {
   const keywords = allMatches.map(({ importance, byEntry }) => ({ importance, matches: byEntry.get(entry) ?? [] }));
   const terms = keywords.flatMap(({ matches }) => matches.flatMap(({ phrase }) => phrase));
@@ -161,86 +144,19 @@ function hitOf<Entry extends SearchEntry>(
     heading.length === 0 ? 0 : importanceOf(heading.filter((term) => terms.includes(term))) / importanceOf(heading);
 
   const wordScore = sum(keywords.map(({ matches }) => Math.max(0, ...matches.map(({ score }) => score))));
-  const passageFit = Math.max(...passages.map(shareIn));
-  const headingFit = Math.max(...headings.map((heading) => shareIn(heading) * matchedShareOf(heading)));
+  const passageFit = Math.max(...[...passages, ...questions.map((one) => [...title.terms, ...one.terms])].map(shareIn));
+  const bonusOf = ({ terms: heading, kind }: Heading): number => {
+    const isSameKind = kind === questionKind && kind !== 'other';
+    const fit = shareIn(heading) * matchedShareOf(heading);
+    return HEADING_BONUS * fit + (isSameKind ? SAME_KIND_BONUS * shareIn(heading) * Math.sqrt(fit) : 0);
+  };
   return {
     entry,
-    score: wordScore * (1 + PASSAGE_BONUS * passageFit) * (1 + HEADING_BONUS * headingFit),
+    score: wordScore * (1 + PASSAGE_BONUS * passageFit) * (1 + Math.max(...[title, ...questions].map(bonusOf))),
     terms,
-    hasAllWords: keywords.every(({ matches }) => matches.some(({ kind }) => kind === 'word' || kind === 'completion')),
+    hasAllWords: allMatches.every(
+      ({ keyword, byEntry }) =>
+        !keyword.isMisspelt && byEntry.get(entry)?.some(({ kind }) => kind !== 'synonym') === true,
+    ),
   };
-}
-
-/** Ranks the entries that the query names first, because a common word such as “term” gives its definition a low score. */
-function createNameRanking(query: string, keywords: readonly Keyword[] | undefined): (entry: SearchEntry) => number {
-  const key = keyOf(query);
-  const isLong = wordsOf(query).length >= TITLE_START_WORDS_MIN;
-  const subject = keywords
-    ?.flatMap(({ term, expansions }) => expansions.find(({ kind }) => kind === 'correction')?.phrase ?? term)
-    .join();
-  return ({ title, names = [] }) => {
-    const [keys, subjects] = [names.map(keyOf), names.map((name) => termsOf(name).join())];
-    const tiers = [
-      keys[0] === key,
-      keys.includes(key) && keyOf(title).includes(key),
-      keys.includes(key),
-      keyOf(title) === key,
-      isLong && keyOf(title).startsWith(key),
-      subject !== undefined && subjects[0] === subject,
-      subject !== undefined && subjects.includes(subject),
-    ];
-    return [...tiers, true].indexOf(true);
-  };
-}
-
-const MATCHED_SHARE_MIN = 1 / 2;
-/** With less of the subject among its topics, an entry only mentions it in passing. */
-const TOPIC_SHARE_MIN = 1 / 3;
-
-/** How one entry matches one word of the query's subject. */
-export interface SubjectWord {
-  readonly term: string;
-  readonly importance: number;
-  /** Whether few entries have it or a synonym. */
-  readonly isRare: boolean;
-  readonly isMatched: boolean;
-  /** Whether it is matched only after a correction of its spelling. */
-  readonly isMisspelt: boolean;
-  /** Whether it is in the entry's title, names, everyday questions or place. */
-  readonly isTopic: boolean;
-}
-
-/** The share of the subject that the entry matches, from 0 to 1. Misspelt words don't count. */
-function coverageOf(subject: readonly SubjectWord[]): number {
-  return shareOf(subject, ({ isMatched, isMisspelt }) => isMatched && !isMisspelt);
-}
-
-/** Returns a test of whether an entry answers the query, given how it matches the query's subject. */
-function createAnswerTest(query: string): (subject: readonly SubjectWord[]) => boolean {
-  const [isName, isSentence] = [asksWhatNameMeans(query), isQuestion(query)];
-  return (subject) => {
-    // A correction that no other word supports is only a suggestion.
-    if (coverageOf(subject) === 0) return false;
-    // One other word makes another name: two-phase locking is not two-phase commit.
-    if (isName) return subject.length === 1 || (isAbout(subject) && subject.every(fitsName));
-    // Bare keywords, such as `cassandra`, ask for any mention.
-    return isAbout(subject) || (!isSentence && subject.every(({ isMatched }) => isMatched));
-  };
-}
-
-function isAbout(subject: readonly SubjectWord[]): boolean {
-  return (
-    subject.every(({ isRare, isMatched }) => isMatched || !isRare) &&
-    shareOf(subject, ({ isMatched }) => isMatched) >= MATCHED_SHARE_MIN &&
-    shareOf(subject, ({ isTopic }) => isTopic) >= TOPIC_SHARE_MIN
-  );
-}
-
-function fitsName({ term, isTopic }: SubjectWord): boolean {
-  return isTopic || isProtocol(term);
-}
-
-function shareOf(subject: readonly SubjectWord[], counts: (word: SubjectWord) => boolean): number {
-  const importanceOf = (words: readonly SubjectWord[]): number => sum(words.map(({ importance }) => importance));
-  return importanceOf(subject.filter(counts)) / importanceOf(subject);
 }

@@ -5,11 +5,13 @@ import { getOwn } from '../../progress/task-records.ts';
  * searched like the entry's own, so a question need not match as a whole.
  */
 export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
+  '3f1': ['How many faulty or Byzantine nodes can PBFT tolerate?'],
   'a-client-gets-no-answer-and-asks-again-how-do-you-keep-its-request-from-being-executed-twice': [
     'How do I keep a request that is sent again from running twice, such as a payment that charges double?',
   ],
   'a-client-s-write-timed-out-what-may-the-client-library-tell-the-application': [
     'My request got no answer. Did it go through or not?',
+    'What if a client never gets a response?',
   ],
   'a-command-can-t-be-carried-out-what-does-the-server-do-with-its-entry': [
     'What if a command is invalid, or throws an error when it runs?',
@@ -30,9 +32,11 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   ],
   'a-node-hasn-t-answered-for-a-minute-is-it-faulty-and-how': ['Can you tell a slow node from a dead one?'],
   'a-partition': ['What happens when a partition heals, and the two sides reconnect?'],
+  'adversary': ['Can faulty nodes collude, or forge messages?'],
   'after-a-crash-the-machine-is-empty-why-is-that-safe-and-what-does-it-cost': [
     'How does a rebooted server rebuild its data, and get its state back?',
   ],
+  'appendentries': ['Why does a follower reject entries?'],
   'asynchronous-synchronous-or-consensus': [
     'Why not use a primary database with a standby and failover, as in Postgres or MySQL?',
   ],
@@ -53,6 +57,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'client': ['How does a client find the leader?', 'What if it contacts a follower, the wrong server?'],
   'commit-latency-across-regions': ['How slow are writes when the servers are far apart, in several regions?'],
   'consensus': ['What problem does consensus solve?', 'Why is it hard for computers to agree?'],
+  'consistency-check': ['Why does AppendEntries carry the previous index and term?'],
   'cosmos': ['How is a validator punished for signing two blocks?'],
   'couldn-t-one-drop-the-commit-phase': [
     "Why aren't two phases enough in PBFT?",
@@ -63,20 +68,58 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'Why must more than two thirds be honest, and not a simple majority?',
     'How many traitors can be tolerated?',
   ],
+  'design-a-configuration-service': [
+    'Design a coordination service like ZooKeeper, etcd or Chubby.',
+    'Design a metadata store or a configuration store.',
+    'Design a service discovery system, or a service registry.',
+  ],
   'design-a-distributed-lock-what-happens-when-its-holder-is-paused-for-a-minute': [
     'What if the owner of a lock freezes in garbage collection, and wakes up after it has expired?',
   ],
+  'design-a-job-scheduler': [
+    'Design a cron service or a task scheduler.',
+    'Design a leader election service.',
+    'How do I make sure that only one instance or worker runs a job?',
+  ],
+  'design-a-key-value-store': ['Design a distributed key-value store or database.', 'Design a KV store on Raft.'],
+  'design-a-message-queue': ['Design a replicated log or commit log.', 'Design a message broker like Kafka.'],
+  'design-a-multi-region-database': [
+    'Design a multi-region database like Spanner.',
+    'Design a global, globally distributed or geo-replicated database or store.',
+  ],
+  'design-a-sharded-store': [
+    'Design a sharded or partitioned key-value store or database.',
+    'How do I rebalance, migrate or reshard data between shards?',
+  ],
+  'design-a-shared-ledger': [
+    'Design a permissioned blockchain.',
+    'Design a shared Byzantine fault tolerant ledger for banks or companies.',
+  ],
+  'design-an-id-generator': [
+    'Design a sequence number or timestamp generator.',
+    'How do I generate unique, increasing ids on many servers?',
+  ],
+  'design-transactions-across-shards': [
+    'Design a distributed, cross-shard transaction.',
+    'How do I update two shards atomically, as in a transfer of money between accounts?',
+  ],
   'do-signatures-lower-the-bound': ['Can signing messages reduce the number of replicas, so that fewer suffice?'],
+  'does-kafka-use-raft': ['How does Kafka replicate data, and choose a leader?'],
   'during-a-partition-which-side-of-the-cluster-is-available-and-to-whom': [
     'Is Raft CP or AP?',
     'Does it give up consistency or availability?',
   ],
+  'election-restriction': ['Why may only a candidate with an up-to-date log win?'],
+  'election-safety': ['Why is there at most one leader per term?'],
   'election-timeout': ['How does a follower know or notice that the leader is dead?'],
   'epaxos': ['Is there a consensus protocol without a leader?'],
+  'etcd': ['How does Kubernetes use Raft?'],
   'etcd-and-zookeeper': ['Should I use ZooKeeper or etcd?'],
   'fencing-token': ['How does storage refuse a zombie, a former lock holder that still writes?'],
   'finality': ["How does Bitcoin's mining differ from voting?", 'Can a block be reverted?'],
+  'follower': ['Can a follower accept writes?'],
   'heartbeat': ['Why does an idle leader keep sending empty messages?', 'How does it show that it is alive?'],
+  'hotstuff': ['How does HotStuff differ from PBFT?'],
   'how-are-ballots-made-unique-and-what-does-that-need-the-disk-for': [
     'How are proposal numbers generated?',
     'Can two proposers use the same number?',
@@ -88,6 +131,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'How does Jepsen find bugs?',
     'How do I check a history of operations for consistency?',
   ],
+  'how-does-a-raft-server-recover-after-a-crash': ['What happens when a server or follower restarts, and comes back?'],
   'how-does-appendentries-guarantee-that-two-logs-agree-although-it-compares-only-one-entry': [
     'How do logs stay identical, or in sync?',
     'How does a follower notice that it missed an entry?',
@@ -119,6 +163,9 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'how-would-you-find-out-that-two-replicas-have-drifted-apart': [
     'How would I notice that one replica has different data from the others?',
   ],
+  'how-would-you-test-a-raft-implementation-without-reading-its-state': [
+    'How do I know that my implementation of consensus is correct?',
+  ],
   'in-which-order-do-snapshot-and-shortened-log-reach-the-disk-and-why': [
     'What if a server crashes halfway through a snapshot?',
   ],
@@ -126,20 +173,27 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'What if a follower is so far behind that the leader has already deleted the entries that it needs?',
   ],
   'is-leader-election-circular': ['Is electing a leader a chicken-and-egg problem?'],
-  'leader': ['Why have a leader at all?', 'Is it a single point of failure?'],
+  'leader': ['Why have a leader at all?', 'Is it a single point of failure?', 'Why does a leader step down?'],
   'leader-append-only': ['Does a leader ever delete or overwrite entries in its own log?'],
   'leader-change': ['How long is the cluster unavailable after it loses its leader?'],
   'leader-changes-and-slow-disks': ['Why does my cluster keep electing new leaders, again and again, under load?'],
+  'leader-completeness': ['Can a committed entry be lost or overwritten?'],
   'leader-crashes-in-the-middle-of-a-write': [
     'Is an entry lost if the leader dies before it is replicated or committed, halfway through?',
+    'Can I lose data when the leader crashes?',
   ],
   'leadercommit': ['How do followers find out, or learn, that an entry is committed?'],
   'lease': ['What if a clock is wrong, out of sync or jumps?'],
   'linearizability': ['What does it mean to behave like a single copy, where every read sees the latest write?'],
+  'linearizable-or-eventually-consistent-what-does-each-promise-and-what-does-it-cost': [
+    'What is the difference between strong and eventual consistency?',
+  ],
+  'log-compaction': ['When can old log entries be deleted?'],
   'log-reads-readindex-leases-how-do-you-choose': [
     'How can I make reads fast or cheap, and still fresh?',
     'Must every read go through the log?',
   ],
+  'majority': ['Can a cluster have only two servers?'],
   'memory-and-cables-flip-bits-do-we-need-byzantine-fault-tolerance': [
     'When is BFT worth it?',
     'Do I need it inside my own company or data center, or for corrupted data?',
@@ -153,13 +207,19 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   ],
   'must-the-leader-write-an-entry-to-disk-before-it-sends-it-must-it-wait-for-one-answer-before-it-sends-the-next-message':
     ['Can the leader send several entries without waiting for each acknowledgement?'],
+  'network-partition': ['How does Raft handle a partition?'],
   'nil': ['Why would a validator vote for nothing, or for no block?'],
-  'non-voting-member': ['How can a new server catch up before it counts?', 'Can I add read-only replicas?'],
+  'non-voting-member': [
+    'How can a new server catch up before it counts?',
+    'Can I add read-only replicas?',
+    'How does a new server get the data?',
+  ],
   'one-of-five-servers-is-partitioned-how-long-does-a-write-take-and-what-in-the-code-decides-that': [
     'Does one slow or dead follower hold up writes?',
     'Must the leader wait for everyone?',
   ],
   'partial-synchrony': ['What does Raft assume about the network?', 'Which timing assumptions does progress need?'],
+  'paxos': ['What are the phases and roles of Paxos?', 'What is the difference between prepare and accept?'],
   'pbft-needs-a-view-change-where-is-it-here': [
     'How does Tendermint differ from PBFT?',
     'How does it rotate or replace a proposer?',
@@ -168,8 +228,11 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'Where should the servers go?',
     'Can we run in two data centers, or do we need three, if a whole site goes down?',
   ],
+  'primary': ['Who becomes the next primary, and how is it chosen?'],
+  'proposer': ["How is each round's proposer chosen in Tendermint?"],
   'prove-that-paxos-never-chooses-two-values': ['Why is Paxos correct?', 'Can a decision change later?'],
   'quorum-intersection': ['Why is a majority enough, rather than all servers?', 'Must quorums be more than half?'],
+  'raft-safety-properties': ['What does Raft guarantee?'],
   'read-and-write-quorums': ['Are the quorum reads and writes of Dynamo or Cassandra strongly consistent?'],
   'recovering-from-lost-quorum': [
     'We have lost quorum. What if the majority, most of the nodes or more than half, are dead or gone for good?',
@@ -179,19 +242,32 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'How do I swap a broken machine?',
   ],
   'replication-lag': ["Why can't I read my own write?", 'Why does a replica return old data, or go back in time?'],
-  'roles-and-terms': ['Which states can a Raft server be in?', 'What are term numbers for?'],
+  'requestvote': ['When does a server grant or refuse its vote?'],
+  'roles-and-terms': [
+    'Which states can a Raft server be in?',
+    'What are term numbers for?',
+    'What is the difference between a leader, a follower and a candidate?',
+  ],
   'rolling-restart': [
     'How do I upgrade or patch a running cluster?',
     'How do I take the leader down for planned maintenance?',
   ],
-  'sharding': ["How do I scale beyond one group, when the data doesn't fit on one machine?"],
-  'show-how-one-lying-server-of-three-breaks-raft': ['Can Raft cope with a hacked or lying server?'],
+  'sharding': [
+    "How do I scale beyond one group, when the data doesn't fit on one machine?",
+    'What is the difference between sharding and replication?',
+  ],
+  'show-how-one-lying-server-of-three-breaks-raft': [
+    'Can Raft cope with a hacked or lying server?',
+    'Is Raft Byzantine fault tolerant?',
+  ],
   'simulation': ['How do I reproduce a rare bug in a distributed system?'],
   'stable-checkpoint': ['How does PBFT clean up, or garbage collect, its old messages?'],
+  'stable-leader': ['How many round trips does a write take?'],
   'stale-message': ['What if messages arrive late, or out of order?'],
   'taking-a-snapshot-takes-seconds-how-do-you-keep-serving-meanwhile': [
     'How do I write a large snapshot of a big state without blocking or pausing requests?',
   ],
+  'term': ['Why does a server step down when it sees a higher term?'],
   'the-leader-has-everything-that-is-committed-why-may-it-not-answer-a-read-from-memory': [
     "Why can't the leader answer reads locally, by itself, without asking the others?",
     'Is it safe for the leader to serve reads alone? Can it return stale data?',
@@ -208,6 +284,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'What happens to entries that never got committed, because the leader crashed before they reached a majority?',
   ],
   'view-change': ["How do PBFT's replicas replace or get rid of a bad, faulty or silent primary?"],
+  'votedfor': ['What keeps a server from voting for two candidates?'],
   'walk-me-through-a-write-in-raft': [
     'How does log replication work?',
     'What happens, step by step, when a client writes a key?',
@@ -217,10 +294,14 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'What is the first phase of Paxos for?',
     'Why does Paxos need two phases?',
   ],
+  'what-does-batching-gain-in-raft-and-what-can-it-break': ['How do I speed up Raft, or raise its throughput?'],
   'what-does-each-of-the-three-phases-give': ['Why does PBFT have three rounds of messages?'],
   'what-does-multi-paxos-save-compared-with-one-run-of-paxos-a-slot': [
     'How does Paxos go from a single value to a log of many, with one round trip each?',
+    'What is the difference between basic Paxos and Multi-Paxos?',
+    'Why is Multi-Paxos faster?',
   ],
+  'what-does-pbft-promise-when-the-primary-lies-or-the-network-is-slow': ['What if the primary lies, or is malicious?'],
   'what-does-the-flp-result-say-and-why-are-raft-and-paxos-of-any-use-all-the-same': [
     'Is consensus impossible in an asynchronous network, where messages can be delayed forever?',
     'Does it always terminate?',
@@ -251,6 +332,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'what-is-equivocation-and-why-isn-t-it-simply-a-wrong-message': [
     'What if a node tells different things to different peers?',
   ],
+  'what-is-joint-consensus': ['How do I replace several servers at once?'],
   'what-is-prevote-good-for': [
     'Why does a flaky node that reconnects with a high term force an election, and unseat a healthy leader?',
   ],
@@ -308,12 +390,16 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     "Why can't a proposer use its own value?",
     "Why does it adopt someone else's?",
   ],
+  'why-does-a-majority-of-promises-suffice-why-not-all-acceptors-why-not-two': ['Why does Paxos need a majority?'],
   'why-does-a-new-raft-leader-append-a-no-op-entry': [
     'Why does a freshly elected leader first write an empty or dummy entry?',
   ],
   'why-is-it-safe-to-add-one-server-to-a-raft-cluster-directly-but-not-two': [
     'How do I add or remove nodes, to grow or shrink a running cluster?',
     'Why is changing several members at once dangerous?',
+  ],
+  'why-is-one-shared-replica-enough-in-raft-and-not-here': [
+    "Why isn't a simple majority enough against Byzantine nodes?",
   ],
   'why-is-the-last-term-compared-before-the-length': [
     'Does the longest log win?',
@@ -337,6 +423,14 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'Can a locked validator change its vote, or is it stuck forever?',
   ],
   'why-no-ops-couldn-t-new-commands-fill-the-holes': ['Can Paxos commit out of order, and leave gaps in its log?'],
+  'why-two-votes': [
+    'Why is one round of voting not enough?',
+    'What is the difference between a prevote and a precommit?',
+  ],
+  'why-was-paxos-found-hard-to-build-on-and-what-did-raft-do-about-that': [
+    'Why was Raft invented, when Paxos already existed?',
+    'Why is Raft easier to understand?',
+  ],
   'you-awaited-a-reply-what-has-to-be-looked-at-before-you-use-it': [
     'What can change while my code waits for a response?',
   ],

@@ -12,12 +12,6 @@ export function asksForDefinition(query: string): boolean {
   return !OTHER_QUESTION.test(query.replace(/^\W*can you\b/i, '')) && termsOf(query).length <= NAME_TERMS_MAX;
 }
 
-/** Whether the query only asks what a name means, as `what is a read index` does. `what is the …` describes a thing instead. */
-export function asksWhatNameMeans(query: string): boolean {
-  const name = /^what(?: is| are|['’]?s) (?:an? )?(.+)/i.exec(query)?.[1];
-  return name !== undefined && !wordsOf(name).some(isStopWord);
-}
-
 /** Whether the query reads as a sentence, unlike the names `raft vs paxos` and `difference between 2PC and Paxos`. */
 export function isQuestion(query: string): boolean {
   return wordsOf(query).some((word) => isStopWord(word) && !isJoiningWord(word));

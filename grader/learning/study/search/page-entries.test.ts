@@ -29,3 +29,9 @@ test('quotes no comment, and no nested, inline or unclosed fold', () => {
     { text: 'a < b' },
   ]);
 });
+
+test('a section answers what a term means if it introduces it in bold, but not if it only mentions it', () => {
+  const search = createSearch(entriesOf('## Trees', 'A **seed bank** lasts longer than a root cellar.'));
+  expect(search('what is a seed bank').hits).toMatchObject([{ isAnswer: true }]);
+  expect(search('what is a root cellar').hits).toMatchObject([{ isAnswer: false }]);
+});

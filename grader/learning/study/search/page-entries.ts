@@ -31,13 +31,14 @@ export function pageEntries(file: string, markdown: string): readonly BookEntry[
     .filter(({ text, answer }) => text || answer);
 }
 
-function proseEntry({ heading, anchor, blocks, folds }: OutlineSection, base: BookEntry): BookEntry {
+function proseEntry({ heading, anchor, blocks, folds, boldTerms }: OutlineSection, base: BookEntry): BookEntry {
   const prose = blocks.filter(({ cells: [first = ''] }) => !BOILERPLATE.test(first));
   const explanations = folds.filter(({ summary }) => summary !== WALKTHROUGH && !standsAlone(summary));
   return {
     ...base,
     text: joinTexts(prose.filter(({ cells }) => !rowAnchor(anchor, cells)).map(({ cells }) => cells.join(' · '))),
     answer: joinTexts(explanations.flatMap(({ summary, texts }) => [summary, ...texts])),
+    introduces: boldTerms,
     askedAs: everydayQuestionsOf(anchor),
     level: levelOf(base.file, heading),
   };
@@ -102,6 +103,8 @@ export interface OutlineSection {
   /** The paragraphs, list items and table rows outside folds. Only a row has several cells. */
   readonly blocks: { readonly line: number; readonly cells: string[] }[];
   readonly folds: { readonly line: number; readonly summary: string; readonly texts: string[] }[];
+  /** The short bold phrases outside folds. */
+  readonly boldTerms: string[];
 }
 
 const FOLD_TAG = /<details\b[^>]*>(?:\s*<summary\b[^>]*>(.*?)<\/summary>)?|<\/details>/gis;
@@ -112,7 +115,7 @@ function outlineOf(markdown: string): readonly OutlineSection[] {
   const tokens = parser.parse(markdown.replace(/^\uFEFF/, ''), {});
   const title = tokens[0]?.tag === 'h1' ? textOf(tokens.splice(0, 3)[1]) : '';
   const anchorOf = createHeadingAnchors();
-  let section: OutlineSection = { heading: title, anchor: '', line: 1, blocks: [], folds: [] };
+  let section: OutlineSection = { heading: title, anchor: '', line: 1, blocks: [], folds: [], boldTerms: [] };
   const sections = [section];
   let foldDepth = 0;
   for (const [i, token] of tokens.entries()) {
@@ -127,13 +130,26 @@ function outlineOf(markdown: string): readonly OutlineSection[] {
     const anchor = tokens[i - 1]?.type === 'heading_open' ? anchorOf(text) : undefined;
     if (foldDepth > 0 || foldTags.length > 0) section.folds.at(-1)?.texts.push(text);
     else if (anchor !== undefined) {
-      section = { heading: text, anchor, line, blocks: [], folds: [] };
+      section = { heading: text, anchor, line, blocks: [], folds: [], boldTerms: [] };
       sections.push(section);
     } else if (token.type === 'fence') section.blocks.push({ line, cells: [token.content] });
     else if (token.type === 'paragraph_open' || token.type === 'tr_open') section.blocks.push({ line, cells: [] });
-    else if (text !== '') section.blocks.at(-1)?.cells.push(text);
+    else if (text !== '') {
+      section.blocks.at(-1)?.cells.push(text);
+      section.boldTerms.push(...boldTermsOf(token));
+    }
   }
   return sections;
+}
+
+/** Up to three words. With punctuation, bold text is a label or a statement. */
+const TERM = /^[\w-]+(?: [\w-]+){0,2}$/;
+
+function boldTermsOf({ children }: Token): readonly string[] {
+  return (children ?? [])
+    .filter((_, i, all) => all[i - 1]?.type === 'strong_open' && all[i + 1]?.type === 'strong_close')
+    .map(({ content }) => content)
+    .filter((content) => TERM.test(content));
 }
 
 function hasHtml({ type, children }: Token): boolean {

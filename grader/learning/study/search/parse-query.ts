@@ -1,13 +1,16 @@
-import { correctTypo, isWithinEdits } from '../../../base/text/typos.ts';
+import { applyCorrections, findCorrection } from './correct-query.ts';
 import type { PhraseIndex } from './phrase-index.ts';
+import { withDesignOpening } from './question-kind.ts';
 import type { Synonym } from './synonyms.ts';
-import { isProduct, isStopWord, isVague, searchWordsOf, stemOf } from './terms.ts';
+import { isProduct, isProtocol, isStopWord, isVague, searchWordsOf, stemOf } from './terms.ts';
 
 /** In a longer query, a word that exists is taken to be finished. */
 const UNFINISHED_QUERY_WORDS_MAX = 2;
+/** Before the query's end, where typing goes on, a shorter word is not completed. */
+const SHORTENED_LETTERS_MIN = 4;
 /** Without these, “how does Paxos work” and “what is the point of terms” ask for a definition. */
 const QUESTION_FRAME =
-  /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain|layman\S*) \w+|\blike i\W?a?m \w+|(?<=\bhow .*) works?\W*$/gi;
+  /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain|layman\S*) \w+|\blike i\W?a?m \w+|(?<=\bhow .*) works?(?=\W*$| in )/gi;
 /** Asks for an explanation of any subject. As keywords, these rare words would outweigh the subject. */
 const REQUEST = /\b(?:\w+ (?:me|us)|walk) ?through\b|\bdescribe\b|\bgive (?:me|us)\b/gi;
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine'.split(' ');
@@ -17,6 +20,8 @@ const DIGIT_AMOUNT =
 /** With this many other keywords, a lone product is only the setting, as in `how do I replace a disk in etcd`. */
 const SUBJECT_KEYWORDS_MIN = 2;
 const SETTING_WEIGHT = 0.4;
+const PART_LETTERS_MIN = 3;
+const COMPOUND_LETTERS_MAX = 30;
 const AMOUNT = /^(?:many|three|four|five|seven|\d?f\+1)$/;
 
 /** A word of the query that carries meaning. */
@@ -26,6 +31,8 @@ export interface Keyword {
   readonly term: string;
   /** Whether no entry has a form, synonym or completion of it, or a word that is one typo away. */
   readonly isUnknown: boolean;
+  /** Whether `term` is a correction of what was typed. */
+  readonly isMisspelt: boolean;
   /** Scales all its matches. */
   readonly weight: number;
   readonly expansions: readonly Expansion[];
@@ -33,15 +40,40 @@ export interface Keyword {
 
 /** A phrase that is searched for in place of a keyword. */
 export interface Expansion {
-  readonly kind: 'word' | 'completion' | 'synonym' | 'correction';
+  readonly kind: 'word' | 'completion' | 'synonym';
   readonly phrase: readonly string[];
   /** How many keywords share it, as `data` and `center` share `zone`. */
   readonly span: number;
 }
 
-export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly Synonym[]): readonly Keyword[] {
+export interface ParsedQuery {
+  /** The query with its typos corrected. */
+  readonly text: string;
+  readonly keywords: readonly Keyword[];
+}
+
+/** Corrects typos first, so that a corrected word has its synonyms, and counts in names and in the question's form. */
+export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly Synonym[]): ParsedQuery {
+  const corrections = keywordsOf(query, index, synonyms)
+    .filter(({ isUnknown, term }) => isUnknown && !isVague(term))
+    .flatMap(({ word }) => findCorrection(word, query, index.words) ?? []);
+  const text = applyCorrections(query, corrections);
+  const keywords = keywordsOf(text, index, synonyms).map((keyword): Keyword => {
+    const correction = corrections.find(({ meant }) => meant === keyword.word);
+    return correction
+      ? { ...keyword, word: correction.typed, isMisspelt: true, isUnknown: !correction.isLikely }
+      : { ...keyword, isMisspelt: false };
+  });
+  return { text, keywords };
+}
+
+function keywordsOf(
+  query: string,
+  index: PhraseIndex,
+  synonyms: readonly Synonym[],
+): readonly Omit<Keyword, 'isMisspelt'>[] {
   const words = searchWordsOf(
-    query
+    withDesignOpening(query)
       .replaceAll(REQUEST, ' ')
       .replaceAll(QUESTION_FRAME, ' ')
       .replaceAll(DIGIT_AMOUNT, (digit) => NUMBER_WORDS[Number(digit)] ?? digit),
@@ -51,28 +83,21 @@ export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly
   return words.flatMap((word, position) => {
     if (isStopWord(word)) return [];
     const term = stemOf(word);
-    const weight = term === setting ? SETTING_WEIGHT : 1;
+    const weight = term === setting || isProtocolSettingAt(position, words) ? SETTING_WEIGHT : 1;
     const amounts = amountsAt(position, words, index, synonyms).filter(isKnown);
     if (amounts.length > 0) return { word, term, isUnknown: false, weight, expansions: amounts };
     const expansions = [
       expansionOf('word', word),
       ...compoundsAt(position, words),
+      ...splitsOf(word),
       ...synonymsAt(position, words, synonyms),
     ].filter(isKnown);
-    if (expansions.length === 0 || words.length <= UNFINISHED_QUERY_WORDS_MAX)
+    const mayBeShortened = word.length >= SHORTENED_LETTERS_MIN || position === words.length - 1;
+    if ((expansions.length === 0 && mayBeShortened) || words.length <= UNFINISHED_QUERY_WORDS_MAX)
       expansions.push(
         ...index.words.filter((one) => one.startsWith(word)).map((one) => expansionOf('completion', one)),
       );
-    if (expansions.length > 0) return { word, term, isUnknown: false, weight, expansions };
-    const correction = isVague(term) ? null : correctTypo(word, index.words);
-    return {
-      word,
-      term,
-      // Two edits often give another word, as from `compress` to `compares`.
-      isUnknown: correction === null || !isWithinEdits(word, correction, 1),
-      weight,
-      expansions: correction === null ? [] : [expansionOf('correction', correction)],
-    };
+    return { word, term, isUnknown: expansions.length === 0, weight, expansions };
   });
 }
 
@@ -82,6 +107,12 @@ function settingOf(words: readonly string[]): string | undefined {
   const products = terms.filter(isProduct);
   const others = terms.filter((term) => !isProduct(term) && !isVague(term));
   return products.length === 1 && others.length >= SUBJECT_KEYWORDS_MIN ? products[0] : undefined;
+}
+
+/** `why are signatures needed in BFT` asks about signatures. */
+function isProtocolSettingAt(position: number, words: readonly string[]): boolean {
+  const [before = '', word = ''] = [words[position - 1], words[position]];
+  return /^(?:in|for)$/.test(before) && position === words.length - 1 && (isProtocol(stemOf(word)) || word === 'bft');
 }
 
 function expansionOf(kind: Expansion['kind'], word: string, span = 1): Expansion {
@@ -108,6 +139,15 @@ function compoundsAt(position: number, words: readonly string[]): readonly Expan
   return [words.slice(position - 1, position + 1), words.slice(position, position + 2)]
     .filter((pair) => pair.length === 2 && !pair.some(isStopWord))
     .map((pair) => expansionOf('word', pair.join(''), 2));
+}
+
+/** Splits a word at each letter, so that `multipaxos` finds `Multi-Paxos`. */
+function splitsOf(word: string): readonly Expansion[] {
+  const count = word.length > COMPOUND_LETTERS_MAX ? 0 : word.length - 2 * PART_LETTERS_MIN + 1;
+  return Array.from({ length: count }, (_, i) => {
+    const parts = [word.slice(0, PART_LETTERS_MIN + i), word.slice(PART_LETTERS_MIN + i)];
+    return { kind: 'word', phrase: parts.map(stemOf), span: 1 };
+  });
 }
 
 /** Returns the synonyms of the word, and of each phrase of the query that includes it. */

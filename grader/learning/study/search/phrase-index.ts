@@ -18,6 +18,9 @@ const FIELDS: readonly { textOf: (entry: SearchEntry) => string; weight: number;
   { textOf: ({ text = '', answer = '' }) => `${text} ${answer}`, weight: 1, usualLength: 60 },
 ];
 
+const CAPITALIZED_IN_SENTENCE = /(?<=[a-z,] )[A-Z]\w+/g;
+const LOWER_CASE = /\b[a-z]\w+/g;
+
 interface Occurrence {
   readonly entry: SearchEntry;
   /** All terms of the field. */
@@ -30,13 +33,18 @@ interface Occurrence {
 export class PhraseIndex {
   /** The entries' different words, in lower case. */
   readonly words: readonly string[];
+  /** The terms that the entries always capitalize, such as those of products. */
+  readonly properNames: ReadonlySet<string>;
   readonly #entryCount: number;
   readonly #occurrences = new Map<string, Occurrence[]>();
   readonly #rarities = new Map<string, number>();
 
   constructor(entries: readonly SearchEntry[]) {
     this.#entryCount = entries.length;
-    this.words = [...new Set(FIELDS.flatMap(({ textOf }) => wordsOf(entries.map(textOf).join(' '))))];
+    const text = FIELDS.flatMap(({ textOf }) => entries.map(textOf)).join('\n');
+    this.words = [...new Set(wordsOf(text))];
+    const termsLike = (pattern: RegExp): Set<string> => new Set(termsOf([...new Set(text.match(pattern))].join(' ')));
+    this.properNames = termsLike(CAPITALIZED_IN_SENTENCE).difference(termsLike(LOWER_CASE));
     for (const entry of entries) {
       for (const { textOf, weight, usualLength } of FIELDS) {
         const terms = termsOf(textOf(entry));

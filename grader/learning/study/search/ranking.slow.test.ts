@@ -126,3 +126,60 @@ test.each([
 ])('“%s” has no answer, and the unknown words %j', (query, unknownWords) => {
   expect(bestAnswers(search(query))).toMatchObject({ close: [], unknownWords });
 });
+
+const answerTo = (query: string) => bestAnswers(search(query)).close[0]?.entry.title;
+
+test.each([
+  ['What is a view change protocol?', 'view change'],
+  ['What is a gossip protocol?', 'gossip'],
+  ["What's a heartbeat message?", 'heartbeat'],
+  ['What is a partially synchronous network?', 'partial synchrony'],
+  ['What is a term in Raft?', 'term'],
+  ['Why does Raft need a leader?', 'leader'],
+])('“%s” is answered by the definition of the name inside it', (query, title) => {
+  expect(answerTo(query)).toBe(title);
+});
+
+test.each([
+  ['Why does Tendermint vote twice?', /need two votes/],
+  ['Why does PBFT vote twice?', /drop the commit phase|three phases/],
+  ['What if a validator votes twice?', /votes twice in one round/],
+])('“%s” is answered by the card with that kind of question, on that protocol', (query, titles) => {
+  expect(answerTo(query)).toMatch(titles);
+});
+
+test.each([
+  ['design a distributed key-value store', /^Design a replicated key-value store/],
+  ['How would you build a highly available KV store?', /^Design a replicated key-value store/],
+  ['Design a distributed lock', /^Design a distributed lock/],
+  ['How do I rebalance shards?', /^Design a sharded store/],
+  ['design a distributed cron', /^Design a job scheduler/],
+  ['Design a ledger for rival insurers', /^Design a ledger/],
+])('“%s” is answered by its design', (query, titles) => {
+  expect(answerTo(query)).toMatch(titles);
+});
+
+test.each([
+  ['what is a quorom', 'what is a quorum'],
+  ['waht is a lease', 'what is a lease'],
+  ['hwo does raft elect a leader', 'how does raft elect a leader'],
+  ['desing a key value store', 'design a key value store'],
+])('“%s” has the answer of “%s”', (query, meant) => {
+  expect(answerTo(query)).toBeDefined();
+  expect(answerTo(query)).toBe(answerTo(meant));
+});
+
+test.each([
+  'How does Bitcoin mining work?',
+  'bitcoin mining',
+  'How does Ethereum staking work?',
+  'How does Cassandra compaction work?',
+  'How do I back up a Postgres database?',
+  'How do database indexes work?',
+  'What is a UUID?',
+  'Design a distributed cache',
+  'Design a payment system',
+])('“%s” has no answer, although entries have some of its words', (query) => {
+  expect(search(query).hits).not.toEqual([]);
+  expect(answerTo(query)).toBeUndefined();
+});

@@ -1,3 +1,4 @@
+import { questionKindOf, type QuestionKind } from './question-kind.ts';
 import { termsOf } from './terms.ts';
 
 /** Something that the search can find. All its text is plain. */
@@ -7,6 +8,8 @@ export interface SearchEntry {
   readonly place?: string;
   /** What the entry defines: its main name, and then other names. */
   readonly names?: readonly string[];
+  /** The terms that its text introduces, in bold. */
+  readonly introduces?: readonly string[];
   /** Questions in other words that it answers. Never shown. */
   readonly askedAs?: string;
   /** The text that a result may quote. */
@@ -33,27 +36,44 @@ export type GlossaryNames = readonly (readonly string[])[];
 
 const SENTENCES_PER_PASSAGE = 2;
 
+/** An entry's title, or a question that it answers. */
+export interface Heading {
+  readonly terms: readonly string[];
+  readonly kind: QuestionKind;
+}
+
 /** The parts of an entry that can answer a query on their own, each as its terms. */
 export interface EntryParts {
-  /** The title, and each question that the entry answers. */
-  readonly headings: readonly (readonly string[])[];
-  /** What the entry is about: its headings, names and place. */
-  readonly topics: readonly (readonly string[])[];
+  readonly title: Heading;
+  /** The everyday questions, which the reader never sees. */
+  readonly questions: readonly Heading[];
+  /** Its names, and the terms that it introduces. */
+  readonly names: readonly (readonly string[])[];
+  readonly place: readonly string[];
+  /** Its text and answer. */
+  readonly body: readonly string[];
   /** Each run of neighbouring sentences, after the title. */
   readonly passages: readonly (readonly string[])[];
 }
 
 export function partsOf(entry: SearchEntry): EntryParts {
-  const { title, names = [], place = '', askedAs = '', text = '', answer = '' } = entry;
-  const titleTerms = termsOf(title);
-  const questions = sentencesOf(askedAs).map(termsOf);
+  const { names = [], introduces = [], place = '', askedAs = '', text = '', answer = '' } = entry;
+  const title = headingOf(entry.title);
+  const questions = sentencesOf(askedAs).map(headingOf);
   const sentences = sentencesOf(`${text} ${answer}`).map(termsOf);
   const runs = sentences.map((_, i) => sentences.slice(i, i + SENTENCES_PER_PASSAGE).flat());
   return {
-    headings: [titleTerms, ...questions],
-    topics: [titleTerms, ...questions, ...[...names, place].map(termsOf)],
-    passages: [...runs, ...questions].map((terms) => [...titleTerms, ...terms]),
+    title,
+    questions,
+    names: [...names, ...introduces].map(termsOf),
+    place: termsOf(place),
+    body: sentences.flat(),
+    passages: runs.map((terms) => [...title.terms, ...terms]),
   };
+}
+
+function headingOf(text: string): Heading {
+  return { terms: termsOf(text), kind: questionKindOf(text) };
 }
 
 export function sentencesOf(text: string): readonly string[] {

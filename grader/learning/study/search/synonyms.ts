@@ -1,7 +1,10 @@
 import type { GlossaryNames } from './search-entry.ts';
 import { searchWordsOf, stemOf, termsOf } from './terms.ts';
 
-/** Each line has words that may stand for each other, in any form. Technical names belong in the glossary. */
+/**
+ * Each line has words that may stand for each other, in any form. Technical names belong in the glossary. An example is
+ * no synonym: an entry on blockchains doesn't answer a question about Bitcoin.
+ */
 const EVERYDAY_SYNONYMS = `
   server, node, machine, replica, computer, host, box, instance, member, peer
   lack, miss
@@ -51,7 +54,7 @@ const EVERYDAY_SYNONYMS = `
   timeout, timer, deadline
   random, randomized, jitter
   succeed, success, acknowledge
-  clock, ntp, wall time
+  clock, wall time
   pause, freeze, gc, garbage collection, hang
   stall, stuck, block, hang, no progress
   dueling, compete, fight, outbid, preempt, interrupt
@@ -88,7 +91,6 @@ const EVERYDAY_SYNONYMS = `
   hard, difficult, complicated, complex, confusing
   easy, easier, simple, simpler, understandability
   fix, repair, resolve, solve
-  blockchain, bitcoin, ethereum, cryptocurrency
   phase, stage, round
   same time, simultaneous, at once, concurrent
   immediately, right away, straight away, as soon as, right after
@@ -109,6 +111,13 @@ const EVERYDAY_SYNONYMS = `
 const PARAPHRASES = `
   write to disk, store on disk, keep on disk, be on disk, survive a restart, survive a crash: persist
   in sync: synchronized
+  twice, two times: two
+  sync: synchronous
+  async: asynchronous
+  kv: key value
+  db: database
+  config: configuration
+  diff: difference
   four, six, eight: odd
   not reach, not talk to, not hear from, cutoff, unplug: partition
   boot, revive, resurrect, reappear: restart

@@ -10,7 +10,7 @@ export const VAGUE_WORDS = `
   give good handle help idea important instead itself keep kind know let like look lot main matter never no now off ok
   okay only other out over part people point possible problem purpose put reason rely require right say see solve still
   stuff suppose sure system take talk think through too try understand up use useful without work wrong yet
-  basic during exist necessary one same time whole
+  basic distributed during exist necessary one same time whole
 
   above according across against ago ahead alike almost alone along alright although altogether amid among amongst
   anybody anyhow anymore anyone anytime anywhere apart aside awhile below beneath beside besides beyond despite either
