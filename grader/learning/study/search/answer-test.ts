@@ -11,6 +11,8 @@ const MATCHED_SHARE_MIN = 1 / 2;
 const TOPIC_SHARE_MIN = 1 / 3;
 /** The same, for an entry that has every word of the subject. */
 const COMPLETE_TOPIC_SHARE_MIN = 1 / 5;
+/** With this much of the subject among its topics, an entry may lack a rare word. */
+const DOMINANT_TOPIC_SHARE_MIN = 2 / 3;
 /** A text that repeats a word is about it, even if no heading says so. */
 const MENTIONS_MIN = 2;
 
@@ -47,7 +49,9 @@ export function createAnswerTest(
     ({ keyword: { term } }) => isDesign && name?.terms.includes(term) && !isQuality(term) && !isCategory(term),
   );
   const required = designed.length > 0 ? designed : subject;
-  const unknownWords = [...new Set(required.flatMap(({ keyword }) => (keyword.isUnknown ? keyword.word : [])))];
+  const unknownWords = [
+    ...new Set(required.flatMap(({ keyword }) => (keyword.isUnknown && !isCategory(keyword.term) ? keyword.word : []))),
+  ];
   const fitsQuestion = createQuestionTest(query, properNames);
   const fits: WordsTest = (words, parts) => {
     if (!name) return fitsQuestion(words, parts);
@@ -108,7 +112,7 @@ function explainsName(name: readonly string[], words: readonly SubjectWord[], pa
   const setting = words.filter((word) => !inName.includes(word));
   return (
     (defines(name, parts) || (inName.length > 0 && explains(inName, parts))) &&
-    setting.every((word) => isMatched(word) || isDefaultSetting(word.term))
+    setting.every((word) => isMatched(word) || isDefaultSetting(word.term) || isProduct(word.term))
   );
 }
 
@@ -168,7 +172,7 @@ function isAbout(words: readonly SubjectWord[], { title, questions, names, place
   const topics = [title.terms, ...questions.map(({ terms }) => terms), ...names, place];
   const topicShare = shareOf(words, (word) => topics.some((topic) => has(topic, word)));
   return (
-    hasRareWords(words) &&
+    (hasRareWords(words) || topicShare >= DOMINANT_TOPIC_SHARE_MIN) &&
     shareOf(words, isMatched) >= MATCHED_SHARE_MIN &&
     topicShare >= (words.map(withoutSynonyms).every(isMatched) ? COMPLETE_TOPIC_SHARE_MIN : TOPIC_SHARE_MIN)
   );

@@ -135,6 +135,8 @@ test.each([
   ["What's a heartbeat message?", 'heartbeat'],
   ['What is a partially synchronous network?', 'partial synchrony'],
   ['What is a term in Raft?', 'term'],
+  ['What is a learner node in etcd?', 'learner'],
+  ['What is the CheckQuorum extension?', 'CheckQuorum'],
   ['Why does Raft need a leader?', 'leader'],
 ])('“%s” is answered by the definition of the name inside it', (query, title) => {
   expect(answerTo(query)).toBe(title);

@@ -119,7 +119,7 @@ const PARAPHRASES = `
   config: configuration
   diff: difference
   four, six, eight: odd
-  not reach, not talk to, not hear from, cutoff, unplug: partition
+  not reach, not talk to, not hear from, cutoff, cut in half, cut in two, split in half, unplug: partition
   boot, revive, resurrect, reappear: restart
   unresponsive, blackout: crash
   asleep, hiccup, blip, glitch: pause
@@ -130,7 +130,7 @@ const PARAPHRASES = `
   sluggish, laggy, straggler, slowdown, degrade: slow
   boost, accelerate: speed
   starve, stalemate: livelock
-  bloat, balloon: grow
+  bloat, balloon, get longer, get bigger, get larger, getting longer, getting bigger, getting larger: grow
   prune, cleanup, ditch, scrap, abandon, decommission, retire, evict: remove
   clobber: overwrite
   propagate, disseminate: replicate
