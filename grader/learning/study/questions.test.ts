@@ -127,9 +127,11 @@ test.each([
   });
 });
 
-test('every design question lists what a good answer covers', async () => {
-  const questions = await readAllQuestions(root, (await discover(root)).tasks);
-  const designs = questions.filter(({ question }) => question.startsWith('Design '));
+test('`design` selects the design questions, and each lists what a good answer covers', async () => {
+  const { tasks } = await discover(root);
+  const questions = await readAllQuestions(root, tasks);
+  const designs = questions.filter(({ question }) => /^(?:Design|How do you build) /.test(question));
+  expect(searchQuestions('design', tasks, questions, '')).toEqual({ questions: designs, best: [] });
   expect(designs.length).toBeGreaterThanOrEqual(10);
   for (const { question, answer } of designs) expect(answer, question).toMatch(/A good answer covers:\n\n- /);
 });

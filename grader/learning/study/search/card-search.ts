@@ -3,6 +3,7 @@ import type { Question } from '../questions.ts';
 import { createSearch } from './create-search.ts';
 import { everydayQuestionsOf } from './everyday-questions.ts';
 import { isQuestion } from './is-question.ts';
+import { questionKindOf } from './question-kind.ts';
 import type { GlossaryNames, BookEntry } from './search-entry.ts';
 import { ANSWERS_MAX, TOP_SCORE_SHARE_MIN } from './search-results.ts';
 import { keyOf, wordsOf } from './words.ts';
@@ -11,6 +12,8 @@ import { keyOf, wordsOf } from './words.ts';
 const NARROW_TOPIC_CARDS_MAX = 20;
 /** More words describe a question, unless they are a lesson's topic. */
 const TOPIC_WORDS_MAX = 2;
+/** The keys that select every design question. */
+const ALL_DESIGNS = /^(?:system)?design(?:s|questions)?$/;
 
 export interface CardSelection<Q extends Question> {
   /** Starts with `best`. The others are in the workbook's order. */
@@ -30,6 +33,8 @@ export function findCards<Q extends Question>(
   const key = keyOf(query);
   const named = cards.filter(({ slug, question }) => [slug, question].map(keyOf).includes(key));
   if (named.length > 0) return { questions: named, best: named };
+  const designs = cards.filter(({ question }) => questionKindOf(question) === 'design');
+  if (ALL_DESIGNS.test(key) && designs.length > 0) return { questions: designs, best: [] };
   const { hits } = createSearch(
     cards.map((card) => ({ card, ...cardEntry(card) })),
     glossary,
