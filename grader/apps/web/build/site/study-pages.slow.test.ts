@@ -164,6 +164,11 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
     await learner.save(editor.page, task, reference.replace('return quorumIndex;', 'return 0; // <b>mine</b>'));
     await page.getByRole('button', { name: 'Differences from your file' }).click();
     await page.reload();
+    await page.getByText('has the same code').waitFor();
+    const [own, design] = await page.locator('.function-pairs section').last().locator('pre').allTextContents();
+    expect(own).toMatch(/^export function nextCommitIndex[^/]*return 0;\n}\n$/);
+    expect(design).toMatch(/^export function nextCommitIndex[^]*return quorumIndex;/);
+    await page.getByText('Every line that differs').click();
     expect(await page.locator('.of-first').textContent()).toBe('−  return 0; // <b>mine</b>\n');
     expect(await page.locator('.of-second').textContent()).toBe('+  return quorumIndex;\n');
     expect(await accessibilityProblems(page)).toEqual([]);

@@ -6,6 +6,7 @@ import { html } from '../../viewer/elements.ts';
 import { backToTask, keepInUrl, labelledSelect, notice, viewSwitch, type AppPage } from './app-page.ts';
 import { highlightLines } from '../../viewer/highlight-lines.ts';
 import type { Design } from './study-data.ts';
+import { renderFunctionPairs } from '../task/function-pairs.ts';
 import { DIFF_SIGNS } from '../../play/diff-signs.ts';
 
 const VIEWS = [
@@ -13,7 +14,7 @@ const VIEWS = [
   ['diff', TEXT.differencesFromFile],
 ] as const;
 
-/** Shows one of the task's designs at a time, as source or as a diff against the learner's file. */
+/** Shows one of the task's designs at a time, as source or compared with the learner's file. */
 export function renderDesigns(
   { workspace, query }: AppPage,
   task: Task,
@@ -60,10 +61,8 @@ function renderDiff(own: string | undefined, text: string): readonly HTMLElement
   const diff = lineDiff(own, text);
   if (diff.every(({ of }) => of === 'both')) return [summary('Your file is identical.')];
   const count = (side: DiffLine['of']): number => diff.filter(({ of }) => of === side).length;
-  return [
-    summary(`${plural(count('first'), 'line')} of yours (−) against ${count('second')} of this design (+).`),
-    diffListing(own, text, diff),
-  ];
+  const counts = `${plural(count('first'), 'line')} of yours (−) against ${count('second')} of this design (+).`;
+  return [renderFunctionPairs(own, text, [summary(counts), diffListing(own, text, diff)])];
 }
 
 /** Shows what one step changes in the reference. */

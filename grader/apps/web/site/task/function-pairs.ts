@@ -1,4 +1,5 @@
 import type { FunctionComparison, FunctionPair } from '../../../../learning/study/compare-functions.ts';
+import { PAIR_LABELS } from '../../../../learning/report/views/function-pair-labels.ts';
 import { html } from '../../viewer/elements.ts';
 import { highlightLines } from '../../viewer/highlight-lines.ts';
 import { askWorker } from '../language/connection.ts';
@@ -27,16 +28,16 @@ function sectionsOf({ pairs, ownHelpers, definitions }: FunctionComparison): rea
   return [
     ...pairs.map((pair) => section(html('code', {}, pair.name), columnsOf(pair))),
     ...ownHelpers.map(({ name, line, lines }) =>
-      section(html('code', {}, name), [column(`Only in your file, at line ${line}`, lines)]),
+      section(html('code', {}, name), [column(PAIR_LABELS.onlyOwn(line), lines)]),
     ),
-    ...(definitions.length > 0 ? [section('Types and constants', [column('In this design', definitions)])] : []),
+    ...(definitions.length > 0 ? [section(PAIR_LABELS.definitions, [column('In this design', definitions)])] : []),
   ];
 }
 
 function columnsOf({ lines, own }: FunctionPair): readonly HTMLElement[] {
   if (own === null) return [column('Only in this design', lines)];
-  if (own.isSame) return [column(`Yours, at line ${own.line}, has the same code`, lines)];
-  return [column(`Yours, at line ${own.line}`, own.lines), column('In this design', lines)];
+  if (own.isSame) return [column(PAIR_LABELS.same(own.line), lines)];
+  return [column(PAIR_LABELS.own(own.line), own.lines), column('In this design', lines)];
 }
 
 function section(title: string | Node, columns: readonly HTMLElement[]): HTMLElement {

@@ -1,5 +1,6 @@
 import { escapeText } from '../../../../base/text/escape.ts';
 import type { FunctionComparison, FunctionPair } from '../../../study/compare-functions.ts';
+import { PAIR_LABELS } from '../../views/function-pair-labels.ts';
 import { wrapCode } from '../layout/code-lines.ts';
 import type { Layout } from '../layout/paint.ts';
 import { padTo, readingWidth, widthOf, wrapAfter } from '../layout/wrap.ts';
@@ -25,11 +26,11 @@ export function functionPairLines(
   ];
   return [
     ...(introduction.length === 0 ? [] : ['', ...codeLines(introduction, width)]),
-    ...(definitions.length === 0 ? [] : [...heading('Types and constants'), ...codeLines(definitions, width)]),
+    ...(definitions.length === 0 ? [] : [...heading(PAIR_LABELS.definitions), ...codeLines(definitions, width)]),
     ...pairs.flatMap((pair) => [...heading(pair.name), ...pairLines(pair, solutionName, layout)]),
     ...ownHelpers.flatMap(({ name, line, lines }) => [
       ...heading(name),
-      paint.dim(`Only in your file, at line ${line}:`),
+      paint.dim(`${PAIR_LABELS.onlyOwn(line)}:`),
       ...codeLines(lines, width),
     ]),
   ];
@@ -37,8 +38,8 @@ export function functionPairLines(
 
 function pairLines({ lines, own }: FunctionPair, solutionName: string, { width, paint }: Layout): readonly string[] {
   if (own === null) return [paint.dim(`Only in ${solutionName}:`), ...codeLines(lines, width)];
-  if (own.isSame) return [paint.good(`Yours, at line ${own.line}, has the same code:`), ...codeLines(lines, width)];
-  const [ownLabel, label] = [`Yours, at line ${own.line}:`, `In ${solutionName}:`];
+  if (own.isSame) return [paint.good(`${PAIR_LABELS.same(own.line)}:`), ...codeLines(lines, width)];
+  const [ownLabel, label] = [`${PAIR_LABELS.own(own.line)}:`, `In ${solutionName}:`];
   const column = Math.floor((width - DIVIDER.length) / 2);
   if (column < COLUMN_WIDTH_MIN)
     return [paint.dim(ownLabel), ...codeLines(own.lines, width), '', paint.dim(label), ...codeLines(lines, width)];
