@@ -4,7 +4,6 @@ import { openTaskStore, updateOrWarn } from './task-store.ts';
 import {
   isLessonPractice,
   withDiagnosedMistakes,
-  withForgottenCard,
   withQuizOutcome,
   type PracticeRecords,
   type QuizOutcome,
@@ -29,11 +28,6 @@ export async function saveDiagnosedMistakes(
   const known = await readPractice(root);
   if (withDiagnosedMistakes(known, results, now) === known) return null;
   return updatePractice(root, (records) => withDiagnosedMistakes(records, results, now));
-}
-
-/** Returns a warning or null. */
-export function saveForgottenCard(root: string, lesson: string, card: string, now: Date): Promise<string | null> {
-  return updatePractice(root, (records) => withForgottenCard(records, lesson, card, now));
 }
 
 function updatePractice(root: string, change: (records: PracticeRecords) => PracticeRecords): Promise<string | null> {

@@ -119,10 +119,6 @@ function withoutWeakSpots(practice: LessonPractice, { steps = [] }: TaskResult):
   };
 }
 
-export function withForgottenCard(records: PracticeRecords, lesson: string, card: string, now: Date): PracticeRecords {
-  return mergePractice(records, { [lesson]: { ...NO_PRACTICE, forgotten: { [card]: now.toISOString() } } });
-}
-
 /** Merging the same records again changes nothing. */
 export function mergePractice(own: PracticeRecords, added: PracticeRecords): PracticeRecords {
   const merged = Object.entries(added).map(

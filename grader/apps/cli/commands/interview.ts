@@ -1,5 +1,4 @@
 import { randomInt } from 'node:crypto';
-import { saveForgottenCard } from '../../../learning/progress/practice-store.ts';
 import { readHistory, readWeakestTopics, writeReview } from '../../../learning/study/history-store.ts';
 import { readGlossaryNames } from '../../../learning/study/glossary.ts';
 import { planDrill, type DrillPlan } from '../../../learning/study/drill-queue.ts';
@@ -159,9 +158,8 @@ function createAnswerSaver(context: CommandContext): DrillContext['saveAnswer'] 
     printed.add(message);
     printNote(context, message);
   };
-  return async (question, { grade, review }) => {
+  return async (question, { review }) => {
     warn(await writeReview(context.root, question, review));
-    if (grade === 'again') warn(await saveForgottenCard(context.root, question.lesson.id, question.slug, new Date()));
   };
 }
 

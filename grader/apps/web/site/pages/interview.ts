@@ -1,6 +1,5 @@
 import { describeCounts } from '../../../../learning/report/views/review-texts.ts';
 import { planDrill } from '../../../../learning/study/drill-queue.ts';
-import type { Review } from '../../../../learning/study/review.ts';
 import type { GlossaryNames } from '../../../../learning/study/search/search-entry.ts';
 import { describeWeakestTopics } from '../../../../learning/study/weakest-topics.ts';
 import { plural } from '../../../../base/text/grammar.ts';
@@ -24,8 +23,7 @@ startPage(async ({ app, tasks, workspace, query }) => {
   if (questions.length === 0) return app.replaceChildren(notice('This workbook has no interview questions.'));
   const store: ReviewStore = {
     history: () => historyOf(workspace),
-    // The stored JSON leaves out an undefined review.
-    save: ({ lesson, slug }, review) => workspace.saveReview(lesson.id, slug, review as Review),
+    save: ({ lesson, slug }, review) => workspace.saveReview(lesson.id, slug, review),
     weakestTopics: () => describeWeakestTopics(questions, historyOf(workspace)),
   };
   const counts = html('p', { class: 'question-counts aside', role: 'status' });

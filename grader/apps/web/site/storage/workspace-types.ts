@@ -46,14 +46,14 @@ export interface Workspace {
   /** Returns the new level, which is `HINT_LEVELS + 1` after the last hint. */
   readonly advanceHintLevel: (taskId: string, mistake: string) => number;
   readonly reviewOf: (taskId: string, slug: string) => Review | undefined;
-  readonly saveReview: (taskId: string, slug: string, review: Review) => void;
+  /** Without a review, the question becomes new again. */
+  readonly saveReview: (taskId: string, slug: string, review: Review | undefined) => void;
   /** Undefined for an unsolved puzzle. */
   readonly bestSteps: (puzzle: PuzzleName) => number | undefined;
   /** Keeps the smaller step count. */
   readonly saveSolved: (puzzle: PuzzleName, steps: number) => void;
   readonly practice: () => PracticeRecords;
   readonly saveQuizOutcome: (outcome: QuizOutcome) => void;
-  readonly saveForgottenCard: (lesson: string, card: string) => void;
 
   /** Everything but the last results, including what is only in memory. */
   readonly exportWork: () => Promise<Work>;

@@ -12,7 +12,7 @@ import { progressAfterRun } from '../../../../learning/progress/scores.ts';
 import { stepRecordOf } from '../../../../learning/progress/step-arrival.ts';
 import { loadResult } from '../../../../learning/progress/stored-result/load-result.ts';
 import { formatTaskRecords, getOwn, type ByTask } from '../../../../learning/progress/task-records.ts';
-import { withDiagnosedMistakes, withForgottenCard, withQuizOutcome } from '../../../../learning/progress/weak-spots.ts';
+import { withDiagnosedMistakes, withQuizOutcome } from '../../../../learning/progress/weak-spots.ts';
 import {
   collectRecords,
   loadRecords,
@@ -182,14 +182,13 @@ function createWorkspace(site: string): Workspace {
     reviewOf: (taskId, slug) => getOwn(read('interview')[taskId], slug),
     saveReview: (taskId, slug, review) => {
       const reviews = read('interview');
-      write('interview', { ...reviews, [taskId]: { ...reviews[taskId], [slug]: review } });
+      const { [slug]: _replaced, ...others } = reviews[taskId] ?? {};
+      write('interview', { ...reviews, [taskId]: { ...others, ...(review && { [slug]: review }) } });
     },
     bestSteps: ({ task, name }) => getOwn(read('puzzles')[task], name),
     saveSolved: (puzzle, steps) => write('puzzles', withSolved(read('puzzles'), puzzle, steps)),
     practice: () => read('practice'),
     saveQuizOutcome: (outcome) => write('practice', withQuizOutcome(read('practice'), outcome, new Date())),
-    saveForgottenCard: (lesson, card) =>
-      write('practice', withForgottenCard(read('practice'), lesson, card, new Date())),
 
     exportWork: async () => {
       await mirror.opened;
