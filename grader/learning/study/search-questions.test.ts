@@ -31,6 +31,11 @@ test('accepts the usual task selectors and prefers them to keywords', () => {
   expect(search('all')).toHaveLength(4);
 });
 
+test('a comparison of two lessons is a question, and not a selection of both', () => {
+  expect(search('store and threshold')).toHaveLength(3);
+  expect(search('difference between store and threshold')).not.toEqual(search('store and threshold'));
+});
+
 test.each([
   ['1-10', [0, 1, 2]],
   ['3–3, 19', [0, 3]],

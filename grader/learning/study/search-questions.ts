@@ -3,6 +3,7 @@ import { isCounted, shortId, slugOf, taskNumber } from '../../grading/workbook/t
 import { listLessons, type Lesson } from './lesson.ts';
 import type { Question } from './questions.ts';
 import { findCards, type CardSelection } from './search/card-search.ts';
+import { questionKindOf } from './search/question-kind.ts';
 import type { GlossaryNames } from './search/search-entry.ts';
 import { correctTypo } from '../../base/text/typos.ts';
 import { isJoiningWord, wordsOf } from './search/words.ts';
@@ -41,7 +42,9 @@ export function searchQuestions<Q extends Question>(
   const searched = words.filter((word) => word !== CORE && !RANGE.test(word));
   const others = words.filter((word, i) => searched.includes(word) && !isIgnored(word, i));
   const named = others.map((word) => lessons.filter((lesson) => isNamedBy(word, lesson, tasks)));
-  const areNames = named.every(({ length }) => length > 0);
+  // `tendermint vs pbft` asks one question, and doesn't select two lessons.
+  const areNames =
+    named.every(({ length }) => length > 0) && !(others.length > 1 && questionKindOf(topic) === 'comparison');
   const notFound = `There are no interview questions about \`${topic}\`.`;
   // As a keyword, the number of a missing task would match unrelated answers.
   if (!areNames && others.every((word) => word === 'to' || TASK_NUMBER.test(word))) return `${notFound} ${advice}`;

@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { readHistory, readWeakestTopics, writeReview } from '../../../learning/study/history-store.ts';
 import { readGlossaryNames } from '../../../learning/study/glossary.ts';
 import { planDrill, type DrillPlan } from '../../../learning/study/drill-queue.ts';
+import { isQuestion } from '../../../learning/study/search/is-question.ts';
 import type { CardSelection } from '../../../learning/study/search/card-search.ts';
 import { hasFilter, searchQuestions } from '../../../learning/study/search-questions.ts';
 import { readAllQuestions, type Question } from '../../../learning/study/questions.ts';
@@ -76,7 +77,9 @@ async function interview(
   const { root, terminal } = context;
   const options = reportOptions(root, terminal);
   let chosen = await resolveQuestions(context, topic);
-  const isFreeText = !hasFilter(topic) && (typeof chosen === 'string' || chosen.isGuess === true);
+  // Without a terminal nothing can be asked, so a card's own question is answered like any other.
+  const isAnswered = !terminal.canAsk && !list && isQuestion(topic);
+  const isFreeText = !hasFilter(topic) && (typeof chosen === 'string' || chosen.isGuess === true || isAnswered);
   if (isFreeText && !json) {
     const notFound = typeof chosen === 'string' ? chosen : undefined;
     const cards = await lookUp(context, { query: topic, notFound, reveals: !list && !terminal.canAsk });

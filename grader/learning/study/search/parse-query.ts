@@ -13,6 +13,8 @@ const QUESTION_FRAME =
   /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain|layman\S*) \w+|\blike i\W?a?m \w+|(?<=\bhow .*) works?(?=\W*$| in )/gi;
 /** Asks for an explanation of any subject. As keywords, these rare words would outweigh the subject. */
 const REQUEST = /\b(?:\w+ (?:me|us)|walk) ?through\b|\bdescribe\b|\bgive (?:me|us)\b/gi;
+/** `design a lock like Chubby` asks for a lock, whichever card cites Chubby. */
+const DESIGN_EXAMPLE = /(?<=^design .+ )(?:like|similar to) \S+/i;
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine'.split(' ');
 /** The book spells out amounts. Its digits are labels, as in `Figure 8`, or parts of examples. */
 const DIGIT_AMOUNT =
@@ -74,6 +76,7 @@ function keywordsOf(
 ): readonly Omit<Keyword, 'isMisspelt'>[] {
   const words = searchWordsOf(
     withDesignOpening(query)
+      .replace(DESIGN_EXAMPLE, ' ')
       .replaceAll(REQUEST, ' ')
       .replaceAll(QUESTION_FRAME, ' ')
       .replaceAll(DIGIT_AMOUNT, (digit) => NUMBER_WORDS[Number(digit)] ?? digit),
@@ -83,7 +86,8 @@ function keywordsOf(
   return words.flatMap((word, position) => {
     if (isStopWord(word)) return [];
     const term = stemOf(word);
-    const weight = term === setting || isProtocolSettingAt(position, words) ? SETTING_WEIGHT : 1;
+    const isSetting = term === setting || isProtocolSettingAt(position, words) || isSideClauseAt(position, words);
+    const weight = isSetting ? SETTING_WEIGHT : 1;
     const amounts = amountsAt(position, words, index, synonyms).filter(isKnown);
     if (amounts.length > 0) return { word, term, isUnknown: false, weight, expansions: amounts };
     const expansions = [
@@ -113,6 +117,12 @@ function settingOf(words: readonly string[]): string | undefined {
 function isProtocolSettingAt(position: number, words: readonly string[]): boolean {
   const [before = '', word = ''] = [words[position - 1], words[position]];
   return /^(?:in|for)$/.test(before) && position === words.length - 1 && (isProtocol(stemOf(word)) || word === 'bft');
+}
+
+/** `how do I add a server without downtime` asks about adding one. */
+function isSideClauseAt(position: number, words: readonly string[]): boolean {
+  const before = words.slice(0, position + 1).join(' ');
+  return /^how (?:do i|can i|to) .+ without\b/.test(before);
 }
 
 function expansionOf(kind: Expansion['kind'], word: string, span = 1): Expansion {

@@ -44,6 +44,8 @@ test.each([
   ['what goes into a snapshot', /snapshot contain/],
   ['how can reads avoid going through the log', /log reads, ReadIndex|read index|Reads in Raft/],
   ['is a redis lock safe', /Redlock/],
+  ['design a lock service like Chubby', /Design a distributed lock/],
+  ['how do I swap a dead machine without taking everything down', /How do you replace it|add its replacement/],
   ['what state does a node lose when it reboots', /recover after a crash|in-memory state machine|Raft server persist/],
   ['do paxos ballot numbers have to be unique', /ballots unique/],
   ['can I read from a follower without getting old data', /follower serve reads/],
