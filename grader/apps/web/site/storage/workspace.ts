@@ -10,7 +10,6 @@ import { mergedProgress, type CurrentFile } from '../../../../learning/progress/
 import { withSolved } from '../../../../learning/progress/puzzle-scores.ts';
 import { progressAfterRun } from '../../../../learning/progress/scores.ts';
 import { stepRecordOf } from '../../../../learning/progress/step-arrival.ts';
-import { loadResult } from '../../../../learning/progress/stored-result/load-result.ts';
 import { formatTaskRecords, getOwn, type ByTask } from '../../../../learning/progress/task-records.ts';
 import { withDiagnosedMistakes, withQuizOutcome } from '../../../../learning/progress/weak-spots.ts';
 import {
@@ -97,8 +96,11 @@ function createWorkspace(site: string): Workspace {
 
   const loadGrading = async (task: string): Promise<Grading | undefined> => {
     const stored = await (await database()).get('gradings', task);
-    const result = loadResult(stored?.result);
-    if (!stored || !result) return undefined;
+    if (!stored) return undefined;
+    // The migrations are large, and a first visit doesn't need them.
+    const { loadResult } = await import('../../../../learning/progress/stored-result/load-result.ts');
+    const result = loadResult(stored.result);
+    if (!result) return undefined;
     const { source, workbookVersion } = stored;
     return { source, result: withoutOutdatedLines(withGradingVersion(result, workbookVersion)) };
   };
