@@ -1,9 +1,9 @@
 import type { Run } from '../harness/cluster/simulation.ts';
 import type { HiddenStateEvidence } from '../harness/explore/hidden-state.ts';
 import type { Transition } from '../harness/explore/local-state.ts';
-import { canonicalText, sortedCopy } from '../harness/kernel/plain.ts';
+import { canonicalText } from '../harness/kernel/plain.ts';
 import { contrastValues, type QuotedValue } from '../harness/protocol/value-differences.ts';
-import { abridgedValue } from '../harness/protocol/value-text.ts';
+import { sortedValueText } from '../harness/protocol/value-text.ts';
 import type { DivergenceFacts } from '../harness/suite/failure-facts.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import { laterCodeOf } from './describe-run.ts';
@@ -69,7 +69,7 @@ function contrastOutcomes(got: Outcome, expected: Outcome | undefined): Divergen
   const hasStates = typeof got === 'object' && typeof expected === 'object';
   const textOf = (outcome: Outcome): string => {
     if (typeof outcome === 'string') return outcome;
-    return outcome.lead + (hasStates ? canonicalText : abridgedValue)(sortedCopy(outcome.value));
+    return outcome.lead + (hasStates ? canonicalText : sortedValueText)(outcome.value);
   };
   return {
     ...(expected !== undefined && { expected: textOf(expected) }),

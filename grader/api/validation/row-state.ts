@@ -1,4 +1,4 @@
-import { nearest, suggestion } from '../../base/text/typos.ts';
+import { describeUnknownField, nearest } from '../../base/text/typos.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import { abridgedValue } from '../../harness/protocol/value-text.ts';
 import {
@@ -65,10 +65,6 @@ function partProblems(
     const [mismatch] = mismatches;
     return mismatch && !mismatches.includes(undefined) ? describeMismatch(mismatch, shapes) : [];
   });
-}
-
-function describeUnknownField(path: string, name: string, known: readonly string[]): string {
-  return `${path} has an unknown field \`${name}\`. ${suggestion(name, known)}`;
 }
 
 function describeMismatch({ path, value, type, unknownField }: TypeMismatch, shapes: Shapes): string {

@@ -69,5 +69,9 @@ export function suggestion(word: string, known: readonly string[]): string {
 export function unknownFields(value: object, known: readonly string[], subject: string): readonly string[] {
   return Object.keys(value)
     .filter((key) => !known.includes(key))
-    .map((key) => `${subject} has an unknown field \`${key}\`. ${suggestion(key, known)}`);
+    .map((key) => describeUnknownField(subject, key, known));
+}
+
+export function describeUnknownField(subject: string, field: string, known: readonly string[]): string {
+  return `${subject} has an unknown field \`${field}\`. ${suggestion(field, known)}`;
 }

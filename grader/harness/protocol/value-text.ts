@@ -1,4 +1,4 @@
-import { canonicalText, isRecord } from '../kernel/plain.ts';
+import { canonicalText, isRecord, sortedCopy } from '../kernel/plain.ts';
 import { abridgedString, short } from '../kernel/abridged-text.ts';
 import type { Message } from '../node/node.ts';
 import type { Signed } from '../node/signing.ts';
@@ -51,6 +51,11 @@ export function abridgedValue(value: unknown, abbreviate?: Detail['abbreviate'])
   return valueText(value, Infinity, (part) =>
     typeof part === 'string' ? abridgedString(part, valueText) : abbreviate?.(part),
   );
+}
+
+/** Like `abridgedValue`, with fields and members sorted, so that two values can be compared by eye. */
+export function sortedValueText(value: unknown): string {
+  return abridgedValue(sortedCopy(value));
 }
 
 /** Like `valueText`, in as much detail as fits in `lengthMax`. An object's own fields are shown even if they don't. */

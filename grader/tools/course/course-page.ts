@@ -5,7 +5,7 @@ import { capitalize, formatList, plural } from '../../base/text/grammar.ts';
 import type { Task } from '../../grading/results/model.ts';
 import { selectTasks } from '../../grading/workbook/select.ts';
 import { taskFolder } from '../../grading/workbook/task-folders.ts';
-import { isElective, shortId } from '../../grading/workbook/task-names.ts';
+import { isElective, taskWord } from '../../grading/workbook/task-names.ts';
 
 /* In COURSE.md, a week's `grade class` command says which tasks it has. Everything else about them is derived here. */
 
@@ -42,30 +42,30 @@ export function refreshCoursePage(page: string, weeks: readonly Week[]): string 
   const sections = weeks.map((week) =>
     week.text
       .replace(/(?<=^- \*\*Tasks:\*\* ).*/m, () => describeTasks(week, weeks))
-      .replace(/(?<=^npx grade handout .* --tasks )\S+/m, tasksThrough(week.number).map(nameOf).join(',')),
+      .replace(
+        /(?<=^npx grade handout .* --tasks )\S+/m,
+        tasksThrough(week.number)
+          .map(({ id }) => taskWord(id))
+          .join(','),
+      ),
   );
   return [plans, ...sections].join('');
 }
 
 function describeTasks(week: Week, weeks: readonly Week[]): string {
   const links = week.tasks.map((task) => {
-    const label = isElective(task.id) ? task.manifest.title : `${nameOf(task)}. ${task.manifest.title}`;
+    const label = isElective(task.id) ? task.manifest.title : `${taskWord(task.id)}. ${task.manifest.title}`;
     return `[${label}](../../${taskFolder(task.id)}/README.md)`;
   });
   const needs = week.tasks.flatMap(({ manifest }) => manifest.needs);
   const earlier = weeks
     .filter((other) => other !== week)
-    .flatMap(({ tasks }) => tasks.filter(({ id }) => needs.includes(id)).map(nameOf));
+    .flatMap(({ tasks }) => tasks.filter(({ id }) => needs.includes(id)).map(({ id }) => taskWord(id)));
   const basis =
     earlier.length === 0
       ? 'needs no earlier week'
       : `builds on task${earlier.length > 1 ? 's' : ''} ${formatList(earlier)}`;
   return `${links.join(', ')}. About ${plural(hoursOf(week.tasks), 'hour')}. ${capitalize(basis)}.`;
-}
-
-/** As `--tasks` takes it, such as `7` or `membership`. */
-function nameOf({ id }: Task): string {
-  return shortId(id).replace(/^task-0?/, '');
 }
 
 /** Adds the lessons' estimates, and rounds up to half an hour. */

@@ -1,10 +1,10 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
 import type { CodeHost, Instance, PureCall } from '../../cluster/code-host.ts';
 import { toBoundedJson } from '../../kernel/json.ts';
-import { canonicalText, frozenCopy, isEqual, isRecord, sortedCopy, thawedCopy } from '../../kernel/plain.ts';
+import { canonicalText, frozenCopy, isEqual, isRecord, thawedCopy } from '../../kernel/plain.ts';
 import { nodeFactoryOf } from '../../protocol/registry.ts';
 import { contrastValues, differencesOf, listSides } from '../../protocol/value-differences.ts';
-import { abridgedValue, valueText } from '../../protocol/value-text.ts';
+import { abridgedValue, sortedValueText, valueText } from '../../protocol/value-text.ts';
 import type { Rule } from '../../trace/checker.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { wrong } from '../../trace/wrong-fact.ts';
@@ -299,7 +299,7 @@ function resolveResultOf({ resultOf, ...call }: Call, earlier: readonly CallOutc
       about,
       got: `${about}: ${canonicalText(found)}`,
       expected,
-      formatted: { got: `${about}: ${formatValue(found)}`, expected },
+      formatted: { got: `${about}: ${sortedValueText(found)}`, expected },
       wrong: { ...wrong.result(), call: index + 1 },
       mismatch: { kind: 'result', field: '', ...toBoundedJson({ actual: found }), details: { call: producer } },
     });
@@ -441,14 +441,10 @@ function compare(
     about: subject,
     got: `${subject}: ${canonicalText(got)}`,
     expected: canonicalText(expected),
-    formatted: { got: `${subject}: ${formatValue(got)}`, expected: formatValue(expected) },
+    formatted: { got: `${subject}: ${sortedValueText(got)}`, expected: sortedValueText(expected) },
     wrong: { kind, path },
     mismatch: { kind, field: path.join('.'), ...toBoundedJson({ actual: got, expected }), details: { call } },
   };
-}
-
-function formatValue(value: unknown): string {
-  return abridgedValue(sortedCopy(value));
 }
 
 function describeLongValues(got: unknown, expected: unknown, name: string): NonNullable<FailedRow['difference']> {

@@ -46,7 +46,7 @@ export function findCards<Q extends Question>(
   const close = hits.filter(({ hasAllWords, isAnswer }) => isAnswer || (hasAllWords && isTopic));
   if (close.length === 0) return { questions: [], best: [] };
   const isKeywords = isTopic || (!isQuestion(query) && wordsOf(query).length <= TOPIC_WORDS_MAX);
-  const isGuess = close.length > 0 && !(isKeywords && complete.length > 0);
+  const isGuess = !isKeywords || complete.length === 0;
   const candidates = isGuess
     ? hits
     : close.filter(({ score }) => score >= TOP_SCORE_SHARE_MIN * (close[0]?.score ?? 0));
