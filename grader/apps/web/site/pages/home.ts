@@ -27,8 +27,7 @@ async function showProgress(): Promise<void> {
 
 async function showRecord(): Promise<void> {
   // The record needs all questions, which only a learner who has practised should have to load.
-  const { interview, practice } = (await workspace.exportWork()).records;
-  if (Object.keys({ ...interview, ...practice }).length === 0) return;
+  if (!workspace.hasPractised()) return;
   await (await import('../home/show-record.ts')).showRecord(workspace);
 }
 

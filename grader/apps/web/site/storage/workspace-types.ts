@@ -53,6 +53,8 @@ export interface Workspace {
   /** Keeps the smaller step count. */
   readonly saveSolved: (puzzle: PuzzleName, steps: number) => void;
   readonly practice: () => PracticeRecords;
+  /** Whether the learner has any review or practice history. */
+  readonly hasPractised: () => boolean;
   readonly saveQuizOutcome: (outcome: QuizOutcome) => void;
 
   /** Everything but the last results, including what is only in memory. */

@@ -190,6 +190,7 @@ function createWorkspace(site: string): Workspace {
     bestSteps: ({ task, name }) => getOwn(read('puzzles')[task], name),
     saveSolved: (puzzle, steps) => write('puzzles', withSolved(read('puzzles'), puzzle, steps)),
     practice: () => read('practice'),
+    hasPractised: () => Object.keys({ ...read('interview'), ...read('practice') }).length > 0,
     saveQuizOutcome: (outcome) => write('practice', withQuizOutcome(read('practice'), outcome, new Date())),
 
     exportWork: async () => {
