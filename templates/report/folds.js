@@ -1,4 +1,4 @@
-// Opens the folds around the target of a link or of the address. The report and the class's page share it.
+// Opens the folds around the target of a link or of the address.
 function unfold(element) {
   for (let fold = element.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true;
 }

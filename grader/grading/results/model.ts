@@ -13,7 +13,7 @@ export interface TaskManifest {
   readonly product?: string;
   /** The protocol or family under which this task is listed. Defaults to `subtrack`. */
   readonly track?: string;
-  /** The group of related tasks under which the terminal lists this one. */
+  /** The task's subject, such as `Log Replication`. It labels the lesson and is a topic of its interview cards. */
   readonly subtrack: string;
   readonly difficulty: 'intermediate' | 'advanced';
   readonly concepts: readonly string[];

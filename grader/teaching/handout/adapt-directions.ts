@@ -80,7 +80,8 @@ function adaptParagraph(text: string, rules: DirectionRules, isListItem: boolean
   const rest = kept.join('').replace(INLINE_COMMAND, (command) => adaptCommand(command) ?? command);
   if (kept.length === sentences.length) return label + rest;
   const lostOpening = kept[0] !== sentences[0];
-  const onlyDescribesLoss =
+  // The remaining sentences probably refer to a removed command or link.
+  const isOrphaned =
     runnable.length < sentences.length ? isListItem || lostOpening : lostOpening && targetsIn(rest).length === 0;
-  return onlyDescribesLoss && commandsIn(rest).length === 0 ? '' : `${label}${rest.trim()}\n`;
+  return isOrphaned && commandsIn(rest).length === 0 ? '' : `${label}${rest.trim()}\n`;
 }

@@ -78,8 +78,8 @@ async function interview(
   const options = reportOptions(root, terminal);
   let chosen = await resolveQuestions(context, topic);
   // Without a terminal nothing can be asked, so a card's own question is answered like any other.
-  const isAnswered = !terminal.canAsk && !list && isQuestion(topic);
-  const isFreeText = !hasFilter(topic) && (typeof chosen === 'string' || chosen.isGuess === true || isAnswered);
+  const printsAnswer = !terminal.canAsk && !list && isQuestion(topic);
+  const isFreeText = !hasFilter(topic) && (typeof chosen === 'string' || chosen.isGuess === true || printsAnswer);
   if (isFreeText && !json) {
     const notFound = typeof chosen === 'string' ? chosen : undefined;
     const cards = await lookUp(context, { query: topic, notFound, reveals: !list && !terminal.canAsk });

@@ -30,7 +30,7 @@ export function withScheme(tasks: readonly Task[], scheme: MarkingScheme): reado
     const weight = scheme.weights?.[id];
     return weight === undefined
       ? task
-      : { ...task, manifest: { ...manifest, tests: shareOut(weight, manifest.tests) } };
+      : { ...task, manifest: { ...manifest, tests: apportion(weight, manifest.tests) } };
   });
 }
 
@@ -38,7 +38,7 @@ export function weighSubmission(submission: StoredSubmission, { weights = {} }: 
   const weigh = (result: TaskResult): TaskResult => {
     const weight = weights[result.task];
     if (weight === undefined) return result;
-    const tests = shareOut(weight, result.tests);
+    const tests = apportion(weight, result.tests);
     const points = addPoints(tests.flatMap((test) => (test.verdict === 'pass' ? test.points : [])));
     return { ...result, tests, points, maxPoints: weight };
   };
@@ -47,14 +47,16 @@ export function weighSubmission(submission: StoredSubmission, { weights = {} }: 
 
 /**
  * Divides a weight among tests in proportion to their points. The shares have two decimals and add up exactly, because
- * some platforms add them up. The hundredths that remain go to the tests that rounding cost most.
+ * some platforms add them up. It uses the largest remainder method.
  */
-function shareOut<Test extends { readonly points: number }>(weight: number, tests: readonly Test[]): readonly Test[] {
+function apportion<Test extends { readonly points: number }>(weight: number, tests: readonly Test[]): readonly Test[] {
   const [hundredths, total] = [Math.round(100 * weight), sum(tests.map(({ points }) => points))];
   const shareOf = ({ points }: Test): number => Math.floor((hundredths * points) / total);
-  const lossOf = ({ points }: Test): number => (hundredths * points) % total;
-  const raised = tests.toSorted((a, b) => lossOf(b) - lossOf(a)).slice(0, hundredths - sum(tests.map(shareOf)));
-  return tests.map((test) => ({ ...test, points: (shareOf(test) + Number(raised.includes(test))) / 100 }));
+  const remainderOf = ({ points }: Test): number => (hundredths * points) % total;
+  const roundedUp = tests
+    .toSorted((a, b) => remainderOf(b) - remainderOf(a))
+    .slice(0, hundredths - sum(tests.map(shareOf)));
+  return tests.map((test) => ({ ...test, points: (shareOf(test) + Number(roundedUp.includes(test))) / 100 }));
 }
 
 /** Sentences for both the instructor and the students. */

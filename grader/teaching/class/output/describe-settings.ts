@@ -8,7 +8,7 @@ import { describeScheme } from '../marking/scheme.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from '../roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../storage/settings.ts';
 
-/** Sentences that say how the marking scheme, the deadline and the roster were understood, and which versions and marks the instructor chose. */
+/** Describes the marking scheme, the deadline, the roster, and the versions and marks that the instructor chose. */
 export function describeSettings(settings: ClassSettings): readonly string[] {
   const { deadline, roster, members = [], takesBest, choices = [], manualMarks = [] } = settings;
   return [

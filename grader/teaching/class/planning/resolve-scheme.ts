@@ -30,12 +30,12 @@ export function resolveScheme(
   const weights = resolveWeights(args.weights, stored.weights, assignment);
   const omittedTests = resolveOmittedTests([args.omitTest ?? []].flat(), stored.omittedTests, assignment);
   const scheme = { ...(weights && { weights }), ...(omittedTests.length > 0 && { omittedTests }) };
-  const worthless = withoutOmittedTests(assignment.tasks, scheme).find(
+  const withoutPoints = withoutOmittedTests(assignment.tasks, scheme).find(
     (task) => maxPointsOf([task]) === 0 && (weights !== undefined || task.selectedTests !== undefined),
   );
-  if (worthless)
+  if (withoutPoints)
     throw new UsageError(
-      `No test of ${shortId(worthless.id)} would earn points. Remove the task from --tasks instead.`,
+      `No test of ${shortId(withoutPoints.id)} would earn points. Remove the task from --tasks instead.`,
     );
   return scheme;
 }
@@ -92,10 +92,12 @@ function resolveOmittedTests(
   assignment: Assignment,
 ): readonly OmittedTest[] {
   const { tasks } = assignment;
-  const all = tasks.flatMap(({ id, manifest }) => manifest.tests.map(({ name }) => ({ task: id, test: name })));
+  const allTests = tasks.flatMap(({ id, manifest }) => manifest.tests.map(({ name }) => ({ task: id, test: name })));
   const kept = queries.includes(NONE) ? [] : stored;
   const isSame = (a: OmittedTest, b: OmittedTest): boolean => a.task === b.task && a.test === b.test;
-  const lost = kept.find((one) => tasks.some(({ id }) => id === one.task) && !all.some((test) => isSame(test, one)));
+  const lost = kept.find(
+    (one) => tasks.some(({ id }) => id === one.task) && !allTests.some((test) => isSame(test, one)),
+  );
   if (lost)
     throw new UsageError(
       escapeText(
@@ -117,10 +119,10 @@ function findTest(query: string, assignment: Assignment): OmittedTest {
   const found = part.trim() === '' ? [] : findTests(part, tests);
   const [first] = found;
   if (first && found.length === 1) return { task: first.task, test: first.name };
-  const list = (shown: typeof tests): string =>
-    shown.map((test) => `\n  ${escapeText(`${shortId(test.task)}: ${titleOf(test)}`)}`).join('');
+  const list = (listed: Readonly<typeof tests>): string =>
+    listed.map((test) => `\n  ${escapeText(`${shortId(test.task)}: ${titleOf(test)}`)}`).join('');
   const shown = escapeText(query);
-  if (first) throw new UsageError(`Several tests match “${shown}”. Give --omit-test one of these:${list([...found])}`);
+  if (first) throw new UsageError(`Several tests match “${shown}”. Give --omit-test one of these:${list(found)}`);
   const advice =
     tasks.length === 1
       ? `Give --omit-test a part of one of these names:${list(tests)}`
@@ -129,7 +131,7 @@ function findTest(query: string, assignment: Assignment): OmittedTest {
 }
 
 function findAssigned(name: string, { tasks, root, cwd }: Assignment): readonly Task[] {
-  const all = tasks.map(({ id }) => id);
-  const { ids } = selectTasks([name], all, { root, cwd });
+  const allIds = tasks.map(({ id }) => id);
+  const { ids } = selectTasks([name], allIds, { root, cwd });
   return tasks.filter(({ id }) => ids.includes(id));
 }

@@ -112,9 +112,9 @@ async function gradeIntoFolder(
   const output = { out, settings, tasks, mistakes, formats };
   if (isAppeal && args.settings !== undefined) {
     // The folder may have outdated results of earlier appeals.
-    const own = await readStored(out, ids[0] ?? '');
-    const current = (own && (await request.keptFingerprints?.(own))) ?? suiteFingerprints;
-    await reportAppeal(context, { ...output, suiteFingerprints: current }, ids, args.settings);
+    const stored = await readStored(out, ids[0] ?? '');
+    const fingerprints = (stored && (await request.keptFingerprints?.(stored))) ?? suiteFingerprints;
+    await reportAppeal(context, { ...output, suiteFingerprints: fingerprints }, ids, args.settings);
     await reportChangedCode(context, args.settings, out, entrants);
   } else await reportClassResults(context, output, args.only === undefined ? [] : ids);
   const isSettled = (id: string): boolean => lacksSandbox || manualMarksOf(settings, id).every(Boolean);
