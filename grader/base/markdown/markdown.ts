@@ -44,6 +44,10 @@ function markFormulas({ renderer: { rules }, utils: { escapeHtml } }: MarkdownIt
 let sharedParser: MarkdownIt | undefined;
 const parser = (): MarkdownIt => (sharedParser ??= createParser());
 
+let sharedBlockParser: MarkdownIt | undefined;
+/** Leaves the text inside the blocks unparsed, which saves most of the time. */
+const blockParser = (): MarkdownIt => (sharedBlockParser ??= createParser().disable('inline'));
+
 /** Accepts a byte order mark and any line endings. */
 export function markdownLines(markdown: string): string[] {
   return markdown.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
@@ -54,7 +58,7 @@ export function parseMarkdown(markdown: string): MarkdownDocument {
   const lines = markdownLines(markdown);
   const blocks: Block[] = [];
   const ancestors: Block[] = [];
-  for (const token of parser().parse(lines.join('\n'), {})) {
+  for (const token of blockParser().parse(lines.join('\n'), {})) {
     const parent = ancestors.at(-1);
     if (token.nesting === -1) ancestors.pop();
     else if (token.type === 'inline' && parent) parent.text = token.content;
