@@ -1,4 +1,4 @@
-import { isEqual } from '../harness/kernel/plain.ts';
+import { canonicalText, isEqual } from '../harness/kernel/plain.ts';
 import type { Mutable } from '../base/utility-types.ts';
 import { isKvRequest } from '../harness/node/kv.ts';
 import { isClient, type NodeId } from '../harness/node/node.ts';
@@ -12,7 +12,13 @@ import { isNumberedEvent, type TraceEvent } from '../harness/trace/events.ts';
 export function clientRequestsIn(events: readonly TraceEvent[], waiting: NodeId): readonly ClientRequest[] {
   let requests: Mutable<ClientRequest>[] = [];
   let operation: unknown;
-  let attempts: unknown[] = [];
+  const attempts = new Set<string>();
+  // A client that retries without a pause sends thousands of requests, so a reply doesn't search them all.
+  const unanswered = new Map<string, Mutable<ClientRequest>[]>();
+  const add = (request: Mutable<ClientRequest>): void => {
+    requests.push(request);
+    unanswered.getOrInsert(keyOf(request.server, request.content), []).push(request);
+  };
   let number = 0;
   for (const event of events) {
     if (isNumberedEvent(event)) number++;
@@ -21,20 +27,24 @@ export function clientRequestsIn(events: readonly TraceEvent[], waiting: NodeId)
       const { node, at, before, event: trigger } = event;
       const handling = { number, at, server: node, state: before };
       if (trigger.kind === 'message' && isClient(trigger.from) && isKvRequest(trigger.message))
-        requests.push({ client: trigger.from, content: trigger.message, ...handling });
-      else if (trigger.kind === 'client' && !isClient(node)) requests.push({ content: trigger.message, ...handling });
-      else if (trigger.kind === 'client' && node === waiting && !isEqual(trigger.message, operation))
-        [operation, attempts] = [trigger.message, []];
+        add({ client: trigger.from, content: trigger.message, ...handling });
+      else if (trigger.kind === 'client' && !isClient(node)) add({ content: trigger.message, ...handling });
+      else if (trigger.kind === 'client' && node === waiting && !isEqual(trigger.message, operation)) {
+        operation = trigger.message;
+        attempts.clear();
+      }
     } else if (event.kind === 'leave') {
       const { node, departure: effect } = event;
-      if (effect.kind === 'send' && node === waiting) attempts.push(effect.message);
+      if (effect.kind === 'send' && node === waiting) attempts.add(canonicalText(effect.message));
       if (effect.kind === 'answer' || (effect.kind === 'reply' && isClient(effect.to)))
-        for (const request of requests)
-          if (!request.answer && request.server === node && isEqual(request.content, effect.request))
-            request.answer = effect;
+        for (const request of unanswered.get(keyOf(node, effect.request))?.splice(0) ?? []) request.answer = effect;
     }
   }
   return isClient(waiting)
-    ? requests.filter(({ client, content }) => client === waiting && attempts.some((one) => isEqual(one, content)))
+    ? requests.filter(({ client, content }) => client === waiting && attempts.has(canonicalText(content)))
     : requests;
+}
+
+function keyOf(server: NodeId, content: unknown): string {
+  return `${server} ${canonicalText(content)}`;
 }
