@@ -22,7 +22,7 @@ const stateType = { fields: new Map([['role', ['string']]]), shapes: {}, functio
 async function problemsIn(body: (verbs: Verbs) => Promise<unknown>): Promise<readonly string[]> {
   const verbs = bindTo(() => ({ ...allReferenceParts.commitment, echo: (value: unknown) => value }), file, {
     validates: true,
-    options: { seeds: null, firstSeed: 1, validateWith: [file] },
+    options: { seeds: null, firstSeed: 1, validatesSuites: true },
   });
   await verbs.runTest(async () => {
     await body(verbs);

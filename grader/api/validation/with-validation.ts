@@ -53,8 +53,8 @@ const OBSERVING_VERBS: ReadonlySet<VerbName> = new Set(['results', 'traces']);
 const ROW_VERBS: ReadonlySet<VerbName> = new Set(['table', 'results']);
 
 /**
- * Wraps the verbs (`table`, `simulate`, ...) so that a mistake in the suite ends its test without a verdict. For a file
- * in `validateWith`, the test goes on instead, and records all its mistakes and cases.
+ * Wraps the verbs (`table`, `simulate`, ...) so that a mistake in the suite ends its test without a verdict. With
+ * `validatesSuites`, the test goes on instead, and records all its mistakes and cases.
  */
 export function withValidation<Bound extends Verbs>(
   verbs: Bound,
@@ -62,8 +62,7 @@ export function withValidation<Bound extends Verbs>(
   reference: CodeHost | undefined,
 ): Bound {
   const { binding } = suiteRun;
-  const { validateWith, onlyScripts, onlySearches, search } = binding.options;
-  const recordsAll = validateWith?.includes(binding.submissionFile) ?? false;
+  const { validatesSuites: recordsAll, onlyScripts, onlySearches, search } = binding.options;
   const isReference = recordsAll || binding.isReference;
   // These options skip samples, and a search may have no seed left for this process.
   const mayRunNothing = onlyScripts || onlySearches || search !== undefined || binding.fuzzSeeds !== undefined;

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
 import type { Task } from '../results/model.ts';
 import { archivePlugin } from '../workbook/archive.ts';
-import { sharedEntryPoints, taskEntryPoints } from './result-inputs.ts';
+import { sharedEntryPoints, taskEntryPoints, type InputScope } from './result-inputs.ts';
 
 const HARNESS_MODULES = ['#harness', '#harness/suite'];
 /** The compiler substitutes this name for globals that lead to the environment, or to other tasks in the process. */
@@ -15,10 +15,12 @@ export function areTestsHermetic(
   root: string,
   tasks: readonly Task[],
   knownFiles: readonly string[],
+  scope: InputScope,
 ): Promise<boolean> {
-  const entryPoints = [...sharedEntryPoints(root), ...tasks.flatMap((task) => taskEntryPoints(root, task))].map(
-    (path) => resolve(root, path),
-  );
+  const entryPoints = [
+    ...sharedEntryPoints(root, scope),
+    ...tasks.flatMap((task) => taskEntryPoints(root, task, scope)),
+  ].map((path) => resolve(root, path));
   return isHermetic(root, knownFiles, { entryPoints, plugins: [archivePlugin(root)] });
 }
 

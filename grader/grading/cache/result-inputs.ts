@@ -21,10 +21,15 @@ const PROJECT_FILES = [
   'yarn.lock',
 ];
 
+export interface InputScope {
+  /** Whether the result is diagnosed, and so depends on the mistakes too. */
+  readonly isDiagnosed: boolean;
+}
+
 /** Reads the inputs that all tasks share. The major version of Node.js decides which built-ins exist. */
-export function snapshotSharedInputs(root: string, nodeVersion: string = process.version): Snapshot {
+export function snapshotSharedInputs(root: string, scope: InputScope, nodeVersion: string = process.version): Snapshot {
   return takeSnapshot(root, {
-    files: [...PROJECT_FILES, ...sharedEntryPoints(root)],
+    files: [...PROJECT_FILES, ...sharedEntryPoints(root, scope)],
     values: [nodeVersion.split('.')[0], loadArchive(root)],
     // Following types would make every contract an input of every task.
     follow: createImportFinder(root, { skipTypes: true }),
@@ -32,29 +37,31 @@ export function snapshotSharedInputs(root: string, nodeVersion: string = process
 }
 
 /** Reads the inputs of one task, including the files that they import from anywhere else. */
-export function snapshotTaskInputs(root: string, task: Task): Snapshot {
+export function snapshotTaskInputs(root: string, task: Task, { isDiagnosed }: InputScope): Snapshot {
   const { own: earlierTasks = [] } = task;
   return takeSnapshot(root, {
     files: [
       ...[task, ...earlierTasks].map(({ id }) => `${taskFolder(id)}/task.json`),
       `${taskFolder(task.id)}/contract.ts`,
-      ...mutantOutcomesFiles(root, task.id),
+      ...(isDiagnosed ? mutantOutcomesFiles(root, task.id) : []),
       // Whole folders, because they also hold lists of added tests, and data that a suite may read.
-      ...['hidden', 'mistakes'].flatMap((name) => listFiles(join(root, taskFolder(task.id), name))),
+      ...['hidden', ...(isDiagnosed ? ['mistakes'] : [])].flatMap((name) =>
+        listFiles(join(root, taskFolder(task.id), name)),
+      ),
     ],
     follow: createImportFinder(root),
   });
 }
 
 /** The code that runs for every task, on disk or in the archive. Any reference can be part of a simulated node. */
-export function sharedEntryPoints(root: string): readonly string[] {
-  return [...referencesIn(root).values(), ...globWorkbook(root, 'tasks/shared-mistakes/*.ts')];
+export function sharedEntryPoints(root: string, { isDiagnosed }: InputScope): readonly string[] {
+  return [...referencesIn(root).values(), ...(isDiagnosed ? globWorkbook(root, 'tasks/shared-mistakes/*.ts') : [])];
 }
 
 /** The code among a task's inputs that runs: its suites and mistakes, on disk or in the archive. */
-export function taskEntryPoints(root: string, { id, manifest }: Task): readonly string[] {
+export function taskEntryPoints(root: string, { id, manifest }: Task, { isDiagnosed }: InputScope): readonly string[] {
   return [
     ...new Set(manifest.tests.map(({ suite }) => `${taskFolder(id)}/hidden/${suite}.test.ts`)),
-    ...globWorkbook(root, `${taskFolder(id)}/mistakes/*.ts`),
+    ...(isDiagnosed ? globWorkbook(root, `${taskFolder(id)}/mistakes/*.ts`) : []),
   ];
 }

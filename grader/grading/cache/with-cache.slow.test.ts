@@ -10,7 +10,9 @@ import { toolkitIn } from '../runner/toolkit.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { ARCHIVE_PATH, packArchive } from '../workbook/archive.ts';
-import { ENTRIES_PER_TASK_MAX, ENTRY_BYTES_MAX, withCache, type CacheRequest, type Grade } from './with-cache.ts';
+import { ENTRIES_PER_TASK_MAX, LEARNER_CACHE, TEST_VERSIONS_MAX, VARIANT_CACHE } from './cache-kinds.ts';
+import { ENTRY_BYTES_MAX } from './entries.ts';
+import { withCache, type CacheRequest, type Grade } from './with-cache.ts';
 
 const ALL = ['task-first', 'task-second', 'task-capstone'];
 const listed = { name: 'works', suite: 'unit', points: 1, source: '' };
@@ -54,6 +56,7 @@ function testsWith(verdict: Verdict): TaskResult['tests'] {
 async function regraded(
   changes: Partial<CacheRequest> = {},
   grade: Grade = async (tasks) => runOf(tasks),
+  kind = LEARNER_CACHE,
 ): Promise<readonly string[]> {
   const request = {
     root,
@@ -63,7 +66,7 @@ async function regraded(
     ...changes,
   };
   let ran: readonly string[] = [];
-  const result = await withCache(request, (tasks, listener) => {
+  const result = await withCache(kind, request, (tasks, listener) => {
     ran = tasks.map(({ id }) => id);
     return grade(tasks, listener);
   });
@@ -183,7 +186,7 @@ test.each<[string, Grade]>([
 
 test('does not store a passing task whose process was killed', async () => {
   await regraded({}, async (tasks, listener) => {
-    listener?.onAbnormalExit?.(taskOf('task-capstone'));
+    listener?.onAbnormalExit?.(tasks.find(({ id }) => id === 'task-capstone') as Task);
     return runOf(tasks);
   });
   expect(await regraded()).toEqual(['task-capstone']);
@@ -228,4 +231,38 @@ test('keeps only a few entries of each task', async () => {
     await fillCache();
   }
   expect(readdirSync(join(root, '.grade/cache/task-second'))).toHaveLength(ENTRIES_PER_TASK_MAX);
+});
+
+test.each([
+  ['tasks/task-first/mistakes/a.ts', []],
+  ['tasks/shared-mistakes/a.ts', []],
+  ['solutions/task-first/mutant-outcomes.json', []],
+  ['tasks/task-first/part.ts', ['task-first', 'task-capstone']],
+  ['tasks/task-first/hidden/unit.test.ts', ['task-first']],
+  ['solutions/task-first/part.ts', ALL],
+  ['bundle/chunk.js', ALL],
+])('among variants, an edit of %s regrades %j', async (path, expected) => {
+  write(path, '{} ');
+  expect(await regraded({}, undefined, VARIANT_CACHE)).toEqual(ALL);
+  write(path, ' {}');
+  expect(await regraded({}, undefined, VARIANT_CACHE)).toEqual(expected);
+});
+
+test("a variant's result follows its file to another folder, but not to other tests or options", async () => {
+  const variantIn = (folder: string, fields: Partial<Task> = {}) => {
+    write(`${folder}/mutant.ts`, 'export const part = 2;');
+    return { tasks: [{ ...taskOf('task-first'), submission: join(root, folder, 'mutant.ts'), ...fields }] };
+  };
+  expect(await regraded(variantIn('one'), undefined, VARIANT_CACHE)).toEqual(['task-first']);
+  expect(await regraded(variantIn('two'), undefined, VARIANT_CACHE)).toEqual([]);
+  for (const fields of [{ selectedTests: ['works'] }, { options: { withoutCauses: true } } as const])
+    expect(await regraded(variantIn('two', fields), undefined, VARIANT_CACHE)).toEqual(['task-first']);
+});
+
+test("keeps the variants' results of only the latest versions of the tests", async () => {
+  for (let version = 0; version <= TEST_VERSIONS_MAX; version++) {
+    write('tasks/task-first/hidden/lib/helper.ts', `// ${version}`);
+    await regraded({}, undefined, VARIANT_CACHE);
+  }
+  expect(readdirSync(join(root, '.grade/cache/task-second'))).toHaveLength(TEST_VERSIONS_MAX);
 });

@@ -1,14 +1,16 @@
 import { createHash } from 'node:crypto';
-import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { pathIn } from '../../base/system/relative-paths.ts';
 import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
-import type { RunResult, Task, TaskResult, Verdict } from '../results/model.ts';
+import { endsTesting } from '../results/ends-testing.ts';
+import { isFailed } from '../results/lesson-steps.ts';
+import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../results/model.ts';
 import type { RunListener } from '../runner/parent/round.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
-import { snapshotGrader, snapshotSubmissions } from './local-inputs.ts';
+import type { CacheKeys, CacheKind } from './cache-kinds.ts';
+import { readEntry, writeEntry } from './entries.ts';
+import { snapshotGrader } from './local-inputs.ts';
 import { snapshotSharedInputs, snapshotTaskInputs } from './result-inputs.ts';
 import { isUnchanged, type Snapshot } from './snapshot.ts';
 
@@ -18,11 +20,12 @@ const REPEATABLE_VERDICTS: readonly Verdict[] = ['pass', 'fail', 'learner-error'
 export interface CacheRequest {
   readonly root: string;
   readonly toolkit: Toolkit;
+  /** A task may appear several times with different submissions. */
   readonly tasks: readonly Task[];
   readonly options: SuiteOptions;
 }
 
-/** Runs and diagnoses tasks. */
+/** Returns the tasks' results in their order. */
 export type Grade = (
   tasks: readonly Task[],
   listener?: Pick<RunListener, 'onAbnormalExit' | 'onTest'>,
@@ -30,66 +33,71 @@ export type Grade = (
 
 interface Inputs {
   readonly shared: readonly Snapshot[];
-  readonly byTask: ReadonlyMap<string, TaskInputs>;
+  readonly byTask: ReadonlyMap<Task, TaskInputs>;
 }
 
 interface TaskInputs {
   readonly tests: Snapshot;
   readonly submissions: Snapshot;
-  /** A hash of the task's and the shared inputs. */
-  readonly key: string;
+  readonly keys: CacheKeys;
 }
 
 /** Reuses the results of unchanged tasks, and grades the others. A problem with the cache never fails a grading. */
-export async function withCache(request: CacheRequest, grade: Grade): Promise<RunResult> {
+export async function withCache(kind: CacheKind, request: CacheRequest, grade: Grade): Promise<RunResult> {
   const { root, tasks, options } = request;
-  const before = readInputs(request);
+  const before = readInputs(kind, request);
   if (!before) return grade(tasks);
-  const results = new Map<string, TaskResult>();
-  for (const [id, { key }] of before.byTask) {
-    const result = await readEntry(root, id, key);
-    if (result) results.set(id, { ...result, cached: true });
+  const results = new Map<Task, TaskResult | undefined>();
+  for (const [task, { keys }] of before.byTask) {
+    const result = await readEntry(kind.fileOf(root, task.id, keys), keys.whole);
+    if (result) results.set(task, { ...result, file: pathIn(root, task.submission), cached: true });
   }
-  const missing = tasks.filter(({ id }) => !results.has(id));
+  const missing = tasks.filter((task) => !results.has(task));
   const run: RunResult =
     missing.length > 0
-      ? await gradeAndStore({ ...request, tasks: missing }, before, grade)
+      ? await gradeAndStore(kind, { ...request, tasks: missing }, before, grade)
       : { firstSeed: options.firstSeed, seeds: options.seeds, tasks: [] };
-  for (const result of run.tasks) results.set(result.task, result);
-  return { ...run, tasks: tasks.flatMap(({ id }) => results.get(id) ?? []) };
+  for (const [i, task] of missing.entries()) results.set(task, run.tasks[i]);
+  return { ...run, tasks: tasks.flatMap((task) => results.get(task) ?? []) };
 }
 
-async function gradeAndStore(request: CacheRequest, before: Inputs, grade: Grade): Promise<RunResult> {
+async function gradeAndStore(kind: CacheKind, request: CacheRequest, before: Inputs, grade: Grade): Promise<RunResult> {
   // A killed process may leave no sign in the verdicts, for example if its test was retried with references.
-  const killed = new Set<string>();
+  const killed = new Set<Task>();
   // The check overlaps the tests. Started any earlier, it would delay their compilation.
   let check: Promise<boolean> | undefined;
-  const canCacheTests = (): Promise<boolean> => (check ??= hasHermeticTests(request, before).catch(() => false));
+  const canCacheTests = (): Promise<boolean> => (check ??= hasHermeticTests(kind, request, before).catch(() => false));
   const run = await grade(request.tasks, {
-    onAbnormalExit: ({ id }) => killed.add(id),
+    onAbnormalExit: (task) => killed.add(task),
     onTest: () => void canCacheTests(),
   });
   if (!(await canCacheTests()) || run.interrupted || run.graderError !== undefined) return run;
-  const repeatable = run.tasks.filter((result) => isRepeatable(result) && !killed.has(result.task));
+  const repeatable = request.tasks.flatMap((task, i) => {
+    const [result, inputs] = [run.tasks[i], before.byTask.get(task)];
+    return result && inputs && isRepeatable(kind, task, result) && !killed.has(task) ? { result, ...inputs } : [];
+  });
   if (repeatable.length === 0 || !(await hasHermeticSubmissions(request, run).catch(() => false))) return run;
   // If a file was saved during the run, it is unknown which version was graded.
-  if (!areUnchanged(request, before)) return run;
-  for (const result of repeatable) {
-    const key = before.byTask.get(result.task)?.key;
-    if (key !== undefined) await writeEntry(request.root, key, result).catch(() => undefined);
+  if (!areUnchanged(kind, request, before)) return run;
+  for (const { result, keys } of repeatable) {
+    const file = kind.fileOf(request.root, result.task, keys);
+    await writeEntry(file, keys.whole, result)
+      .then(() => kind.prune(file))
+      .catch(() => undefined);
   }
   return run;
 }
 
 /** Returns null if a file is unreadable. */
-function readInputs(request: CacheRequest): Inputs | null {
+function readInputs(kind: CacheKind, { root, toolkit, tasks, options }: CacheRequest): Inputs | null {
   try {
-    const shared = [snapshotGrader(request.root, request.toolkit, request.options), snapshotSharedInputs(request.root)];
-    const byTask = request.tasks.map((task): [string, TaskInputs] => {
-      const tests = snapshotTaskInputs(request.root, task);
-      const submissions = snapshotSubmissions(request.root, task);
-      const keys = [...shared, tests, submissions].map(({ key }) => key);
-      return [task.id, { tests, submissions, key: createHash('sha256').update(keys.join()).digest('hex') }];
+    const shared = [snapshotGrader(root, toolkit, options), snapshotSharedInputs(root, kind)];
+    const testsById = new Map<string, Snapshot>();
+    const byTask = tasks.map((task): [Task, TaskInputs] => {
+      const tests = testsById.getOrInsertComputed(task.id, () => snapshotTaskInputs(root, task, kind));
+      const submissions = kind.snapshotSubmissions(root, task);
+      const keys = { tests: keyOf([...shared, tests]), whole: keyOf([...shared, tests, submissions]) };
+      return [task, { tests, submissions, keys }];
     });
     return { shared, byTask: new Map(byTask) };
   } catch {
@@ -97,28 +105,42 @@ function readInputs(request: CacheRequest): Inputs | null {
   }
 }
 
-/** The learner's files are read again, because a file system's clock may be too coarse for two quick saves. */
-function areUnchanged({ root, tasks }: CacheRequest, { shared, byTask }: Inputs): boolean {
+function keyOf(snapshots: readonly Snapshot[]): string {
+  return createHash('sha256')
+    .update(snapshots.map(({ key }) => key).join())
+    .digest('hex');
+}
+
+/** The submissions are read again, because a file system's clock may be too coarse for two quick saves. */
+function areUnchanged(kind: CacheKind, { root, tasks }: CacheRequest, inputs: Inputs): boolean {
   try {
     return (
-      shared.every(isUnchanged) &&
-      tasks.every((task) => {
-        const before = byTask.get(task.id);
-        return (
-          before && isUnchanged(before.tests) && isDeepStrictEqual(snapshotSubmissions(root, task), before.submissions)
-        );
-      })
+      testSnapshotsOf(tasks, inputs).every(isUnchanged) &&
+      tasks.every((task) =>
+        isDeepStrictEqual(kind.snapshotSubmissions(root, task), inputs.byTask.get(task)?.submissions),
+      )
     );
   } catch {
     return false;
   }
 }
 
-function isRepeatable({ tests, diagnoses, standIns = [] }: TaskResult): boolean {
+function testSnapshotsOf(tasks: readonly Task[], { shared, byTask }: Inputs): readonly Snapshot[] {
+  return [...shared, ...new Set(tasks.flatMap((task) => byTask.get(task)?.tests ?? []))];
+}
+
+function isRepeatable({ isDiagnosed }: CacheKind, task: Task, result: TaskResult): boolean {
+  const { tests, diagnoses, standIns = [] } = result;
+  const hasFailed = tests.some(({ failure }) => failure);
+  const hasStopped = tests.some((test) => isFailed(test) && endsTesting(task.options ?? {}, test));
+  const isLeftOut = ({ name, verdict }: TestResult): boolean =>
+    verdict === 'not-run' && (hasStopped || task.selectedTests?.includes(name) === false);
   return (
-    tests.every(({ verdict, failure }) => REPEATABLE_VERDICTS.includes(verdict) || isEndlessLoop(failure)) &&
+    tests.every(
+      (test) => REPEATABLE_VERDICTS.includes(test.verdict) || isEndlessLoop(test.failure) || isLeftOut(test),
+    ) &&
     // Without `diagnoses`, the diagnosis itself has failed.
-    (diagnoses !== undefined || tests.every(({ failure }) => !failure)) &&
+    (!isDiagnosed || diagnoses !== undefined || !hasFailed) &&
     // The compiler has time and memory limits too.
     standIns.every(({ problem }) => !problem)
   );
@@ -128,63 +150,24 @@ function isRepeatable({ tests, diagnoses, standIns = [] }: TaskResult): boolean 
 const loadChecks = (): Promise<typeof import('./hermetic.ts')> => import('./hermetic.ts');
 
 /** Whether the suites, mistakes and references depend only on the hashed inputs. */
-async function hasHermeticTests({ root, tasks }: CacheRequest, { shared, byTask }: Inputs): Promise<boolean> {
-  const known = [...shared, ...tasks.flatMap(({ id }) => byTask.get(id)?.tests ?? [])].flatMap(({ files }) => files);
-  return (await loadChecks()).areTestsHermetic(root, tasks, known);
+async function hasHermeticTests(kind: CacheKind, { root, tasks }: CacheRequest, inputs: Inputs): Promise<boolean> {
+  const known = testSnapshotsOf(tasks, inputs).flatMap(({ files }) => files);
+  const distinct = new Map(tasks.map((task) => [task.id, task]));
+  return (await loadChecks()).areTestsHermetic(root, [...distinct.values()], known, kind);
 }
 
 /**
- * Whether the learner's code depended only on the hashed inputs. Tasks share processes, so one that changes a built-in
+ * Whether the submissions depended only on the hashed inputs. Tasks share processes, so one that changes a built-in
  * (which earns a `remark`) or a global can affect the results of the others.
  */
 async function hasHermeticSubmissions({ root, tasks }: CacheRequest, run: RunResult): Promise<boolean> {
   if (run.tasks.some(({ remark }) => remark !== undefined)) return false;
-  const notCompiled = run.tasks
-    .flatMap((result) => [result, ...(result.standIns ?? [])])
-    .filter(({ problem }) => problem && problem.kind !== 'load');
-  const submissions = tasks
-    .flatMap((task) => [task, ...(task.own ?? [])])
-    .filter(({ id }) => !notCompiled.some(({ task }) => task === id))
-    .map(({ submission }) => submission);
+  const submissions = tasks.flatMap((task, i) => {
+    const result = run.tasks[i];
+    const notCompiled = [...(result ? [result] : []), ...(result?.standIns ?? [])]
+      .filter(({ problem }) => problem && problem.kind !== 'load')
+      .map((part) => part.task);
+    return [task, ...(task.own ?? [])].filter(({ id }) => !notCompiled.includes(id)).map((one) => one.submission);
+  });
   return (await loadChecks()).areSubmissionsHermetic(root, submissions);
-}
-
-/** Enough to undo an edit or try other seeds without losing a result. */
-export const ENTRIES_PER_TASK_MAX = 4;
-export const ENTRY_BYTES_MAX = 1024 * 1024;
-
-/** Stored as gzipped JSON, whose checksum detects damage and incomplete writes. */
-interface Entry {
-  readonly key: string;
-  readonly result: TaskResult;
-}
-
-/** Returns undefined if the entry is missing or damaged. */
-async function readEntry(root: string, task: string, key: string): Promise<TaskResult | undefined> {
-  try {
-    const entry = JSON.parse(gunzipSync(await readFile(entryFile(root, task, key))).toString()) as Entry;
-    return entry.key === key ? entry.result : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Stores a result unless it is too large, and removes the task's oldest entries. */
-async function writeEntry(root: string, key: string, result: TaskResult): Promise<void> {
-  const bytes = gzipSync(JSON.stringify({ key, result } satisfies Entry));
-  if (bytes.length > ENTRY_BYTES_MAX) return;
-  const file = entryFile(root, result.task, key);
-  const folder = dirname(file);
-  await mkdir(folder, { recursive: true });
-  await writeFile(file, bytes);
-  const others = (await readdir(folder))
-    .map((name) => join(folder, name))
-    .filter((path) => path !== file && path.endsWith('.json.gz'));
-  const dated = await Promise.all(others.map(async (path) => ({ path, savedAtMs: (await stat(path)).mtimeMs })));
-  for (const { path } of dated.sort((a, b) => b.savedAtMs - a.savedAtMs).slice(ENTRIES_PER_TASK_MAX - 1))
-    await rm(path, { force: true });
-}
-
-function entryFile(root: string, task: string, key: string): string {
-  return join(root, '.grade', 'cache', task, `${key.slice(0, 16)}.json.gz`);
 }

@@ -1,3 +1,4 @@
+import { LEARNER_CACHE } from '../cache/cache-kinds.ts';
 import { withCache, type Grade, type CacheRequest } from '../cache/with-cache.ts';
 import { createDiagnosisWorker, type DiagnosisWorker } from '../diagnosis/diagnosis-worker.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
@@ -40,7 +41,7 @@ export async function gradeFiles(request: GradingRequest, display: GradingDispla
   // A learner can edit the cache, so a course's grade never comes from it.
   if (request.host || request.isForPlatform)
     return confirmFailures(display.runTests, await grade(request.tasks), request);
-  return request.allowsCache ? withCache(request, grade) : grade(request.tasks);
+  return request.allowsCache ? withCache(LEARNER_CACHE, request, grade) : grade(request.tasks);
 }
 
 async function runAndDiagnose(

@@ -5,7 +5,7 @@ import type { RunRequest } from '../runner/node-runner.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 
-export type RunSettings = Pick<RunRequest, 'host' | 'wanted' | 'children' | 'batchSizeMax' | 'onTest'>;
+export type RunSettings = Pick<RunRequest, 'host' | 'wanted' | 'children' | 'onTest' | 'onTask' | 'onAbnormalExit'>;
 
 /** Runs the tasks' tests. An application supplies it, to show the progress. If interrupted, it returns the results so far. */
 export type RunTests = (tasks: readonly Task[], options: SuiteOptions, settings?: RunSettings) => Promise<RunResult>;

@@ -1,3 +1,4 @@
+import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { Cause as FoundCause } from '../../explain/findings.ts';
 import type { DeclaredCase, Measurement, Reach, SuiteFault, TestVerdict } from '../../harness/suite/outcome.ts';
 import type { Failure } from '../../explain/failure.ts';
@@ -126,6 +127,8 @@ export interface Task {
   readonly handedIn?: SubmittedSource;
   /** The names of the tests to run, if not all. */
   readonly selectedTests?: readonly string[];
+  /** Added to the run's options for this submission alone. */
+  readonly options?: Partial<SuiteOptions>;
 }
 
 export interface SubmittedSource {

@@ -64,8 +64,12 @@ export interface JobUnit {
   readonly suites: readonly JobSuite[];
   /** The first step that has failed in an earlier process. */
   readonly openStep?: number | undefined;
-  /** Skips the search for the faulty function, because an earlier process died during it. */
-  readonly withoutCauses?: true;
+  /** Added to the job's options. */
+  readonly options?: Partial<SuiteOptions> | undefined;
+}
+
+export function optionsOfUnit(job: Pick<Job, 'options'>, unit: Pick<JobUnit, 'options'>): SuiteOptions {
+  return { ...job.options, ...unit.options };
 }
 
 /**

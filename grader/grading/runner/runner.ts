@@ -28,7 +28,6 @@ export interface RunnerSettings {
   readonly wanted?: (test: string) => boolean;
   /** How many child processes run at once. The default depends on the numbers of cores and tasks. */
   readonly children?: number;
-  readonly batchSizeMax?: RoundRequest['batchSizeMax'];
 }
 
 /** Grades the same tasks repeatedly, one run at a time. Suites and reference solutions are compiled only once. */
@@ -53,7 +52,13 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
     tasks.map((task, index) => ({
       index,
       task,
-      ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, selectionOf(task, request)),
+      ledger: createLedger(
+        index,
+        task.id,
+        task.manifest,
+        { ...limits, ...options, ...task.options },
+        selectionOf(task, request),
+      ),
     }));
   const count = speculativeProcessCount(request, backend.cores);
   const launch: RoundRequest['launch'] = (onLine) =>
@@ -61,7 +66,7 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
       ? launchWithSpeculation({ launch: backend.launch, limits, count }, onLine)
       : backend.launch(limits, onLine);
   const children = request.children ?? defaultChildCount(tasks.length, backend.cores);
-  const newRound = (): Round => startRound({ units: newUnits(), children, batchSizeMax: request.batchSizeMax, launch });
+  const newRound = (): Round => startRound({ units: newUnits(), children, launch });
   // A round is one grading pass with its child processes. This one is spawned ahead of the next run.
   let idleRound: Round | null = newRound();
   // Opened last, so that the compiler loads while the children start.
@@ -112,7 +117,7 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
       idleRound = null;
       skipUnloadable(round.units);
       try {
-        const withEvents = withTaskEvents(listener, round.units, () => resultOf(round.units, null));
+        const withEvents = withTaskEvents(listener, round.units, (unit) => resultOf([unit], null));
         return resultOf(round.units, await round.run(job, withEvents));
       } finally {
         await round.stop();

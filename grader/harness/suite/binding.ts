@@ -112,6 +112,8 @@ export interface SuiteOptions {
   readonly traces?: boolean;
   /** Stops testing a submission at its first failure, without shrinking it. */
   readonly untilFailure?: true;
+  /** Stops testing a submission at its first failure in this step. The steps run in their order. */
+  readonly untilFailureInStep?: number;
   /** Skips the search for the faulty function. */
   readonly withoutCauses?: true;
   /** Explains the current step's failure as early as possible, and no later step's. Verdicts are the same. */
@@ -134,10 +136,10 @@ export interface SuiteOptions {
   readonly onlySearches?: true;
   /** Counts the failing runs of each scenario, instead of failing the test. See `reach.ts`. */
   readonly countsHits?: true;
-  /** Records all mistakes and cases of the suites while these files are graded. `grade dev check` passes the references. */
-  readonly validateWith?: readonly string[];
-  /** Reports the scenarios' situations that these files miss. `grade dev check` passes the correct designs. */
-  readonly checkSituationsWith?: readonly string[];
+  /** Records all mistakes and cases of the suites. `grade dev check` sets it for the reference. */
+  readonly validatesSuites?: true;
+  /** Reports the scenarios' situations that the submission misses. `grade dev check` sets it for the correct designs. */
+  readonly checksSituations?: true;
   readonly search?: FuzzSearch;
 }
 

@@ -15,12 +15,9 @@ const crashed = (node: string): Situation => ({
   isReached: (events) => events.some((event) => event.kind === 'crash' && event.node === node),
 });
 
-async function resultWith(
-  situations: readonly Situation[],
-  checkSituationsWith: readonly string[] = [file],
-): Promise<TestLine | undefined> {
+async function resultWith(situations: readonly Situation[], checksSituations = true): Promise<TestLine | undefined> {
   const { runTest, simulate, lines } = bindTo(() => ({ ...allReferenceParts.commitment }), file, {
-    options: { seeds: null, firstSeed: 1, checkSituationsWith },
+    options: { seeds: null, firstSeed: 1, ...(checksSituations && { checksSituations }) },
   });
   const scenario = { name: 'a crash', servers: 3, script: [wait(10), crash('S1')], situations };
   await runTest(() => simulate({ scenario, checkers: ['SMS'], seeds: 3 }));
@@ -42,7 +39,7 @@ test('accepts a situation that only one of the runs reaches', async () => {
 
 test('evaluates no situation for other files', async () => {
   const isReached = vi.fn<Situation['isReached']>();
-  expect(await resultWith([{ text: 'never', isReached }], [])).not.toHaveProperty('suiteProblems');
+  expect(await resultWith([{ text: 'never', isReached }], false)).not.toHaveProperty('suiteProblems');
   expect(isReached).not.toHaveBeenCalled();
 });
 

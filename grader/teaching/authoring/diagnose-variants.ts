@@ -8,7 +8,7 @@ import { checkReferences, findReferences, type KnownTest } from './mistake-refer
 import { recognitionOf } from './recognition.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 
-/** Pairs each variant with its diagnosed result, and says whether that recognizes a mutant's mistake. */
+/** Pairs each variant with its result. Unless it only has to fail, diagnoses it and says whether its mistake is recognized. */
 export async function diagnoseVariants(
   root: string,
   variants: readonly Variant[],
@@ -17,8 +17,12 @@ export async function diagnoseVariants(
 ): Promise<readonly GradedVariant[]> {
   const references = run.tasks.filter((_, i) => variants[i]?.kind === 'reference');
   const problems = await checkMistakeReferences(root, mistakes, references);
-  const { tasks } = await diagnose(run, { root, mistakes });
-  return pairVariants(variants, tasks).map(({ variant, result }) => {
+  const diagnosed = run.tasks.filter((_, i) => !variants[i]?.isKillOnly);
+  const { tasks } = await diagnose({ ...run, tasks: diagnosed }, { root, mistakes });
+  const diagnoses = new Map(diagnosed.map((result, i) => [result, tasks[i]]));
+  return pairVariants(variants, run.tasks).map(({ variant, result: graded }) => {
+    const result = diagnoses.get(graded);
+    if (!result) return { variant, result: graded };
     const { planted, isEarly, kind } = variant;
     const own = mistakes.filter(({ task }) => task === null || task === result.task);
     return {

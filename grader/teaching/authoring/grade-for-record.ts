@@ -1,4 +1,4 @@
-import { optionsByMode } from './variant.ts';
+import { VERDICTS_ONLY } from './variant.ts';
 import type { Task, TaskResult } from '../../grading/results/model.ts';
 import { UsageError } from '../../base/usage-error.ts';
 import { escapeText } from '../../base/text/escape.ts';
@@ -19,7 +19,7 @@ export async function gradeForRecord(
   runTests: RunTests,
   subject: Subject,
   tasks: readonly Task[],
-  options: SuiteOptions = optionsByMode(suiteOptions({})).verdictsOnly,
+  options: SuiteOptions = { ...suiteOptions({}), ...VERDICTS_ONLY },
 ): Promise<readonly TaskResult[]> {
   const run = await runTests(tasks, options);
   if (run.interrupted) throw new Interrupted();

@@ -65,14 +65,34 @@ export interface GradedVariant {
   readonly mistakeProblems?: readonly string[];
 }
 
-/** How much `grade dev check` finds out about a variant's failures. */
-type GradingMode = 'allFailures' | 'asLearner' | 'verdictsOnly' | 'killOnly';
+/** Finds out nothing about a failure that its verdict and its signature don't need. */
+export const VERDICTS_ONLY: Partial<SuiteOptions> = {
+  withoutReport: true,
+  withoutCauses: true,
+  withoutShrinking: true,
+};
 
-export function modeOf(variant: Variant): GradingMode {
+/** Returns the variant's task, with the options that decide how much `grade dev check` finds out about it. */
+export function taskToCheck(variant: Variant): Task {
+  const { kind, task } = variant;
+  const options: Partial<SuiteOptions> = {
+    ...failureOptionsOf(variant),
+    // The suites check their own definitions while they run on correct code.
+    ...(kind === 'reference' && { validatesSuites: true }),
+    ...((kind === 'reference' || kind === 'accepted') && { checksSituations: true }),
+  };
+  return { ...task, options };
+}
+
+function failureOptionsOf(variant: Variant): Partial<SuiteOptions> {
   const { kind, step, isKillOnly, task } = variant;
-  if (isKillOnly) return 'killOnly';
-  if (kind === 'do-nothing' || kind === 'unnamed-mutant' || needsOnlySignature(variant)) return 'verdictsOnly';
-  return !task.manifest.checkpoints || (kind === 'mutant' && step === undefined) ? 'allFailures' : 'asLearner';
+  if (isKillOnly) return { ...VERDICTS_ONLY, untilFailure: true };
+  // An unnamed mutant gets no diagnosis, so its first failure in its own step decides everything.
+  if (kind === 'unnamed-mutant') return { ...VERDICTS_ONLY, ...(step !== undefined && { untilFailureInStep: step }) };
+  if (kind === 'do-nothing' || needsOnlySignature(variant)) return VERDICTS_ONLY;
+  const mayFailAnyStep = !task.manifest.checkpoints || (kind === 'mutant' && step === undefined);
+  // Otherwise the variant is graded as a learner's file is.
+  return mayFailAnyStep ? { withoutReport: true, shrinksAll: true } : { explainsOneStep: true };
 }
 
 /** Whether the mutant's diagnosis is the same without traces and without the faulty function. */
@@ -80,14 +100,9 @@ export function needsOnlySignature({ mistake }: Variant): boolean {
   return mistake !== undefined && !mistake.signals && !mistake.affects && !mistake.fitsChain;
 }
 
-export function optionsByMode(options: SuiteOptions): Readonly<Record<GradingMode, SuiteOptions>> {
-  const verdictsOnly: SuiteOptions = { ...options, withoutReport: true, withoutCauses: true, withoutShrinking: true };
-  return {
-    allFailures: { ...options, withoutReport: true, shrinksAll: true },
-    asLearner: options,
-    verdictsOnly,
-    killOnly: { ...verdictsOnly, untilFailure: true },
-  };
+/** These two show a malformed suite, a test that the reference fails, and one that needs no code. */
+export function isGradedFirst({ kind }: Variant): boolean {
+  return kind === 'reference' || kind === 'starter';
 }
 
 /** The reference validates the suites, and the checkpoints' points are compared with each other. */

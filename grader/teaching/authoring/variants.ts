@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { messageOf } from '../../base/text/message-of.ts';
@@ -68,9 +69,7 @@ export async function buildVariants(
     ),
   ).then((lists) => lists.flat());
   const write = (drafts: readonly DraftVariant[]): Promise<readonly Variant[]> =>
-    Promise.all(
-      drafts.map((draft, i) => writeVariant(task, draft, join(folder, `${task.id}-${draft.kind}-${i + 1}.ts`))),
-    );
+    Promise.all(drafts.map((draft) => writeVariant(task, draft, folder)));
   const correct = [...designs].map(([design, submission]): Variant => {
     return { kind: design === REFERENCE ? 'reference' : 'accepted', design, task: { ...task, submission } };
   });
@@ -100,8 +99,10 @@ async function starterVariants(root: string, task: Task): Promise<readonly Draft
 async function writeVariant(
   base: Task,
   { code, isUntrusted, ...variant }: DraftVariant,
-  submission: string,
+  folder: string,
 ): Promise<Variant> {
+  // A cached result names the file, so the same code always gets the same name.
+  const submission = join(folder, `${base.id}-${variant.kind}-${hash('sha256', code).slice(0, 12)}.ts`);
   await writeFile(submission, code);
   const task: Task = isUntrusted ? { ...base, isUntrusted } : base;
   if (variant.killedBy) return { ...variant, task: { ...task, submission, selectedTests: variant.killedBy } };

@@ -23,7 +23,7 @@ async function gradedScenarios({ own: _own, ...task }: Task): Promise<ReadonlySe
     root,
     tasks: [{ ...task, submission, selectedTests }],
     toolkit: toolkitIn(realBundle()),
-    options: { seeds: 0, firstSeed: 1, validateWith: [submission] },
+    options: { seeds: 0, firstSeed: 1, validatesSuites: true },
   });
   return new Set(result.tasks[0]?.tests.flatMap(({ cases = [] }) => cases.map(({ name }) => name)));
 }

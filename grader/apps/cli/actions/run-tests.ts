@@ -20,10 +20,7 @@ async function runWithStatus(
   options: SuiteOptions,
   request: RunSettings = {},
 ): Promise<RunResult> {
-  const status = createRunStatus(terminal, tasks, {
-    wanted: request.wanted,
-    untilFailure: options.untilFailure,
-  });
+  const status = createRunStatus(terminal, tasks, { wanted: request.wanted, options });
   try {
     return await runUntilInterrupted({ root, tasks, options, toolkit, ...request }, status);
   } finally {

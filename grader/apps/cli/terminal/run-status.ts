@@ -2,6 +2,7 @@ import type { Block } from '../../../learning/report/terminal/layout/blocks.ts';
 import { pagesOf } from '../../../learning/report/terminal/layout/pages.ts';
 import { progressBar } from '../../../learning/report/terminal/layout/progress-bar.ts';
 import { describeTestProgress } from '../../../learning/report/views/test-progress.ts';
+import { endsTesting, type StopOptions } from '../../../grading/results/ends-testing.ts';
 import type { Task } from '../../../grading/results/model.ts';
 import type { RunListener } from '../../../grading/runner/parent/round.ts';
 import { escapeText } from '../../../base/text/escape.ts';
@@ -26,15 +27,14 @@ export interface RunStatusLine {
 interface StatusOptions {
   /** Selects the tests that will run. Defaults to all. */
   readonly wanted?: ((test: string) => boolean) | undefined;
-  /** Whether a task's first failure ends its tests. */
-  readonly untilFailure?: true | undefined;
+  readonly options?: StopOptions;
 }
 
 /** Shows a run's progress. The caller erases the status afterwards. */
 export function createRunStatus(
   terminal: Terminal,
   tasks: readonly Task[],
-  { wanted = () => true, untilFailure }: StatusOptions = {},
+  { wanted = () => true, options }: StatusOptions = {},
 ): RunStatusLine {
   const namesOf = ({ selectedTests, manifest }: Task): readonly string[] =>
     selectedTests ?? manifest.tests.map(({ name }) => name);
@@ -64,7 +64,9 @@ export function createRunStatus(
       if (line.kind === 'end') {
         const before = endedByTask.get(task) ?? 0;
         endedByTask.set(task, before + 1);
-        done += untilFailure && line.verdict !== 'pass' ? namesOf(task).length - before : 1;
+        const test = task.manifest.tests.find(({ name }) => name === line.test);
+        const isLast = endsTesting({ ...options, ...task.options }, { ...test, ...line });
+        done += isLast ? namesOf(task).length - before : 1;
         return;
       }
       activity = `${shortId(task.id)}  ${titleNamed(line.test, task.manifest.tests)}${describeTestProgress(line)}`;

@@ -91,6 +91,15 @@ test('with untilFailure, skips the remaining tests after a failure', () => {
   expect(ledger.pending()).toEqual([]);
 });
 
+test("with untilFailureInStep, only that step's failure skips the remaining tests", () => {
+  const manifest = manifestOf('a', 'b', 'c');
+  const tests = manifest.tests.map((one, i) => ({ ...one, step: Math.min(i + 1, 2) }));
+  const ledger = createLedger(0, 'task-01-t', { ...manifest, tests }, { ...limits, untilFailureInStep: 2 });
+  for (const name of ['a', 'b']) record(ledger, { kind: 'end', test: name, verdict: 'fail', runs: 1, events: 1 });
+  expect(verdicts(ledger)).toEqual(['fail', 'fail', 'not-run']);
+  expect(ledger.pending()).toEqual([]);
+});
+
 test('keeps the verdict if the process dies during the cause search', () => {
   const ledger = ledgerOf('a', 'b');
   record(ledger, start('a'));

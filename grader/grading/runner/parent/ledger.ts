@@ -1,4 +1,3 @@
-import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import { withExplanation, type Failure } from '../../../explain/failure.ts';
 import type { LineFindings } from '../../../explain/findings.ts';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
@@ -9,6 +8,7 @@ import {
   notRunAfterStops,
   type TerminationKind,
 } from '../../../harness/suite/termination.ts';
+import { endsTesting, type StopOptions } from '../../results/ends-testing.ts';
 import type { ManifestTest, ReplacedPart, TaskManifest, TestResult, Verdict } from '../../results/model.ts';
 import type { JobSuite, JobUnit, UnitLine } from '../job.ts';
 import type { ChildExit } from '../backend.ts';
@@ -73,7 +73,7 @@ export function createLedger(
   unitIndex: number,
   task: string,
   manifest: TaskManifest,
-  limits: Pick<Limits, 'abnormalExitsMax' | 'heartbeatTimeoutMs'> & Pick<SuiteOptions, 'untilFailure'>,
+  limits: Pick<Limits, 'abnormalExitsMax' | 'heartbeatTimeoutMs'> & StopOptions,
   isSelected: (test: string) => boolean = () => true,
 ): TestLedger {
   const entries: readonly Entry[] = manifest.tests.map((test) => ({
@@ -143,7 +143,7 @@ export function createLedger(
       runs: line.runs,
       events: line.events,
     };
-    if (limits.untilFailure && line.verdict !== 'pass') giveUp('not-run');
+    if (endsTesting(limits, entry.result)) giveUp('not-run');
     return true;
   };
 
@@ -193,7 +193,7 @@ export function createLedger(
     }
     if (active) settle(active, ...outcome);
     if (active && isLoading) giveUp('not-run', notRunAfterLoading(file).summary);
-    if (active && limits.untilFailure) giveUp('not-run');
+    if (active?.result && endsTesting(limits, active.result)) giveUp('not-run');
     abnormalExits += 1;
     if (abnormalExits >= limits.abnormalExitsMax) giveUp('not-run', notRunAfterStops(abnormalExits).summary);
     loading = 0;

@@ -47,7 +47,7 @@ export async function prepareUnits(
     }),
   );
   return {
-    units: compiled.map(({ task: { id, manifest, submission, isReference }, url, own }) => ({
+    units: compiled.map(({ task: { id, manifest, submission, isReference, options }, url, own }) => ({
       task: id,
       part: manifest.part,
       exports: manifest.exports,
@@ -58,6 +58,7 @@ export async function prepareUnits(
       isReference,
       submission: url,
       own,
+      options,
       suites: [],
     })),
     problems: new Map(compiled.flatMap(({ problem }, unit) => (problem ? [[unit, problem] as const] : []))),

@@ -14,15 +14,16 @@ export interface Unit {
   readonly ledger: TestLedger;
 }
 
-/** Large enough to amortize a child's startup, which takes almost a second. */
-const BATCH_SIZE_MAX = 32;
+/**
+ * A new child spends seconds on optimising the harness again. But a child keeps every suite that it has loaded, which
+ * takes up to 8 MB per unit, and must stay well below `heapMbMax`.
+ */
+const BATCH_SIZE_MAX = 64;
 
 export interface RoundRequest {
   readonly units: readonly Unit[];
   /** How many child processes run at once. */
   readonly children: number;
-  /** The most units that one child process grades. */
-  readonly batchSizeMax?: number | undefined;
   readonly launch: (onLine: (line: ChildLine) => void) => SuiteProcess;
 }
 
@@ -55,7 +56,7 @@ export interface Round {
 }
 
 /** Spawns the children immediately, so that their slow startup overlaps with compilation. */
-export function startRound({ units, children, batchSizeMax = BATCH_SIZE_MAX, launch: spawn }: RoundRequest): Round {
+export function startRound({ units, children, launch: spawn }: RoundRequest): Round {
   const stopped = new AbortController();
   const running = new Set<SuiteProcess>();
   const launch: typeof spawn = (onLine) => {
@@ -64,7 +65,7 @@ export function startRound({ units, children, batchSizeMax = BATCH_SIZE_MAX, lau
     void child.ended.then(() => running.delete(child));
     return child;
   };
-  const queue = splitIntoBatches(units, children, batchSizeMax);
+  const queue = splitIntoBatches(units, children);
   const first = queue.splice(0, children).map((batch) => ({ units: batch, attempt: startAttempt(launch, batch) }));
   return {
     units,
@@ -96,19 +97,10 @@ export function startRound({ units, children, batchSizeMax = BATCH_SIZE_MAX, lau
   };
 }
 
-/**
- * Divides the units among child processes. A few units are assigned round-robin, since later tasks take longer. Many
- * are cut into consecutive batches, which bounds how much each child loads and evens out finishing times.
- */
-function splitIntoBatches(units: readonly Unit[], children: number, sizeMax: number): (readonly Unit[])[] {
-  if (units.length > children * sizeMax) {
-    return Array.from({ length: Math.ceil(units.length / sizeMax) }, (_, i) =>
-      units.slice(i * sizeMax, (i + 1) * sizeMax),
-    );
-  }
-  return Array.from({ length: children }, (_, child) =>
-    units.filter((_unit, position) => position % children === child),
-  );
+/** Deals the units out in turn, since neighbours take similar times. Every child gets the same number of batches. */
+function splitIntoBatches(units: readonly Unit[], children: number): (readonly Unit[])[] {
+  const count = children * Math.max(1, Math.ceil(units.length / (children * BATCH_SIZE_MAX)));
+  return Array.from({ length: count }, (_, batch) => units.filter((_unit, position) => position % count === batch));
 }
 
 interface Batch {
@@ -246,7 +238,7 @@ function withPendingTests(job: Job, units: readonly Unit[]): Job {
         own: ledger?.begin(unit.own) ?? {},
         suites: ledger?.pending() ?? [],
         openStep: firstOpenStep({ steps: unit.steps, tests: ledger?.results() ?? [] }),
-        ...(ledger?.diedInCauseSearch() && { withoutCauses: true }),
+        ...(ledger?.diedInCauseSearch() && { options: { ...unit.options, withoutCauses: true } }),
       };
     }),
   };

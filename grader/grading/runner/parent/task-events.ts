@@ -7,14 +7,15 @@ import type { Unit, RunListener } from './round.ts';
 export function withTaskEvents(
   listener: RunListener,
   units: readonly Unit[],
-  resultSoFar: () => RunResult,
+  resultSoFar: (unit: Unit) => RunResult,
 ): RunListener {
   const { onTest, onTask, onCounterexample } = listener;
   const settled = new Set<Task>();
   const onEnd = (task: Task): void => {
-    const { index, ledger } = units.find((unit) => unit.task === task) as Unit;
+    const unit = units.find((one) => one.task === task) as Unit;
+    const { ledger } = unit;
     const pending = ledger.unfinished();
-    const taskResult = (run = resultSoFar()): TaskResult => run.tasks[index] as TaskResult;
+    const taskResult = (run = resultSoFar(unit)): TaskResult => run.tasks[0] as TaskResult;
     if (pending.length === 0) return onTask?.(task, taskResult());
     if (!onCounterexample || settled.has(task)) return;
     const { steps = [] } = task.manifest;
@@ -22,7 +23,7 @@ export function withTaskEvents(
     const failed = failedTestsOf({ tests }).map((test) => ({ failure: test.failure, ...priorityOf(test, steps) }));
     if (failed.some(({ failure }) => failure.kind === 'load') || !isSettled(task.id, steps, failed, pending)) return;
     settled.add(task);
-    const run = resultSoFar();
+    const run = resultSoFar(unit);
     onCounterexample({ ...run, tasks: [{ ...taskResult(run), isPartial: true }] });
   };
   return {

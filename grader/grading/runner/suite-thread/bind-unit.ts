@@ -7,12 +7,13 @@ import { urlOfInstance, type SuiteBinding } from '../../../harness/suite/binding
 import { shortenTexts } from '../../../harness/suite/shorten-texts.ts';
 import { caseLogFor, type RunningCaseLog } from './case-logs.ts';
 import { loadersOf } from '../compile/import-compiled.ts';
-import { SEPARATE_SUITE, type Job, type JobUnit } from '../job.ts';
+import { optionsOfUnit, SEPARATE_SUITE, type Job, type JobUnit } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 import { locateSuiteError } from './suite-error.ts';
 import { TestSharing } from './test-sharing.ts';
 import { contracts, shapes } from '../../../protocols/contracts.generated.ts';
 import '../../../protocols/index.ts';
+import { endsTesting } from '../../results/ends-testing.ts';
 import { nameOfTest } from '../../results/test-title.ts';
 
 /** Registers a test with the test runner. */
@@ -52,7 +53,7 @@ function sendHeartbeat({ send }: SuiteEnvironment): void {
   if (isHeartbeatDue()) send({ kind: 'heartbeat' });
 }
 
-/** With `untilFailure`: the indexes of submissions that have failed a test, whose remaining tests are skipped. */
+/** The indexes of the submissions whose remaining tests are skipped, because a failure has decided their outcome. */
 const failedUnits = new Set<number>();
 
 /**
@@ -65,6 +66,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
   const unit = job.units[unitIndex];
   if (!unit) throw new Error(`The job has no unit ${unitIndex}.`);
   const suite = unit.suites.find(({ name }) => name === suiteName) ?? { name: suiteName, tests: [] };
+  const options = optionsOfUnit(job, unit);
 
   const hosts = sandboxes?.forUnit(unit, (kind) =>
     kind === 'heartbeat' ? sendHeartbeat(environment) : send({ kind, unit: unitIndex }),
@@ -130,8 +132,12 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
       if (line.kind === 'alive' && !isProgressDue()) return;
       if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.beginTest();
       if (line.kind === 'end') sharing?.checkAftermath(line);
-      if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') failedUnits.add(unitIndex);
-      if (line.kind !== 'end' || !cases?.recordEnd(line) || job.options.withoutLines) return writeTestLine(line);
+      if (
+        line.kind === 'end' &&
+        endsTesting(options, { ...unit.tests.find(({ name }) => name === line.test), ...line })
+      )
+        failedUnits.add(unitIndex);
+      if (line.kind !== 'end' || !cases?.recordEnd(line) || options.withoutLines) return writeTestLine(line);
       deferredEnd = line;
       writeTestLine({ ...line, kind: 'ended' });
     },
@@ -148,7 +154,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     ...hosts,
     ...(cases && { cases, needsOnlyVerdict: (test) => cases.needsOnlyVerdict(test) }),
     ...(sharing && { sharing, onLoaded: () => sharing.onLoaded() }),
-    options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
+    options,
   };
   return binding;
 }

@@ -3,7 +3,7 @@ import type { TestLine } from '../../../harness/suite/outcome.ts';
 import { hasCheckpoints, firstOpenStep, priorityOf, type EndedTest } from '../../results/lesson-steps.ts';
 import type { ManifestTest } from '../../results/model.ts';
 import { isSettled } from '../../results/counterexample.ts';
-import { SEPARATE_SUITE, type JobUnit, type Job } from '../job.ts';
+import { optionsOfUnit, SEPARATE_SUITE, type JobUnit, type Job } from '../job.ts';
 import { isOwnFailure } from '../own-failure.ts';
 
 /** Follows a submission's tests in this process, and decides when to search for its faulty lines. */
@@ -18,7 +18,9 @@ export class RunningCaseLog implements CaseLog {
   #pending: readonly ManifestTest[];
   #lastSearched: FailedTest | undefined;
 
-  constructor(unit: JobUnit, { options: { explainsOneStep }, role, isolation }: Job, isPartial: boolean) {
+  constructor(unit: JobUnit, job: Job, isPartial: boolean) {
+    const { role, isolation } = job;
+    const { explainsOneStep } = optionsOfUnit(job, unit);
     this.#explainsNothing = role === 'speculative' && (!isPartial || isolation !== undefined);
     this.#unit = unit;
     this.isPartial = isPartial;
@@ -66,8 +68,8 @@ let current: { readonly unit: JobUnit; readonly main: RunningCaseLog; readonly s
 
 /** Returns the log that a suite shares with the submission's others, or undefined if failures are not explained. */
 export function caseLogFor(job: Job, unit: JobUnit, suite: string): RunningCaseLog | undefined {
-  const { options, debug } = job;
-  if (debug || options.untilFailure || options.withoutCauses || unit.withoutCauses) return undefined;
+  const { untilFailure, withoutCauses } = optionsOfUnit(job, unit);
+  if (job.debug || untilFailure || withoutCauses) return undefined;
   if (current?.unit !== unit) {
     current?.main.clear();
     current?.separate.clear();

@@ -1,5 +1,5 @@
 import { priorityOf } from '../../results/lesson-steps.ts';
-import { SEPARATE_SUITE, type Job, type JobUnit } from '../job.ts';
+import { optionsOfUnit, SEPARATE_SUITE, type Job, type JobUnit } from '../job.ts';
 
 // The order is the same in every edition and on any number of cores, because code with hidden state depends on it.
 
@@ -18,12 +18,12 @@ export interface CollectedTest {
  */
 export function inRunningOrder(
   tests: readonly CollectedTest[],
-  unit: Pick<JobUnit, 'tests' | 'steps'>,
-  { options, role }: Pick<Job, 'options' | 'role'>,
+  unit: Pick<JobUnit, 'tests' | 'steps' | 'options'>,
+  job: Pick<Job, 'options' | 'role'>,
 ): readonly CollectedTest[] {
   // A search for any failure keeps the suites' order, because their quick tables come first.
-  const ordered = options.untilFailure ? tests : inStepOrder(tests, unit);
-  if (role !== 'speculative') return ordered;
+  const ordered = optionsOfUnit(job, unit).untilFailure ? tests : inStepOrder(tests, unit);
+  if (job.role !== 'speculative') return ordered;
   const isSeparate = (test: CollectedTest): boolean =>
     unit.tests.some(({ name, suite }) => name === test.name && suite === SEPARATE_SUITE);
   return [...ordered.filter(isSeparate), ...ordered.filter((test) => !isSeparate(test)).reverse()];

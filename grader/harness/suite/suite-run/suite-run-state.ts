@@ -60,8 +60,8 @@ export class SuiteRunState {
 
   /** Whether runs can be done out of turn. Situation checks need the test's own scenario objects, and whole transcripts its output budget. */
   get allowsEarlyRuns(): boolean {
-    const { checkSituationsWith, tell } = this.binding.options;
-    return !checkSituationsWith && tell !== 'whole';
+    const { checksSituations, tell } = this.binding.options;
+    return !checksSituations && tell !== 'whole';
   }
 
   /** Whether the coming runs are shared with other processes, which know only the test's ordinary code and seeds. */

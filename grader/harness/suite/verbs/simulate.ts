@@ -57,7 +57,7 @@ export function defineTraces(suiteRun: SuiteRun) {
 
 async function runSeeds(suiteRun: SuiteRun, simulated: Simulated, onRun?: (run: Run) => void): Promise<void> {
   const { scenario, seeds } = simulated;
-  const { options, submissionFile } = suiteRun.binding;
+  const { options } = suiteRun.binding;
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
   if (options.onlySearches && !scenario.search) return;
   const passedSeeds = suiteRun.isInGeneratedCase ? undefined : suiteRun.record.addScenario(scenario.name);
@@ -67,7 +67,7 @@ async function runSeeds(suiteRun: SuiteRun, simulated: Simulated, onRun?: (run: 
   const count = options.seeds ?? seeds;
   const { runIndex, lookahead } = suiteRun;
   let done = 0;
-  let unreached = options.checkSituationsWith?.includes(submissionFile) ? (scenario.situations ?? []) : [];
+  let unreached = options.checksSituations ? (scenario.situations ?? []) : [];
   // Load three separate copies (instances) of the submission. Ordinary runs use instance 0.
   const host = await suiteRun.loader.loadSubmission([0, 1, 2]);
   host.during = scenario.name;

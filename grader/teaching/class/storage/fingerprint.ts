@@ -33,9 +33,10 @@ export async function fingerprintSuites(
   node?: number,
 ): Promise<ReadonlyMap<string, string>> {
   const grader = takeSnapshot(root, { files: await findFiles(root, GRADER_FILES) });
-  const shared = snapshotSharedInputs(root, node === undefined ? process.version : `v${node}`);
+  const scope = { isDiagnosed: true };
+  const shared = snapshotSharedInputs(root, scope, node === undefined ? process.version : `v${node}`);
   const fingerprintOf = (task: Task): string =>
-    hashOf([grader.key, shared.key, snapshotTaskInputs(root, task).key, ...(task.selectedTests ?? [])]);
+    hashOf([grader.key, shared.key, snapshotTaskInputs(root, task, scope).key, ...(task.selectedTests ?? [])]);
   return new Map(tasks.map((task) => [task.id, fingerprintOf(task)]));
 }
 

@@ -2,9 +2,7 @@ import { escapeText } from '../../../../base/text/escape.ts';
 import { plural } from '../../../../base/text/grammar.ts';
 import type { ExitCode } from '../../../../grading/results/exit-code.ts';
 import type { Diagnosis } from '../../../../grading/results/model.ts';
-import type { RunListener } from '../../../../grading/runner/parent/round.ts';
 import { shortId } from '../../../../grading/workbook/task-names.ts';
-import type { SuiteOptions } from '../../../../harness/suite/binding.ts';
 import type { ReportOptions } from '../../../../learning/report/terminal/layout/paint.ts';
 import { padTo, widthOf, wrap } from '../../../../learning/report/terminal/layout/wrap.ts';
 import { signalLines } from '../../../../learning/report/terminal/signal-lines.ts';
@@ -39,6 +37,8 @@ export interface CheckReport {
   /** Findings that don't fail the check. */
   readonly warnings?: readonly string[];
   readonly variants: number;
+  /** How many of the variants were not run again, because their results were in the cache. */
+  readonly cached?: number;
   readonly wallMs: number;
   /** Set after Ctrl-C. Partial runs are not evaluated, since unfinished tests would look like failures. */
   readonly interrupted: boolean;
@@ -181,33 +181,26 @@ export function problemLines(text: string, { paint, width }: ReportOptions): rea
 
 function totalLines(report: CheckReport): readonly string[] {
   const { mutants, killed, named, listed, designs, rejected } = totalsOf(report.tasks);
-  const perVariant = report.wallMs / report.variants;
+  const { variants, cached = 0, wallMs } = report;
+  const detail =
+    cached > 0 ? `${cached} of them unchanged since an earlier check` : `${(wallMs / variants).toFixed(0)} ms each`;
   return [
     `${plural(mutants, 'mutant')}: ${killed} killed, ${named} named${listed > 0 ? `, ${listed} listed as a thing to check` : ''}.`,
     `${plural(designs, 'correct design')}: ${rejected} rejected.`,
-    `${plural(report.variants, 'variant')} in ${(report.wallMs / 1000).toFixed(1)} s, ${perVariant.toFixed(0)} ms each.`,
+    `${plural(variants, 'variant')} in ${(wallMs / 1000).toFixed(1)} s, ${detail}.`,
   ];
 }
 
-/** Returns the listener for one run of some of the check's variants. */
-export type CheckProgress = (variants: readonly Variant[], options: SuiteOptions) => NonNullable<RunListener['onTest']>;
+export interface CheckProgress {
+  readonly onGraded: (variant: Variant) => void;
+  readonly onReused: (count: number) => void;
+}
 
 /** Prints a numbered line for each graded variant. It takes the place of the status line in a pipe or a log. */
 export function createCheckProgress({ note }: Terminal, total: number): CheckProgress {
   let done = 0;
-  return (variants, { untilFailure }) => {
-    const pending = new Map(variants.map((variant) => [variant.task, { variant, ended: new Set<string>() }]));
-    return (task, line) => {
-      const entry = pending.get(task);
-      if (!entry || line.kind !== 'end') return;
-      entry.ended.add(line.test);
-      if (
-        entry.ended.size < (task.selectedTests ?? task.manifest.tests).length &&
-        !(untilFailure && line.verdict !== 'pass')
-      )
-        return;
-      pending.delete(task);
-      note(`[${++done}/${total}] ${escapeText(describeVariant(entry.variant))}`);
-    };
+  return {
+    onGraded: (variant) => note(`[${++done}/${total}] ${escapeText(describeVariant(variant))}`),
+    onReused: (count) => (done += count),
   };
 }

@@ -46,6 +46,40 @@ test('prints warnings, its progress into a pipe, and then a table and totals for
   `);
 });
 
+test('runs only the variants whose code or tests have changed, and diagnoses all of them again', async () => {
+  const check = async (...flags: string[]) =>
+    JSON.parse((await grade('dev', 'check', 'one', '--json', ...flags)).out) as object;
+  const change = (path: string, find: string | RegExp, replace: string) => {
+    const before = read(path);
+    onTestFinished(() => book.write(path, before));
+    book.write(path, before.replace(find, replace));
+    expect(read(path)).not.toBe(before);
+  };
+  const uncached = await check('--no-cache');
+  expect(uncached).toMatchObject({ exitCode: 0, variants: 4, cached: 0 });
+  await check();
+  expect(await check()).toEqual({ ...uncached, cached: 4, wallMs: expect.any(Number) as number });
+  expect((await grade('dev', 'check', 'one')).out).toMatch(/4 variants in .*, 4 of them unchanged/);
+  expect(await check('--seed', '2')).toMatchObject({ cached: 0 });
+
+  change(`${task}/mistakes/l41-half.ts`, /title: (.)/, 'title: $1Reworded: ');
+  const reworded = await check('--signals');
+  expect(reworded).toMatchObject({ exitCode: 0, cached: 4 });
+  expect(reworded).toHaveProperty('diagnosed.0.diagnoses.0.title', expect.stringMatching(/^Reworded: /));
+
+  writeTemporarily(OUR_MUTANTS, `export const mutants = [{ about: 'new', ${SURVIVING} }];`);
+  for (const cached of [4, 5])
+    expect(await check()).toMatchObject({ cached, tasks: [{ problems: [expect.stringContaining('survives')] }] });
+
+  change(`${task}/hidden/unit.test.ts`, '], returns, because', '], returns: 99, because');
+  const broken = await check();
+  expect(broken).toHaveProperty('cached', 0);
+  expect(broken).toHaveProperty(
+    'tasks.0.problems.0',
+    expect.stringContaining('the reference is correct and must pass'),
+  );
+});
+
 test('--signals lists the signals of each diagnosis, also in JSON', async () => {
   const { out } = await grade('dev', 'check', 'one', '--signals');
   expect(out).toContain('task-41: L41-HALF in reference\n  L41-HALF\n    [test] ');
@@ -279,7 +313,7 @@ test('reports a changed starter before it grades anything, and a malformed row b
   book.write(`${task}/one.ts`, `${starter}// Mine.\n`);
   addSingleServerTest();
   edit(`${task}/hidden/extra.test.ts`, 'returns: 1, ', '');
-  const { code, out, err } = await grade('dev', 'check', 'one');
+  const { code, out, err } = await grade('dev', 'check', 'one', '--no-cache');
   expect(unwrapped(err)).toMatch(
     /not the generated starter.*\[1\/4\].*\[2\/4\].*“ours”\] has no expectation.*\[3\/4\].*L41-HALF/,
   );

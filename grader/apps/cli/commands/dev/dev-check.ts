@@ -1,5 +1,5 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
   checkTask,
@@ -10,15 +10,14 @@ import {
 import type { PreparedCheck, PreparedTask } from '../../../../teaching/authoring/prepare-check.ts';
 import { mistakeWarnings } from '../../../../teaching/authoring/mistake-warnings.ts';
 import {
+  isGradedFirst,
   shardVariants,
-  modeOf,
-  optionsByMode,
   type GradedVariant,
   type Variant,
 } from '../../../../teaching/authoring/variant.ts';
 import type { SuiteOptions } from '../../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../../grading/isolate/sandbox.ts';
-import type { RunResult, Task } from '../../../../grading/results/model.ts';
+import type { Task } from '../../../../grading/results/model.ts';
 import { exitCodes, type ExitCode } from '../../../../grading/results/exit-code.ts';
 import { parseShard } from '../../../../base/shard.ts';
 import { UsageError, requireInteger } from '../../../../base/usage-error.ts';
@@ -86,6 +85,10 @@ export const addDevCheck: AddCommand = (yargs, context, finish) =>
           default: false,
           describe: 'List the diagnoses of each mutant and the signals that support them',
         })
+        .option('cache', {
+          type: 'boolean',
+          describe: 'Reuse the results of unchanged code in unchanged tests (default); --no-cache runs them again',
+        })
         .option('jobs', {
           type: 'number',
           requiresArg: true,
@@ -107,9 +110,6 @@ export const addDevCheck: AddCommand = (yargs, context, finish) =>
     },
   );
 
-/** Most mutants fail their first tests, so a smaller batch would spend most of its time warming up the JIT. */
-const KILL_ONLY_BATCH_SIZE = 64;
-
 type CheckFindings = Omit<CheckReport, 'wallMs'>;
 
 interface CheckArguments extends Omit<RunArguments, 'isolated'> {
@@ -121,6 +121,7 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
   readonly mistake?: unknown;
   readonly signals: boolean;
   readonly jobs?: number | undefined;
+  readonly cache?: boolean | undefined;
 }
 
 async function check(
@@ -170,8 +171,10 @@ async function check(
   if (host !== 'realm') hosts.set('isolated', await resolveIsolation(context, { isolated: true, unsafe: args.unsafe }));
   const progress =
     args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
+  // `--host both` compares two runs, so it needs both of them.
+  const allowsCache = args.cache !== false && !args.fresh && host === 'realm';
   const { diagnosed = [], ...findings } = await checkVariants(
-    { context, prepared, options, progress, jobs, findWarnings, announce },
+    { context, prepared, options, progress, jobs, allowsCache, findWarnings, announce },
     hosts,
   );
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
@@ -187,6 +190,7 @@ interface CheckContext {
   readonly options: SuiteOptions;
   readonly progress: CheckProgress | undefined;
   readonly jobs: number | undefined;
+  readonly allowsCache: boolean;
   readonly findWarnings: (graded: readonly GradedVariant[]) => Promise<readonly string[]>;
   /** Prints problems at once. */
   readonly announce: (problems: readonly string[]) => void;
@@ -197,21 +201,31 @@ async function checkVariants(
   checkContext: CheckContext,
   hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
 ): Promise<CheckFindings> {
-  const { prepared, findWarnings, announce } = checkContext;
+  const { context, prepared, options, progress, jobs, allowsCache, findWarnings } = checkContext;
+  const { gradeVariants } = await import('../../../../teaching/authoring/grade-variants.ts');
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
   let first: readonly GradedVariant[] | undefined;
-  for (const [kind, isolation] of hosts) {
-    const graded: GradedVariant[] = [];
-    const checkTasks = (): readonly TaskCheck[] => prepared.tasks.map(({ task }) => checkOf(task, kind, graded));
-    for (const stage of [variants.filter(isGradedFirst), variants.filter((variant) => !isGradedFirst(variant))]) {
-      if (!first && graded.length > 0 && stage.length > 0) announce(checkTasks().flatMap((task) => task.problems));
-      const outcome = await gradeVariants(checkContext, stage, isolation);
-      if (!outcome.graded) return { tasks, problems, variants: variants.length, ...outcome };
-      graded.push(...outcome.graded);
-    }
-    tasks.push(...checkTasks());
+  for (const [kind, host] of hosts) {
+    const announceEarly = first ? undefined : createEarlyCheck(checkContext, kind);
+    const { graded, ...outcome } = await gradeVariants(variants, {
+      root: context.root,
+      toolkit: context.toolkit,
+      runTests: testRunnerOf(context),
+      options,
+      mistakes: prepared.mistakes,
+      jobs,
+      host,
+      allowsCache,
+      onGraded: (one) => {
+        progress?.onGraded(one.variant);
+        announceEarly?.(one);
+      },
+      onReused: (count) => progress?.onReused(count),
+    });
+    if (!graded) return { tasks, problems, variants: variants.length, ...outcome };
+    tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, kind, graded)));
     if (first) problems.push(...findHostDifferences(first, graded));
     first = graded;
   }
@@ -220,14 +234,22 @@ async function checkVariants(
     problems,
     warnings: [...(await findWarnings(first ?? [])), ...mistakeWarnings(prepared.mistakes, first ?? [])],
     variants: variants.length * hosts.size,
+    cached: first?.filter(({ result }) => result.cached).length ?? 0,
     interrupted: false,
     diagnosed: listDiagnoses(first ?? []),
   };
 }
 
-/** These two show a malformed suite, a test that the reference fails, and one that needs no code. */
-function isGradedFirst({ kind }: Variant): boolean {
-  return kind === 'reference' || kind === 'starter';
+/** Returns a listener that announces the problems of a task's reference and starter, once both are graded. */
+function createEarlyCheck({ prepared, announce }: CheckContext, host: CodeHostKind): (one: GradedVariant) => void {
+  const graded = new Map<Variant, GradedVariant>();
+  return (one) => {
+    if (!isGradedFirst(one.variant)) return;
+    graded.set(one.variant, one);
+    const { task, variants = [] } = prepared.tasks.find((other) => other.variants.includes(one.variant)) ?? {};
+    if (task && !variants.every(isGradedFirst) && variants.filter(isGradedFirst).every((first) => graded.has(first)))
+      announce(checkOf(task, host, [...graded.values()]).problems);
+  };
 }
 
 function listDiagnoses(graded: readonly GradedVariant[]): readonly DiagnosedMutant[] {
@@ -235,59 +257,6 @@ function listDiagnoses(graded: readonly GradedVariant[]): readonly DiagnosedMuta
     planted && !isKillOnly
       ? [{ task: task.id, design, mistake: planted.mistake, second: planted.second, diagnoses }]
       : [],
-  );
-}
-
-/** `graded` is absent after an interruption or a grader error. */
-type GradingOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly graded?: readonly GradedVariant[] };
-
-/** Grades the variants of all tasks together, so that they share processes and compiled code. */
-async function gradeVariants(
-  checkContext: CheckContext,
-  variants: readonly Variant[],
-  host: HostCommand | undefined,
-): Promise<GradingOutcome> {
-  const { context, prepared } = checkContext;
-  const graded: GradedVariant[] = [];
-  // Options apply to a whole run, so each mode gets a run of its own.
-  for (const [mode, options] of Object.entries(optionsByMode(checkContext.options))) {
-    const group = variants.filter((variant) => modeOf(variant) === mode);
-    if (group.length === 0) continue;
-    const run = await runVariants(checkContext, group, options, host);
-    if (run.interrupted) return { interrupted: true };
-    if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
-    const { diagnoseVariants, pairVariants } = await import('../../../../teaching/authoring/diagnose-variants.ts');
-    graded.push(
-      ...(mode === 'killOnly'
-        ? pairVariants(group, run.tasks)
-        : await diagnoseVariants(context.root, group, run, prepared.mistakes)),
-    );
-  }
-  return { interrupted: false, graded };
-}
-
-function runVariants(
-  { context, progress, jobs }: CheckContext,
-  variants: readonly Variant[],
-  options: SuiteOptions,
-  host: HostCommand | undefined,
-): Promise<RunResult> {
-  // The suites check their own definitions while they run on these files.
-  const validateWith = variants.filter(({ kind }) => kind === 'reference').map(({ task }) => task.submission);
-  const checkSituationsWith = variants
-    .filter(({ kind }) => kind === 'reference' || kind === 'accepted')
-    .map(({ task }) => task.submission);
-  // A variant that is graded in full takes longer than the start of a process.
-  const children = jobs ?? (options.untilFailure ? undefined : availableParallelism());
-  return testRunnerOf(context)(
-    variants.map(({ task }) => task),
-    { ...options, validateWith, checkSituationsWith },
-    {
-      ...(host && { host }),
-      ...(progress && { onTest: progress(variants, options) }),
-      ...(children !== undefined && { children: Math.min(children, variants.length) }),
-      ...(options.untilFailure && { batchSizeMax: KILL_ONLY_BATCH_SIZE }),
-    },
   );
 }
 
