@@ -60,7 +60,10 @@ export interface TurnState {
   readonly isStart?: boolean;
 }
 
-/** Data that a node has kept unchanged since an earlier era: a term, ballot, view or round. */
+/**
+ * Scratch data that a node has kept unchanged since an earlier era: a term, ballot, view or round. That is a fact of
+ * the run, so it is listed even without a place. Scratch data is in `own`, or in the adapter's `scratchFields`.
+ */
 export interface Leftover {
   readonly path: StatePath;
   /** The value at the path, or with `isItem` one item of that Set or array. */

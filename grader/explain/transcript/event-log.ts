@@ -2,7 +2,8 @@ import type { Milliseconds, NodeId } from '../../harness/node/node.ts';
 
 /**
  * A failure's run, as its significant events in order. A row's log has its state and calls instead. The detailed report
- * lists the entries with a text, changes, prints or a gap, and the short report tells those with a `story`.
+ * lists the entries with a text, changes, prints or a gap, and the short report tells those with a `story`. Renderers
+ * make the rows and columns.
  */
 export type EventLog = readonly LoggedEvent[];
 

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 
 /**
  * A course's mistake that has no mutant, so the grader can't recognize it. If no mistake is named, the hints list it as
- * a thing to check.
+ * a thing to check, after the mistakes that fit the failure.
  */
 export interface ChecklistItem {
   /** One sentence on what the code does wrong, in the form of a mistake's title: lower case, without a full stop. */

@@ -51,6 +51,7 @@ export interface Evidence extends Observations {
 export interface RowFilter extends TextFilter {
   /** The exact name of a test. A row's own `test` may be an earlier name, so compare that with `inTest`. */
   readonly test?: string;
+  /** Besides its own tags, a row has `overlapping-calls` if one of its calls may begin before an earlier one ends. */
   readonly tag?: string | readonly string[];
   readonly withoutTag?: string | readonly string[];
   readonly kind?: string | readonly string[];

@@ -31,6 +31,10 @@ export function matchSignatures(
 /**
  * Returns the mistake whose wrong values the file gives wherever its mutant fails, or the two that fit equally well.
  * A course's own come first. Only `candidates` are named, but all `mistakes` may explain the file's other failures.
+ *
+ * If three mistakes fit equally well, only a course's own are named. None is named if known mistakes explain less than
+ * two thirds of the file's failures. A file that fails as the unattempted step does gets only one of that step's
+ * `plannedMistakes`.
  */
 export function nameBySignature(
   result: TaskResult,

@@ -9,6 +9,9 @@ export type { Evidence, RowFilter } from './evidence.ts';
 /**
  * A common mistake, in words. Each has its own file, which exports it as `mistake`. The grader recognizes it by how
  * its mutants fail.
+ *
+ * A shipped mistake needs either `fix` or `hints`, and a `step` unless it is shared between tasks. A hint has at most
+ * six lines of 76 columns, and answers no later step. A shared mistake uses no protocol's own words.
  */
 export interface Mistake {
   /** Such as `L3-OLD-TERM`; the file is called `l3-old-term.ts`. */
@@ -21,7 +24,9 @@ export interface Mistake {
   readonly fix?: string;
   /**
    * A question that doesn't give its answer away, the rule with its paper and section, and the complete fix. A learner
-   * is asked the question only if the lesson planned the mistake, because the screen has named any other.
+   * is asked the question only if the lesson planned the mistake, because the screen has named any other. Don't
+   * invent numbers for it, because the screen shows the learner's own. If a failed row shows its own rule, this one
+   * moves to `grade hint --all`. The fix always comes.
    */
   readonly hints?: readonly [question: string, rule: string, fix: string];
   /** The behaviour that the learner observes. */
@@ -37,7 +42,8 @@ export interface Mistake {
   readonly source?: string;
   /**
    * In a task with checkpoints: the first step whose text forbids the mistake. Its mutants must fail that step, and it
-   * is not mentioned in an earlier one. Its signals see only the tests up to the learner's current step.
+   * is not mentioned in an earlier one. Its signals see only the tests up to the learner's current step. Omit it if
+   * they read one of a course's own tests, which don't run on checkpoints.
    */
   readonly step?: number;
   /**
@@ -50,7 +56,10 @@ export interface Mistake {
    * chain for which this is false.
    */
   readonly fitsChain?: (chain: ChainFacts) => boolean;
-  /** Weighted predicates for what the mutants' failures can't tell, such as an event in a run's trace. */
+  /**
+   * Weighted predicates for what the mutants' failures can't tell, such as an event in a run's trace. They name a
+   * mistake before a shipped signature does. A signal whose trace or test result is missing doesn't match.
+   */
   readonly signals?: readonly EvidenceSignal[];
 }
 

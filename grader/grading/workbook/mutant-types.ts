@@ -26,7 +26,10 @@ interface MutantBase {
   readonly checkpointEdits?: readonly Edit[];
 }
 
-/** The author's definition of a puzzle. `grade dev puzzles` searches for its solution. */
+/**
+ * The author's definition of a puzzle. Its hints are generated, and `grade dev puzzles` searches for its solution. Add
+ * `--again` after changing `setup`, the edits or the protocol.
+ */
 export interface PuzzlePlan extends PuzzleText {
   /** Steps played before the player takes over. By default the nodes have only started. */
   readonly setup?: readonly OpeningStep[];

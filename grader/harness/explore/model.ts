@@ -123,7 +123,10 @@ export interface Model {
   readonly goals?: readonly Goal[];
   /** Fields to ignore when comparing states. Sound only if the code under test can't read them while they are stale. */
   readonly stale?: readonly Stale[];
-  /** Exploration stops after finding this many states. */
+  /**
+   * Exploration stops after finding this many states, or sooner if they grow too large. The test then passes, and its
+   * `reach` records the cutoff.
+   */
   readonly statesMax: number;
   /**
    * Exploration also stops after running node code this many times (default 20,000). This bounds code that enters a new

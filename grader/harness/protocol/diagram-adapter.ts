@@ -16,7 +16,10 @@ export interface DiagramAdapter {
   readonly standing: (state: StateCopy, eraOf: EraOf, node: string) => EraRole | undefined;
   /** If the message reveals the content behind a digest, returns the digest and a readable name for it. */
   readonly explains?: (message: Message) => readonly [digest: string, name: string] | undefined;
-  /** Short arrow labels for a message and for a reply. They default to the text used in printed traces. */
+  /**
+   * Short arrow labels for a message and for a reply. They default to the text used in printed traces. Start a label
+   * with the message's type, because a sentence about several messages keeps only the first word.
+   */
   readonly label?: (message: Message, nameOf: DigestNamer) => string | undefined;
   readonly replyLabel?: (request: Message, reply: unknown) => string | undefined;
   /**
@@ -89,7 +92,8 @@ export interface MessageToken {
 
 /**
  * Maps the name of an era, such as `term 2`, to the index of its colour. An era is a term, ballot, view or round. One
- * with a `number` has the same colour in every run.
+ * with a `number` has the same colour in every run. Separate a name's parts with commas, as in `height 1, round 2`:
+ * reports match each part with a value's fields, such as `{ round: 2 }`.
  */
 export type EraOf = (name: string, number?: number) => number;
 

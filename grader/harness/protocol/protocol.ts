@@ -5,6 +5,11 @@ import type { ProtocolPresentation } from './presentation.ts';
 
 /**
  * The interface between the grader and a protocol. Each folder of `grader/protocols` implements it in its `index.ts`.
+ *
+ * The harness and `explain/` know a few of a protocol's names by convention. Faults fire the timers `election` and
+ * `retry`, and summaries omit the timer `heartbeat`. The field `log` is a list of entries, `machine` is the state
+ * machine, and `own` holds the learner's extra data. In a submission, they recognize `ctx.peers`, the log's `append`,
+ * and the parameter `state`, whose value is not recorded.
  */
 export interface Protocol {
   readonly name: string;

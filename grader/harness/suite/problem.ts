@@ -14,7 +14,10 @@ export interface Problem {
    */
   readonly message: string;
   readonly details?: Facts;
-  /** What is wrong, as data. In a row without a state, the result is the default. */
+  /**
+   * What is wrong, as data. The report shows the lines that produced it, or the condition that kept it from happening.
+   * The default is the result in a row without a state, and otherwise whatever the last call did.
+   */
   readonly wrong?: WrongFact | undefined;
   /** The call whose outcome is wrong, from 1, if a row's `check` covers several. The example ends there, and shows its path. */
   readonly callNumber?: number;

@@ -69,7 +69,8 @@ export type Steps<State extends object = object> = readonly RowStep<State>[] | (
 
 /**
  * One test case of a table: an initial state, calls, and expectations. `table` makes all the calls, and then tests
- * `returns`, `leaves`, `check` and `steps`, in this order.
+ * `returns`, `leaves`, `check` and `steps`, in this order. By convention, a row lists the state, the calls, the
+ * expectation and then `because`.
  */
 export interface Row<State extends object = object> {
   readonly name: string;

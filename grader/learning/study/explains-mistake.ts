@@ -2,7 +2,7 @@
 export interface MistakeLinks {
   /** The ids in its `<!-- mistakes: … -->` comment. Diagnosing one of them brings the question forward. */
   readonly mistakes: readonly string[];
-  /** If it lists a shared mistake: the tasks that have a topic in common with its lesson. */
+  /** If it lists a shared mistake: the tasks that have a subtrack, concept or topic in common with its lesson. */
   readonly relatedTasks?: readonly string[];
 }
 

@@ -22,6 +22,7 @@ import { drawSizedRun, type SizeTable } from './sizes.ts';
 export interface Property<State extends object = object> {
   readonly rule: Rule;
   readonly row: (random: Random) => Row<State>;
+  /** Defaults to 10. A target of `swarm` weighs 1. */
   readonly weight?: number;
 }
 

@@ -14,6 +14,8 @@ import { FILLER_PART_SIZE, SearchLoad } from './search-load.ts';
 import { drawConfiguration, simulationOf, type Configuration, type ConfigurationSpace } from './space.ts';
 
 // Each of these runs is a configuration of a space, with a search in place of its faults and its workload.
+// The probe of a bare quorum needs `settleWithinMs`. The quorum must apply a new command, and answer retries and a
+// read; if only client nodes take requests, their operations must end. The probe of a former leader needs `directRead`.
 
 /** A search has many more elections than an ordinary run, and a server may retry for as long as it is held up. */
 const MESSAGE_LIMIT_FACTOR = 8;
