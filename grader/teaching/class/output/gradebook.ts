@@ -136,7 +136,10 @@ function canvasColumns({ table: { header }, column }: MarkColumn): readonly Uplo
   ];
 }
 
-/** Moodle compares the time of the last grading with its own, to protect newer marks. The name is for the reader. */
+/**
+ * Moodle compares the time of the last grading with its own, to protect newer marks, unless the instructor ticks "Allow
+ * updating records that have been modified more recently in Moodle than in the spreadsheet". The name is for the reader.
+ */
 function moodleColumns({ table: { header }, column }: MarkColumn): readonly UploadedColumn[] {
   return [...findColumns(header, 'systemId', 'name', 'gradedAt'), column]
     .sort((a, b) => a - b)

@@ -22,7 +22,13 @@ const DETAILED_MAX = 3;
 /** Either the run has to stop, or it continues without the tests that have `faults`. */
 type CheckOutcome = { readonly exitCode: ExitCode } | { readonly faults: readonly ReferenceFault[] };
 
-/** Grades the references of the tasks whose tests are about to run for the first time, and reports any faults. */
+/**
+ * Grades the references of the tasks whose tests are about to run for the first time, and reports any faults. That costs
+ * one grading for each task that was handed in, in each shard, and is repeated only when the tests or the grader change.
+ *
+ * A failed test stops the run. If a suite only crashes, the submissions that need it get no result and the others are
+ * graded, unless that would remove a stored result.
+ */
 export async function checkClassTests(
   context: CommandContext,
   classRun: ClassRun,

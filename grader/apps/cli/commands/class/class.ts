@@ -35,7 +35,7 @@ export const classOptions = {
   'omit-test': {
     type: 'string',
     requiresArg: true,
-    describe: 'Leave out a test, given by a part of its name; repeat the option for several',
+    describe: 'Leave out a test, given by a part of its name; each use adds to the earlier ones',
   },
   people: {
     type: 'string',
@@ -163,6 +163,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           .epilogue(
             [
               'Later runs keep the tasks, weights, omitted tests, seeds, roster, column, deadline, penalty, chosen versions and marks set by hand. To remove a setting, give `none` to --weights, --omit-test, --people, --due, --late-penalty, --grace or --choose, or add --no-teams, --no-all-late or --no-take-best.',
+              'A command waits while another uses the same output folder. The lock of a killed command expires after 20 seconds.',
               'Exit codes: 0 if every submission has a result or a mark set by hand, even if marks are held; 2 for bad input; 3 if the grader or the disk failed, or a reference solution fails a test; 130 after Ctrl-C.',
             ].join('\n\n'),
           ),
@@ -186,6 +187,11 @@ const addClassMerge: AddCommand = (yargs, context, finish) =>
           describe: 'Results folders of the shards',
         })
         .options(outputOptions)
+        .epilogue(
+          'Merging needs the workbook that graded the shards, but no sandbox. If the output folder already ' +
+            "has results, the shards' options and files replace them, unless that would drop an extension or " +
+            'anything set with --only. Shards that were graded with --settings never undo a later correction.',
+        )
         .example('$0 class merge part-1 part-2 --out results', 'Combine two shards'),
     async ({ parts, out, format }) => {
       requireTemporal();
