@@ -38,6 +38,12 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           default: false,
           describe: 'Build an npm package that learners install with `npm create the-consensus`',
         })
+        .epilogue(
+          '--solutions also lets the quiz and puzzles show parts of solutions. --no-walkthroughs removes each ' +
+            "step's walkthrough and solution from the lessons, hints and archive. The lessons still state every " +
+            'requirement.\n\n' +
+            "The edition's pages and help leave out the commands that it can't run.",
+        )
         .example([
           ['$0 handout ../for-students.zip', 'Build a zip with all tests'],
           ['$0 handout ../for-students', 'Build a folder, to commit to a repository'],

@@ -49,7 +49,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
         .option('from', {
           type: 'string',
           requiresArg: true,
-          describe: 'Use the tasks, tests and walkthroughs of this hand-out',
+          describe: 'Use the tasks, tests and walkthroughs of this hand-out; --tasks chooses among its tasks',
         })
         .option('public-source', {
           type: 'boolean',
