@@ -102,7 +102,9 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
         .options(clusterOptions)
         .epilogue(
           'With --interactive, the exit code is 1 after a wrong result, a crash or a stall. It is 2 if a piped ' +
-            'line was mistyped or refused. A request is retried for 15 seconds, or for 2 without a majority.\n\n' +
+            'line was mistyped or refused. A request is retried for 15 seconds, or for 2 without a majority. ' +
+            'Before changed code opens a store, the store is copied to its subfolder after-session-<n>, which ' +
+            '--data also accepts.\n\n' +
             'At a --bin prompt, `leader` is the node that answered last. A write with an unknown outcome is not retried.',
         )
         .example([

@@ -26,7 +26,11 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           seeds: { ...runOptions.seeds, describe: 'Stop after this many cases' },
           jobs: { type: 'number', requiresArg: true, describe: 'Number of processes (default: one per core)' },
         })
-        .epilogue("Only this task's file is tested. A case that the reference fails too doesn't count.")
+        .epilogue(
+          "Only this task's file is tested, without a sandbox, so fuzz only code that you trust. A case that " +
+            "the reference fails too doesn't count.\n\n" +
+            'The search stops at the first failure. To examine it, add --fuzz to hint, replay, debug or play.',
+        )
         .example([
           ['$0 fuzz task-08', 'Search for a minute'],
           ['$0 fuzz task-08 --seed 1 --seeds 5000', 'Check the same 5,000 cases every time'],

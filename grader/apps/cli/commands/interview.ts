@@ -56,6 +56,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           ['$0 interview', 'Practise weak spots and due questions, then new ones'],
           ['$0 interview core', 'Practise the most important questions'],
           ['$0 interview core --all', 'Rehearse them all before an interview'],
+          ['$0 interview design', 'Practise the system design questions'],
           ['$0 interview task-03', "Practise one task's questions"],
           ['$0 interview byzantine --list', 'List all questions about a topic'],
         ]),

@@ -34,6 +34,11 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           describe: 'Number, name or folder of the task to continue from; an elective keeps your place among the tasks',
         })
         .option('json', { type: 'boolean', default: false, describe: 'Print the result as JSON' })
+        .epilogue(
+          'Unless you choose one, the next task is one whose prerequisites are done.\n\n' +
+            "In the JSON, `last` and `best` are a task's latest and best points, and `changed` names what you " +
+            'have edited since its last grading.',
+        )
         .example([
           ['$0 next', 'Show the next task, its prerequisites and the number of questions due'],
           ['$0 next task-11', 'Continue from this task, even before its prerequisites'],

@@ -51,7 +51,9 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
             '`changes raft`. `paxos` includes Multi-Paxos, and `bft` means PBFT and Tendermint. The ' +
             'topic `reads` is about what a client may read, so no protocol includes it. Name it separately.\n\n' +
             'With --seed, --json or --format, or before you have points, the default is all topics. ' +
-            'To repeat a quiz, give the same seed and topics. An edition with other tasks has other `changes`.',
+            'To repeat a quiz, give the same seed and topics. An edition with other tasks has other `changes`.\n\n' +
+            "You can answer as in `S2-S4`, `1 or 3` or `up to index 4`. A skipped question doesn't count. In " +
+            'the JSON, the topic `acceptors` is named `paxos`.',
         )
         .example([
           ['$0 quiz all', 'Answer one question of each kind'],

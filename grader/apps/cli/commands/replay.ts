@@ -101,6 +101,10 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           default: false,
           describe: 'Run the reference solution instead of your file',
         })
+        .epilogue(
+          'If the last report explains a unit test, a failing simulation is replayed instead. A `plan:` line ' +
+            'says what the test intends, which a bug may prevent.',
+        )
         .example([
           ['$0 replay task-03 --seed 7341', 'Replay the simulated tests that fail with this seed'],
           ['$0 replay task-03 --seed 7341 --test "a later leader"', 'Select one test'],

@@ -35,6 +35,12 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
         .options(formatOptions)
         .options(pageOptions)
         .option('open', { type: 'boolean', default: false, describe: 'Open the page in the browser' })
+        .epilogue(
+          "The page's links to the lessons are relative, so write it again instead of moving it. To send it " +
+            'to somebody else, print it without those links, with --html=-.\n\n' +
+            'A grading names only one mistake, so an earlier one is "perhaps fixed" until its step passes. A ' +
+            'card counts as recalled unless you rated it "again".',
+        )
         .example([
           ['$0 report --open', 'Open a page with your progress, last results and study material'],
           ['$0 report task-03 --format markdown --out -', 'Print one result as Markdown'],

@@ -37,6 +37,10 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           describe: 'Restore the backup with this number, after backing up your file',
         })
         .conflicts('list', 'backup')
+        .epilogue(
+          'If the file has code of yours, this command only lists the backups, and --backup chooses one. The ' +
+            'grader offers lost code back until you restore it, edit the file or reset the task.',
+        )
         .example([
           ['$0 restore', 'Get back every file that an update or git has replaced with its starter'],
           ['$0 restore task-03', 'Undo a reset'],

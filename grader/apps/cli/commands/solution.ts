@@ -50,6 +50,10 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
         })
         .option('diff', { type: 'boolean', describe: 'Show a diff of the whole files instead' })
         .option('json', { type: 'boolean', describe: 'Print the solution as JSON' })
+        .epilogue(
+          'Functions are paired by name, and your comments are left out. In a terminal of 155 columns or ' +
+            'more, they stand side by side.',
+        )
         .example([
           ['$0 solution task-03', "Compare your functions with the reference's"],
           ['$0 solution task-03 --diff', 'Show every line that differs, also imports and comments'],

@@ -42,6 +42,7 @@ export const addCommand: AddCommand = (yargs, context, finish) =>
           default: false,
           describe: 'Poll for changes, on file systems that do not report them',
         })
+        .epilogue('During a grading, the keys n, r, x and q act at once, and the others wait for its end.')
         .example([
           ['$0 watch', 'Watch the next task'],
           ['$0 watch task-03', 'Watch one task; keyboard shortcuts are listed below the report'],
