@@ -2,7 +2,7 @@
 import type { Task } from '../../grading/results/model.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { shortId } from '../../grading/workbook/task-names.ts';
-import { printCommandCosts } from '../bench/commands.ts';
+import { printSpeeds } from '../bench/speed.ts';
 import { parseArguments, USAGE, STEPS } from './steps.ts';
 import { EXEMPTIONS_FILE } from './exemptions.ts';
 import { drawSample, sumCounts, type MeasurementContext, type Tally } from './measurement.ts';
@@ -10,7 +10,7 @@ import { staleExemptionsOf } from './suites.ts';
 
 async function main(root: string, args: readonly string[]): Promise<void> {
   const { tasks } = await discover(root);
-  const { steps, chosen, sample } = parseArguments(
+  const { steps, chosen, sample, speed } = parseArguments(
     args,
     tasks.map(({ id }) => id),
   );
@@ -37,7 +37,7 @@ async function main(root: string, args: readonly string[]): Promise<void> {
   if (!isSample && steps.includes('suites') && steps.includes('semantic-mutations'))
     for (const task of selected) await printStaleExemptions(contextOf(task));
 
-  if (steps.includes('speed') && isSample) await printCommandCosts();
+  if (steps.includes('speed') && isSample) await printSpeeds(root, speed);
 }
 
 function printTally(label: string, { counts, findings }: Tally): void {

@@ -16,7 +16,13 @@ test('lists diagnoses only on request', () => {
     steps: ['diagnoses'],
     chosen: [],
     sample: { seed: 7, limit: 100 },
+    speed: { seed: 7, only: [], against: undefined, rounds: 3 },
   });
+});
+
+test('reads the options of the step speed', () => {
+  const { speed } = parse('speed', '--only', 'class', '--only', 'dev check', '--against', 'HEAD~1', '--rounds', '1');
+  expect(speed).toEqual({ seed: 1, only: ['class', 'dev check'], against: 'HEAD~1', rounds: 1 });
 });
 
 test('rejects unknown names and invalid numbers', () => {

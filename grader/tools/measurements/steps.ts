@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import { shortId } from '../../grading/workbook/task-names.ts';
+import type { SpeedOptions } from '../bench/speed.ts';
 import { BUSY, IDLE, measureDesigns, sweepScripts } from './designs.ts';
 import { measureCauses, listDiagnoses, measureMistakePairs, measureMistakes } from './diagnoses.ts';
 import { measureFuzzing } from './fuzz.ts';
@@ -46,7 +47,7 @@ export const STEPS: Readonly<Record<string, Step>> = {
     sampleTasks: 2,
   },
   fuzz: { description: 'fuzzes correct designs', measures: { fuzz: measureFuzzing }, sampleTasks: 4 },
-  speed: { description: 'times commands against an empty `vitest run`', measures: {} },
+  speed: { description: 'times every command and the site against an empty `vitest run`', measures: {} },
   scripts: {
     description: 'runs the scripted scenarios on 10,000 seeds, which takes hours',
     measures: { scripts: sweepScripts },
@@ -72,7 +73,7 @@ export const STEPS: Readonly<Record<string, Step>> = {
 const ON_REQUEST = Object.keys(STEPS).filter((step) => STEPS[step]?.isOnRequest);
 const DEFAULT_STEPS = Object.keys(STEPS).filter((step) => !ON_REQUEST.includes(step));
 
-export const USAGE = `npm run measure -- [step...] [task...] [--seed 1] [--limit 100]
+export const USAGE = `npm run measure -- [step...] [task...] [--seed 1] [--limit 100] [--only text] [--against revision] [--rounds 3]
 
 ${Object.entries(STEPS)
   .map(([step, { description }]) => `  ${step.padEnd(20)}${description}`)
@@ -80,12 +81,15 @@ ${Object.entries(STEPS)
 
 These steps run only if you name them: ${ON_REQUEST.join(', ')}.
 A named task is measured in depth. Without one, a seeded sample of all tasks is measured.
---seed and --limit choose the mutants for diagnoses and late-failures.`;
+--seed and --limit choose the mutants for diagnoses and late-failures.
+For speed, --seed chooses the inputs, --only selects the cases whose names contain a text and can be repeated,
+--against also times a git revision, and --rounds sets how often a short command runs.`;
 
 export interface MeasureArguments extends Pick<MeasurementContext, 'sample'> {
   readonly steps: readonly string[];
   /** Task ids. If there are none, the samples for MEASUREMENTS.md are measured. */
   readonly chosen: readonly string[];
+  readonly speed: SpeedOptions;
 }
 
 /** Parses the arguments of `npm run measure`. Throws on an unknown name or an invalid option. */
@@ -93,9 +97,16 @@ export function parseArguments(args: readonly string[], tasks: readonly string[]
   const { positionals, values } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { seed: { type: 'string', default: '1' }, limit: { type: 'string', default: '100' } },
+    options: {
+      seed: { type: 'string', default: '1' },
+      limit: { type: 'string', default: '100' },
+      only: { type: 'string', multiple: true, default: [] },
+      against: { type: 'string' },
+      rounds: { type: 'string', default: '3' },
+    },
   });
-  for (const [name, value] of Object.entries(values))
+  const { only, against, ...numbers } = values;
+  for (const [name, value] of Object.entries(numbers))
     if (!/^[1-9]\d*$/.test(value)) throw new Error(`--${name} must be a positive integer.`);
   const words = positionals.map((word) => tasks.find((id) => shortId(id) === word) ?? word);
   const steps = words.filter(isStep);
@@ -106,6 +117,7 @@ export function parseArguments(args: readonly string[], tasks: readonly string[]
     steps: steps.length > 0 ? steps : DEFAULT_STEPS,
     chosen,
     sample: { seed: Number(values.seed), limit: Number(values.limit) },
+    speed: { seed: Number(values.seed), only, against, rounds: Number(values.rounds) },
   };
 }
 
