@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { enableCompileCache } from 'node:module';
+import { createRequire, enableCompileCache } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findBundle } from './bundle.js';
@@ -31,8 +31,8 @@ export async function start() {
     await startGraderOf(workbook);
     return;
   }
-  if (!isPackage && !existsSync(join(root, 'node_modules', 'esbuild'))) {
-    fail(`The workbook's packages are not installed: run \`${installCommand(root)}\` in ${root} first.`);
+  if (!isPackage && !hasPackages(root)) {
+    fail(`Some of the workbook's packages are not installed: run \`${installCommand(root)}\` in ${root} first.`);
     return;
   }
   let bundle;
@@ -50,6 +50,13 @@ export async function start() {
   enableCompileCache(bundle);
   const { main } = await import(pathToFileURL(join(bundle, 'cli.js')).href);
   process.exitCode = await main({ root, bundle, argv });
+}
+
+/** An update may add a package to a workbook that is otherwise installed. */
+function hasPackages(root) {
+  const manifest = join(root, 'package.json');
+  const { dependencies = {} } = existsSync(manifest) ? createRequire(manifest)(manifest) : {};
+  return Object.keys(dependencies).every((name) => existsSync(join(root, 'node_modules', name)));
 }
 
 /** Returns the files that a failed build could not find because their folder is missing. */

@@ -35,6 +35,15 @@ test('a copy outside a workbook names a command that works', () => {
   expect(stderr).toContain('npm run grade');
 });
 
+test('a workbook that lacks a package which an update has added says how to install it', () => {
+  const root = stubWorkbook('own');
+  mkdirSync(join(root, 'node_modules/esbuild'), { recursive: true });
+  writeFileSync(join(root, 'package.json'), JSON.stringify({ dependencies: { esbuild: '*', added: '*' } }));
+  const { status, stderr } = runCopy(join(root, 'grader'), root);
+  expect(status).toBe(3);
+  expect(stderr).toContain('not installed: run `npm install`');
+});
+
 test('an older Node.js gets one line that names the required version', () => {
   const older = "data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.11.0' })";
   const launcher = join(import.meta.dirname, 'grade.js');
