@@ -100,7 +100,7 @@ function uncheckedLines({ tasks }: CheckReport, { width }: ReportOptions): reado
 
 /** Formats the report as JSON. */
 export function checkJson(report: CheckReport, exitCode: ExitCode): string {
-  const head = { format: 'the-consensus/check', version: 1, exitCode, totals: totalsOf(report.tasks) };
+  const head = { format: 'the-consensus/check', version: 2, exitCode, totals: totalsOf(report.tasks) };
   // The JSON calls the unnamed mutants `slips`.
   const tasks = report.tasks.map(({ unnamedMutants, ...task }) => ({ ...task, slips: unnamedMutants }));
   return `${JSON.stringify({ ...head, ...report, tasks }, null, 2)}\n`;
