@@ -9,7 +9,7 @@ import { discover } from '../../grading/workbook/discover.ts';
 import { inspectSource } from '../../grading/workbook/inspect-source.ts';
 import { starterDigest } from '../../grading/workbook/released-starters.ts';
 import { recordSolutions, recordStarters, RELEASED_DIGESTS_PATH } from './record-release.ts';
-import { requireLaterVersion, setVersion } from './set-version.ts';
+import { nameUnreleasedChanges, requireLaterVersion, setVersion } from './set-version.ts';
 
 const repository = join(import.meta.dirname, '../../..');
 
@@ -34,6 +34,15 @@ test('sets the version in both manifests and the lock file, and changes no other
     [line],
     [line, line, line],
   ]);
+});
+
+test('the unreleased changes get the version as their heading', () => {
+  const root = scratchFolder();
+  const file = join(root, 'grader/docs/CHANGELOG.md');
+  mkdirSync(join(root, 'grader/docs'), { recursive: true });
+  writeFileSync(file, '# Changelog\n\n## Unreleased\n\nNew.\n\n## 1.0.0\n');
+  nameUnreleasedChanges(root, '1.1.0');
+  expect(readFileSync(file, 'utf8')).toBe('# Changelog\n\n## 1.1.0\n\nNew.\n\n## 1.0.0\n');
 });
 
 test('accepts only a later version', () => {

@@ -1,5 +1,5 @@
 // `npm run release -- <version>` prepares a release in the working tree. It leaves the commit and the tag to its user.
-// It sets the version, and records the starters, the solutions' hashes and the questions' ids.
+// It sets the version, also in the changelog, and records the starters, the solutions' hashes and the questions' ids.
 import { spawnSync } from 'node:child_process';
 import type { Task } from '../../grading/results/model.ts';
 import { readAllQuestions } from '../../learning/study/questions.ts';
@@ -7,7 +7,7 @@ import { plural } from '../../base/text/grammar.ts';
 import { UsageError } from '../../base/usage-error.ts';
 import { discover } from '../../grading/workbook/discover.ts';
 import { recordSolutions, recordStarters } from './record-release.ts';
-import { editFile, requireLaterVersion, setVersion } from './set-version.ts';
+import { editFile, nameUnreleasedChanges, requireLaterVersion, setVersion } from './set-version.ts';
 
 const GRADE = 'grader/bin/grade.js';
 const QUESTION_IDS_PATH = 'grader/learning/study/released-question-ids.json';
@@ -42,6 +42,7 @@ async function release(version: string): Promise<void> {
   const starters = recordStarters(root, version, tasks);
   await storeQuestionIds(tasks);
   setVersion(root, version);
+  nameUnreleasedChanges(root, version);
   console.log(`Version ${version} is prepared, with ${plural(starters, 'new starter')} and ${plural(solutions, 'new solution')}.
 Now run:
 

@@ -26,6 +26,11 @@ export function setVersion(root: string, version: string): void {
   }
 }
 
+/** Gives the changelog's unreleased changes, if it has any, the version as their heading. */
+export function nameUnreleasedChanges(root: string, version: string): void {
+  editFile(join(root, 'grader/docs/CHANGELOG.md'), (text) => text.replace(/^## Unreleased$/m, `## ${version}`));
+}
+
 export function editFile(file: string, change: (text: string) => string): void {
   writeFileSync(file, change(readFileSync(file, 'utf8')));
 }
