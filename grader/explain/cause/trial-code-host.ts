@@ -79,7 +79,7 @@ export class TrialCodeHost implements CodeHost {
     return this.#host.load(0);
   }
 
-  openNode(_instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode> {
+  openNode(_instance: Instance, init: NodeInit, swapped?: readonly string[]): HostedNode | Promise<HostedNode> {
     return this.#open(init, (trialInit) => this.#host.openNode(0, trialInit, swapped));
   }
 

@@ -89,7 +89,7 @@ export class ChildCodeHost implements CodeHost {
     return this.#loading.getOrInsertComputed(instance, () => this.#load(connection, instance));
   }
 
-  openNode(instance: Instance, init: NodeInit, swapped?: string): Promise<HostedNode> {
+  openNode(instance: Instance, init: NodeInit, swapped?: readonly string[]): Promise<HostedNode> {
     return this.#open('node', instance, init, swapped);
   }
 
@@ -110,7 +110,7 @@ export class ChildCodeHost implements CodeHost {
     this.#connection = undefined;
   }
 
-  #open(kind: 'node' | 'bench', instance: Instance, init: NodeInit, swapped?: string): Promise<HostedNode> {
+  #open(kind: 'node' | 'bench', instance: Instance, init: NodeInit, swapped?: readonly string[]): Promise<HostedNode> {
     const request = {
       op: 'open',
       handle: ++this.#lastHandle,

@@ -23,7 +23,7 @@ export type HostRequest =
       /** The node's startup arguments: an encoded `NodeInit`. */
       readonly init: Json;
       /** A task whose reference solution replaces the learner's on this node. */
-      readonly swapped?: string;
+      readonly swapped?: readonly string[];
     }
   /** `disk` is sent only if it differs from the contents that the child has tracked. */
   | { readonly op: 'step'; readonly handle: number; readonly input: Json; readonly disk?: Json }

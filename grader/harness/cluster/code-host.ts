@@ -52,10 +52,10 @@ export interface CodeHost {
   load(instance: Instance): Promise<LoadFault | undefined>;
   /**
    * Creates a node from the module under test and the reference solutions of the other tasks. A capstone (a task that
-   * combines the learner's earlier solutions) uses those solutions instead, except for the task `swapped`.
+   * combines the learner's earlier solutions) uses those solutions instead, except for the tasks in `swapped`.
    */
-  openNode(instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode>;
-  /** The tasks that may be passed as `swapped`. Empty except in a capstone. */
+  openNode(instance: Instance, init: NodeInit, swapped?: readonly string[]): HostedNode | Promise<HostedNode>;
+  /** The tasks that `swapped` may have, with the graded one last. Empty except in a capstone. */
   readonly swappable: readonly string[];
   /**
    * Creates a single-node fixture for table-driven tests. The client event `{ call, with }` calls the export named

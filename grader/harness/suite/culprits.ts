@@ -4,12 +4,20 @@ import type { CodeHost } from '../cluster/code-host.ts';
  * Locates a failure in a node that combines the learner's solutions to several tasks (`swappable`). Returns the tasks
  * for which substituting the reference solution fixes the failure, or none if that holds for every task, since it then
  * singles out nothing.
+ *
+ * If the graded file also fails among nothing but references, and its own reference fixes the failure, it alone is
+ * returned. It would lose the test without the earlier solutions too, and trying each of them repeats a long run.
  */
 export async function culpritsIn(
   { swappable }: Pick<CodeHost, 'swappable'>,
-  passesWithReference: (task: string) => Promise<boolean>,
+  passesWithReferences: (tasks: readonly string[]) => Promise<boolean>,
 ): Promise<readonly string[]> {
+  const [earlier, graded] = [swappable.slice(0, -1), swappable.slice(-1)];
+  if (earlier.length === 0) return [];
+  const isFixedByGraded = await passesWithReferences(graded);
+  if (isFixedByGraded && !(await passesWithReferences(earlier))) return graded;
   const found: string[] = [];
-  for (const task of swappable) if (await passesWithReference(task)) found.push(task);
+  for (const task of earlier) if (await passesWithReferences([task])) found.push(task);
+  if (isFixedByGraded) found.push(...graded);
   return found.length < swappable.length ? found : [];
 }

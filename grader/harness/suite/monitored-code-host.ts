@@ -120,7 +120,7 @@ export class MonitoredCodeHost implements CodeHost {
     return this.#host.load(instance);
   }
 
-  openNode(instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode> {
+  openNode(instance: Instance, init: NodeInit, swapped?: readonly string[]): HostedNode | Promise<HostedNode> {
     return this.#monitorNode(instance, init, this.#host.openNode(instance, init, swapped));
   }
 

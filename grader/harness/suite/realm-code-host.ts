@@ -69,7 +69,7 @@ export class RealmCodeHost implements CodeHost {
   readonly #loaded = new Map<Instance, Loaded>();
   /** Reference parts, loaded once. */
   readonly #references = new Map<string, Promise<LoadedModule>>();
-  /** Assembled programs by instance and stack. `#swapped` caches those with one part replaced by its reference. */
+  /** Assembled programs by instance and stack. `#swapped` caches those with parts replaced by their references. */
   readonly #nodes = new Map<string, NodeProgram<object>>();
   readonly #swapped = new Map<string, Promise<NodeProgram<object>>>();
   readonly #learnerFiles: readonly string[];
@@ -88,9 +88,11 @@ export class RealmCodeHost implements CodeHost {
     return this.#loading.getOrInsertComputed(instance, () => this.#load(instance));
   }
 
-  openNode(instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode> {
+  openNode(instance: Instance, init: NodeInit, swapped?: readonly string[]): HostedNode | Promise<HostedNode> {
     if (swapped === undefined) return this.#startNode(this.#node(instance, init.stack), init, instance);
-    return this.#nodeWithReference(instance, swapped, init.stack).then((node) => this.#startNode(node, init, instance));
+    return this.#nodeWithReferences(instance, swapped, init.stack).then((node) =>
+      this.#startNode(node, init, instance),
+    );
   }
 
   /**
@@ -228,19 +230,15 @@ export class RealmCodeHost implements CodeHost {
     );
   }
 
-  /** Returns the learner's node program with the part of `task` replaced by its reference. */
-  #nodeWithReference(instance: Instance, task: string, stack?: string): Promise<NodeProgram<object>> {
-    const key = `${instance} ${task} ${stack ?? ''}`;
-    let program = this.#swapped.get(key);
-    if (!program) {
+  /** Returns the learner's node program with the parts of `tasks` replaced by their references. */
+  #nodeWithReferences(instance: Instance, tasks: readonly string[], stack?: string): Promise<NodeProgram<object>> {
+    return this.#swapped.getOrInsertComputed(`${instance} ${tasks.join()} ${stack ?? ''}`, async () => {
       const factory = nodeFactoryOf(this.#submission.part);
-      const part = factory.partsWith(this.#submission.part).find((name) => taskOf(name) === task) ?? '';
-      program = this.#reference(task).then((reference) =>
-        factory.programOf({ ...this.#get(instance).parts, [part]: reference }, stack),
-      );
-      this.#swapped.set(key, program);
-    }
-    return program;
+      const names = factory.partsWith(this.#submission.part);
+      const parts = { ...this.#get(instance).parts };
+      for (const task of tasks) parts[names.find((name) => taskOf(name) === task) ?? ''] = await this.#reference(task);
+      return factory.programOf(parts, stack);
+    });
   }
 }
 

@@ -263,7 +263,7 @@ class Comparison {
     );
     const culprits = await culpritsIn(
       { swappable },
-      async (task) => (await this.#runOnce(spec, task)).trace !== undefined,
+      async (swapped) => (await this.#runOnce(spec, swapped)).trace !== undefined,
     );
     const during = `${stackNames[spec.stack]}, seed ${spec.seed}, for “${this.#setting.during}”`;
     if (noProgressReason === undefined)
@@ -281,7 +281,7 @@ class Comparison {
     });
   }
 
-  #runOnce(spec: RunSpec, swapped?: string): ReturnType<typeof runStack> {
+  #runOnce(spec: RunSpec, swapped?: readonly string[]): ReturnType<typeof runStack> {
     const open: OpenNode = (init) => this.#host.openNode(0, { ...init, stack: spec.stack }, swapped);
     return runStack(spec, open);
   }

@@ -111,10 +111,10 @@ export class ScenarioRunner implements RunRepeater {
       (other) => other !== seed && !discardedSeeds.has(other),
     );
     const seeds = [seed, ...others];
-    return culpritsIn(this.host, (task) => this.#allPass(seeds, task));
+    return culpritsIn(this.host, (tasks) => this.#allPass(seeds, tasks));
   }
 
-  async #allPass(seeds: readonly number[], swapped: string): Promise<boolean> {
+  async #allPass(seeds: readonly number[], swapped: readonly string[]): Promise<boolean> {
     for (const seed of seeds)
       if (hasFailed(await this.#simulate(seed, { open: (init) => this.host.openNode(0, init, swapped) }))) return false;
     return true;
