@@ -31,12 +31,12 @@ export async function start() {
     await startGraderOf(workbook);
     return;
   }
-  if (!isPackage && !hasPackages(root)) {
-    fail(`Some of the workbook's packages are not installed: run \`${installCommand(root)}\` in ${root} first.`);
-    return;
-  }
   let bundle;
   try {
+    if (!isPackage && !hasPackages(root)) {
+      fail(`Some of the workbook's packages are not installed: run \`${installCommand(root)}\` in ${root} first.`);
+      return;
+    }
     bundle = await findBundle(root);
   } catch (error) {
     const missing = missingSources(root, error);
@@ -52,10 +52,10 @@ export async function start() {
   process.exitCode = await main({ root, bundle, argv });
 }
 
-/** An update may add a package to a workbook that is otherwise installed. */
+/** Whether every dependency is installed. An update may have added one. Throws if package.json is unreadable. */
 function hasPackages(root) {
   const manifest = join(root, 'package.json');
-  const { dependencies = {} } = existsSync(manifest) ? createRequire(manifest)(manifest) : {};
+  const { dependencies = {} } = createRequire(manifest)(manifest);
   return Object.keys(dependencies).every((name) => existsSync(join(root, 'node_modules', name)));
 }
 

@@ -44,6 +44,15 @@ test('a workbook that lacks a package which an update has added says how to inst
   expect(stderr).toContain('not installed: run `npm install`');
 });
 
+test('a package.json with a merge conflict is named without a stack trace', () => {
+  const root = stubWorkbook('own');
+  writeFileSync(join(root, 'package.json'), '<<<<<<< HEAD\n{}\n');
+  const { status, stderr } = runCopy(join(root, 'grader'), root);
+  expect(status).toBe(3);
+  expect(stderr).toMatch(/^The grader could not start\. .*package\.json/);
+  expect(stderr).not.toMatch(/^\s+at /m);
+});
+
 test('an older Node.js gets one line that names the required version', () => {
   const older = "data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.11.0' })";
   const launcher = join(import.meta.dirname, 'grade.js');
