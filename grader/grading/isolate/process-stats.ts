@@ -26,7 +26,14 @@ export function isRunnable(pid: number | undefined): boolean {
 
 /** Whether the process has child processes; false if unknown. */
 export function hasChildren(pid: number | undefined): boolean {
-  return threadsOf(pid).some((thread) => readProcFile(pid, `task/${thread}/children`).trim() !== '');
+  return childrenOf(pid).length > 0;
+}
+
+/** Returns the ids of a process's children, or none if they are unknown. */
+export function childrenOf(pid: number | undefined): readonly number[] {
+  return threadsOf(pid)
+    .flatMap((thread) => readProcFile(pid, `task/${thread}/children`).match(/\d+/g) ?? [])
+    .map(Number);
 }
 
 function threadsOf(pid: number | undefined): readonly string[] {

@@ -41,8 +41,6 @@ export const emptyWorkbook: Workbook = {
 
 /** Reads the workbook, omitting content that fails to load. `grade dev check` reports such problems to authors. */
 export async function readWorkbook(root: string, { tasks, broken }: Discovery): Promise<Workbook> {
-  // The compiler bundles the mistakes in its own process, while this one reads the rest.
-  const loading = loadCatalogue(root).catch(() => ({ mistakes: [], checklist: [] }));
   const progress = await readProgress(root);
   const [changed, lastResults, history, questions, comparisons, glossary, catalogue] = await Promise.all([
     findChangedTasks(root, tasks, progress),
@@ -51,7 +49,7 @@ export async function readWorkbook(root: string, { tasks, broken }: Discovery): 
     readAllQuestions(root, tasks),
     readComparisons(root),
     readGlossary(root),
-    loading,
+    loadCatalogue(root).catch(() => ({ mistakes: [], checklist: [] })),
   ]);
   return {
     tasks,

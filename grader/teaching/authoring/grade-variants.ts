@@ -23,7 +23,7 @@ export interface VariantGrading {
   readonly allowsCache: boolean;
   /** Called as soon as a variant's last test has ended, with a result that is not diagnosed yet. */
   readonly onGraded: (graded: GradedVariant) => void;
-  /** Called before some variants are graded, with the number of the others whose results are in the cache. */
+  /** Called once per run, with the number of its variants whose results came from the cache. */
   readonly onReused: (count: number) => void;
 }
 
@@ -67,10 +67,8 @@ async function runVariants(variants: readonly Variant[], grading: VariantGrading
   const { root, toolkit, runTests, options, jobs = availableParallelism(), host, onGraded, onReused } = grading;
   const byTask = new Map(variants.map((variant): [Task, Variant] => [taskToCheck(variant), variant]));
   const tasks = [...byTask.keys()];
-  let reused = tasks.length;
   const grade: Grade = (missing, listener) => {
     onReused(tasks.length - missing.length);
-    reused = 0;
     return runTests(missing, options, {
       ...listener,
       ...(host && { host }),
@@ -78,8 +76,9 @@ async function runVariants(variants: readonly Variant[], grading: VariantGrading
       onTask: (task, result) => onGraded({ variant: byTask.get(task) as Variant, result }),
     });
   };
-  if (!grading.allowsCache || host || tasks.some(({ isUntrusted }) => isUntrusted)) return grade(tasks);
+  if (!grading.allowsCache || tasks.some(({ isUntrusted }) => isUntrusted)) return grade(tasks);
   const run = await withCache(VARIANT_CACHE, { root, toolkit, tasks, options }, grade);
-  onReused(reused);
+  // `grade` was not called if every result came from the cache.
+  if (run.tasks.length === tasks.length && run.tasks.every(({ cached }) => cached)) onReused(tasks.length);
   return run;
 }

@@ -1,5 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { residentMb } from '../../grading/isolate/process-stats.ts';
+import { childrenOf, residentMb } from '../../grading/isolate/process-stats.ts';
 
 const POLL_MS = 50;
 
@@ -31,12 +30,5 @@ export class MemoryWatch implements Disposable {
 }
 
 function processTree(pid: number): readonly number[] {
-  try {
-    const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
-      readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').split(' ').filter(Boolean).map(Number),
-    );
-    return [pid, ...children.flatMap(processTree)];
-  } catch {
-    return [pid];
-  }
+  return [pid, ...childrenOf(pid).flatMap(processTree)];
 }

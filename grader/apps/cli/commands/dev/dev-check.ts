@@ -171,7 +171,7 @@ async function check(
   if (host !== 'realm') hosts.set('isolated', await resolveIsolation(context, { isolated: true, unsafe: args.unsafe }));
   const progress =
     args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
-  // `--host both` compares two runs, so it needs both of them.
+  // The cache doesn't record the host, and `--host both` must really run the code twice.
   const allowsCache = args.cache !== false && !args.fresh && host === 'realm';
   const { diagnosed = [], ...findings } = await checkVariants(
     { context, prepared, options, progress, jobs, allowsCache, findWarnings, announce },
