@@ -13,7 +13,7 @@ export function clientRequestsIn(events: readonly TraceEvent[], waiting: NodeId)
   let requests: Mutable<ClientRequest>[] = [];
   let operation: unknown;
   const attempts = new Set<string>();
-  // A client that retries without a pause sends thousands of requests, so a reply doesn't search them all.
+  // Indexed by server and content, because a client that retries without a pause sends thousands of requests.
   const unanswered = new Map<string, Mutable<ClientRequest>[]>();
   const add = (request: Mutable<ClientRequest>): void => {
     requests.push(request);

@@ -8,9 +8,9 @@ import { takeSnapshot, type Snapshot } from './snapshot.ts';
 
 /** Hashes of a result's inputs. */
 export interface CacheKeys {
-  /** Of the grader, its options and the task's tests. */
+  /** The hash of the grader, its options and the task's tests. */
   readonly tests: string;
-  /** Of those and the submission. */
+  /** The hash of all inputs, including the submission. */
   readonly whole: string;
 }
 

@@ -22,7 +22,7 @@ export type HostRequest =
       readonly instance: Instance;
       /** The node's startup arguments: an encoded `NodeInit`. */
       readonly init: Json;
-      /** A task whose reference solution replaces the learner's on this node. */
+      /** The tasks whose reference solutions replace the learner's on this node. */
       readonly swapped?: readonly string[];
     }
   /** `disk` is sent only if it differs from the contents that the child has tracked. */

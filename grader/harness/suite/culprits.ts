@@ -5,8 +5,8 @@ import type { CodeHost } from '../cluster/code-host.ts';
  * for which substituting the reference solution fixes the failure, or none if that holds for every task, since it then
  * singles out nothing.
  *
- * If the graded file also fails among nothing but references, and its own reference fixes the failure, it alone is
- * returned. It would lose the test without the earlier solutions too, and trying each of them repeats a long run.
+ * The graded task alone is returned if its reference fixes the failure, and the graded file also fails when all earlier
+ * solutions are replaced. That file would lose the test in any case, so the earlier solutions are not tried one by one.
  */
 export async function culpritsIn(
   { swappable }: Pick<CodeHost, 'swappable'>,

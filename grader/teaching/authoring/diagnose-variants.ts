@@ -17,11 +17,11 @@ export async function diagnoseVariants(
 ): Promise<readonly GradedVariant[]> {
   const references = run.tasks.filter((_, i) => variants[i]?.kind === 'reference');
   const problems = await checkMistakeReferences(root, mistakes, references);
-  const diagnosed = run.tasks.filter((_, i) => !variants[i]?.isKillOnly);
-  const { tasks } = await diagnose({ ...run, tasks: diagnosed }, { root, mistakes });
-  const diagnoses = new Map(diagnosed.map((result, i) => [result, tasks[i]]));
+  const toDiagnose = run.tasks.filter((_, i) => !variants[i]?.isKillOnly);
+  const { tasks } = await diagnose({ ...run, tasks: toDiagnose }, { root, mistakes });
+  const diagnosedByResult = new Map(toDiagnose.map((result, i) => [result, tasks[i]]));
   return pairVariants(variants, run.tasks).map(({ variant, result: graded }) => {
-    const result = diagnoses.get(graded);
+    const result = diagnosedByResult.get(graded);
     if (!result) return { variant, result: graded };
     const { planted, isEarly, kind } = variant;
     const own = mistakes.filter(({ task }) => task === null || task === result.task);

@@ -65,14 +65,14 @@ export interface GradedVariant {
   readonly mistakeProblems?: readonly string[];
 }
 
-/** Finds out nothing about a failure that its verdict and its signature don't need. */
+/** Options that skip a failure's explanation, and keep its verdict and its signature. */
 export const VERDICTS_ONLY: Partial<SuiteOptions> = {
   withoutReport: true,
   withoutCauses: true,
   withoutShrinking: true,
 };
 
-/** Returns the variant's task, with the options that decide how much `grade dev check` finds out about it. */
+/** Returns the variant's task, with the options with which `grade dev check` grades it. */
 export function taskToCheck(variant: Variant): Task {
   const { kind, task } = variant;
   const options: Partial<SuiteOptions> = {
@@ -100,7 +100,7 @@ export function needsOnlySignature({ mistake }: Variant): boolean {
   return mistake !== undefined && !mistake.signals && !mistake.affects && !mistake.fitsChain;
 }
 
-/** These two show a malformed suite, a test that the reference fails, and one that needs no code. */
+/** The reference and the starter go first, because they reveal a malformed suite, or a test that needs no code. */
 export function isGradedFirst({ kind }: Variant): boolean {
   return kind === 'reference' || kind === 'starter';
 }

@@ -97,7 +97,7 @@ export function startRound({ units, children, launch: spawn }: RoundRequest): Ro
   };
 }
 
-/** Deals the units out in turn, since neighbours take similar times. Every child gets the same number of batches. */
+/** Assigns the units round-robin, because adjacent ones take similar times. Every child gets the same number of batches. */
 function splitIntoBatches(units: readonly Unit[], children: number): (readonly Unit[])[] {
   const count = children * Math.max(1, Math.ceil(units.length / (children * BATCH_SIZE_MAX)));
   return Array.from({ length: count }, (_, batch) => units.filter((_unit, position) => position % count === batch));
