@@ -15,18 +15,17 @@ export function withGradingVersion(result: TaskResult, gradedBy: unknown): TaskR
 
 /**
  * Removes the line numbers from another version's result, before a learner sees it. Each version chooses and ranks lines
- * in its own way, so this one would stress lines that were not meant as suspects.
+ * in its own way, so this one would stress lines that were not meant as suspects. A failure with a slip keeps its
+ * lines, because a trial has proved that one faulty.
  */
 export function withoutOutdatedLines(result: TaskResult): TaskResult {
   if (!result.otherVersion) return result;
   const { lessonLine: _, cause, diagnoses, tests, ...rest } = replaceTypeErrors(result, []);
-  // A slip or a type error takes precedence over the diagnoses, so they must not appear in its place.
-  const hasOtherExplanation =
-    causingTypeErrorOf(result) !== undefined || tests.some(({ failure }) => failure?.path?.slip);
   return {
     ...rest,
     ...(cause && { cause: causeWithoutLines(cause) }),
-    diagnoses: (hasOtherExplanation ? [] : (diagnoses ?? [])).map((diagnosis) => ({
+    // A type error takes precedence over the diagnoses, so they must not appear in its place.
+    diagnoses: (causingTypeErrorOf(result) ? [] : (diagnoses ?? [])).map((diagnosis) => ({
       ...diagnosis,
       signals: diagnosis.signals.map(({ kind, says }) => ({ kind, says })),
     })),
@@ -39,7 +38,7 @@ function causeWithoutLines({ line: _line, order: _order, ...cause }: Cause): Cau
 }
 
 function testWithoutLines(test: TestResult): TestResult {
-  if (!test.failure) return test;
+  if (!test.failure || test.failure.path?.slip) return test;
   const { path: _path, stoppingLine: _line, place: _place, location: _location, cause, ...failure } = test.failure;
   const place = cause && !cause.isDoubtful && ({ kind: 'function', proof: 'trial', function: cause.function } as const);
   const { diagram } = test;

@@ -1,4 +1,5 @@
 import { formatList, plural } from '../../../base/text/grammar.ts';
+import { explainingSlipOf } from '../../../grading/results/likely-mistake.ts';
 import type { TaskResult } from '../../../grading/results/model.ts';
 import { isSolved } from '../../../grading/results/verdicts.ts';
 import { TEXT } from './shared-texts.ts';
@@ -22,8 +23,10 @@ export function withheldNotice(result: TaskResult): string {
 }
 
 /** Says that another version of the workbook graded the result. Empty if this one did. */
-export function otherVersionNotice({ otherVersion, points, maxPoints }: TaskResult): string {
+export function otherVersionNotice(result: TaskResult): string {
+  const { otherVersion, points, maxPoints } = result;
   if (!otherVersion) return '';
-  const advice = points < maxPoints ? 'Grade again to see the lines of your code.' : TEXT.gradeAgain;
+  const lacksLines = points < maxPoints && !explainingSlipOf(result);
+  const advice = lacksLines ? 'Grade again to see the lines of your code.' : TEXT.gradeAgain;
   return `This result was graded by ${otherVersion === 'later' ? 'a later' : 'an earlier'} version of the workbook. ${advice}`;
 }
