@@ -21,6 +21,7 @@ import { readPlayedRun, readRunSetup, type PlayedRun } from '../../learning/prog
 import { readPractice } from '../../learning/progress/practice-store.ts';
 import { readProgress } from '../../learning/progress/progress.ts';
 import { readSolved } from '../../learning/progress/solved-puzzles.ts';
+import { likelyMistakeId } from '../../grading/results/likely-mistake.ts';
 import type { TaskResult } from '../../grading/results/model.ts';
 import { loadRecords } from '../../learning/study/records.ts';
 import { discover } from '../../grading/workbook/discover.ts';
@@ -189,6 +190,18 @@ describe.each(RELEASES_WITH_SITE)('release %s', (release) => {
     expect(Object.keys(backups)).toEqual(within('.grade/backup/').map(([path]) => path));
     expect(stamp?.checksums).toEqual(within('tasks/').map(([, bytes]) => checksumOf(strFromU8(bytes))));
   });
+});
+
+test("of an earlier release's lines, a learner sees only those of a proven slip", async () => {
+  const shown = await readLastResults(unpackFixture('1.4.0', 'workbook'), tasks);
+  const slips = shown.flatMap(({ tests }) =>
+    tests.flatMap(({ failure }) => (failure?.path ? [failure.path.slip] : [])),
+  );
+  expect(slips).toMatchObject([
+    { kind: 'default-sort', line: 7 },
+    { kind: 'default-sort', line: 7 },
+  ]);
+  expect(shown.map(likelyMistakeId)).toEqual([undefined, 'default-sort', 'L5-VOTE-VOLATILE', undefined]);
 });
 
 test('a class result of a later format, or without points, is graded again', async () => {
