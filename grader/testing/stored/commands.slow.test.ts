@@ -63,8 +63,9 @@ describe.each(RELEASES)('release %s', (release) => {
     expect(await grade('hint', '3')).toMatch(/task-03 Commitment: (?:hint 3|the walkthrough|the last hint)/);
     expect(await grade('interview', '3', '--list')).toMatch(/5 questions:.* 2 new/);
     expect(readFileSync(join(root, FILE))).toEqual(fixtureFile(release, 'workbook', FILE));
-    await grade('restore', '3', '--backup', '1');
-    const backup = fixtureFile(release, 'workbook', `.grade/backup/${THREE}/1-commitment.ts`);
+    const replaced = release === '2.0.0' ? '2' : '1';
+    await grade('restore', '3', '--backup', replaced);
+    const backup = fixtureFile(release, 'workbook', `.grade/backup/${THREE}/${replaced}-commitment.ts`);
     expect(readFileSync(join(root, FILE))).toEqual(backup);
   });
 

@@ -4,9 +4,9 @@ import { gunzipSync } from 'node:zlib';
 import { scratchFolder } from '../scratch.ts';
 
 /** The releases that wrote the fixtures. README.md says how. */
-export const RELEASES = ['0.1.0', '1.0.0', '1.4.0'] as const;
+export const RELEASES = ['0.1.0', '1.0.0', '1.4.0', '2.0.0'] as const;
 /** Those that also have a site, saved runs, stores, rosters and manual marks. */
-export const RELEASES_WITH_SITE = ['1.0.0', '1.4.0'] as const;
+export const RELEASES_WITH_SITE = ['1.0.0', '1.4.0', '2.0.0'] as const;
 
 export type Release = (typeof RELEASES)[number];
 export type FixtureName = 'workbook' | 'class' | 'hand-out' | 'store' | 'runs' | 'site';

@@ -14,7 +14,7 @@ import { openStoreFolder } from '../../apps/processes/interactive/store-folder.t
 import { listBackups } from '../../learning/progress/backup.ts';
 import { checksumOf, DOWNLOAD_INDEX, loadDownloadIndex } from '../../learning/progress/download-layout.ts';
 import { readFailingSeeds } from '../../learning/progress/fuzz-seeds.ts';
-import { hintSequenceId, shownLevel } from '../../learning/progress/hint-level.ts';
+import { hintSequenceId, shownLevel, type HintRecord } from '../../learning/progress/hint-level.ts';
 import { readHintRecords } from '../../learning/progress/hint-store.ts';
 import { readLastResults, readLastRun } from '../../learning/progress/last-run.ts';
 import { readPlayedRun, readRunSetup, type PlayedRun } from '../../learning/progress/played-run.ts';
@@ -34,6 +34,16 @@ const [ONE, THREE, FIVE] = ['task-01-log-replication', 'task-03-commitment', 'ta
 const readJson = (...path: string[]): unknown => JSON.parse(readFileSync(join(...path), 'utf8'));
 const entriesIn = (root: string, name: string) =>
   (readJson(root, `.grade/${name}.json`) as { tasks: Record<string, unknown> }).tasks;
+
+/** Cem is late with two files and one time. These releases didn't check that, so his mark waits for the next run. */
+const SCORES_OF_1 = ['ada 40 40 marked', 'ben 28 35 marked', 'Dee Rees   nothing submitted', 'cem 36  held'];
+/** Each submission's raw points, points and decision. */
+const SCORES = {
+  '0.1.0': ['ada 40 40 marked', 'ben 30 30 marked', 'cem 38 38 marked'],
+  '1.0.0': SCORES_OF_1,
+  '1.4.0': SCORES_OF_1,
+  '2.0.0': ['ada 40 40 marked', 'ben 28 35 marked', 'cem 36 32.4 marked', 'Dee Rees   nothing submitted'],
+};
 
 /** Up to 1.4.0, the rows were stored as `moments`. */
 const rowCountOf = (diagram: Partial<Record<'rows' | 'moments', readonly unknown[]>> = {}) =>
@@ -62,15 +72,19 @@ describe.each(RELEASES)('release %s', (release) => {
     expect(await readProgress(root)).toEqual(entriesIn(root, 'progress'));
     const reviews = loadRecords('interview', readFileSync(join(root, '.grade/interview.json'), 'utf8'));
     expect(reviews).toEqual(entriesIn(root, 'interview'));
-    expect(await listBackups(root, THREE)).toMatchObject([
-      { number: 1, file: 'commitment.ts', reason: { kind: 'replaced' } },
-    ]);
+    const replaced = { file: 'commitment.ts', reason: { kind: 'replaced' } };
+    const graded = (points: number) => ({ file: 'commitment.ts', reason: { kind: 'recent', points } });
+    const backups = (await listBackups(root, THREE)).toSorted((a, b) => a.number - b.number);
+    expect(backups).toMatchObject(release === '2.0.0' ? [graded(16), replaced, graded(8)] : [replaced]);
   });
 
-  test('a hint level applies to any sequence about its mistake, and to no other', async () => {
+  test('a hint level applies to its mistake, and to no other', async () => {
     const records = await readHintRecords(root);
     expect(Object.keys(records)).toEqual(Object.keys(entriesIn(root, 'hints')));
-    expect(shownLevel(records[THREE], hintSequenceId('L3-SORT-LEX', ['a renamed test']))).toBe(2);
+    // A migrated level applies to every sequence about its mistake.
+    const stored = entriesIn(root, 'hints')[THREE] as HintRecord;
+    const sequence = release === '2.0.0' ? stored.mistake : hintSequenceId('L3-SORT-LEX', ['a renamed test']);
+    expect(shownLevel(records[THREE], sequence)).toBe(2);
     for (const other of ['L3-SORT-LEX-2', 'L3-OLD-TERM', undefined])
       expect(shownLevel(records[THREE], hintSequenceId(other, ['a renamed test']))).toBe(0);
   });
@@ -116,12 +130,9 @@ describe.each(RELEASES)('release %s', (release) => {
     await writeResults({ root: repository, out, settings, tasks, mistakes: [], suiteFingerprints, formats: [] });
     const rows = readScores(out);
     expect(rows.map((row) => `${row['submission']} ${row['raw points']} ${row['points']} ${row['decision']}`)).toEqual(
-      release === '0.1.0'
-        ? ['ada 40 40 marked', 'ben 30 30 marked', 'cem 38 38 marked']
-        : ['ada 40 40 marked', 'ben 28 35 marked', 'Dee Rees   nothing submitted', 'cem 36  held'],
+      SCORES[release],
     );
-    // Cem is late with two files and one time. Those releases didn't check that, so his mark waits for the next run.
-    if (release !== '0.1.0') expect(rows.at(-1)?.['remark']).toContain(holds.uncheckedTime().why);
+    if (release.startsWith('1.')) expect(rows.at(-1)?.['remark']).toContain(holds.uncheckedTime().why);
   });
 
   test("a hand-out keeps its tasks and withheld points, and a new build notices the learner's work", async () => {
@@ -129,11 +140,14 @@ describe.each(RELEASES)('release %s', (release) => {
     expect(own.map(({ id }) => id)).toEqual([ONE, 'task-02-log-matching', THREE]);
     expect(own[2]?.manifest.withheldPoints).toBe(9);
     expect(archive.puzzles.length > 0).toBe(release !== '0.1.0');
-    expect(archive.digests).toMatchObject({ [`tasks/${THREE}/README.md`]: null });
+    const lesson = `tasks/${THREE}/README.md`;
+    const hasDigests = release === '2.0.0';
+    expect(archive.digests[lesson]).toEqual(hasDigests ? expect.any(String) : null);
     const next = { workbook: '.', archive: { code: {}, starters: {} }, files: new Map() };
     const { edited, added, uncertain } = findLosses(readFixture(release, 'hand-out'), next);
     expect({ edited, added }).toEqual({ edited: [`tasks/${THREE}/commitment.ts`], added: [] });
-    expect(uncertain).toEqual(expect.arrayContaining(['.grade/progress.json', `tasks/${THREE}/README.md`]));
+    expect(uncertain).toContain('.grade/progress.json');
+    expect(uncertain.includes(lesson)).toBe(!hasDigests);
   });
 });
 
@@ -189,6 +203,13 @@ describe.each(RELEASES_WITH_SITE)('release %s', (release) => {
     expect(isNewer).toBe(false);
     expect(Object.keys(backups)).toEqual(within('.grade/backup/').map(([path]) => path));
     expect(stamp?.checksums).toEqual(within('tasks/').map(([, bytes]) => checksumOf(strFromU8(bytes))));
+  });
+});
+
+test('a marking scheme of release 2.0.0 keeps its weights and its omitted test', async () => {
+  expect(await settingsIn(join(unpackFixture('2.0.0', 'class'), 'weighted'))).toMatchObject({
+    weights: { [ONE]: 10, [THREE]: 30 },
+    omittedTests: [{ task: THREE, test: 'compares indices as numbers, not as strings' }],
   });
 });
 
