@@ -471,6 +471,17 @@ export const mutants: Mutants = [
     ],
   },
   {
+    about: 'awaits between the token check and the read',
+    step: 5,
+    edits: [
+      { find: 'export function onRead', replace: 'export async function onRead' },
+      {
+        find: 'raiseFence(state, request, ctx);\n  return { ok: true, value',
+        replace: 'await ctx.persist(); raiseFence(state, request, ctx);\n  return { ok: true, value',
+      },
+    ],
+  },
+  {
     mistake: 'LS-REACQUIRE',
     edits: [{ find: 'if (lease) return', replace: 'if (lease && lease.client !== command.client) return' }],
   },

@@ -50,6 +50,8 @@ export function storageRow({ name, tags = [], events, because }: StorageCase): R
 }
 
 interface OverlapCase extends Pick<Row, 'name'> {
+  /** The requests that are handled before the two. */
+  readonly before?: readonly StorageRequest[];
   readonly first: StorageRequest;
   readonly second: StorageRequest;
   /** The reads that follow, and show what the server has stored. Defaults to one with each token, the lower first. */
@@ -59,28 +61,35 @@ interface OverlapCase extends Pick<Row, 'name'> {
 /** Sends `second` while the handler of `first` may still be waiting. The replies must fit one order of the two. */
 export function overlapRow({
   name,
+  before = [],
   first,
   second,
   reads = [readWith(Math.min(first.token, second.token)), readWith(Math.max(first.token, second.token))],
 }: OverlapCase): Row<StorageState> {
-  const requests = [first, second, ...reads];
+  const requests = [...before, first, second, ...reads];
+  const [firstCall, secondCall] = [before.length + 1, before.length + 2];
   return {
     name,
     tags: ['storage', 'overlap'],
     state: {},
-    calls: [overlapping(callOf(first)), { ...callOf(second), thenMs: 1000 }, ...reads.map(callOf)],
+    calls: [
+      ...before.map(callOf),
+      overlapping(callOf(first)),
+      { ...callOf(second), thenMs: 1000 },
+      ...reads.map(callOf),
+    ],
     shown: requests.map(
       (request, i) =>
-        `${i + 1}. ${describeEvent(request)}${request === second ? ', while request 1 is still waiting' : ''}`,
+        `${i + 1}. ${describeEvent(request)}${request === second ? `, while request ${firstCall} is still waiting` : ''}`,
     ),
     check: (outcomes) => {
       const replies = new Map(requests.map((request, i) => [request, replyTo(i + 1, outcomes)]));
-      if (fitsOrder(replies, requests) || fitsOrder(replies, [second, first, ...reads])) return undefined;
+      if (fitsOrder(replies, requests) || fitsOrder(replies, [...before, second, first, ...reads])) return undefined;
       const listed = [...replies.values()].map((reply, i) => `${i + 1}. ${canonicalText(reply)}`).join(', ');
       return {
         kind: 'not-atomic',
-        message: `neither order of requests 1 and 2 gives these replies: ${listed}`,
-        wrong: { ...wrong.action('reply'), call: Math.max(2, firstWrongCall(replies, requests)) },
+        message: `neither order of requests ${firstCall} and ${secondCall} gives these replies: ${listed}`,
+        wrong: { ...wrong.action('reply'), call: Math.max(secondCall, firstWrongCall(replies, requests)) },
       };
     },
     because: 'Other requests run at every await, so a token that passed the check before it may be stale after it.',

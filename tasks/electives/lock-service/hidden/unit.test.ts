@@ -393,6 +393,13 @@ test('rejects a former holder once a later one has used the value', async () => 
         first: writeWith(1, 'x'),
         second: writeWith(2, 'y'),
       }),
+      // The value stays the same, because it does no harm if the late read returns the newer one.
+      overlapRow({
+        name: 'the new holder writes during a late read',
+        before: [writeWith(1, 'x')],
+        first: readWith(1),
+        second: writeWith(2, 'x'),
+      }),
       overlapRow({
         name: "a late write arrives during the new holder's read",
         first: readWith(2),
