@@ -77,7 +77,8 @@ describe.each(RELEASES)('release %s', (release) => {
     expect((await readProgress(root))[THREE]?.last).toBe(release === '0.1.0' ? 7 : 5);
   });
 
-  test("setting one mark in a class keeps the others' results", async () => {
+  // For 0.1.0, this takes over a minute on a busy machine.
+  test("setting one mark in a class keeps the others' results", { timeout: 600_000 }, async () => {
     const { grade } = newWorkbook();
     const folder = unpackFixture(release, 'class');
     const out = join(folder, 'results');
