@@ -35,13 +35,13 @@ const readJson = (...path: string[]): unknown => JSON.parse(readFileSync(join(..
 const entriesIn = (root: string, name: string) =>
   (readJson(root, `.grade/${name}.json`) as { tasks: Record<string, unknown> }).tasks;
 
-/** Cem is late with two files and one time. These releases didn't check that, so his mark waits for the next run. */
-const SCORES_OF_1 = ['ada 40 40 marked', 'ben 28 35 marked', 'Dee Rees   nothing submitted', 'cem 36  held'];
+/** Cem is late with two files and one time. 1.0.0 and 1.4.0 didn't check that, so his mark waits for the next run. */
+const SCORES_WITH_HELD_MARK = ['ada 40 40 marked', 'ben 28 35 marked', 'Dee Rees   nothing submitted', 'cem 36  held'];
 /** Each submission's raw points, points and decision. */
 const SCORES = {
   '0.1.0': ['ada 40 40 marked', 'ben 30 30 marked', 'cem 38 38 marked'],
-  '1.0.0': SCORES_OF_1,
-  '1.4.0': SCORES_OF_1,
+  '1.0.0': SCORES_WITH_HELD_MARK,
+  '1.4.0': SCORES_WITH_HELD_MARK,
   '2.0.0': ['ada 40 40 marked', 'ben 28 35 marked', 'cem 36 32.4 marked', 'Dee Rees   nothing submitted'],
 };
 
@@ -72,10 +72,17 @@ describe.each(RELEASES)('release %s', (release) => {
     expect(await readProgress(root)).toEqual(entriesIn(root, 'progress'));
     const reviews = loadRecords('interview', readFileSync(join(root, '.grade/interview.json'), 'utf8'));
     expect(reviews).toEqual(entriesIn(root, 'interview'));
-    const replaced = { file: 'commitment.ts', reason: { kind: 'replaced' } };
-    const graded = (points: number) => ({ file: 'commitment.ts', reason: { kind: 'recent', points } });
+    const backup = (number: number, reason: object) => ({ number, file: 'commitment.ts', reason });
     const backups = (await listBackups(root, THREE)).toSorted((a, b) => a.number - b.number);
-    expect(backups).toMatchObject(release === '2.0.0' ? [graded(16), replaced, graded(8)] : [replaced]);
+    expect(backups).toMatchObject(
+      release === '2.0.0'
+        ? [
+            backup(1, { kind: 'recent', points: 16 }),
+            backup(2, { kind: 'replaced' }),
+            backup(3, { kind: 'recent', points: 8 }),
+          ]
+        : [backup(1, { kind: 'replaced' })],
+    );
   });
 
   test('a hint level applies to its mistake, and to no other', async () => {
@@ -213,7 +220,7 @@ test('a marking scheme of release 2.0.0 keeps its weights and its omitted test',
   });
 });
 
-test("of an earlier release's lines, a learner sees only those of a proven slip", async () => {
+test('a result of an earlier release shows lines of code only for a proven slip', async () => {
   const shown = await readLastResults(unpackFixture('1.4.0', 'workbook'), tasks);
   const slips = shown.flatMap(({ tests }) =>
     tests.flatMap(({ failure }) => (failure?.path ? [failure.path.slip] : [])),
