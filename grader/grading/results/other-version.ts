@@ -16,7 +16,7 @@ export function withGradingVersion(result: TaskResult, gradedBy: unknown): TaskR
 /**
  * Removes the line numbers from another version's result, before a learner sees it. Each version chooses and ranks lines
  * in its own way, so this one would stress lines that were not meant as suspects. A failure with a slip keeps its
- * lines, because a trial has proved that one faulty.
+ * lines, because a trial has proved the slip's line faulty.
  */
 export function withoutOutdatedLines(result: TaskResult): TaskResult {
   if (!result.otherVersion) return result;

@@ -50,7 +50,7 @@ export function storageRow({ name, tags = [], events, because }: StorageCase): R
 }
 
 interface OverlapCase extends Pick<Row, 'name'> {
-  /** The requests that are handled before the two. */
+  /** The requests that are handled before `first` and `second`. */
   readonly before?: readonly StorageRequest[];
   readonly first: StorageRequest;
   readonly second: StorageRequest;
